@@ -1,7 +1,10 @@
-//! The assumption ledger: which assumptions of its model and its protocol a run has broken.
+//! Records which assumptions of its timing model and its protocol a run has broken.
 //!
-//! A fault that breaks an assumption is not forbidden. The first one per assumption is recorded with its cause, so that
-//! a violated property can be read together with it.
+//! Faults are allowed to break assumptions. The first such fault is recorded for each assumption, so that a report can
+//! show it as a possible cause of a violated property.
+//!
+//! Δ is the bound on message delay, ρ is the bound on clock drift, and GST is the global stabilization time, after
+//! which a partially synchronous network respects Δ.
 
 /// An assumption of the chosen model or protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -43,7 +46,7 @@ pub enum Assumption {
 
 use Assumption::*;
 
-/// All assumptions in the order of the enum, each with its name in conditions and its sentence.
+/// Each assumption with its short name and its description, in the order of the enum's variants.
 const TABLE: &[(Assumption, &str, &str)] = &[
     (MajorityUp, "majority up", "A majority of the nodes is up at any time."),
     (SequencerUp, "sequencer up", "The sequencer never crashes."),
@@ -64,12 +67,12 @@ const TABLE: &[(Assumption, &str, &str)] = &[
 ];
 
 impl Assumption {
-    /// Returns all assumptions with their names in conditions.
+    /// Returns all assumptions with their short names.
     pub fn names() -> impl Iterator<Item = (Assumption, &'static str)> {
         TABLE.iter().map(|(assumption, name, _)| (*assumption, *name))
     }
 
-    /// Returns the name in conditions.
+    /// Returns the short name by which a scenario's conditions refer to the assumption.
     pub fn name(self) -> &'static str {
         let (_, name, _) = TABLE[self as usize];
         name
@@ -81,8 +84,8 @@ impl Assumption {
         sentence
     }
 
-    /// Returns whether safety may depend on it. Only liveness depends on the others. (The safety of synchronous
-    /// algorithms depends on the bounds as well.)
+    /// Returns whether safety may depend on this assumption, as opposed to liveness alone. This includes the timing
+    /// bounds, on which the safety of synchronous algorithms depends.
     pub fn safety(self) -> bool {
         !matches!(self, MajorityUp | SequencerUp | DelayWithinDeltaAfterGst)
     }
@@ -91,7 +94,7 @@ impl Assumption {
 /// An assumption that a run has broken.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BrokenAssumption {
-    /// The assumption.
+    /// Which assumption was broken.
     pub assumption: Assumption,
     /// When it was first broken, in µs.
     pub at_us: u64,
@@ -101,11 +104,11 @@ pub struct BrokenAssumption {
     pub by: String,
 }
 
-/// The broken assumptions of a run, each once, in the order of time.
+/// The broken assumptions of a run in chronological order, without duplicates.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct AssumptionLedger {
     /// One bit per broken assumption.
-    seen: u32,
+    broken_bits: u32,
     broken: Vec<BrokenAssumption>,
 }
 
@@ -113,20 +116,20 @@ impl AssumptionLedger {
     /// Records that `assumption` is broken, unless it was broken before. `by` names the cause.
     pub fn broke(&mut self, assumption: Assumption, event: u32, at_us: u64, by: impl FnOnce() -> String) {
         let bit = 1u32 << assumption as u8;
-        if self.seen & bit == 0 {
-            self.seen |= bit;
+        if self.broken_bits & bit == 0 {
+            self.broken_bits |= bit;
             self.broken.push(BrokenAssumption { assumption, at_us, event, by: by() });
         }
     }
 
     /// Returns whether `assumption` is broken.
     pub fn is_broken(&self, assumption: Assumption) -> bool {
-        self.seen & (1 << assumption as u8) != 0
+        self.broken_bits & (1 << assumption as u8) != 0
     }
 
     /// Returns whether no assumption is broken.
     pub fn is_clean(&self) -> bool {
-        self.seen == 0
+        self.broken_bits == 0
     }
 
     /// Returns the broken assumptions, in the order of time.

@@ -1,9 +1,11 @@
-//! The history of a run as the rules read it.
+//! The traits through which the safety [`rules`](super::rules) query what has happened so far.
 //!
-//! There are two histories. That of a run (`run_history`) grows with every observation, and checkpoints share its past.
-//! That of the checker, its history variables, is small: it is cloned, hashed and renamed with the states of a search.
-//! Both implement these traits, one per subject, and each rule of [`rules`](super::rules) is written once, over the
-//! trait that it needs.
+//! They have two implementations, so that each rule is written only once. The simulation's history (`run_history`)
+//! grows with every event and shares its memory with checkpoints. The model checker's history variables are kept small,
+//! because they are cloned, hashed and permuted with every state of a search.
+//!
+//! The vocabulary is protocol-neutral: an *epoch* is a term, view or ballot, a *position* is a log index or slot, and a
+//! node *delivers* a command when it hands the command to its application.
 
 use consensus_protocols::protocol::{Command, NodeId, NodeSet, Value};
 
@@ -32,7 +34,7 @@ pub struct BroadcastMessage {
     pub id: u32,
     /// The node that broadcast it.
     pub sender: NodeId,
-    /// The sender's number for it, from 1.
+    /// Its sequence number among the sender's messages, starting at 1.
     pub number: u32,
     /// The nodes that have delivered it since they last started.
     pub delivered: NodeSet,
@@ -41,21 +43,22 @@ pub struct BroadcastMessage {
 /// The delivery of a message at another node.
 #[derive(Clone, Copy, Debug)]
 pub struct OtherDelivery {
-    /// The other node.
+    /// The node that delivered the message.
     pub node: NodeId,
-    /// The rank of the message among its deliveries, from 1.
+    /// The message's rank in that node's delivery order, starting at 1.
     pub rank: u32,
-    /// Of the messages that both nodes have delivered, the last one at the other node: its rank there, 0 if there is
-    /// none, and its id.
+    /// The `(rank, id)` of the other node's latest delivery among the messages that both nodes have delivered. The rank
+    /// is 0 if they have no message in common.
     pub last_common: (u32, u32),
 }
 
 /// Broadcast: messages and their deliveries.
 pub trait BroadcastHistory {
-    /// Returns, by sender, how many of its messages `node` has delivered since it last started.
+    /// Returns, for each sender, how many of its messages `node` has delivered since it last started.
     fn delivered_by_sender(&self, node: NodeId) -> impl Iterator<Item = u32>;
 
-    /// Returns, by sender, how many of its messages are in the causal past of `message`, which includes `message`.
+    /// Returns the vector clock of `message`: for each sender, the number of its messages in the causal past of
+    /// `message`, including `message` itself.
     fn causal_past(&self, message: &BroadcastMessage) -> impl Iterator<Item = u32>;
 
     /// Returns the deliveries of `message` at nodes other than `node`.
@@ -70,11 +73,12 @@ pub trait DeliveryHistory {
     /// Returns the first command that was delivered at `position`.
     fn delivered_at(&self, position: u64) -> Option<Command>;
 
-    /// Returns the first position of the command that was delivered at `position`. No-ops are all different.
+    /// Returns the earliest position of the command at `position`, which a client's retry can put into the log twice.
+    /// No-ops never count as duplicates.
     fn first_position(&self, position: u64) -> u64;
 }
 
-/// A log, or the beginning of one. Positions count from 1.
+/// A log or a prefix of one. Positions start at 1.
 pub trait Log: Copy {
     /// Returns the position of the last entry.
     fn last(self) -> u64;
@@ -97,7 +101,7 @@ pub trait Log: Copy {
     }
 }
 
-/// A log by value.
+/// A log stored as a slice of entries.
 impl Log for &[Entry] {
     fn last(self) -> u64 {
         self.len() as u64
@@ -114,7 +118,7 @@ impl Log for &[Entry] {
 
 /// Logs and leaders.
 pub trait LogHistory {
-    /// A log of this history.
+    /// The representation of a log in this history.
     type Log<'a>: Log
     where
         Self: 'a;

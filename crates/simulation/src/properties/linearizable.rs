@@ -1,16 +1,17 @@
-//! Linearizability of a complete client history, from a run of the playground or from another system.
+//! Checks whether a complete client history, from a simulated run or from another system, is linearizable.
 //!
-//! Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects* (1990): each operation seems to
-//! take effect at one instant between its invocation and its response. [`parse`] reads a history file, [`check`] gives
-//! the [`Verdict`], and a [`Judge`] does so in slices. Registers are judged one by one and the linearizations merged,
-//! since linearizability is local (their theorem 1). The search is in `search.rs`.
+//! A history is linearizable if each operation appears to take effect at one instant between its invocation and its
+//! response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*, 1990). [`parse`]
+//! reads a history file, and [`check`] returns the [`Verdict`]. A [`Judge`] runs the same check incrementally. Since
+//! linearizability is a local property (their theorem 1), each register is checked separately and the linearizations
+//! are merged. The search is in `search.rs`.
 //!
 //! An operation that ended in `info`, or not at all, is *open*: it may take effect at any time after its invocation, or
 //! never. One that ended in `fail` never took effect.
 //!
-//! A run's history rests only on what its clients were told. An append to a log is a `cas` on the log's length, from n
-//! − 1 to n. An append whose client was told no length stays open, or ends with `info`. These appends get the lengths
-//! that no client was told, in the order of their invocations.
+//! The history of a simulated run contains only the replies that its clients received. An append to a log is modelled
+//! as a `cas` that changes the log's length from n − 1 to n. An append that received no length stays open or ends with
+//! `info`. Such appends are assigned the lengths that no client received, in invocation order.
 
 mod conventions;
 mod history;
@@ -38,31 +39,31 @@ pub use record::{Effect, Record};
 
 use serde::Serialize;
 
-/// The highest number of steps of [`check`]: some seconds.
+/// The step limit of [`check`], which corresponds to a few seconds.
 pub const DEFAULT_STEPS: u64 = 200_000_000;
 
 /// Whether a history is linearizable, and why.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Verdict {
-    /// `None` if the steps were not enough: the question is NP-complete (Gibbons and Korach 1997).
+    /// `None` if the search reached its step limit. The problem is NP-complete (Gibbons and Korach 1997).
     pub linearizable: Option<bool>,
     /// The number of operations in the history, failed and open ones included.
     pub operations: u32,
-    /// What proves it.
+    /// The evidence for the verdict.
     pub witness: Witness,
 }
 
-/// What proves a verdict. Operations are numbered from 0 in the order of their invocations.
+/// The evidence for a verdict. Operations are numbered from 0 in invocation order.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(untagged)]
 pub enum Witness {
     /// A linearization: all operations that completed as `ok`, and the open ones that took effect.
     Linearization(Vec<u32>),
-    /// Why there is none.
+    /// The reason why no linearization exists.
     Conflict(Conflict),
-    /// What is not settled.
+    /// The search reached its step limit without a verdict.
     Unsettled {
-        /// One sentence.
+        /// A message that names the register on which the search gave up.
         unsettled: String,
     },
 }
@@ -70,25 +71,25 @@ pub enum Witness {
 /// The shortest prefix of the history without a linearization, and the operations in conflict.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Conflict {
-    /// The line on which the last entry of the prefix begins. Without that entry, the prefix is linearizable, or too hard
-    /// to judge.
+    /// The line on which the last entry of the prefix begins. Without that entry, the prefix is linearizable, or too
+    /// hard to judge.
     pub prefix: u32,
-    /// The register.
+    /// The key of the register that is not linearizable, if it has one.
     pub key: Option<String>,
     /// The operations whose outcomes alone exclude a linearization of the prefix, and the writes whose values they have
     /// seen, in ascending order. Such a write can be pending at the end of the prefix. (There may be more operations
     /// than necessary, since the search for fewer is bounded.)
     pub operations: Vec<u32>,
-    /// One sentence.
+    /// A one-sentence explanation of the conflict.
     pub why: String,
 }
 
-/// Judges a history within [`DEFAULT_STEPS`].
+/// Checks a history within [`DEFAULT_STEPS`] search steps.
 pub fn check(history: &History) -> Verdict {
     check_within(history, DEFAULT_STEPS)
 }
 
-/// Judges a history within this number of steps, of about ten nanoseconds each.
+/// Checks a history within `steps` search steps, each of which takes about ten nanoseconds.
 pub fn check_within(history: &History, steps: u64) -> Verdict {
     let mut judge = Judge::new(history, steps);
     judge.run(steps);

@@ -1,8 +1,11 @@
-//! Local rules fail at the faulty step, often long before a property is violated. Each judges one kind of [`Act`], which is
-//! plain data: a rule does not know how the act was observed.
+//! Local rules: checks on a single step of one node, such as "a committed entry is durable".
 //!
-//! Apart from [those of Raft](raft), a rule must hold for every correct protocol. So none counts a majority of copies: each
-//! asks whether the nodes *without* a copy form a majority, which could go on alone. On four nodes, two copies are enough.
+//! A local rule fails at the faulty step, often long before a global property is violated. Each rule checks one kind of
+//! [`Act`], which describes the step as plain data, regardless of how the step was observed.
+//!
+//! Except for [Raft's rules](raft), a rule must hold for every correct protocol. The rules therefore do not require a
+//! majority of copies. They only require that the nodes *without* a copy are not a majority, which could make progress
+//! alone. With four nodes, two copies are enough.
 
 pub mod raft;
 
@@ -10,15 +13,15 @@ use super::sentence::names;
 use consensus_protocols::protocol::{Command, NodeId, NodeSet, ProtocolInfo, majority};
 use raft::{RaftAct, RaftRule};
 
-/// A local rule.
+/// A condition that each step of a node must satisfy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
     /// When a node commits an entry, every majority has a node with that entry on its disk.
     CommitsAreDurable,
-    /// A running node keeps the entries that it has committed, and those that another running node has committed if some
-    /// majority has no other copy.
+    /// A running node never removes an entry that it has committed. It removes an entry that another running node has
+    /// committed only if every majority still has a copy.
     CommittedEntriesStay,
-    /// No node loses the last copy in some majority of an entry that was ever committed, not even in a crash.
+    /// Once an entry is committed, every majority keeps a copy of it, even across crashes.
     CommitsStayDurable,
     /// When a node decides, there is a ballot in which some node of every majority has accepted the value.
     DecisionsAreChosen,
@@ -27,7 +30,7 @@ pub enum Rule {
 }
 
 impl Rule {
-    /// The rules of Raft that can be judged on the states of the nodes. The others need the meaning of each message.
+    /// The Raft rules that can be checked from node states alone. The others require interpreting the messages.
     pub const RAFT_COMMITS: [Rule; 3] = [
         Rule::Raft(RaftRule::CommitsHaveAMajority),
         Rule::Raft(RaftRule::CommitsAreOfTheLeadersTerm),
@@ -46,7 +49,8 @@ impl Rule {
     }
 }
 
-/// An entry at its position. It has no epoch in a protocol that writes the same entry again in a later epoch.
+/// A log entry with its index (`position`) and term (`epoch`). The epoch is `None` in protocols that write the same
+/// entry again in a later epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Entry {
     pub position: u64,
@@ -64,31 +68,31 @@ pub struct Acceptances {
     pub proposers: NodeSet,
 }
 
-/// What a node has done. `holders` are the nodes that would have the entry after a restart, once the act is done.
+/// A step of one node. `holders` are the nodes that store the entry durably after the step.
 #[derive(Clone, Debug)]
 pub enum Act {
-    /// It commits an entry. [`Rule::CommitsAreDurable`] judges this.
+    /// The node commits an entry. Checked by [`Rule::CommitsAreDurable`].
     Commits { entry: Entry, holders: NodeSet },
-    /// It removes an entry that `committer` holds as committed; the holders may be unknown.
-    /// [`Rule::CommittedEntriesStay`] judges this.
+    /// The node removes an entry that `committer` has committed. The holders may be unknown. Checked by
+    /// [`Rule::CommittedEntriesStay`].
     Removes { entry: Entry, committer: NodeId, holders: Option<NodeSet> },
-    /// It loses an entry that was committed earlier. [`Rule::CommitsStayDurable`] judges this.
+    /// The node loses an entry that was committed earlier. Checked by [`Rule::CommitsStayDurable`].
     Loses { entry: Entry, holders: NodeSet },
-    /// It decides a command, whose value has these acceptances. [`Rule::DecisionsAreChosen`] judges this.
+    /// The node decides a command whose value has these acceptances. Checked by [`Rule::DecisionsAreChosen`].
     Decides { command: Command, acceptances: Vec<Acceptances> },
-    /// It takes a step of Raft. `reason` is a clause about what only its state shows. [`Rule::Raft`] judges this.
+    /// The node takes a Raft step. `reason` adds a detail from its state to the message. Checked by [`Rule::Raft`].
     Raft { act: RaftAct, reason: Option<&'static str> },
 }
 
 /// Returns whether the nodes without a copy form a majority.
-fn too_few(copies: usize, nodes: usize) -> bool {
+fn majority_lacks_copy(copies: usize, nodes: usize) -> bool {
     nodes - copies >= majority(nodes)
 }
 
 impl Act {
     /// Returns whether `node`, in a cluster of `nodes` nodes, breaks the rule of this act.
     pub fn breaks_rule(&self, node: NodeId, nodes: usize) -> bool {
-        let too_few = |copies: NodeSet| too_few(copies.len(), nodes);
+        let too_few = |copies: NodeSet| majority_lacks_copy(copies.len(), nodes);
         match self {
             Act::Commits { holders, .. } | Act::Loses { holders, .. } => too_few(*holders),
             Act::Removes { committer, holders, .. } => *committer == node || holders.is_some_and(too_few),
@@ -99,7 +103,7 @@ impl Act {
         }
     }
 
-    /// Says how the act breaks its rule, without a full stop. `show` names a command.
+    /// Describes how the act breaks its rule, without a final full stop. `show` formats a command.
     pub fn sentence(
         &self,
         node: NodeId,
@@ -107,27 +111,33 @@ impl Act {
         info: &ProtocolInfo,
         show: &dyn Fn(Command) -> String,
     ) -> String {
-        let named = |Entry { position, epoch, command }| {
+        let describe_entry = |Entry { position, epoch, command }| {
             let epoch = epoch.map(|epoch| format!(", {} {epoch}", info.epoch_word())).unwrap_or_default();
             format!("{} ({} {position}{epoch})", show(command), info.position_word)
         };
-        let copies = |holders: NodeSet| match holders.len() {
+        let describe_holders = |holders: NodeSet| match holders.len() {
             0 => "no node would have it after a restart".to_owned(),
             _ => format!("of the {nodes} nodes only {} would have it after a restart", names(holders)),
         };
         match *self {
-            Act::Commits { entry, holders } => format!("{node} commits {}, but {}", named(entry), copies(holders)),
+            Act::Commits { entry, holders } => {
+                format!("{node} commits {}, but {}", describe_entry(entry), describe_holders(holders))
+            }
             Act::Removes { entry, committer, holders } => {
                 let reason = match holders {
                     Some(holders) if committer != node => {
-                        format!("{committer} has committed that entry; now {}", copies(holders))
+                        format!("{committer} has committed that entry; now {}", describe_holders(holders))
                     }
                     _ => "it has committed that entry".to_owned(),
                 };
-                format!("{node} removes {} from its log, although {reason}", named(entry))
+                format!("{node} removes {} from its log, although {reason}", describe_entry(entry))
             }
             Act::Loses { entry, holders } => {
-                format!("{node} loses {}, which is committed, and now {}", named(entry), copies(holders))
+                format!(
+                    "{node} loses {}, which is committed, and now {}",
+                    describe_entry(entry),
+                    describe_holders(holders)
+                )
             }
             Act::Raft { ref act, reason } => {
                 let sentence = act.sentence(node.index(), &|node| NodeId(node as u8).to_string());
@@ -137,12 +147,13 @@ impl Act {
                 format!("{node} decides {}, but no node has reported that it accepts this value", show(command))
             }
             Act::Decides { command, ref acceptances } => {
-                let in_words = |some: &Acceptances| format!("{} in ballot {}", names(some.acceptors), some.ballot);
+                let describe_ballot =
+                    |accepted: &Acceptances| format!("{} in ballot {}", names(accepted.acceptors), accepted.ballot);
                 format!(
                     "{node} decides {}, but no majority of the {nodes} nodes has accepted it in one ballot; the only \
                      acceptances are those of {}",
                     show(command),
-                    acceptances.iter().map(in_words).collect::<Vec<_>>().join(", and of ")
+                    acceptances.iter().map(describe_ballot).collect::<Vec<_>>().join(", and of ")
                 )
             }
         }

@@ -1,14 +1,13 @@
-//! The properties of a run: what they say, how they are judged, and how they stand.
+//! Defines the safety and liveness properties of the protocols, and checks them during a simulated run.
 //!
-//! - `name`: the names of all properties, what they say and where that is written;
-//! - `observation`: what a run reports;
-//! - `history`: the history of a run as the rules read it, and `run_history`: the one that grows with a run;
-//! - `rules`: the safety properties, one file each; `local_rules`: the rules that fail at the faulty step;
-//! - `monitor`: judges a run, observation by observation, at a cost per observation that does not grow with the run;
-//! - [`linearizable`]: judges a complete history of clients;
-//! - `assumptions`: what a run has broken of the assumptions of its model and its protocol.
-//!
-//! The checker judges every step of a search by the same rules.
+//! - `name` lists the properties, with their definitions and sources.
+//! - `observation` defines the events that the simulation reports.
+//! - `run_history` records those events, and `history` has the traits for querying them.
+//! - `rules` has one file for each safety property. The model checker uses the same rules.
+//! - `local_rules` checks single steps of a node, to catch a bug before it violates a property.
+//! - `monitor` applies the rules to each observation, at a cost that does not grow with the length of the run.
+//! - [`linearizable`] checks a complete client history.
+//! - `assumptions` records which assumptions of the timing model and the protocol a run has broken.
 
 mod assumptions;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

@@ -1,21 +1,31 @@
-//! The table of properties: their names, what they say, and where that is written.
+//! Lists the properties that can be checked, with their definitions and their sources in the literature.
+//!
+//! A run *watches* (checks) the properties of the problem that its protocol solves, and any others that the protocol
+//! *promises* (guarantees).
 //!
 //! | problem | watched |
 //! |---|---|
 //! | consensus on one value | Validity, Integrity, Agreement, Termination |
 //! | broadcast | Validity, No duplication, No creation, Agreement, FIFO order, Causal order, Total order |
 //! | replication | Validity, No duplication, No creation, Agreement, Total order, State Machine Safety, Linearizability |
-//! | where promised | Raft: Election Safety, Leader Append-Only, Log Matching, Leader Completeness · Zab: Leadership, Prefix consistency, Local primary order, Global primary order, Primary integrity · Viewstamped Replication: Acknowledged write not lost, Committed logs agree, One primary per view · Paxos: P2c, One value per ballot, Promises never decrease · Ben-Or: At most one proposed value per round |
 //!
-//! "Cachin, Guerraoui and Rodrigues" is *Introduction to Reliable and Secure Distributed Programming*, 2nd edition. It numbers
-//! the properties of each abstraction: property 4 of uniform consensus is its UC4.
+//! The protocol-specific properties are:
+//!
+//! - Raft: Election Safety, Leader Append-Only, Log Matching, Leader Completeness
+//! - Zab: Leadership, Prefix consistency, Local primary order, Global primary order, Primary integrity
+//! - Viewstamped Replication: Acknowledged write not lost, Committed logs agree, One primary per view
+//! - Paxos: P2c, One value per ballot, Promises never decrease
+//! - Ben-Or: At most one proposed value per round
+//!
+//! "Cachin, Guerraoui and Rodrigues" is *Introduction to Reliable and Secure Distributed Programming*, 2nd edition. It
+//! numbers the properties of each abstraction: property 4 of uniform consensus is its UC4.
 
 use consensus_protocols::protocol::{Problem, ProtocolInfo};
 
 /// Defines the enum, the list of all properties and their texts from one table.
 macro_rules! names {
     ($($name:ident = $text:literal,)+) => {
-        /// The properties that can be watched, in the order of the page.
+        /// The properties that can be watched, in display order.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
         #[repr(u8)]
         pub enum Name {
@@ -26,7 +36,7 @@ macro_rules! names {
             /// All properties.
             pub const ALL: &[Name] = &[$(Name::$name,)+];
 
-            /// Returns the name as it stands in `ProtocolInfo::promises`, in the report and on the page.
+            /// Returns the name as it appears in `ProtocolInfo::promises`, in reports and on the web page.
             pub fn text(self) -> &'static str {
                 match self {
                     $(Name::$name => $text,)+
@@ -84,7 +94,7 @@ impl Name {
         }
     }
 
-    /// Returns what it says, and where that is written.
+    /// Returns the property's definition, followed by a citation.
     pub fn source(self, problem: Problem) -> &'static str {
         match (self, problem) {
             (Validity, Problem::Consensus) => {
@@ -206,8 +216,8 @@ impl Name {
         }
     }
 
-    /// Returns what it says, and where that is written, for a protocol with these promises. Only a protocol that promises
-    /// the rest of Raft's Figure 3 has State Machine Safety from there.
+    /// Returns the definition and citation for a protocol with these promises. State Machine Safety cites Raft's Figure
+    /// 3 only if the protocol also promises Raft's Election Safety.
     pub(crate) fn source_among(self, promised: NameSet, problem: Problem) -> &'static str {
         match self {
             StateMachineSafety if !promised.has(ElectionSafety) => {
@@ -230,7 +240,8 @@ pub struct NameSet(u64);
 impl NameSet {
     /// Creates the set of `names`.
     pub const fn of(names: &[Name]) -> NameSet {
-        let (mut bits, mut index) = (0, 0);
+        let mut bits = 0;
+        let mut index = 0;
         while index < names.len() {
             bits |= names[index].bit();
             index += 1;
@@ -248,8 +259,8 @@ impl NameSet {
         NameSet(NameSet::of_problem(info.problem).0 | NameSet::promised(info).0)
     }
 
-    /// Returns the properties that are watched in a run with liars: those of the problem, and the promises that can be judged
-    /// from the deliveries and elections of honest nodes alone.
+    /// Returns the properties that are watched in a run with Byzantine nodes: those of the problem, and the promises
+    /// that can be checked from the deliveries and elections of honest nodes alone.
     #[doc(hidden)]
     pub fn among_liars(info: &ProtocolInfo) -> NameSet {
         let of_honest_nodes = NameSet::of(&[CommittedLogsAgree, ElectionSafety, Leadership, OnePrimaryPerView]);
@@ -290,7 +301,7 @@ impl NameSet {
         NameSet(self.0 & !others.0)
     }
 
-    /// Iterates over the properties in the order of the page.
+    /// Iterates over the properties in display order.
     pub fn iter(self) -> impl Iterator<Item = Name> {
         Name::ALL.iter().copied().filter(move |name| self.has(*name))
     }

@@ -1,4 +1,7 @@
-//! The nodes whose addition to the cluster Validity does not demand.
+//! Exempts certain membership changes from the liveness check.
+//!
+//! Validity requires that every request is eventually committed. A correct protocol cannot guarantee this for a request
+//! to add a node that is unreachable or that keeps deposing the leader.
 
 use super::sentence::{Sentence, say};
 use consensus_protocols::protocol::{Command, Membership, NodeSet};
@@ -6,11 +9,12 @@ use consensus_protocols::protocol::{Command, Membership, NodeSet};
 /// Nodes outside the cluster that the protocol need not add.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Newcomers {
-    /// They cannot catch up with the leader.
+    /// The nodes that cannot catch up with the leader.
     pub unreachable: NodeSet,
-    /// They can depose the leader.
+    /// The nodes that can depose the leader by raising their term.
     pub disruptive: NodeSet,
-    /// Those of either kind whose addition a client keeps requesting. That can hold up every other change.
+    /// The unreachable or disruptive nodes that a client keeps asking to add. Such a request can block every other
+    /// membership change.
     pub requested: NodeSet,
 }
 

@@ -1,4 +1,5 @@
-//! Observations: what the monitor sees of a run, in the order in which it happens.
+//! The input of the property monitor: the events that a simulated run reports, and the conditions under which liveness
+//! is checked.
 
 use consensus_protocols::protocol::{ClientId, Command, Fact, NodeId, NodeSet, SnapshotRef, Value};
 
@@ -11,13 +12,12 @@ pub struct Moment {
     pub at: u64,
 }
 
-/// What a client operation does to the state machine. The object without a key is the register; in a `kv` each key is a
-/// register of its own.
+/// A client operation on the state machine. In a key-value store, each key is a separate register.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Operation {
-    /// The key, in a `kv`.
+    /// The key in a key-value store, or `None` for a single register or log.
     pub key: Option<Value>,
-    /// What is done to it.
+    /// What the operation does to that register or log.
     pub action: Action,
 }
 
@@ -26,9 +26,9 @@ pub struct Operation {
 pub enum Action {
     /// Read the register.
     Read,
-    /// Write it.
+    /// Write this value to the register.
     Write(Value),
-    /// Write the second if the register holds the first (`None`: nothing was ever written).
+    /// Compare and swap, as `(expected, new)`. An expected value of `None` matches a register that was never written.
     Cas(Option<Value>, Value),
     /// Append to the log.
     Append(Value),
@@ -37,7 +37,7 @@ pub enum Action {
 /// The answer of the state machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum Reply {
-    /// The operation took effect. This reply fits every operation and says nothing about the state.
+    /// The operation took effect. This reply is valid for every operation and reveals nothing about the state.
     Done,
     /// The value that a read returned.
     Read(Option<Value>),
@@ -47,24 +47,24 @@ pub enum Reply {
     Length(u64),
 }
 
-/// One event of a run, as far as a property needs to know it.
+/// An event of a run that is relevant to some property.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Observation {
     /// A client hands `command` to `node`, for the first time or again: the node broadcasts or proposes it.
     Request { node: NodeId, command: Command },
-    /// `node` handed `command` to its application at `position`. `repeat`: the state machine has applied this
-    /// (client, serial) before and leaves it out.
+    /// `node` handed `command` to its application at the log index `position`. `repeat` is true if the state machine
+    /// skips the command because it has already applied this client's serial number.
     Delivered { node: NodeId, position: u64, command: Command, repeat: bool },
-    /// A history variable of the protocol.
+    /// The node reports an internal change, such as a log append, a commit or a new term.
     Fact { node: NodeId, fact: Fact },
     /// The node crashed.
     Crashed { node: NodeId },
-    /// The node is about to start again. Its log, epoch and deliveries so far are forgotten: it states them again when
-    /// it starts.
+    /// The node is about to restart. The monitor forgets its log, term and deliveries, which the node reports again as
+    /// it recovers.
     Restarted { node: NodeId, disk_lost: bool },
     /// The node replaced its application's state; its delivered prefix now ends at the snapshot's position.
     SnapshotInstalled { node: NodeId, from: SnapshotRef },
-    /// The node goes on after a pause.
+    /// The node resumes after a pause.
     Resumed { node: NodeId },
     /// A client begins an operation. It is observed once per (client, serial), before its first
     /// [`Observation::Request`], and for every command that changes the state machine, those of `propose` steps
@@ -76,14 +76,14 @@ pub enum Observation {
     GaveUp { client: ClientId, serial: u32 },
 }
 
-/// The conditions at one moment by which liveness is judged.
+/// The current state of the cluster and the network, which determines whether progress is required.
 #[derive(Clone, Copy, Debug)]
 pub struct Conditions<'a> {
     /// How long something may be pending under good conditions, in µs; `None` where the model gives no bound
     /// (asynchronous).
     pub bound_us: Option<u64>,
-    /// Since when conditions have been good without interruption, in µs: GST has passed, what the protocol needs is up
-    /// and connected, and no fault acts on those nodes. `None` if they are not good now.
+    /// The time, in µs, since which conditions have been good: the global stabilization time has passed, and the
+    /// required nodes are up, connected and free of faults. `None` if conditions are not good now.
     pub good_since: Option<u64>,
     /// The nodes that are neither crashed nor paused.
     pub up: NodeSet,
@@ -95,7 +95,7 @@ pub struct Conditions<'a> {
     pub quiescent: bool,
     /// Why no progress is possible, if the diagnosis found a reason.
     pub stalled_why: Option<&'a str>,
-    /// Whether progress is promised in this run: protocol and model promise liveness, and no assumption behind that
-    /// promise is broken. In the asynchronous model, only for protocols that are live there.
+    /// Whether progress is required in this run: the protocol guarantees liveness in the run's timing model, and no
+    /// assumption of that guarantee is broken.
     pub promised: bool,
 }

@@ -1,10 +1,11 @@
-//! The reference state machine: registers by key, and a log that counts.
+//! A sequential state machine that computes the expected reply to each client operation, for the linearizability check.
+//! It models a register for each key, and an append-only log of which only the length is kept.
 
 use crate::properties::observation::{Action, Operation, Reply};
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::Value;
 
-/// What one register, or the log, holds.
+/// The state of one register, or of the log.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Register {
     /// The value; `None` before the first write.
@@ -31,16 +32,16 @@ pub fn agrees(reply: Reply, expected: Reply) -> bool {
     reply == Reply::Done || reply == expected
 }
 
-/// All registers. The log shares the place without a key.
+/// All registers with their past values. The log shares the key `None` with the keyless register.
 #[derive(Clone, Debug, Default)]
 pub struct ReferenceMachine {
     registers: PersistentMap<Option<Value>, Register>,
-    /// By key and position: each new value of a register.
+    /// Every change of a register's value, indexed by `(key, log position)`.
     versions: PersistentMap<(Option<Value>, u64), Option<Value>>,
 }
 
 impl ReferenceMachine {
-    /// Applies `operation`, which stands at `position` of the log.
+    /// Applies `operation`, the log entry at `position`, and returns its reply.
     pub fn apply(&mut self, position: u64, operation: Operation) -> Reply {
         let (register, _) = self.registers.entry(operation.key, Register::default());
         let (next, reply) = register.after(operation.action);
@@ -52,11 +53,16 @@ impl ReferenceMachine {
     }
 
     /// Returns the first position, `from` or a later one, after which the register `key` held `value`.
-    pub fn held(&self, key: Option<Value>, value: Option<Value>, from: u64) -> Option<u64> {
+    pub fn first_position_holding(&self, key: Option<Value>, value: Option<Value>, from: u64) -> Option<u64> {
         let next = (key, from + 1);
-        let first = self.versions.before(&next).filter(|((own, _), _)| *own == key).and_then(|(_, first)| *first);
-        let later = self.versions.from(next).take_while(|((own, _), _)| *own == key);
-        let mut all = std::iter::once((from, first)).chain(later.map(|((_, position), held)| (*position, *held)));
-        all.find(|(_, held)| *held == value).map(|(position, _)| position)
+        let value_at_start = match self.versions.before(&next) {
+            Some(((version_key, _), version)) if *version_key == key => *version,
+            _ => None,
+        };
+        if value_at_start == value {
+            return Some(from);
+        }
+        let mut later_versions = self.versions.from(next).take_while(|((version_key, _), _)| *version_key == key);
+        later_versions.find(|(_, version)| **version == value).map(|((_, position), _)| *position)
     }
 }

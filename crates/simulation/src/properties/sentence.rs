@@ -1,21 +1,25 @@
-//! Sentences kept as data: they name nodes, commands and epochs by number, and become text when they are read.
+//! Messages about properties, stored as data and formatted on demand.
+//!
+//! The monitor knows values, clients and epochs (terms or ballots) only by number. It builds a [`Sentence`] from those
+//! numbers, and the caller later supplies the [`Words`] that turn them into text.
 
 use crate::english;
 use consensus_protocols::protocol::{ClientId, Command, NodeId, NodeSet, Value};
 use std::sync::Arc;
 
-/// How values, epochs and clients are written. The world knows the strings and its clients, the protocol its ballots.
+/// The formatters for a [`Sentence`]. The simulation supplies those for values and clients, and the protocol the one
+/// for epochs.
 pub struct Words<'a> {
-    /// A value's string.
+    /// Formats a value.
     pub value: &'a dyn Fn(Value) -> String,
-    /// An epoch as the protocol writes it ("7", or "3.1" for a ballot of node 1).
+    /// Formats an epoch in the protocol's notation ("7", or "3.1" for a ballot of node 1).
     pub epoch: &'a dyn Fn(u64) -> String,
-    /// A client with its article, as a sentence begins ("client b").
+    /// Formats a client as the subject of a sentence ("client b").
     pub client: &'a dyn Fn(ClientId) -> String,
 }
 
 impl<'a> Words<'a> {
-    /// Writes values by `value`, epochs and clients as plain numbers.
+    /// Creates formatters that use `value` for values, and plain numbers for epochs and clients.
     pub fn plain(value: &'a dyn Fn(Value) -> String) -> Self {
         Words { value, epoch: &|epoch| epoch.to_string(), client: &|client| format!("client {}", client.0) }
     }
@@ -26,25 +30,25 @@ impl<'a> Words<'a> {
 pub enum Part {
     /// Plain text, with the spaces around it.
     Text(&'static str),
-    /// A node.
+    /// A node, shown as "n0".
     Node(NodeId),
-    /// Several nodes.
+    /// A list of nodes, shown as "n0, n1 and n3".
     Nodes(NodeSet),
-    /// A client.
+    /// A client, formatted by [`Words::client`].
     Client(ClientId),
     /// The command of a client.
     Command(Command),
     /// A value alone; `None` is "nothing".
     Value(Option<Value>),
-    /// An epoch after the protocol's word for it ("term 3"). The word may be empty.
+    /// An epoch with a label, which may be empty ("term 3").
     Epoch(&'static str, u64),
-    /// A position, a count or an event after its word ("index 3"). The word may be empty.
+    /// A number with a label, which may be empty ("index 3").
     Number(&'static str, u64),
     /// A time or a duration in microseconds, written in milliseconds.
     Time(u64),
 }
 
-/// A sentence as data. Cloning it costs nothing.
+/// A message that has not been formatted yet. It is cheap to clone.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Sentence(Arc<[Part]>);
 
@@ -53,20 +57,16 @@ impl Sentence {
     pub fn new(template: &'static str, values: &[Part]) -> Self {
         let mut texts = template.split("{}");
         let first = texts.next().map(Part::Text);
-        Sentence(
-            first
-                .into_iter()
-                .chain(values.iter().zip(texts).flat_map(|(value, text)| [*value, Part::Text(text)]))
-                .collect(),
-        )
+        let rest = values.iter().zip(texts).flat_map(|(value, text)| [*value, Part::Text(text)]);
+        Sentence(first.into_iter().chain(rest).collect())
     }
 
-    /// Returns the sentence continued by another.
+    /// Returns this sentence with `more` appended.
     pub fn then(&self, more: &Sentence) -> Sentence {
         Sentence(self.0.iter().chain(&*more.0).copied().collect())
     }
 
-    /// Returns the text.
+    /// Formats the sentence as text.
     pub fn render(&self, words: &Words<'_>) -> String {
         let mut out = String::new();
         for part in &*self.0 {
@@ -76,34 +76,34 @@ impl Sentence {
                 Part::Nodes(nodes) => out.push_str(&names(*nodes)),
                 Part::Client(client) => out.push_str(&(words.client)(*client)),
                 Part::Command(command) if command.is_noop() => out.push_str("a no-op"),
-                Part::Command(command) => quoted(&mut out, &(words.value)(command.value)),
+                Part::Command(command) => push_command(&mut out, &(words.value)(command.value)),
                 Part::Value(None) => out.push_str("nothing"),
                 Part::Value(Some(value)) => out.push_str(&(words.value)(*value)),
-                Part::Epoch(word, epoch) => numbered(&mut out, word, &(words.epoch)(*epoch)),
-                Part::Number(word, number) => numbered(&mut out, word, &number.to_string()),
-                Part::Time(us) => time(&mut out, *us),
+                Part::Epoch(label, epoch) => push_labelled(&mut out, label, &(words.epoch)(*epoch)),
+                Part::Number(label, number) => push_labelled(&mut out, label, &number.to_string()),
+                Part::Time(us) => push_time(&mut out, *us),
             }
         }
         out
     }
 }
 
-/// Appends a command. One of several words, such as “write red”, stands in quotation marks, so that it reads as one.
-fn quoted(out: &mut String, command: &str) {
+/// Appends a command, in quotation marks if it has several words, such as “write red”.
+fn push_command(out: &mut String, command: &str) {
     out.extend(if command.contains(' ') { ["“", command, "”"] } else { ["", command, ""] });
 }
 
-/// Appends a number after its word.
-fn numbered(out: &mut String, word: &str, number: &str) {
-    out.push_str(word);
-    if !word.is_empty() {
+/// Appends a label and a number.
+fn push_labelled(out: &mut String, label: &str, number: &str) {
+    out.push_str(label);
+    if !label.is_empty() {
         out.push(' ');
     }
     out.push_str(number);
 }
 
 /// Appends a time in milliseconds with as many digits as it needs.
-fn time(out: &mut String, us: u64) {
+fn push_time(out: &mut String, us: u64) {
     out.push_str(&(us / 1000).to_string());
     if !us.is_multiple_of(1000) {
         let digits = format!("{:03}", us % 1000);
@@ -113,7 +113,7 @@ fn time(out: &mut String, us: u64) {
     out.push_str(" ms");
 }
 
-/// Names nodes: "n0, n1 and n3".
+/// Formats nodes as a list: "n0, n1 and n3".
 #[doc(hidden)]
 pub fn names(nodes: NodeSet) -> String {
     english::and(nodes.iter())
@@ -149,7 +149,7 @@ impl From<u64> for Part {
     }
 }
 
-/// `say!("{} delivered {}", node, command)`: a [`Sentence`] from a template and its values.
+/// Builds a [`Sentence`] from a template and its values: `say!("{} delivered {}", node, command)`.
 macro_rules! say {
     ($template:literal $(, $value:expr)* $(,)?) => {
         $crate::properties::sentence::Sentence::new($template, &[$($crate::properties::sentence::Part::from($value)),*])

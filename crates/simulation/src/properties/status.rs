@@ -1,34 +1,35 @@
-//! Properties as they stand at one moment of a run.
+//! The results of checking a run: the current status of each property, and the details of a violation.
 
 use super::observation::Moment;
 use super::sentence::Sentence;
 
-/// How a property stands.
+/// The status of a property at one point in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Status {
-    /// It has held so far. A liveness property: nothing is pending.
+    /// The property has held so far. For a liveness property, nothing is pending.
     Holds,
-    /// `event` has violated it.
+    /// The event with the number `event` violated the property.
     Violated { event: u32, why: String },
-    /// Liveness: something is pending and may still happen. Safety: a search has given up, see
-    /// [`Property::is_inconclusive`].
+    /// A liveness property is waiting for something that may still happen, or the check of a safety property has given
+    /// up (see [`Property::is_inconclusive`]).
     Pending { why: String },
-    /// Liveness: something is pending, and no progress is possible without a change.
+    /// A liveness property is waiting for something that cannot happen under the current conditions.
     Stalled { why: String },
-    /// The protocol does not promise it. The first counterexample, if the run has shown one: event and reason.
+    /// The protocol does not guarantee the property. `counterexample` holds the event number and description of its
+    /// first violation, if any.
     NotPromised { counterexample: Option<(u32, String)> },
 }
 
-/// A property and how it stands.
+/// A property with its current status.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Property {
     /// Its name, as in `ProtocolInfo::promises`.
     pub name: &'static str,
-    /// What it says and where it is written.
+    /// Its definition, followed by a citation.
     pub source: &'static str,
     /// Whether it is a liveness property.
     pub liveness: bool,
-    /// How it stands.
+    /// Whether it has held so far.
     pub status: Status,
 }
 
@@ -42,10 +43,10 @@ impl Property {
 /// A violation of a promised property.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Violation {
-    /// The property.
+    /// The name of the violated property.
     pub name: &'static str,
     /// The event that violated it, and when.
     pub moment: Moment,
-    /// What happened.
+    /// A description of the violation.
     pub why: Sentence,
 }

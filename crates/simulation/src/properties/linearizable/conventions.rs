@@ -1,131 +1,158 @@
-//! The conventions on which a verdict rests. A file does not state them, and the system under test may have others.
+//! Reports the conventions that a linearizability verdict depends on, such as "registers start empty".
+//!
+//! A history file does not state its conventions, and the system under test may follow different ones.
 
 use super::history::{Action, Datum, End, History, NULL, Operation, ValueId};
 use super::register::{ExplanationBudget, RegisterHistory};
-use super::search::Found;
+use super::search::SearchResult;
 use super::sources::{Source, observed};
 use super::{Conflict, Witness, why};
 use indexmap::IndexSet;
 
-/// The number of other first values that are tried for a conflict.
-const FIRST_VALUES: usize = 4;
+/// The maximum number of alternative initial values that are tried for a conflict.
+const MAX_INITIAL_VALUES: usize = 4;
 
-/// Returns a sentence for each convention without which the verdict with this witness could be another. The reason of a
-/// conflict itself says whether it rests on the first value of its register.
+/// Returns a note for each convention that may have affected the verdict with this witness. Whether a conflict depends
+/// on the register's initial value is stated in the conflict's own explanation instead.
 pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
     let mut notes: Vec<String> = history.order_notice.iter().cloned().collect();
-    notes.extend(history.readings.iter().map(|reading| (*reading).to_owned()));
+    notes.extend(history.conventions.iter().map(|convention| (*convention).to_owned()));
     notes.extend(history.ignored_fields.clone());
     if history.initial != NULL {
         notes.push(format!("every register is assumed to start with {}", why::value(history, history.initial)));
     }
-    let among = |ids: &[u32], test: fn(&Operation) -> bool| {
-        ids.iter().filter_map(|id| history.operations.get(*id as usize)).any(test)
-    };
-    let conventions: &[(bool, &str)] = match witness {
-        Witness::Linearization(order) => &[
-            (
-                history.initial == NULL && among(order, |operation| matches!(operation.action, Action::ReadBlank(_))),
-                "a get that returns \"\" is assumed to match a key that was never written",
-            ),
-            (
-                among(order, |operation| operation.end == End::Open),
-                "an operation whose outcome is unknown may take effect at any time after its invocation",
-            ),
-            (
-                history
-                    .operations
-                    .iter()
-                    .any(|operation| matches!((operation.action, operation.end), (Action::Cas { .. }, End::Fail(_)))),
-                "a cas that fails is assumed to say nothing about the value of its register",
-            ),
-        ],
-        Witness::Conflict(conflict) => &[(
-            rests_on_failure(history, conflict),
-            "an operation that fails is assumed to have had no effect; one that timed out needs the type info",
-        )],
-        Witness::Unsettled { .. } => &[],
-    };
-    notes.extend(conventions.iter().filter(|(applies, _)| *applies).map(|(_, sentence)| (*sentence).to_owned()));
+    match witness {
+        Witness::Linearization(order) => {
+            notes.extend(linearization_notes(history, order).into_iter().map(str::to_owned))
+        }
+        Witness::Conflict(conflict) if depends_on_failure(history, conflict) => {
+            let note =
+                "an operation that fails is assumed to have had no effect; one that timed out needs the type info";
+            notes.push(note.to_owned());
+        }
+        Witness::Conflict(_) | Witness::Unsettled { .. } => {}
+    }
     notes
 }
 
-/// Returns the completions of the operations of `conflict` on the last line of its prefix, as ascending (position, operation).
+/// Returns the conventions that the linearization `order` relies on.
+fn linearization_notes(history: &History, order: &[u32]) -> Vec<&'static str> {
+    let linearized = || order.iter().filter_map(|id| history.operations.get(*id as usize));
+    let mut notes = Vec::new();
+    if history.initial == NULL && linearized().any(|operation| matches!(operation.action, Action::ReadBlank(_))) {
+        notes.push("a get that returns \"\" is assumed to match a key that was never written");
+    }
+    if linearized().any(|operation| operation.end == End::Open) {
+        notes.push("an operation whose outcome is unknown may take effect at any time after its invocation");
+    }
+    let is_failed_cas =
+        |operation: &Operation| matches!((operation.action, operation.end), (Action::Cas { .. }, End::Fail(_)));
+    if history.operations.iter().any(is_failed_cas) {
+        notes.push("a cas that fails is assumed to say nothing about the value of its register");
+    }
+    notes
+}
+
+/// Returns the operations of `conflict` that complete on the last line of its prefix, as sorted pairs of the
+/// completion's position in the history and the operation's id.
 pub(super) fn ends_on_last_line(history: &History, conflict: &Conflict) -> Vec<(u32, u32)> {
     let end = |id: &u32| Some((history.operations.get(*id as usize)?.end.position()?, *id));
-    let mut ends: Vec<_> =
-        conflict.operations.iter().filter_map(end).filter(|(at, _)| history.line(*at) == conflict.prefix).collect();
+    let mut ends: Vec<_> = conflict
+        .operations
+        .iter()
+        .filter_map(end)
+        .filter(|(position, _)| history.line(*position) == conflict.prefix)
+        .collect();
     ends.sort_unstable();
     ends
 }
 
-/// Returns whether an operation of `conflict` fails within its prefix. A later failure has no part in it.
-fn rests_on_failure(history: &History, conflict: &Conflict) -> bool {
-    let until = ends_on_last_line(history, conflict).last().map_or(0, |(at, _)| *at);
+/// Returns whether an operation of `conflict` fails within its prefix. Later failures cannot affect the conflict.
+fn depends_on_failure(history: &History, conflict: &Conflict) -> bool {
+    let until = ends_on_last_line(history, conflict).last().map_or(0, |(position, _)| *position);
     let mut operations = conflict.operations.iter().filter_map(|id| history.operations.get(*id as usize));
-    operations.any(|operation| matches!(operation.end, End::Fail(at) if at <= until))
+    operations.any(|operation| matches!(operation.end, End::Fail(position) if position <= until))
 }
 
-/// Returns the end of the reason for a conflict in `part`, if it rests on the first value of the registers or may do so.
-/// `registers` has the operations on each register, and `core` those in conflict. Another first value is suggested only if
-/// the rest of the history is not known to contradict it.
-pub(super) fn first_value(
-    part: &RegisterHistory<'_>,
+/// Returns a clause to append to the explanation of a conflict, if the conflict may depend on the initial value.
+///
+/// `registers` lists the operations on each register, and `core` those in conflict. A different initial value is
+/// suggested only if the rest of the history is not known to contradict it.
+pub(super) fn initial_value_clause(
+    register: &RegisterHistory<'_>,
     registers: &[Vec<u32>],
     core: &[u32],
     sources: &[Source],
-    steps: &mut ExplanationBudget,
+    budget: &mut ExplanationBudget,
 ) -> Option<String> {
-    let history = part.history;
-    let start = match history.initial {
+    let history = register.history;
+    let assumption = match history.initial {
         NULL => "registers are assumed to start empty".to_owned(),
         initial => format!("registers are assumed to start with {}", why::value(history, initial)),
     };
+    // If the conflict is a single `cas` that did not find the initial value, any other initial value may resolve it.
     let mut may_matter = matches!(core, [only] if matches!(history.operations[*only as usize].action,
-        Action::Cas { old, took: false, .. } if old == history.initial));
+        Action::Cas { old, swapped: false, .. } if old == history.initial));
     let mut refuted = None;
-    for value in plausible_first_values(part, core, sources).into_iter().take(FIRST_VALUES) {
-        match part.search_from(value, &[], steps) {
-            Found::Order(_) => {}
-            Found::Unsettled => {
+    for value in plausible_initial_values(register, core, sources).into_iter().take(MAX_INITIAL_VALUES) {
+        match register.search_from(value, &[], budget) {
+            SearchResult::Order(_) => {}
+            SearchResult::Inconclusive => {
                 may_matter = true;
                 continue;
             }
-            Found::Nothing { .. } => continue,
+            SearchResult::NotLinearizable { .. } => continue,
         }
-        let shown = why::value(history, value);
-        let mut is_linearizable = |until| {
-            let mut is_settled = true;
-            for members in registers {
-                match (RegisterHistory { history, members, until }).search_from(value, &[], steps) {
-                    Found::Order(_) => {}
-                    Found::Unsettled => is_settled = false,
-                    Found::Nothing { .. } => return Some(false),
-                }
-            }
-            is_settled.then_some(true)
-        };
-        match (is_linearizable(part.until), is_linearizable(u32::MAX)) {
-            (Some(false), _) | (_, Some(false)) => refuted = refuted.or(Some(shown)),
+        let value_text = why::value(history, value);
+        let prefix_verdict = is_linearizable_from(history, registers, value, register.until, budget);
+        let full_verdict = is_linearizable_from(history, registers, value, u32::MAX, budget);
+        match (prefix_verdict, full_verdict) {
+            (Some(false), _) | (_, Some(false)) => refuted = refuted.or(Some(value_text)),
             (None, None) => may_matter = true,
-            _ => return Some(format!("; {start}, and a first value of {shown} would explain the history up to there")),
+            _ => {
+                return Some(format!(
+                    "; {assumption}, and a first value of {value_text} would explain the history up to there"
+                ));
+            }
         }
     }
-    let futile =
-        refuted.map(|value| format!("; even if registers start with {value}, the history is not linearizable"));
-    may_matter.then(|| format!("; {start}")).or(futile)
+    if may_matter {
+        return Some(format!("; {assumption}"));
+    }
+    refuted.map(|value| format!("; even if registers start with {value}, the history is not linearizable"))
 }
 
-/// Returns the values that `core` has seen and that a register may have had from the start: those that no write explains, and
-/// the usual defaults.
-fn plausible_first_values(part: &RegisterHistory<'_>, core: &[u32], sources: &[Source]) -> IndexSet<ValueId> {
-    let history = part.history;
+/// Returns whether the history up to position `until` is linearizable if every register starts with `initial`, or
+/// `None` if the budget runs out.
+fn is_linearizable_from(
+    history: &History,
+    registers: &[Vec<u32>],
+    initial: ValueId,
+    until: u32,
+    budget: &mut ExplanationBudget,
+) -> Option<bool> {
+    let mut verdict = Some(true);
+    for operation_ids in registers {
+        let register = RegisterHistory { history, operation_ids, until };
+        match register.search_from(initial, &[], budget) {
+            SearchResult::Order(_) => {}
+            SearchResult::Inconclusive => verdict = None,
+            SearchResult::NotLinearizable { .. } => return Some(false),
+        }
+    }
+    verdict
+}
+
+/// Returns the candidates for the initial value: each value observed in `core` that no write explains or that is a
+/// common default (`""`, 0 or `false`).
+fn plausible_initial_values(register: &RegisterHistory<'_>, core: &[u32], sources: &[Source]) -> IndexSet<ValueId> {
+    let history = register.history;
     let is_default = |value: ValueId| {
-        history.is_blank(value) || matches!(history.values[value as usize], Datum::Integer(0) | Datum::Flag(false))
+        history.is_blank(value) || matches!(history.values[value as usize], Datum::Integer(0) | Datum::Bool(false))
     };
     let plausible = |id: &u32| {
         let value = observed(history.operations[*id as usize].action)?;
-        let is_written = sources.iter().any(|source| source.reader == *id && !part.has_failed(source.write));
+        let is_written = sources.iter().any(|source| source.reader == *id && !register.has_failed(source.write));
         (value != history.initial && (!is_written || is_default(value))).then_some(value)
     };
     core.iter().filter_map(plausible).collect()

@@ -1,4 +1,7 @@
-//! A history: the invocations of clients and their completions, in real-time order.
+//! Stores a client history: the invocations and completions of operations on registers, in real-time order.
+//!
+//! An *entry* is one invocation or completion, and its *position* is its number in that order, starting at 1.
+//! [`History`] validates the entries, pairs them into operations, and interns their keys and values.
 
 use indexmap::IndexMap;
 use serde::{Deserialize, Deserializer};
@@ -17,21 +20,21 @@ pub enum Notation {
     Columns,
 }
 
-/// The highest number of bytes in a history. A million operations of the usual length fit.
+/// The maximum size of a history in bytes, enough for a million operations of typical length.
 pub const MAX_BYTES: usize = 128 << 20;
-/// The highest number of operations in a history.
+/// The maximum number of operations in a history.
 pub const MAX_OPERATIONS: usize = 1_000_000;
-/// The highest number of lines in a history, empty ones included.
+/// The maximum number of lines in a history, including empty ones.
 pub const MAX_LINES: usize = 4_000_000;
-/// The highest number of bytes in an entry.
+/// The maximum size of an entry in bytes.
 pub const MAX_LINE_BYTES: usize = 64 * 1024;
 
-/// The end of a sentence that refuses another data type.
+/// The end of each error message about an unsupported data type.
 pub(super) const ONLY_REGISTERS: &str = "this data type is not supported, only registers are";
 
 const CAS_FORMS: &str = "a cas needs [old, new] as its value, or [key [old new]] with a key";
 
-/// What a line says about an operation.
+/// The type of an entry: an invocation, or one of three kinds of completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
 #[serde(rename_all = "lowercase")]
 pub enum Kind {
@@ -63,13 +66,13 @@ pub enum Function {
     Append,
 }
 
-/// One line of the file.
+/// An invocation or a completion, usually one line of the file.
 #[derive(Clone, Debug, PartialEq, Deserialize)]
 #[serde(deny_unknown_fields)]
 pub struct Entry {
     /// The client. A process has at most one open operation.
     pub process: u64,
-    /// What the line says about the operation.
+    /// Whether the entry invokes or completes the operation.
     #[serde(rename = "type")]
     pub kind: Kind,
     /// The function. Optional in a completion.
@@ -86,22 +89,23 @@ pub struct Entry {
     pub result: Option<bool>,
 }
 
+/// Deserializes a field that is present as `Some`, so that an explicit `null` differs from a missing field.
 pub(super) fn present<'de, D: Deserializer<'de>>(deserializer: D) -> Result<Option<Json>, D::Error> {
     Json::deserialize(deserializer).map(Some)
 }
 
-/// The value of a register: null, a truth value, an integer or a string.
+/// The value of a register.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) enum Datum {
     Null,
-    Flag(bool),
+    Bool(bool),
     Integer(i128),
     Text(Arc<str>),
 }
 
-/// The number of a [`Datum`] in the history. Equal values have equal numbers.
+/// The index of an interned [`Datum`]. Equal values have equal ids.
 pub(super) type ValueId = u32;
-/// The number of null.
+/// The id of [`Datum::Null`].
 pub(super) const NULL: ValueId = 0;
 
 /// The action of an operation on its register, with its result if that is known.
@@ -113,13 +117,13 @@ pub(super) enum Action {
     ReadBlank(ValueId),
     /// Wrote this value.
     Write(ValueId),
-    /// Found `old` and wrote `new` (`took`), or found something else.
-    Cas { old: ValueId, new: ValueId, took: bool },
+    /// Replaced `old` with `new` if `swapped` is true, and otherwise found a value other than `old`.
+    Cas { old: ValueId, new: ValueId, swapped: bool },
     /// Appended this string.
     Append(ValueId),
 }
 
-/// The end of an operation, with its position.
+/// The outcome of an operation, with the position of its completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum End {
     Ok(u32),
@@ -137,13 +141,14 @@ impl End {
     }
 }
 
-/// One operation. Positions count the entries of the clients from 1. An open or failed read keeps `Read(NULL)`, which has no meaning.
+/// An invocation paired with its outcome. An open or failed read has the placeholder action `Read(NULL)`.
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Operation {
     pub process: u64,
     pub key: u32,
     pub function: Function,
     pub action: Action,
+    /// The position of the invocation.
     pub invoked: u32,
     pub end: End,
 }
@@ -156,58 +161,60 @@ pub struct History {
     pub(super) keys: Vec<Option<String>>,
     pub(super) values: Arc<Vec<Datum>>,
     pub(super) notation: Notation,
-    /// The first value of every register.
+    /// The initial value of every register.
     pub(super) initial: ValueId,
-    /// Whether the file has one entry for each operation, which stands for two here.
+    /// Whether each record in the file holds a whole operation, which the parser has split into two entries.
     pub(super) whole_operations: bool,
-    /// The conventions by which the reader has interpreted the file.
-    pub(super) readings: Vec<&'static str>,
+    /// The conventions that the parser applied to interpret the file.
+    pub(super) conventions: Vec<&'static str>,
     pub(super) order_notice: Option<String>,
-    /// The note on the fields of the file that the reader does not know.
+    /// A note that lists the unknown fields in the file.
     pub(super) ignored_fields: Option<String>,
     /// The line of each entry, in the order of the file.
     lines: Vec<u32>,
-    /// For each position, the entry's index in `lines`. It is empty if the file has the order of time.
-    in_file: Vec<usize>,
+    /// For each position, the entry's index in `lines`. Empty unless the entries have been reordered.
+    file_indices: Vec<usize>,
     value_ids: IndexMap<Datum, ValueId>,
     key_ids: IndexMap<Option<String>, u32>,
+    /// For each process, the id of the operation that it has invoked but not completed.
     open: IndexMap<u64, u32>,
 }
 
 impl History {
-    pub(super) fn written_in(notation: Notation) -> History {
+    pub(super) fn with_notation(notation: Notation) -> History {
         History { notation, ..History::default() }
     }
 
-    pub(super) fn start_with(&mut self, initial: Json) -> Result<(), String> {
+    pub(super) fn set_initial(&mut self, initial: Json) -> Result<(), String> {
         if !initial.is_null() {
-            self.initial = self.value(initial)?;
+            self.initial = self.intern_value(initial)?;
         }
         Ok(())
     }
 
-    /// Puts the entries into another order, which lists their indices from 0.
+    /// Reorders the entries. `order` lists their zero-based indices in the new order.
     pub(super) fn reorder(&mut self, order: &[usize]) {
         let mut positions = vec![0; order.len()];
         for (position, entry) in (1..).zip(order) {
             positions[*entry] = position;
         }
-        let moved = |position: u32| positions[position as usize - 1];
+        let new_position = |position: u32| positions[position as usize - 1];
         for operation in &mut self.operations {
-            operation.invoked = moved(operation.invoked);
+            operation.invoked = new_position(operation.invoked);
             if let End::Ok(position) | End::Fail(position) = &mut operation.end {
-                *position = moved(*position);
+                *position = new_position(*position);
             }
         }
+        // Sorting changes the operations' ids, so the open operations are looked up again by their invocations.
         let open: Vec<u32> = self.open.values().map(|id| self.operations[*id as usize].invoked).collect();
         self.operations.sort_by_key(|operation| operation.invoked);
         for (id, invoked) in self.open.values_mut().zip(open) {
             *id = self.operations.partition_point(|operation| operation.invoked < invoked) as u32;
         }
-        self.in_file = order.to_vec();
+        self.file_indices = order.to_vec();
     }
 
-    /// Returns a sentence if the entries of the file are not in the order of their times. It says which order counts.
+    /// Returns a notice if the file is not sorted by timestamp. The notice says which of the two orders is used.
     pub fn order_notice(&self) -> Option<&str> {
         self.order_notice.as_deref()
     }
@@ -215,7 +222,7 @@ impl History {
     /// Adds the next line. An error is one sentence that names the line, and leaves the history unchanged.
     pub fn push(&mut self, entry: Entry) -> Result<(), String> {
         let line = self.lines.last().map_or(1, |last| last + 1);
-        self.push_at(line, entry).map_err(|sentence| format!("line {line}: {sentence}"))
+        self.push_at(line, entry).map_err(|message| format!("line {line}: {message}"))
     }
 
     pub(super) fn push_at(&mut self, line: u32, entry: Entry) -> Result<(), String> {
@@ -230,23 +237,23 @@ impl History {
 
     /// Returns the line on which the entry at `position` begins, or 0 if there is no such entry.
     pub fn line(&self, position: u32) -> u32 {
-        self.lines.get(self.place_in_file(position)).copied().unwrap_or(0)
+        self.lines.get(self.index_in_file(position)).copied().unwrap_or(0)
     }
 
-    fn place_in_file(&self, position: u32) -> usize {
+    fn index_in_file(&self, position: u32) -> usize {
         let index = (position as usize).wrapping_sub(1);
-        self.in_file.get(index).copied().unwrap_or(index)
+        self.file_indices.get(index).copied().unwrap_or(index)
     }
 
     /// Names the entry at `position`: "line 7", or "line 1, entry 7" if it shares its line with others.
     pub(super) fn location(&self, position: u32) -> String {
         let line = self.line(position);
         let first = self.lines.partition_point(|other| *other < line);
-        let step = if self.whole_operations { 2 } else { 1 };
-        if self.lines.get(first + step) != Some(&line) {
+        let entries_per_record = if self.whole_operations { 2 } else { 1 };
+        if self.lines.get(first + entries_per_record) != Some(&line) {
             return format!("line {line}");
         }
-        format!("line {line}, entry {}", (self.place_in_file(position) - first) / step + 1)
+        format!("line {line}, entry {}", (self.index_in_file(position) - first) / entries_per_record + 1)
     }
 
     pub(super) fn is_blank(&self, value: ValueId) -> bool {
@@ -266,15 +273,15 @@ impl History {
             return Err("result belongs to the completion of a cas".into());
         }
         let function = entry.f.ok_or("an invoke names its f")?;
-        let action = self.asked(function, entry.value)?;
-        let key = self.key(entry.key);
+        let action = self.invoked_action(function, entry.value)?;
+        let key = self.intern_key(entry.key);
         self.open.insert(process, self.operations.len() as u32);
         self.operations.push(Operation { process, key, function, action, invoked: position, end: End::Open });
         Ok(())
     }
 
     /// Returns the action of an invocation, without its result.
-    fn asked(&mut self, function: Function, value: Option<Json>) -> Result<Action, String> {
+    fn invoked_action(&mut self, function: Function, value: Option<Json>) -> Result<Action, String> {
         match function {
             Function::Read | Function::Get => match value {
                 None | Some(Json::Null) => Ok(Action::Read(NULL)),
@@ -282,16 +289,16 @@ impl History {
             },
             Function::Write | Function::Put => {
                 let value = value.ok_or("a write needs the value that it writes")?;
-                Ok(Action::Write(self.value(value)?))
+                Ok(Action::Write(self.intern_value(value)?))
             }
             Function::Append => match value {
-                Some(Json::String(text)) => Ok(Action::Append(self.value(Json::String(text))?)),
+                Some(Json::String(text)) => Ok(Action::Append(self.intern_value(Json::String(text))?)),
                 _ => Err(format!("an append needs a string as its value, or it appends to a list; {ONLY_REGISTERS}")),
             },
             Function::Cas => match value {
                 Some(Json::Array(pair)) => {
                     let [old, new] = <[Json; 2]>::try_from(pair).map_err(|_| CAS_FORMS)?;
-                    Ok(Action::Cas { old: self.value(old)?, new: self.value(new)?, took: true })
+                    Ok(Action::Cas { old: self.intern_value(old)?, new: self.intern_value(new)?, swapped: true })
                 }
                 _ => Err(CAS_FORMS.into()),
             },
@@ -323,7 +330,8 @@ impl History {
         let mut action = operation.action;
         match (&mut action, entry.kind) {
             (Action::Read(returned), Kind::Ok) => {
-                *returned = self.value(entry.value.ok_or("a read completes with the value that it returned")?)?;
+                *returned =
+                    self.intern_value(entry.value.ok_or("a read completes with the value that it returned")?)?;
                 let is_porcupine = self.notation != Notation::Json || self.whole_operations;
                 if operation.function == Function::Get && is_porcupine && self.is_blank(*returned) {
                     action = Action::ReadBlank(*returned);
@@ -332,7 +340,7 @@ impl History {
             (Action::Read(_), _) => {}
             (written, _) => {
                 if !matches!(entry.value, None | Some(Json::Null))
-                    && self.asked(operation.function, entry.value)? != *written
+                    && self.invoked_action(operation.function, entry.value)? != *written
                 {
                     return Err(format!(
                         "completes with a different value than was invoked in {}",
@@ -341,8 +349,8 @@ impl History {
                 }
             }
         }
-        if let (Action::Cas { took, .. }, Some(result)) = (&mut action, entry.result) {
-            *took = result;
+        if let (Action::Cas { swapped, .. }, Some(result)) = (&mut action, entry.result) {
+            *swapped = result;
         }
         let end = match entry.kind {
             Kind::Ok => End::Ok(position),
@@ -354,7 +362,7 @@ impl History {
         Ok(())
     }
 
-    fn key(&mut self, key: Option<String>) -> u32 {
+    fn intern_key(&mut self, key: Option<String>) -> u32 {
         if let Some(&id) = self.key_ids.get(&key) {
             return id;
         }
@@ -364,17 +372,17 @@ impl History {
         id
     }
 
-    fn value(&mut self, value: Json) -> Result<ValueId, String> {
+    fn intern_value(&mut self, value: Json) -> Result<ValueId, String> {
         if self.values.is_empty() {
             Arc::make_mut(&mut self.values).push(Datum::Null);
             self.value_ids.insert(Datum::Null, NULL);
         }
-        let integer = |n: &serde_json::Number| {
-            n.as_i128().or_else(|| n.to_string().strip_suffix(".0")?.parse::<i32>().ok().map(i128::from))
+        let integer = |number: &serde_json::Number| {
+            number.as_i128().or_else(|| number.to_string().strip_suffix(".0")?.parse::<i32>().ok().map(i128::from))
         };
         let datum = match value {
             Json::Null => return Ok(NULL),
-            Json::Bool(flag) => Datum::Flag(flag),
+            Json::Bool(flag) => Datum::Bool(flag),
             Json::Number(number) => Datum::Integer(integer(&number).ok_or("a number is an integer of 64 bits")?),
             Json::String(text) => Datum::Text(text.into()),
             Json::Array(_) | Json::Object(_) => {

@@ -1,33 +1,38 @@
-//! Judges a history in two parts: the verdict, in slices, and then its explanation.
+//! Runs the linearizability check of a history, one register at a time.
+//!
+//! The search for the verdict is incremental, so that a caller can show progress. Explaining a negative verdict takes
+//! further searches, which have their own budget.
 
 use super::history::History;
-use super::register::{ExplanationBudget, FIRST_WRITE, RegisterHistory};
-use super::search::{Found, RegisterSearch};
+use super::register::{ExplanationBudget, INITIAL_WRITE, RegisterHistory};
+use super::search::{RegisterSearch, SearchResult};
 use super::{Conflict, Verdict, Witness, conventions, sources, why};
 use std::borrow::Borrow;
 
-/// One search for an explanation may take this many times the steps in which the verdict was found, and at least
-/// `ATTEMPT_STEPS`.
+/// One search for an explanation may take this many times the steps that the verdict took.
 const ATTEMPT_FACTOR: u64 = 4;
-const ATTEMPT_STEPS: u64 = 1_000_000;
-/// All searches for an explanation may take the steps of this many attempts, and at most `EXPLANATION_STEPS`.
+const MIN_ATTEMPT_STEPS: u64 = 1_000_000;
+/// An explanation budget covers this many full-length searches, up to `MAX_EXPLANATION_STEPS`.
 const ATTEMPTS: u64 = 20;
-const EXPLANATION_STEPS: u64 = 200_000_000;
+const MAX_EXPLANATION_STEPS: u64 = 200_000_000;
+/// Even a history without any concurrency takes some steps for each operation.
+const MIN_STEPS_PER_OPERATION: u64 = 16;
 
-/// How far a [`Judge`] has come.
+/// The progress of a [`Judge`].
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
 pub struct Progress {
     /// The number of operations in the history.
     pub operations: u32,
-    /// The number of operations that the search has got past.
+    /// The number of operations that the search has covered.
     pub passed: u32,
-    /// The steps so far.
+    /// The number of steps taken so far.
     pub steps: u64,
-    /// The steps after which the search is inconclusive.
+    /// The step limit, at which the search gives up.
     pub most_steps: u64,
 }
 
-/// A register without a linearization. Before the position `from` it has one, and at `hint` it probably has none.
+/// A register that is not linearizable. Its history is linearizable before position `from`, and probably stops being so
+/// at position `hint`.
 #[derive(Clone, Copy)]
 struct Refuted {
     key: usize,
@@ -39,10 +44,12 @@ struct Refuted {
 pub struct Judge<H> {
     history: H,
     /// The operations on each register.
-    members: Vec<Vec<u32>>,
-    /// The registers without a linearization so far. The last one is searched next.
+    operation_ids: Vec<Vec<u32>>,
+    /// The registers that have not been linearized yet. The last one is searched next.
     waiting: Vec<usize>,
+    /// The suspended search of the last register in `waiting`.
     search: Option<RegisterSearch>,
+    /// The linearizations of the finished registers.
     orders: Vec<Vec<u32>>,
     refuted: Option<Refuted>,
     progress: Progress,
@@ -52,55 +59,57 @@ impl<H: Borrow<History>> Judge<H> {
     /// Prepares a search of at most `steps` steps. A stale read is found at once.
     pub fn new(history: H, steps: u64) -> Self {
         let History { operations, keys, .. } = history.borrow();
-        let mut members = vec![Vec::new(); keys.len()];
+        let mut operation_ids = vec![Vec::new(); keys.len()];
         for (id, operation) in (0..).zip(operations) {
-            members[operation.key as usize].push(id);
+            operation_ids[operation.key as usize].push(id);
         }
         // Small registers first, so that a hard one leaves only harder ones unsettled.
         let mut waiting: Vec<usize> = (0..keys.len()).collect();
-        waiting.sort_by_key(|key| std::cmp::Reverse((members[*key].len(), *key)));
+        waiting.sort_by_key(|key| std::cmp::Reverse((operation_ids[*key].len(), *key)));
         let progress = Progress { operations: operations.len() as u32, most_steps: steps, ..Progress::default() };
-        let mut judge = Judge { history, members, waiting, search: None, orders: Vec::new(), refuted: None, progress };
+        let mut judge =
+            Judge { history, operation_ids, waiting, search: None, orders: Vec::new(), refuted: None, progress };
         let stale = |key| Some(Refuted { key, from: 0, hint: judge.register(key, u32::MAX).stale_read()?.returned });
-        judge.refuted = (0..judge.members.len()).filter_map(stale).min_by_key(|refuted| refuted.hint);
+        judge.refuted = (0..judge.operation_ids.len()).filter_map(stale).min_by_key(|refuted| refuted.hint);
         judge
     }
 
-    /// Returns the history.
+    /// Returns the history that is being checked.
     pub fn history(&self) -> &History {
         self.history.borrow()
     }
 
     /// Searches for about `steps` more steps. Returns whether there is more to do before the verdict is known.
     pub fn run(&mut self, steps: u64) -> bool {
-        let mut slice = steps.max(1).min(self.progress.most_steps - self.progress.steps);
-        while let (Some(&key), None, 1..) = (self.waiting.last(), self.refuted, slice) {
+        let mut steps_left = steps.max(1).min(self.progress.most_steps - self.progress.steps);
+        while steps_left > 0 && self.refuted.is_none() {
+            let Some(&key) = self.waiting.last() else { break };
             let mut search = self.search.take().unwrap_or_else(|| {
                 RegisterSearch::new(&self.register(key, u32::MAX).calls(&[]), self.history().values.clone())
             });
-            let before = slice;
-            match search.run(&mut slice) {
-                Found::Order(mut order) => {
-                    order.retain(|id| *id != FIRST_WRITE);
+            let before = steps_left;
+            match search.run(&mut steps_left) {
+                SearchResult::Order(mut order) => {
+                    order.retain(|id| *id != INITIAL_WRITE);
                     self.orders.push(order);
-                    self.progress.passed += self.members[key].len() as u32;
+                    self.progress.passed += self.operation_ids[key].len() as u32;
                     self.waiting.pop();
                 }
-                Found::Nothing { from, hint } => self.refuted = Some(Refuted { key, from, hint }),
-                Found::Unsettled => self.search = Some(search),
+                SearchResult::NotLinearizable { from, hint } => self.refuted = Some(Refuted { key, from, hint }),
+                SearchResult::Inconclusive => self.search = Some(search),
             }
-            self.progress.steps += before - slice;
+            self.progress.steps += before - steps_left;
         }
         self.linearizable().is_none() && self.progress.steps < self.progress.most_steps
     }
 
     /// Returns how far the search has come.
     pub fn progress(&self) -> Progress {
-        let within = self.search.as_ref().zip(self.waiting.last()).map_or(0, |(search, key)| {
+        let passed_in_current = self.search.as_ref().zip(self.waiting.last()).map_or(0, |(search, key)| {
             let invoked = |id: &u32| self.history().operations[*id as usize].invoked;
-            self.members[*key].partition_point(|id| invoked(id) < search.deepest())
+            self.operation_ids[*key].partition_point(|id| invoked(id) < search.deepest())
         });
-        Progress { passed: self.progress.passed + within as u32, ..self.progress }
+        Progress { passed: self.progress.passed + passed_in_current as u32, ..self.progress }
     }
 
     /// Returns whether the history is linearizable, or `None` if that is not known.
@@ -120,13 +129,15 @@ impl<H: Borrow<History>> Judge<H> {
         Verdict { linearizable: self.linearizable(), operations: self.progress.operations, witness }
     }
 
-    /// Returns the operations on the register of `conflict` in an order that explains all of them but the last one. The
-    /// order is empty if the search for it takes too long.
+    /// Returns a linearization of the conflicting register up to the conflict, followed by the operation that cannot be
+    /// linearized. Returns an empty list if the search takes too long.
     pub fn best_order(&self, conflict: &Conflict) -> Vec<u32> {
-        let Some((part, last)) = self.prefix(conflict) else { return Vec::new() };
-        let before = RegisterHistory { until: part.until - 1, ..part };
-        let Found::Order(mut order) = before.search(&[], &mut self.explanation_budget()) else { return Vec::new() };
-        order.retain(|id| *id != last && *id != FIRST_WRITE);
+        let Some((register, last)) = self.prefix(conflict) else { return Vec::new() };
+        let before = RegisterHistory { until: register.until - 1, ..register };
+        let SearchResult::Order(mut order) = before.search(&[], &mut self.explanation_budget()) else {
+            return Vec::new();
+        };
+        order.retain(|id| *id != last && *id != INITIAL_WRITE);
         order.push(last);
         order
     }
@@ -134,50 +145,59 @@ impl<H: Borrow<History>> Judge<H> {
     /// Returns the operations of `conflict` without those that are pending at the end of its prefix.
     #[doc(hidden)]
     pub fn completed(&self, conflict: &Conflict) -> Vec<u32> {
-        let Some((part, _)) = self.prefix(conflict) else { return Vec::new() };
-        conflict.operations.iter().copied().filter(|id| part.ends_at(*id).is_some()).collect()
+        let Some((register, _)) = self.prefix(conflict) else { return Vec::new() };
+        conflict.operations.iter().copied().filter(|id| register.ends_at(*id).is_some()).collect()
     }
 
     /// Returns the register of `conflict` up to the end of its prefix, and the operation that completes there.
     fn prefix(&self, conflict: &Conflict) -> Option<(RegisterHistory<'_>, u32)> {
         let history = self.history();
         let ends = conventions::ends_on_last_line(history, conflict);
-        let parts = ends.iter().map(|&(at, id)| (self.register(history.operations[id as usize].key as usize, at), id));
-        // Several entries can share a line.
-        let mut steps = self.explanation_budget();
-        let mut earlier = parts.clone().take(ends.len().saturating_sub(1));
-        earlier.find(|(part, _)| part.conflicts(&[], &mut steps)).or_else(|| parts.clone().next_back())
+        let prefixes =
+            ends.iter().map(|&(at, id)| (self.register(history.operations[id as usize].key as usize, at), id));
+        // Several entries can share the last line. The prefix ends at the first of them that causes a conflict.
+        let mut budget = self.explanation_budget();
+        let mut earlier = prefixes.clone().take(ends.len().saturating_sub(1));
+        earlier.find(|(register, _)| register.conflicts(&[], &mut budget)).or_else(|| prefixes.clone().next_back())
     }
 
     fn register(&self, key: usize, until: u32) -> RegisterHistory<'_> {
-        RegisterHistory { history: self.history(), members: &self.members[key], until }
+        RegisterHistory { history: self.history(), operation_ids: &self.operation_ids[key], until }
     }
 
     fn explanation_budget(&self) -> ExplanationBudget {
-        // Even a history without any concurrency takes some steps for each operation.
-        let steps = self.progress.steps.max(16 * u64::from(self.progress.operations));
-        let attempt = steps.saturating_mul(ATTEMPT_FACTOR).max(ATTEMPT_STEPS);
-        ExplanationBudget { attempt, left: attempt.saturating_mul(ATTEMPTS).min(EXPLANATION_STEPS) }
+        let steps = self.progress.steps.max(MIN_STEPS_PER_OPERATION * u64::from(self.progress.operations));
+        let attempt = steps.saturating_mul(ATTEMPT_FACTOR).max(MIN_ATTEMPT_STEPS);
+        ExplanationBudget { attempt, remaining: attempt.saturating_mul(ATTEMPTS).min(MAX_EXPLANATION_STEPS) }
     }
 
+    /// Finds the earliest conflict among all registers, minimises it and describes it.
     fn conflict(&self, Refuted { mut key, from, hint }: Refuted) -> Conflict {
-        let mut steps = self.explanation_budget();
-        let (mut last, mut position) = self.register(key, u32::MAX).shortest_prefix(from, hint, &mut steps);
+        let mut budget = self.explanation_budget();
+        let (mut last, mut position) = self.register(key, u32::MAX).shortest_prefix(from, hint, &mut budget);
         // Another register conflicts first only if it does so in a shorter prefix.
         for &other in self.waiting.iter().rev() {
-            let part = self.register(other, position - 1);
+            let register = self.register(other, position - 1);
             if other != key
-                && let Found::Nothing { from, hint } = part.search(&[], &mut steps)
+                && let SearchResult::NotLinearizable { from, hint } = register.search(&[], &mut budget)
             {
-                (key, (last, position)) = (other, part.shortest_prefix(from, hint, &mut steps));
+                key = other;
+                (last, position) = register.shortest_prefix(from, hint, &mut budget);
             }
         }
-        let (history, part) = (self.history(), self.register(key, position));
-        let stale = part.stale_read();
-        let core = part.core(last, stale, &mut self.explanation_budget());
-        let sources = sources::of(&part, last, &core, &mut self.explanation_budget());
-        let mut why = why::conflict(&part, last, &core, &sources, stale);
-        why.extend(conventions::first_value(&part, &self.members, &core, &sources, &mut self.explanation_budget()));
+        let history = self.history();
+        let register = self.register(key, position);
+        let stale = register.stale_read();
+        let core = register.core(last, stale, &mut self.explanation_budget());
+        let sources = sources::find(&register, last, &core, &mut self.explanation_budget());
+        let mut why = why::conflict(&register, last, &core, &sources, stale);
+        why.extend(conventions::initial_value_clause(
+            &register,
+            &self.operation_ids,
+            &core,
+            &sources,
+            &mut self.explanation_budget(),
+        ));
         let mut operations: Vec<u32> = core.into_iter().chain(sources.iter().map(|source| source.write)).collect();
         operations.sort_unstable();
         operations.dedup();

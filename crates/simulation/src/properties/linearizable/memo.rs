@@ -1,60 +1,70 @@
-//! The visited configurations of a search: a hash table over one flat list of numbers, with a fixed hash function.
+//! Remembers the configurations that the linearizability search has visited, so that it explores none twice.
+//!
+//! A configuration consists of a *key* (the register's state and the calls that may come next) and the *spent* open
+//! calls: the calls with unknown outcomes that have been linearized so far. Open calls with the same action form a
+//! *class*, and the spent ones are given as a flat list of `(class, count)` pairs, sorted by class.
 
-/// The highest number of words (4 bytes each). Later configurations are not kept, which costs time but changes no
-/// result.
-const MOST_WORDS: usize = 48 << 20;
-const NOWHERE: u32 = u32::MAX;
-/// Hash, next entry of the bucket, length of the key, length of the spent part.
-const HEADER: usize = 4;
+/// The capacity of the table in 32-bit words. A full table stores no more configurations, which costs time but does not
+/// affect correctness.
+const MAX_WORDS: usize = 48 << 20;
+const NO_ENTRY: u32 = u32::MAX;
+/// An entry starts with its hash, the offset of the bucket's next entry, and the lengths of its key and spent list.
+const HEADER_WORDS: usize = 4;
+const INITIAL_BUCKETS: usize = 256;
+const GROWTH_FACTOR: usize = 4;
+/// Comparing this many words counts as one step of the search.
+const WORDS_PER_STEP: u64 = 16;
 
-/// Configurations: a key (the state and the calls that may come next), and the open calls that were used to reach it,
-/// as ascending pairs (class, count).
+/// A chained hash table of configurations, with a deterministic hash function.
 pub(super) struct Memo {
+    /// All entries back to back, each as a header, a key and a spent list.
     words: Vec<u32>,
+    /// The offset in `words` of each bucket's first entry.
     buckets: Vec<u32>,
     entries: usize,
-    most_words: usize,
+    max_words: usize,
     /// The work of the lookups so far, in steps of the search.
     pub steps: u64,
 }
 
 impl Memo {
     pub fn new() -> Self {
-        Self::with_room_for(MOST_WORDS)
+        Self::with_max_words(MAX_WORDS)
     }
 
-    fn with_room_for(most_words: usize) -> Self {
-        Memo { words: Vec::new(), buckets: vec![NOWHERE; 1 << 8], entries: 0, most_words, steps: 0 }
+    fn with_max_words(max_words: usize) -> Self {
+        Memo { words: Vec::new(), buckets: vec![NO_ENTRY; INITIAL_BUCKETS], entries: 0, max_words, steps: 0 }
     }
 
-    /// Returns whether a configuration with the same key was visited that had used no more open calls. Everything that
-    /// can be reached from here could be reached from there. Otherwise adds this configuration.
+    /// Returns whether a visited configuration subsumes this one, and otherwise inserts it. A configuration subsumes
+    /// another if it has the same key and has spent no more open calls, because it can reach everything that the other
+    /// can.
     pub fn seen(&mut self, key: &[u32], spent: &[u32]) -> bool {
-        let hash = mix(key);
-        let mut at = self.buckets[self.bucket(hash)];
-        while at != NOWHERE {
-            let start = at as usize;
+        let hash = hash_key(key);
+        let mut offset = self.buckets[self.bucket(hash)];
+        while offset != NO_ENTRY {
+            let start = offset as usize;
             let [entry_hash, next, key_length, spent_length] = self.header(start);
-            let key_end = start + HEADER + key_length as usize;
-            self.steps += 1 + u64::from(spent_length) / 16;
+            let key_end = start + HEADER_WORDS + key_length as usize;
+            self.steps += 1 + u64::from(spent_length) / WORDS_PER_STEP;
             if entry_hash == hash
-                && &self.words[start + HEADER..key_end] == key
-                && no_more(&self.words[key_end..key_end + spent_length as usize], spent)
+                && &self.words[start + HEADER_WORDS..key_end] == key
+                && spends_no_more(&self.words[key_end..key_end + spent_length as usize], spent)
             {
                 return true;
             }
-            at = next;
+            offset = next;
         }
         self.insert(hash, key, spent);
         false
     }
 
     fn insert(&mut self, hash: u32, key: &[u32], spent: &[u32]) {
-        if self.words.len() + HEADER + key.len() + spent.len() > self.most_words {
+        if self.words.len() + HEADER_WORDS + key.len() + spent.len() > self.max_words {
             return;
         }
         if self.entries >= self.buckets.len() {
-            self.enlarge();
+            self.grow();
         }
         let bucket = self.bucket(hash);
         let start = self.words.len() as u32;
@@ -65,19 +75,19 @@ impl Memo {
         self.entries += 1;
     }
 
-    fn enlarge(&mut self) {
-        self.buckets = vec![NOWHERE; self.buckets.len() * 4];
+    fn grow(&mut self) {
+        self.buckets = vec![NO_ENTRY; self.buckets.len() * GROWTH_FACTOR];
         let mut start = 0;
         while start < self.words.len() {
             let [hash, _, key_length, spent_length] = self.header(start);
             let bucket = self.bucket(hash);
             self.words[start + 1] = self.buckets[bucket];
             self.buckets[bucket] = start as u32;
-            start += HEADER + key_length as usize + spent_length as usize;
+            start += HEADER_WORDS + key_length as usize + spent_length as usize;
         }
     }
 
-    fn header(&self, start: usize) -> [u32; HEADER] {
+    fn header(&self, start: usize) -> [u32; HEADER_WORDS] {
         [self.words[start], self.words[start + 1], self.words[start + 2], self.words[start + 3]]
     }
 
@@ -87,15 +97,15 @@ impl Memo {
 }
 
 /// Returns whether `less` has used no more open calls than `more` in every class.
-fn no_more(less: &[u32], more: &[u32]) -> bool {
+fn spends_no_more(less: &[u32], more: &[u32]) -> bool {
     let mut more = more.as_chunks::<2>().0.iter();
-    less.as_chunks::<2>().0.iter().all(|spent| {
-        let same_class = more.find(|other| other[0] >= spent[0]);
-        same_class.is_some_and(|other| other[0] == spent[0] && other[1] >= spent[1])
+    less.as_chunks::<2>().0.iter().all(|[class, count]| {
+        let candidate = more.find(|[other_class, _]| other_class >= class);
+        candidate.is_some_and(|[other_class, other_count]| other_class == class && other_count >= count)
     })
 }
 
-fn mix(key: &[u32]) -> u32 {
+fn hash_key(key: &[u32]) -> u32 {
     let mut hash = 0x9e37_79b9_7f4a_7c15_u64;
     for &word in key {
         hash = (hash ^ u64::from(word)).wrapping_mul(0xff51_afd7_ed55_8ccd);
@@ -134,7 +144,7 @@ mod tests {
 
     #[test]
     fn a_full_memo_forgets_what_comes_later_and_keeps_what_it_has() {
-        let mut memo = Memo::with_room_for(12);
+        let mut memo = Memo::with_max_words(12);
         for _ in 0..2 {
             memo.seen(&[1, 1], &[]);
             memo.seen(&[2, 2], &[]);

@@ -1,12 +1,12 @@
-//! The search for a linearization of a history that is still growing.
+//! Checks linearizability while a run is in progress, one response at a time.
 //!
-//! Each object keeps one linearization of its operations so far. A response that does not fit it is explained by
-//! reordering the end of that linearization: first a few operations, then more, and at last all of them. Only the search
-//! over all operations can refute the history. Every search is a [`RegisterSearch`].
+//! Each object (a register or the log) keeps one linearization of its operations so far. If a response contradicts it,
+//! a [`RegisterSearch`] tries to reorder a suffix of the linearization: first a few operations, then more, and finally
+//! all of them. Only the search over all operations can prove that the history is not linearizable.
 
 use super::DEFAULT_STEPS;
-use super::history::{Action as Step, NULL, ValueId};
-use super::search::{Call, Found, RegisterSearch};
+use super::history::{Action as RegisterAction, NULL, ValueId};
+use super::search::{Call, RegisterSearch, SearchResult};
 use super::stale;
 use crate::properties::observation::{Action, Operation, Reply};
 use crate::properties::reference_machine::{Register, agrees};
@@ -15,18 +15,23 @@ use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::Value;
 use std::sync::Arc;
 
-/// The highest number of steps of the search over all operations of an object, for one response.
-const RESPONSE_STEPS: u64 = 20_000_000;
-/// The highest number of steps of a search over the last operations.
-const PARTIAL_STEPS: u64 = 100_000;
-/// The steps that it takes to prepare a search, for each operation.
-const PREPARATION: u64 = 16;
+/// The step limit, per response, of a search over all operations of an object.
+const MAX_FULL_SEARCH_STEPS: u64 = 20_000_000;
+/// The step limit of a search over a suffix of the linearization.
+const MAX_SUFFIX_SEARCH_STEPS: u64 = 100_000;
+/// The cost of setting up a search, in steps per operation.
+const SETUP_STEPS_PER_CALL: u64 = 16;
 /// The number of operations that are reordered first, and the factor by which it grows.
-const GROWTH: usize = 8;
-/// After the search has given up, stale reads are sought whenever the history has grown by this fraction.
-const STALE_FRACTION: usize = 64;
+const SUFFIX_GROWTH: usize = 8;
+/// After the search has given up, the stale-read check runs whenever a history of n operations has grown by n divided
+/// by this number.
+const STALE_CHECK_DIVISOR: usize = 64;
+/// The id of the synthetic write that sets the initial state of a search.
+const INITIAL_WRITE: u32 = u32::MAX;
+/// The number of positions reserved for the invocation and the response of that write.
+const RESERVED_POSITIONS: u32 = 2;
 
-/// What a response shows.
+/// The result of checking a response.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Answer {
     /// The history of its object is linearizable.
@@ -40,34 +45,37 @@ pub enum Answer {
 /// The search over all objects: each register, and the length of the log.
 #[derive(Clone, Debug, Default)]
 pub struct OnlineSearch {
-    /// By key, and by whether it is the log.
+    /// Indexed by [`object_key`].
     objects: PersistentMap<(Option<Value>, bool), Object>,
-    /// The position of the last invocation or response.
+    /// The sequence number of the latest invocation or response.
     position: u32,
     steps: u64,
 }
 
 impl OnlineSearch {
-    /// The operation `id` begins.
+    /// Records the invocation of operation `id`.
     pub fn invoked(&mut self, id: u32, operation: Operation) {
         self.position += 1;
-        let object = self.objects.entry(name(operation), Object::default()).0;
-        let member = Member { id, action: operation.action, invoked: self.position, returned: None, index: None };
+        let object = self.objects.entry(object_key(operation), Object::default()).0;
+        let member =
+            TrackedOperation { id, action: operation.action, invoked: self.position, returned: None, index: None };
         object.pending.insert(id, object.members.len());
         if operation.action != Action::Read {
-            object.unplaced.insert(object.members.len(), ());
+            object.unlinearized.insert(object.members.len(), ());
         }
         object.members.push(member);
     }
 
-    /// The operation `id` returns.
+    /// Records the response to operation `id`, and checks that its object is still linearizable.
     pub fn returned(&mut self, id: u32, operation: Operation, reply: Reply) -> Answer {
         self.position += 1;
-        let Some(object) = self.objects.get_mut(&name(operation)) else { return Answer::Explained };
-        let member = object.pending.remove(&id);
+        let Some(object) = self.objects.get_mut(&object_key(operation)) else { return Answer::Explained };
+        let Some(member) = object.pending.remove(&id) else { return Answer::Explained };
         // As in a history file, an acknowledgement without a result leaves the outcome open.
         let has_outcome = reply != Reply::Done || matches!(operation.action, Action::Write(_));
-        let Some(member) = (if has_outcome { member } else { None }) else { return Answer::Explained };
+        if !has_outcome {
+            return Answer::Explained;
+        }
         object.members[member].returned = Some((self.position, reply));
         if object.next_stale_check.is_none() {
             match object.explain(member, reply, &mut self.steps) {
@@ -75,17 +83,18 @@ impl OnlineSearch {
                 answer => return answer,
             }
         }
-        object.seek_stale_read()
+        object.check_stale_reads()
     }
 }
 
-fn name(operation: Operation) -> (Option<Value>, bool) {
+/// Identifies the object that `operation` acts on, as `(key, is_log)`.
+fn object_key(operation: Operation) -> (Option<Value>, bool) {
     (operation.key, matches!(operation.action, Action::Append(_)))
 }
 
 /// An operation on an object.
 #[derive(Clone, Copy, Debug)]
-struct Member {
+struct TrackedOperation {
     id: u32,
     action: Action,
     invoked: u32,
@@ -96,7 +105,7 @@ struct Member {
 
 /// An operation in the linearization, with the state and the reply that it has there.
 #[derive(Clone, Copy, Debug)]
-struct Placed {
+struct Linearized {
     member: usize,
     after: Register,
     reply: Reply,
@@ -104,59 +113,60 @@ struct Placed {
 
 #[derive(Clone, Debug, Default)]
 struct Object {
-    /// In the order of their invocations.
-    members: PersistentVec<Member>,
+    /// The operations on this object, in invocation order. The other fields refer to them by index.
+    members: PersistentVec<TrackedOperation>,
     /// The members without a response, by id.
     pending: PersistentMap<u32, usize>,
-    order: PersistentVec<Placed>,
+    /// The current linearization.
+    order: PersistentVec<Linearized>,
     /// The members outside the linearization, except reads without a response.
-    unplaced: PersistentMap<usize>,
-    /// Once the search has given up: the number of members at which stale reads are sought again.
+    unlinearized: PersistentMap<usize>,
+    /// Set once the search has given up: the number of members at which to check for stale reads again.
     next_stale_check: Option<usize>,
 }
 
 impl Object {
-    /// Seeks a linearization in which `member` has `reply`, and adds the steps that this takes to `steps`.
+    /// Searches for a linearization in which `member` returns `reply`, and adds the cost to `steps`.
     fn explain(&mut self, member: usize, reply: Reply, steps: &mut u64) -> Answer {
-        let Member { id, action, index, .. } = self.members[member];
+        let TrackedOperation { id, action, index, .. } = self.members[member];
         match index {
             Some(index) if agrees(reply, self.order[index].reply) => return Answer::Explained,
             None if agrees(reply, self.state(self.order.len()).after(action).1) => {
-                self.place(member);
+                self.linearize(member);
                 return Answer::Explained;
             }
             Some(_) => {}
-            None => drop(self.unplaced.insert(member, ())),
+            None => drop(self.unlinearized.insert(member, ())),
         }
-        let mut reordered = GROWTH;
+        let mut reordered = SUFFIX_GROWTH;
         while *steps < DEFAULT_STEPS {
             let kept = index.unwrap_or(self.order.len()).saturating_sub(reordered);
-            let members = self.order.from(kept).map(|placed| placed.member);
-            let mut members: Vec<usize> = members.chain(self.unplaced.iter().map(|(member, ())| *member)).collect();
+            let members = self.order.from(kept).map(|linearized| linearized.member);
+            let mut members: Vec<usize> = members.chain(self.unlinearized.iter().map(|(member, ())| *member)).collect();
             members.sort_unstable();
             let calls = self.calls(self.state(kept), &members);
-            match search(&calls, if kept == 0 { RESPONSE_STEPS } else { PARTIAL_STEPS }, steps) {
-                Found::Order(order) => {
+            match search(&calls, if kept == 0 { MAX_FULL_SEARCH_STEPS } else { MAX_SUFFIX_SEARCH_STEPS }, steps) {
+                SearchResult::Order(order) => {
                     self.reorder(kept, &order);
                     return Answer::Explained;
                 }
-                Found::Nothing { .. } if kept == 0 => return Answer::Refuted(id),
-                Found::Unsettled if kept == 0 => break,
-                Found::Nothing { .. } | Found::Unsettled => reordered *= GROWTH,
+                SearchResult::NotLinearizable { .. } if kept == 0 => return Answer::Refuted(id),
+                SearchResult::Inconclusive if kept == 0 => break,
+                SearchResult::NotLinearizable { .. } | SearchResult::Inconclusive => reordered *= SUFFIX_GROWTH,
             }
         }
         Answer::Unsettled
     }
 
-    /// Seeks a read that no order explains, as far as that shows without a search.
-    fn seek_stale_read(&mut self) -> Answer {
+    /// Looks for a stale read, which is cheap enough to do after the full search has given up.
+    fn check_stale_reads(&mut self) -> Answer {
         let count = self.members.len();
         if self.next_stale_check.is_some_and(|next| count < next) {
             return Answer::Unsettled;
         }
-        self.next_stale_check = Some(count + count / STALE_FRACTION);
+        self.next_stale_check = Some(count + count / STALE_CHECK_DIVISOR);
         let calls = self.calls(Register::default(), &Vec::from_iter(0..count));
-        stale::first(&calls, &[])
+        stale::find_first(&calls, &[])
             .map_or(Answer::Unsettled, |stale| Answer::Refuted(self.members[stale.reader as usize].id))
     }
 
@@ -166,11 +176,11 @@ impl Object {
     }
 
     /// Appends `member` to the linearization.
-    fn place(&mut self, member: usize) {
+    fn linearize(&mut self, member: usize) {
         let (after, reply) = self.state(self.order.len()).after(self.members[member].action);
         self.members[member].index = Some(self.order.len());
-        self.order.push(Placed { member, after, reply });
-        self.unplaced.remove(&member);
+        self.order.push(Linearized { member, after, reply });
+        self.unlinearized.remove(&member);
     }
 
     /// Replaces all but the first `kept` operations of the linearization.
@@ -178,16 +188,16 @@ impl Object {
         for index in kept..self.order.len() {
             let member = self.order[index].member;
             self.members[member].index = None;
-            self.unplaced.insert(member, ());
+            self.unlinearized.insert(member, ());
         }
         self.order.truncate(kept);
-        order.iter().filter(|id| **id != START).for_each(|member| self.place(*member as usize));
+        order.iter().filter(|id| **id != INITIAL_WRITE).for_each(|member| self.linearize(*member as usize));
     }
 
-    /// Returns the calls of `members`, which follow the state `start`.
+    /// Converts `members` into the input of a search that begins in the state `start`.
     ///
-    /// The log is a register that holds its length, and the n-th append swaps n − 1 for n. Appends without a response are
-    /// interchangeable, so the earliest ones get the lengths that no client has received.
+    /// The log is a register that holds its length, and the n-th append swaps n − 1 for n. Appends without a response
+    /// are interchangeable, so the earliest ones get the lengths that no client has received.
     fn calls(&self, start: Register, members: &[usize]) -> Vec<Call> {
         let lengths = members.iter().filter_map(|member| match self.members[*member].returned {
             Some((_, Reply::Length(length))) => Some(length),
@@ -196,33 +206,43 @@ impl Object {
         let mut lengths: Vec<u64> = lengths.collect();
         lengths.sort_unstable();
         let longest = lengths.last().copied().unwrap_or(0);
-        let mut free = (start.length + 1..longest).filter(|length| lengths.binary_search(length).is_err());
-        let append = |length: u64| Step::Cas { old: (length as u32).wrapping_sub(1), new: length as u32, took: true };
-        let first = if start.length > 0 { start.length as ValueId } else { number(start.value) };
+        let mut unused_lengths = (start.length + 1..longest).filter(|length| lengths.binary_search(length).is_err());
+        let append = |length: u64| RegisterAction::Cas {
+            old: (length as u32).wrapping_sub(1),
+            new: length as u32,
+            swapped: true,
+        };
+        let initial = if start.length > 0 { start.length as ValueId } else { value_id(start.value) };
         let mut calls = Vec::with_capacity(members.len() + 1);
-        if first != NULL {
-            calls.push(Call { id: START, invoked: 1, returned: Some(2), action: Step::Write(first) });
+        if initial != NULL {
+            calls.push(Call {
+                id: INITIAL_WRITE,
+                invoked: 1,
+                returned: Some(2),
+                action: RegisterAction::Write(initial),
+            });
         }
         for &index in members {
-            let Member { action, invoked, returned, .. } = self.members[index];
+            let TrackedOperation { action, invoked, returned, .. } = self.members[index];
             let action = match (action, returned.map(|(_, reply)| reply)) {
-                (Action::Read, Some(Reply::Read(seen))) => Step::Read(number(seen)),
+                (Action::Read, Some(Reply::Read(seen))) => RegisterAction::Read(value_id(seen)),
                 (Action::Read, _) => continue,
-                (Action::Write(value), _) => Step::Write(number(Some(value))),
-                (Action::Cas(old, new), reply) => {
-                    Step::Cas { old: number(old), new: number(Some(new)), took: reply != Some(Reply::Swapped(false)) }
-                }
+                (Action::Write(value), _) => RegisterAction::Write(value_id(Some(value))),
+                (Action::Cas(old, new), reply) => RegisterAction::Cas {
+                    old: value_id(old),
+                    new: value_id(Some(new)),
+                    swapped: reply != Some(Reply::Swapped(false)),
+                },
                 (Action::Append(_), Some(Reply::Length(length))) => append(length),
-                (Action::Append(_), _) => match free.next() {
+                (Action::Append(_), _) => match unused_lengths.next() {
                     Some(length) => append(length),
                     None => continue,
                 },
             };
-            // The first two positions belong to the write of the first state.
             calls.push(Call {
                 id: index as u32,
-                invoked: invoked + 2,
-                returned: returned.map(|(at, _)| at + 2),
+                invoked: invoked + RESERVED_POSITIONS,
+                returned: returned.map(|(position, _)| position + RESERVED_POSITIONS),
                 action,
             });
         }
@@ -230,21 +250,18 @@ impl Object {
     }
 }
 
-/// The id of the write that sets the first state of a search.
-const START: u32 = u32::MAX;
-
-fn number(value: Option<Value>) -> ValueId {
+fn value_id(value: Option<Value>) -> ValueId {
     value.map_or(NULL, |value| value.0.saturating_add(1))
 }
 
-/// Searches for at most `most` steps, and adds those that it takes to `steps`.
-fn search(calls: &[Call], most: u64, steps: &mut u64) -> Found {
-    *steps += PREPARATION * calls.len() as u64;
-    if let Some(stale) = stale::first(calls, &[]) {
-        return Found::Nothing { from: 0, hint: stale.returned };
+/// Searches for at most `max_steps` steps, and adds the steps taken to `steps`.
+fn search(calls: &[Call], max_steps: u64, steps: &mut u64) -> SearchResult {
+    *steps += SETUP_STEPS_PER_CALL * calls.len() as u64;
+    if let Some(stale) = stale::find_first(calls, &[]) {
+        return SearchResult::NotLinearizable { from: 0, hint: stale.returned };
     }
-    let mut left = most;
-    let found = RegisterSearch::new(calls, Arc::default()).run(&mut left);
-    *steps += most - left;
+    let mut steps_left = max_steps;
+    let found = RegisterSearch::new(calls, Arc::default()).run(&mut steps_left);
+    *steps += max_steps - steps_left;
     found
 }

@@ -1,4 +1,5 @@
-//! What a history file does not say: the first value of its registers, and which order is that of time.
+//! Options for parsing a client history. They supply what the file does not state: the initial value of the registers,
+//! and whether the file order or the timestamps give the real-time order.
 
 use crate::input::InputError;
 use serde::{Deserialize, Serialize};
@@ -8,9 +9,9 @@ use serde_json::Value as Json;
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Options {
-    /// The first value of every register. With null, the registers start empty.
+    /// The initial value of every register. With null, the registers start empty.
     pub initial: Json,
-    /// The order of time. Without it, that is the order of the file, unless the times of the entries rule it out.
+    /// The source of the real-time order. `None` selects the file order, unless the timestamps rule it out.
     pub order: Option<Order>,
 }
 
@@ -21,19 +22,19 @@ pub struct Options {
 pub enum Order {
     /// The order in the file.
     File,
-    /// The times of the entries.
+    /// The timestamps of the entries.
     Time,
 }
 
 impl Order {
-    /// Reads `file` or `time`.
+    /// Parses `file` or `time`.
     pub fn from_word(word: &str) -> Result<Order, InputError> {
         serde_json::from_value(word.into()).map_err(|_| InputError::Unreadable("expected file or time".to_owned()))
     }
 }
 
 impl Options {
-    /// Sets the first value as a person has typed it: `0`, `true`, `nil`, `null`, `:keyword`, `"text"` or a bare word.
+    /// Sets the initial value from user input: `0`, `true`, `nil`, `null`, `:keyword`, `"text"` or a bare word.
     pub fn set_initial(&mut self, typed: &str) {
         self.initial = match typed.trim() {
             "nil" => Json::Null,

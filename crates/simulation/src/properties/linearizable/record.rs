@@ -1,4 +1,4 @@
-//! The operations of a history, for those who show them.
+//! A public, read-only view of the operations in a client history, for code that displays them.
 
 use super::history::{Action, Datum, End, History, Kind, ValueId};
 use serde_json::Value as Json;
@@ -6,11 +6,11 @@ use serde_json::Value as Json;
 /// An operation with its outcome.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Record<'a> {
-    /// The client.
+    /// The number of the client that invoked the operation.
     pub process: u64,
-    /// The register.
+    /// The key of the register, if it has one.
     pub key: Option<&'a str>,
-    /// What it does.
+    /// What the operation does to the register.
     pub effect: Effect,
     /// `Ok`, `Fail`, or `Info` if the outcome is unknown.
     pub outcome: Kind,
@@ -23,13 +23,13 @@ pub struct Record<'a> {
 /// What an operation does to its register.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Effect {
-    /// It reads, and returned this value if it completed.
+    /// A read, with the value that it returned if it succeeded.
     Read(Option<Json>),
-    /// It writes this value.
+    /// A write of this value.
     Write(Json),
-    /// It appends this string.
+    /// An append of this string.
     Append(Json),
-    /// It replaces `old` with `new`. `mismatch`: it reported that the register held another value.
+    /// A compare-and-swap from `old` to `new`. `mismatch` is true if it reported that the register held another value.
     Cas { old: Json, new: Json, mismatch: bool },
 }
 
@@ -62,17 +62,20 @@ impl History {
                 Effect::Read((outcome == Kind::Ok).then(|| self.json(value)))
             }
             Action::Write(value) => Effect::Write(self.json(value)),
-            Action::Append(piece) => Effect::Append(self.json(piece)),
-            Action::Cas { old, new, took } => Effect::Cas { old: self.json(old), new: self.json(new), mismatch: !took },
+            Action::Append(suffix) => Effect::Append(self.json(suffix)),
+            Action::Cas { old, new, swapped } => {
+                Effect::Cas { old: self.json(old), new: self.json(new), mismatch: !swapped }
+            }
         };
-        let (process, key) = (operation.process, self.keys[operation.key as usize].as_deref());
+        let process = operation.process;
+        let key = self.keys[operation.key as usize].as_deref();
         Some(Record { process, key, effect, outcome, invoked: operation.invoked, completed: operation.end.position() })
     }
 
     fn json(&self, value: ValueId) -> Json {
         match self.values.get(value as usize).unwrap_or(&Datum::Null) {
             Datum::Null => Json::Null,
-            Datum::Flag(flag) => (*flag).into(),
+            Datum::Bool(flag) => (*flag).into(),
             Datum::Integer(integer) => serde_json::Number::from_i128(*integer).map_or(Json::Null, Json::Number),
             Datum::Text(text) => (**text).into(),
         }

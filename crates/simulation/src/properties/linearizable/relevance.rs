@@ -1,29 +1,32 @@
-//! The parts of a configuration that can still matter at a given point of the search.
+//! Determines which values and open calls (calls with unknown outcomes) can still affect a linearizability search.
 //!
-//! Once the last operation that distinguishes a value from others has its place, it does not matter any more whether
-//! the register holds this value, or whether an open write of it was used. Without this rule, every open call that had
-//! to be used would double the configurations for the rest of the history.
+//! Once the last operation that observes a value has been linearized, it no longer matters whether the register holds
+//! that value, or whether an open write of it was used. Without this pruning, every open call that had to be used would
+//! double the number of configurations for the rest of the history.
+//!
+//! The *horizon* is the position in the history of the earliest return that has not been linearized yet.
 
-use super::states::{INITIAL, Move, StateId, UNSEEN};
+use super::states::{INITIAL, StateId, Transition, UNSEEN};
 
-/// The use that an open call can still have.
+/// The way in which an open call can still contribute to a linearization.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub(super) enum Use {
-    /// It leads to a value that may still be seen, or it is the only call that leads away from one.
-    Itself,
-    /// It only leads away from the present value, like any other such call.
-    Escape,
-    /// None.
-    Nothing,
+pub(super) enum Role {
+    /// Its specific values matter: it writes a value that may still be observed, or it is a `cas` that replaces a value
+    /// which a later failed `cas` must not find.
+    Specific,
+    /// It can only overwrite the current value so that a later `cas` fails. All such writes are interchangeable.
+    Overwrite,
+    /// It cannot affect any remaining call.
+    Irrelevant,
 }
 
-/// By state: the position in which the last call returned that distinguishes it from others. All calls that returned before
-/// the horizon of the search have their place.
+/// Records up to which position in the history each state of the register matters.
 pub(super) struct Relevance {
+    /// For each state, the return position of the last call that distinguishes it from other states.
     last_seen: Vec<u32>,
-    /// By state: the position of the last `cas` that failed because the register did not hold this value.
-    last_refused: Vec<u32>,
-    last_refused_any: u32,
+    /// For each state, the position of the last `cas` that expected it and found another value.
+    last_failed_cas: Vec<u32>,
+    last_failed_cas_overall: u32,
 }
 
 impl Relevance {
@@ -31,58 +34,59 @@ impl Relevance {
     /// Returns `None` if strings are appended.
     pub fn new(
         states: usize,
-        returned: impl Iterator<Item = (u32, Move)>,
-        open: impl Iterator<Item = Move> + Clone,
+        returned: impl Iterator<Item = (u32, Transition)>,
+        open: impl Iterator<Item = Transition> + Clone,
     ) -> Option<Self> {
         let mut relevance =
-            Relevance { last_seen: vec![0; states], last_refused: vec![0; states], last_refused_any: 0 };
+            Relevance { last_seen: vec![0; states], last_failed_cas: vec![0; states], last_failed_cas_overall: 0 };
         for (position, action) in returned {
             match action {
-                Move::Read(seen) | Move::Cas { old: seen, took: true, .. } => {
+                Transition::Read(seen) | Transition::Cas { old: seen, swapped: true, .. } => {
                     raise(&mut relevance.last_seen, seen, position)
                 }
-                Move::ReadBlank(seen) => {
+                Transition::ReadBlank(seen) => {
                     raise(&mut relevance.last_seen, seen, position);
                     raise(&mut relevance.last_seen, INITIAL, position);
                 }
-                Move::Cas { old, took: false, .. } => {
+                Transition::Cas { old, swapped: false, .. } => {
                     raise(&mut relevance.last_seen, old, position);
-                    raise(&mut relevance.last_refused, old, position);
-                    relevance.last_refused_any = relevance.last_refused_any.max(position);
+                    raise(&mut relevance.last_failed_cas, old, position);
+                    relevance.last_failed_cas_overall = relevance.last_failed_cas_overall.max(position);
                 }
-                Move::Write(_) => {}
-                Move::Append(_) => return None,
+                Transition::Write(_) => {}
+                Transition::Append(_) => return None,
             }
         }
-        if open.clone().any(|action| matches!(action, Move::Append(_))) {
+        if open.clone().any(|action| matches!(action, Transition::Append(_))) {
             return None;
         }
-        relevance.follow(open);
+        relevance.propagate_through_cas(open);
         Some(relevance)
     }
 
-    /// Passes the positions on along open `cas` calls, the latest first: an old value matters as long as the new one does.
-    fn follow(&mut self, open: impl Iterator<Item = Move>) {
-        let mut steps: Vec<(StateId, StateId)> = open
+    /// Propagates `last_seen` backwards through open `cas` calls, because the old value matters for as long as the new
+    /// one does. States are processed latest first, so that each is visited once.
+    fn propagate_through_cas(&mut self, open: impl Iterator<Item = Transition>) {
+        let mut edges: Vec<(StateId, StateId)> = open
             .filter_map(|action| match action {
-                Move::Cas { old, new, .. } => Some((new, old)),
-                Move::Read(_) | Move::ReadBlank(_) | Move::Write(_) | Move::Append(_) => None,
+                Transition::Cas { old, new, .. } => Some((new, old)),
+                Transition::Read(_) | Transition::ReadBlank(_) | Transition::Write(_) | Transition::Append(_) => None,
             })
             .collect();
-        steps.sort();
+        edges.sort();
         let mut by_position: Vec<(u32, StateId)> = self.last_seen.iter().copied().zip(0..).collect();
         by_position.sort();
-        let mut reached = vec![false; self.last_seen.len()];
-        let mut ahead = Vec::new();
+        let mut visited = vec![false; self.last_seen.len()];
+        let mut stack = Vec::new();
         for (_, from) in by_position.into_iter().rev() {
-            ahead.push(from);
-            while let Some(state) = ahead.pop() {
-                if std::mem::replace(&mut reached[state as usize], true) {
+            stack.push(from);
+            while let Some(state) = stack.pop() {
+                if std::mem::replace(&mut visited[state as usize], true) {
                     continue;
                 }
                 self.last_seen[state as usize] = self.last_seen[from as usize];
-                let first = steps.partition_point(|(new, _)| *new < state);
-                ahead.extend(steps[first..].iter().take_while(|(new, _)| *new == state).map(|(_, old)| *old));
+                let first = edges.partition_point(|(new, _)| *new < state);
+                stack.extend(edges[first..].iter().take_while(|(new, _)| *new == state).map(|(_, old)| *old));
             }
         }
     }
@@ -92,63 +96,66 @@ impl Relevance {
         if self.last_seen[state as usize] < horizon { UNSEEN } else { state }
     }
 
-    /// Returns the last horizon at which an open call has the use [`Use::Itself`].
-    pub fn matters_until(&self, action: Move) -> u32 {
+    /// Returns the last horizon at which an open call has the role [`Role::Specific`].
+    pub fn matters_until(&self, action: Transition) -> u32 {
         match action {
-            Move::Write(new) => self.last_seen[new as usize],
-            Move::Cas { old, new, .. } => self.last_seen[new as usize].max(self.last_refused[old as usize]),
-            Move::Read(_) | Move::ReadBlank(_) => 0,
-            Move::Append(_) => u32::MAX,
+            Transition::Write(new) => self.last_seen[new as usize],
+            Transition::Cas { old, new, .. } => self.last_seen[new as usize].max(self.last_failed_cas[old as usize]),
+            Transition::Read(_) | Transition::ReadBlank(_) => 0,
+            Transition::Append(_) => u32::MAX,
         }
     }
 
-    /// Returns whether an open write can still serve as an escape.
-    pub fn needs_escapes(&self, horizon: u32) -> bool {
-        self.last_refused_any >= horizon
+    /// Returns whether a failed `cas` may remain, which could need a write with the role [`Role::Overwrite`].
+    pub fn needs_overwrites(&self, horizon: u32) -> bool {
+        self.last_failed_cas_overall >= horizon
     }
 
-    /// Returns the use that an open call can still have.
-    pub fn of(&self, action: Move, horizon: u32) -> Use {
+    /// Returns the role of an open call at `horizon`.
+    pub fn role(&self, action: Transition, horizon: u32) -> Role {
         match action {
-            _ if self.matters_until(action) >= horizon => Use::Itself,
-            Move::Write(_) if self.needs_escapes(horizon) => Use::Escape,
-            _ => Use::Nothing,
+            _ if self.matters_until(action) >= horizon => Role::Specific,
+            Transition::Write(_) if self.needs_overwrites(horizon) => Role::Overwrite,
+            _ => Role::Irrelevant,
         }
     }
 }
 
-/// For each range of the history, the classes of open calls that matter somewhere in it. Without this index, each step
-/// would examine every open call so far.
+/// For each fixed-length range of positions, the classes (groups of identical open calls) that matter in that range.
+/// Without this index, each step would examine every open call so far.
 #[derive(Default)]
 pub(super) struct ClassesByRange {
-    length: u32,
+    range_length: u32,
     classes: Vec<Vec<u32>>,
 }
 
 impl ClassesByRange {
     /// The shortest range, in positions.
-    const SHORTEST: u32 = 128;
-    /// The highest number of entries in the index.
-    const ENTRIES: usize = 4 << 20;
+    const MIN_RANGE_LENGTH: u32 = 128;
+    /// The maximum number of entries in the index.
+    const MAX_ENTRIES: usize = 4 << 20;
 
     /// Indexes classes by the first and the last position at which each matters. No horizon is beyond `end`.
     pub fn new(spans: &[(u32, u32)], end: u32) -> Self {
-        let most = (Self::ENTRIES / spans.len().max(1)).max(1) as u32;
-        // Other registers can fill the positions between the calls of this one.
-        let length = (end / most.min(spans.len().max(1) as u32) + 1).max(Self::SHORTEST);
-        let mut classes = vec![Vec::new(); (end / length) as usize + 1];
+        let class_count = spans.len().max(1);
+        let max_ranges = (Self::MAX_ENTRIES / class_count).max(1) as u32;
+        // Use no more ranges than classes, because most positions may belong to other registers.
+        let range_count = max_ranges.min(class_count as u32);
+        let range_length = (end / range_count + 1).max(Self::MIN_RANGE_LENGTH);
+        let mut classes = vec![Vec::new(); (end / range_length) as usize + 1];
         for (class, &(first, last)) in (0..).zip(spans) {
-            (first / length..=last.min(end) / length).for_each(|range| classes[range as usize].push(class));
+            (first / range_length..=last.min(end) / range_length).for_each(|range| classes[range as usize].push(class));
         }
-        ClassesByRange { length, classes }
+        ClassesByRange { range_length, classes }
     }
 
     /// Returns the classes that can matter at `horizon`, in ascending order.
     pub fn at(&self, horizon: u32) -> &[u32] {
-        &self.classes[(horizon / self.length) as usize]
+        &self.classes[(horizon / self.range_length) as usize]
     }
 }
 
+/// Raises the position recorded for `state` to at least `position`.
 fn raise(positions: &mut [u32], state: StateId, position: u32) {
     let last = &mut positions[state as usize];
     *last = position.max(*last);

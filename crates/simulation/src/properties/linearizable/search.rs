@@ -1,4 +1,4 @@
-//! The search for a linearization of one register.
+//! Searches depth-first for a linearization of the operations on one register.
 //!
 //! Wing and Gong, *Testing and Verifying Concurrent Objects* (1993): an operation may come next if no remaining
 //! operation returned before it was invoked. Lowe, *Testing for Linearizability* (2017): enter no configuration (the
@@ -17,8 +17,8 @@
 
 use super::history::{Action, Datum};
 use super::memo::Memo;
-use super::relevance::{ClassesByRange, Relevance, Use};
-use super::states::{INITIAL, Move, StateId, States};
+use super::relevance::{ClassesByRange, Relevance, Role};
+use super::states::{INITIAL, StateId, States, Transition};
 use indexmap::IndexMap;
 use std::sync::Arc;
 
@@ -26,22 +26,23 @@ use std::sync::Arc;
 #[derive(Clone, Copy, Debug)]
 pub(super) struct Call {
     pub id: u32,
+    /// The position of the invocation in the history.
     pub invoked: u32,
-    /// `None`: open.
+    /// The position of the response, or `None` if the outcome is unknown.
     pub returned: Option<u32>,
     pub action: Action,
 }
 
 /// The result of a search.
 #[derive(Debug, PartialEq, Eq)]
-pub(super) enum Found {
+pub(super) enum SearchResult {
     /// A linearization, by the calls' ids.
     Order(Vec<u32>),
-    /// There is none. Everything that returned before position `from` can be linearized. Everything up to `hint`
-    /// probably cannot.
-    Nothing { from: u32, hint: u32 },
-    /// The steps were not enough.
-    Unsettled,
+    /// No linearization exists. The history is linearizable before position `from`, and probably stops being so at
+    /// position `hint`.
+    NotLinearizable { from: u32, hint: u32 },
+    /// The search reached its step limit.
+    Inconclusive,
 }
 
 /// A call that returned.
@@ -50,16 +51,18 @@ struct Returned {
     id: u32,
     invoked: u32,
     returned: u32,
-    action: Move,
+    action: Transition,
 }
 
 /// Open calls with the same action, as (invoked, id) in the order of their invocations.
 struct Class {
-    action: Move,
+    action: Transition,
     calls: Vec<(u32, u32)>,
+    /// How many of the calls have been linearized.
     spent: u32,
 }
 
+/// The call to linearize next: an index into the returned calls, or into the classes of open calls.
 #[derive(Clone, Copy)]
 enum Choice {
     Returned(u32),
@@ -72,11 +75,12 @@ enum Cursor {
     /// This call and nothing else (rule 1).
     Only(u32),
     Returned(u32),
-    /// A place among the classes of the present range. An escape follows the last one.
+    /// An index into the classes that matter at the frame's horizon. After the last class, an overwrite is tried.
     Open(u32),
     Done,
 }
 
+/// A configuration on the search stack.
 struct Frame {
     state: StateId,
     /// The first return among the remaining calls. A call that was invoked later cannot come next.
@@ -85,6 +89,7 @@ struct Frame {
     taken: Option<Choice>,
 }
 
+/// A search that can be suspended and resumed.
 pub(super) struct RegisterSearch {
     calls: Vec<Returned>,
     /// A linked list of the remaining returned calls, in the order of their invocations. Both ends are `calls.len()`.
@@ -92,15 +97,17 @@ pub(super) struct RegisterSearch {
     previous: Vec<u32>,
     classes: Vec<Class>,
     ranges: ClassesByRange,
-    /// By state: the classes that write it.
+    /// For each state, the classes that write it.
     writers: IndexMap<StateId, Vec<u32>>,
-    /// The number of open writes that are spent.
+    /// The number of open writes that have been linearized.
     spent_writes: u32,
     states: States,
-    /// `None` where strings are appended: there everything matters.
+    /// `None` if the history has appends, in which case every state and call is relevant.
     relevance: Option<Relevance>,
     memo: Memo,
+    /// A reusable buffer for the memo key: the state, followed by the calls that may come next.
     key: Vec<u32>,
+    /// A reusable buffer for the `(class, count)` pairs of linearized open calls.
     spent_words: Vec<u32>,
     /// The choices that lead to `state`.
     stack: Vec<Frame>,
@@ -109,12 +116,18 @@ pub(super) struct RegisterSearch {
     steps: u64,
 }
 
-/// The number of reads that rule 5 examines, and the number of calls that it passes on the way to each.
+/// The number of reads that rule 5 examines.
 const READS_AHEAD: usize = 4;
+/// The maximum number of calls that rule 5 scans when it looks for reads or for their writes.
 const CALLS_AHEAD: usize = 256;
+/// The pseudo-class under which the memo counts all interchangeable overwrites.
+const OVERWRITE_CLASS: u32 = u32::MAX;
+// The amounts of work that count as one step.
+const WORDS_PER_STEP: u64 = 8;
+const CLASSES_PER_STEP: u64 = 4;
 
 impl RegisterSearch {
-    /// Creates a search over `calls`, in the order of their invocations. Their values are numbers in `values`.
+    /// Creates a search over `calls`, which must be in invocation order. Their value ids index into `values`.
     pub fn new(calls: &[Call], values: Arc<Vec<Datum>>) -> Self {
         let known = calls.iter().filter(|call| call.returned.is_some() || !matches!(call.action, Action::Read(_)));
         let mut search = RegisterSearch {
@@ -135,7 +148,7 @@ impl RegisterSearch {
             deepest: 0,
             steps: calls.len() as u64,
         };
-        let mut class_of: IndexMap<Move, u32> = IndexMap::new();
+        let mut class_of: IndexMap<Transition, u32> = IndexMap::new();
         for &Call { id, invoked, returned, action } in known {
             let action = search.states.translate(action);
             if let Some(returned) = returned {
@@ -145,7 +158,7 @@ impl RegisterSearch {
             let class = *class_of.entry(action).or_insert(search.classes.len() as u32);
             if class as usize == search.classes.len() {
                 search.classes.push(Class { action, calls: Vec::new(), spent: 0 });
-                if let Move::Write(new) | Move::Cas { new, .. } = action {
+                if let Transition::Write(new) | Transition::Cas { new, .. } = action {
                     search.writers.entry(new).or_default().push(class);
                 }
             }
@@ -160,27 +173,29 @@ impl RegisterSearch {
         let spans: Vec<(u32, u32)> =
             search.classes.iter().map(|class| (class.calls[0].0, until(class.action))).collect();
         search.ranges = ClassesByRange::new(&spans, search.calls.iter().map(|call| call.returned).max().unwrap_or(0));
-        let end = search.calls.len() as u32;
-        search.next = (0..=end).map(|node| if node == end { 0 } else { node + 1 }).collect();
-        search.previous = (0..=end).map(|node| if node == 0 { end } else { node - 1 }).collect();
+        let sentinel = search.calls.len() as u32;
+        search.next =
+            (0..=sentinel).map(|call_index| if call_index == sentinel { 0 } else { call_index + 1 }).collect();
+        search.previous =
+            (0..=sentinel).map(|call_index| if call_index == 0 { sentinel } else { call_index - 1 }).collect();
         search
     }
 
-    /// Searches for about `budget` steps and subtracts them from it. A step takes about ten nanoseconds. A search that is
-    /// not settled goes on at the next call.
-    pub fn run(&mut self, budget: &mut u64) -> Found {
+    /// Searches for about `budget` steps and subtracts the steps taken. A step takes about ten nanoseconds. An
+    /// inconclusive search resumes on the next call.
+    pub fn run(&mut self, budget: &mut u64) -> SearchResult {
         let mut stack = std::mem::take(&mut self.stack);
         let found = loop {
-            if self.next[self.end() as usize] == self.end() {
-                break Found::Order(self.order(&stack));
+            if self.first_remaining() == self.sentinel() {
+                break SearchResult::Order(self.order(&stack));
             }
             if self.steps + self.memo.steps >= *budget {
-                break Found::Unsettled;
+                break SearchResult::Inconclusive;
             }
             stack.extend(self.enter(self.state));
             match self.advance(&mut stack) {
                 Some(reached) => self.state = reached,
-                None => break Found::Nothing { from: self.deepest, hint: self.deepest },
+                None => break SearchResult::NotLinearizable { from: self.deepest, hint: self.deepest },
             }
         };
         self.stack = stack;
@@ -193,13 +208,13 @@ impl RegisterSearch {
         self.deepest
     }
 
-    /// Undoes steps back to the last configuration that has another alternative, and takes it.
+    /// Backtracks to the latest configuration with an untried alternative, takes it, and returns the new state.
     fn advance(&mut self, stack: &mut Vec<Frame>) -> Option<StateId> {
         while let Some(mut frame) = stack.pop() {
             if let Some(choice) = frame.taken.take() {
                 self.undo(choice);
             }
-            if let Some((choice, state)) = self.alternative(&mut frame) {
+            if let Some((choice, state)) = self.next_alternative(&mut frame) {
                 self.take(choice);
                 frame.taken = Some(choice);
                 stack.push(frame);
@@ -209,97 +224,103 @@ impl RegisterSearch {
         None
     }
 
-    fn end(&self) -> u32 {
+    /// Returns the head of the linked list of remaining calls, or the sentinel if the list is empty.
+    fn first_remaining(&self) -> u32 {
+        self.next[self.sentinel() as usize]
+    }
+
+    /// Returns the index that marks both ends of the linked list.
+    fn sentinel(&self) -> u32 {
         self.calls.len() as u32
     }
 
     /// Enters a configuration. Returns `None` if it was visited before or leads nowhere.
     fn enter(&mut self, state: StateId) -> Option<Frame> {
         let mut horizon = u32::MAX;
-        let mut node = self.next[self.end() as usize];
-        while node != self.end() && self.calls[node as usize].invoked < horizon {
-            horizon = horizon.min(self.calls[node as usize].returned);
-            node = self.next[node as usize];
+        let mut call_index = self.first_remaining();
+        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < horizon {
+            horizon = horizon.min(self.calls[call_index as usize].returned);
+            call_index = self.next[call_index as usize];
         }
         self.deepest = self.deepest.max(horizon);
         self.key.clear();
         self.key.push(state);
-        let mut node = self.next[self.end() as usize];
-        while node != self.end() && self.calls[node as usize].invoked < horizon {
+        let mut call_index = self.first_remaining();
+        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < horizon {
             self.steps += 1;
-            if keeps(self.calls[node as usize].action, state) {
-                return Some(Frame { state, horizon, cursor: Cursor::Only(node), taken: None });
+            if only_observes(self.calls[call_index as usize].action, state) {
+                return Some(Frame { state, horizon, cursor: Cursor::Only(call_index), taken: None });
             }
-            self.key.push(node);
-            node = self.next[node as usize];
+            self.key.push(call_index);
+            call_index = self.next[call_index as usize];
         }
-        if self.is_doomed(state) {
+        if self.is_dead_end(state) {
             return None;
         }
-        self.note_what_matters(state, horizon);
-        self.steps += 1 + self.spent_words.len() as u64 / 8;
+        self.build_memo_key(state, horizon);
+        self.steps += 1 + self.spent_words.len() as u64 / WORDS_PER_STEP;
         if self.memo.seen(&self.key, &self.spent_words) {
             return None;
         }
-        let cursor = Cursor::Returned(self.next[self.end() as usize]);
+        let cursor = Cursor::Returned(self.first_remaining());
         Some(Frame { state, horizon, cursor, taken: None })
     }
 
-    /// Writes the relevant parts of the configuration to `key`, which has the calls that may come next already, and to
-    /// `spent_words`.
-    fn note_what_matters(&mut self, state: StateId, horizon: u32) {
+    /// Fills the memo buffers with the relevant parts of the configuration. `key` must already list the calls that may
+    /// come next.
+    fn build_memo_key(&mut self, state: StateId, horizon: u32) {
         self.key[0] = self.relevance.as_ref().map_or(state, |relevance| relevance.state(state, horizon));
         self.spent_words.clear();
-        let mut escapes = self.spent_writes;
+        let mut overwrites = self.spent_writes;
         for &class in self.ranges.at(horizon) {
             let Class { action, spent, .. } = self.classes[class as usize];
-            if spent > 0 && self.use_of(action, horizon) == Use::Itself {
+            if spent > 0 && self.role_of(action, horizon) == Role::Specific {
                 self.spent_words.extend([class, spent]);
-                escapes -= if matches!(action, Move::Write(_)) { spent } else { 0 };
+                overwrites -= if matches!(action, Transition::Write(_)) { spent } else { 0 };
             }
         }
-        if escapes > 0 && self.needs_escapes(horizon) {
-            self.spent_words.extend([u32::MAX, escapes]);
+        if overwrites > 0 && self.needs_overwrites(horizon) {
+            self.spent_words.extend([OVERWRITE_CLASS, overwrites]);
         }
     }
 
-    fn use_of(&self, action: Move, horizon: u32) -> Use {
-        self.relevance.as_ref().map_or(Use::Itself, |relevance| relevance.of(action, horizon))
+    fn role_of(&self, action: Transition, horizon: u32) -> Role {
+        self.relevance.as_ref().map_or(Role::Specific, |relevance| relevance.role(action, horizon))
     }
 
-    fn needs_escapes(&self, horizon: u32) -> bool {
-        self.relevance.as_ref().is_some_and(|relevance| relevance.needs_escapes(horizon))
+    fn needs_overwrites(&self, horizon: u32) -> bool {
+        self.relevance.as_ref().is_some_and(|relevance| relevance.needs_overwrites(horizon))
     }
 
     /// Returns the next alternative, and the state after it.
-    fn alternative(&mut self, frame: &mut Frame) -> Option<(Choice, StateId)> {
+    fn next_alternative(&mut self, frame: &mut Frame) -> Option<(Choice, StateId)> {
         loop {
             self.steps += 1;
             match frame.cursor {
                 Cursor::Done => return None,
-                Cursor::Only(node) => {
+                Cursor::Only(call_index) => {
                     frame.cursor = Cursor::Done;
-                    return Some((Choice::Returned(node), frame.state));
+                    return Some((Choice::Returned(call_index), frame.state));
                 }
-                Cursor::Returned(node) => {
-                    if node == self.end() || self.calls[node as usize].invoked >= frame.horizon {
+                Cursor::Returned(call_index) => {
+                    if call_index == self.sentinel() || self.calls[call_index as usize].invoked >= frame.horizon {
                         frame.cursor = Cursor::Open(0);
                         continue;
                     }
-                    frame.cursor = Cursor::Returned(self.next[node as usize]);
-                    if let Some(state) = self.states.apply(self.calls[node as usize].action, frame.state) {
-                        return Some((Choice::Returned(node), state));
+                    frame.cursor = Cursor::Returned(self.next[call_index as usize]);
+                    if let Some(state) = self.states.apply(self.calls[call_index as usize].action, frame.state) {
+                        return Some((Choice::Returned(call_index), state));
                     }
                 }
                 Cursor::Open(index) => {
                     let class = match self.ranges.at(frame.horizon).get(index as usize) {
                         Some(&class) => {
                             frame.cursor = Cursor::Open(index + 1);
-                            Some(class).filter(|class| self.has_use(*class, Use::Itself, frame.horizon))
+                            Some(class).filter(|class| self.has_role(*class, Role::Specific, frame.horizon))
                         }
                         None => {
                             frame.cursor = Cursor::Done;
-                            self.escape(frame.horizon)
+                            self.find_overwrite(frame.horizon)
                         }
                     };
                     if let Some(class) = class
@@ -312,18 +333,18 @@ impl RegisterSearch {
         }
     }
 
-    /// Returns whether a call of `class` may come next and has this use.
-    fn has_use(&self, class: u32, wanted: Use, horizon: u32) -> bool {
-        self.is_available(class, 0, horizon) && self.use_of(self.classes[class as usize].action, horizon) == wanted
+    /// Returns whether a call of `class` may come next and has the role `wanted`.
+    fn has_role(&self, class: u32, wanted: Role, horizon: u32) -> bool {
+        self.is_available(class, 0, horizon) && self.role_of(self.classes[class as usize].action, horizon) == wanted
     }
 
-    /// Returns one class that only leads away from the state. Any other would do the same.
-    fn escape(&mut self, horizon: u32) -> Option<u32> {
-        if !self.needs_escapes(horizon) {
+    /// Returns a class whose only role is to overwrite the state. One is enough, since they are interchangeable.
+    fn find_overwrite(&mut self, horizon: u32) -> Option<u32> {
+        if !self.needs_overwrites(horizon) {
             return None;
         }
         let invoked = self.classes.partition_point(|class| class.calls[0].0 < horizon) as u32;
-        let class = (0..invoked).find(|class| self.has_use(*class, Use::Escape, horizon));
+        let class = (0..invoked).find(|class| self.has_role(*class, Role::Overwrite, horizon));
         self.steps += u64::from(class.unwrap_or(invoked));
         class
     }
@@ -334,102 +355,111 @@ impl RegisterSearch {
             .states
             .apply(self.classes[class as usize].action, frame.state)
             .filter(|&state| state != frame.state)?;
-        let mut node = self.next[self.end() as usize];
-        while node != self.end() && self.calls[node as usize].invoked < frame.horizon {
+        let mut call_index = self.first_remaining();
+        while call_index != self.sentinel() && self.calls[call_index as usize].invoked < frame.horizon {
             self.steps += 1;
-            if sees(self.calls[node as usize].action, state, &self.states) {
+            if observes(self.calls[call_index as usize].action, state, &self.states) {
                 return Some(state);
             }
-            node = self.next[node as usize];
+            call_index = self.next[call_index as usize];
         }
         let others = self.ranges.at(frame.horizon);
         self.steps += others.len() as u64;
-        let next = others.iter().any(|&other| {
+        let is_observed = others.iter().any(|&other| {
             self.is_available(other, u32::from(other == class), frame.horizon)
-                && sees(self.classes[other as usize].action, state, &self.states)
+                && observes(self.classes[other as usize].action, state, &self.states)
         });
-        next.then_some(state)
+        is_observed.then_some(state)
     }
 
-    /// Returns whether `class` has another call that was invoked before `horizon`, after `more` further calls.
-    fn is_available(&self, class: u32, more: u32, horizon: u32) -> bool {
+    /// Returns whether `class` still has a call invoked before `horizon` after `skip` more of its calls are spent.
+    fn is_available(&self, class: u32, skip: u32, horizon: u32) -> bool {
         let class = &self.classes[class as usize];
-        class.calls.get((class.spent + more) as usize).is_some_and(|&(invoked, _)| invoked < horizon)
+        class.calls.get((class.spent + skip) as usize).is_some_and(|&(invoked, _)| invoked < horizon)
     }
 
     /// Returns whether rule 5 excludes `state`.
-    fn is_doomed(&mut self, state: StateId) -> bool {
+    fn is_dead_end(&mut self, state: StateId) -> bool {
         let mut reads = 0;
-        let mut node = self.next[self.end() as usize];
+        let mut call_index = self.first_remaining();
         for _ in 0..CALLS_AHEAD {
-            if node == self.end() || reads == READS_AHEAD {
+            if call_index == self.sentinel() || reads == READS_AHEAD {
                 break;
             }
-            let Returned { returned, action, .. } = self.calls[node as usize];
-            if let Move::Read(goal) | Move::ReadBlank(goal) | Move::Cas { old: goal, took: true, .. } = action {
+            let Returned { returned, action, .. } = self.calls[call_index as usize];
+            if let Transition::Read(goal)
+            | Transition::ReadBlank(goal)
+            | Transition::Cas { old: goal, swapped: true, .. } = action
+            {
                 reads += 1;
                 let mut reaches =
-                    |goal| self.states.may_grow_into(state, goal) || self.may_be_replaced(goal, node, returned);
-                if !(reaches(goal) || matches!(action, Move::ReadBlank(_)) && reaches(INITIAL)) {
+                    |goal| self.states.may_grow_into(state, goal) || self.may_be_written(goal, call_index, returned);
+                if !(reaches(goal) || matches!(action, Transition::ReadBlank(_)) && reaches(INITIAL)) {
                     return true;
                 }
             }
-            node = self.next[node as usize];
+            call_index = self.next[call_index as usize];
         }
         self.steps += 1;
         false
     }
 
-    /// Returns whether a remaining call other than `reader`, invoked before position `until`, may write a value that can
-    /// lead to `goal`. It returns `true` if there are too many calls to examine.
-    fn may_be_replaced(&mut self, goal: StateId, reader: u32, until: u32) -> bool {
-        let leads = |states: &States, action| match action {
-            Move::Write(new) | Move::Cas { new, took: true, .. } => states.may_grow_into(new, goal),
-            Move::Read(_) | Move::ReadBlank(_) | Move::Append(_) | Move::Cas { took: false, .. } => false,
+    /// Returns whether a remaining call other than `reader`, invoked before position `until`, may write a value that
+    /// can lead to `goal`. It returns `true` if there are too many calls to examine.
+    fn may_be_written(&mut self, goal: StateId, reader: u32, until: u32) -> bool {
+        let leads_to_goal = |states: &States, action| match action {
+            Transition::Write(new) | Transition::Cas { new, swapped: true, .. } => states.may_grow_into(new, goal),
+            Transition::Read(_)
+            | Transition::ReadBlank(_)
+            | Transition::Append(_)
+            | Transition::Cas { swapped: false, .. } => false,
         };
-        let mut node = self.next[self.end() as usize];
+        let mut call_index = self.first_remaining();
         for passed in 0.. {
-            if node == self.end() || self.calls[node as usize].invoked > until {
+            if call_index == self.sentinel() || self.calls[call_index as usize].invoked > until {
                 break;
             }
             self.steps += 1;
-            if passed == CALLS_AHEAD || node != reader && leads(&self.states, self.calls[node as usize].action) {
+            if passed == CALLS_AHEAD
+                || call_index != reader && leads_to_goal(&self.states, self.calls[call_index as usize].action)
+            {
                 return true;
             }
-            node = self.next[node as usize];
+            call_index = self.next[call_index as usize];
         }
         if self.relevance.is_some() {
             return self.writers.get(&goal).into_iter().flatten().any(|class| self.is_available(*class, 0, until));
         }
-        self.steps += self.classes.len() as u64 / 4;
-        (0..self.classes.len() as u32)
-            .any(|class| leads(&self.states, self.classes[class as usize].action) && self.is_available(class, 0, until))
+        self.steps += self.classes.len() as u64 / CLASSES_PER_STEP;
+        (0..self.classes.len() as u32).any(|class| {
+            leads_to_goal(&self.states, self.classes[class as usize].action) && self.is_available(class, 0, until)
+        })
     }
 
     fn take(&mut self, choice: Choice) {
         match choice {
-            Choice::Returned(node) => {
-                let (before, after) = (self.previous[node as usize], self.next[node as usize]);
+            Choice::Returned(call_index) => {
+                let (before, after) = (self.previous[call_index as usize], self.next[call_index as usize]);
                 self.next[before as usize] = after;
                 self.previous[after as usize] = before;
             }
             Choice::Open(class) => {
                 self.classes[class as usize].spent += 1;
-                self.spent_writes += u32::from(matches!(self.classes[class as usize].action, Move::Write(_)));
+                self.spent_writes += u32::from(matches!(self.classes[class as usize].action, Transition::Write(_)));
             }
         }
     }
 
     fn undo(&mut self, choice: Choice) {
         match choice {
-            Choice::Returned(node) => {
-                let (before, after) = (self.previous[node as usize], self.next[node as usize]);
-                self.next[before as usize] = node;
-                self.previous[after as usize] = node;
+            Choice::Returned(call_index) => {
+                let (before, after) = (self.previous[call_index as usize], self.next[call_index as usize]);
+                self.next[before as usize] = call_index;
+                self.previous[after as usize] = call_index;
             }
             Choice::Open(class) => {
                 self.classes[class as usize].spent -= 1;
-                self.spent_writes -= u32::from(matches!(self.classes[class as usize].action, Move::Write(_)));
+                self.spent_writes -= u32::from(matches!(self.classes[class as usize].action, Transition::Write(_)));
             }
         }
     }
@@ -437,7 +467,7 @@ impl RegisterSearch {
     fn order(&self, stack: &[Frame]) -> Vec<u32> {
         let mut taken: Vec<usize> = vec![0; self.classes.len()];
         let ids = stack.iter().filter_map(|frame| frame.taken).map(|choice| match choice {
-            Choice::Returned(node) => self.calls[node as usize].id,
+            Choice::Returned(call_index) => self.calls[call_index as usize].id,
             Choice::Open(class) => {
                 let number = &mut taken[class as usize];
                 *number += 1;
@@ -448,25 +478,25 @@ impl RegisterSearch {
     }
 }
 
-/// Returns whether `action` fits `state` and never changes a state that it fits. (A write of the present value may
-/// change it: in another place it restores the value.)
-fn keeps(action: Move, state: StateId) -> bool {
+/// Returns whether `action` is possible in `state` and never changes the register. A write of the current value does
+/// not qualify, because elsewhere in the order it could restore that value.
+fn only_observes(action: Transition, state: StateId) -> bool {
     match action {
-        Move::Read(value) => value == state,
-        Move::ReadBlank(value) => value == state || state == INITIAL,
-        Move::Cas { old, new, took: true } => old == state && new == state,
-        Move::Cas { old, took: false, .. } => old != state,
-        Move::Write(_) | Move::Append(_) => false,
+        Transition::Read(value) => value == state,
+        Transition::ReadBlank(value) => value == state || state == INITIAL,
+        Transition::Cas { old, new, swapped: true } => old == state && new == state,
+        Transition::Cas { old, swapped: false, .. } => old != state,
+        Transition::Write(_) | Transition::Append(_) => false,
     }
 }
 
-/// Returns whether `action` fits `state` and distinguishes it from others.
-fn sees(action: Move, state: StateId, states: &States) -> bool {
+/// Returns whether `action` is possible in `state` and depends on that state.
+fn observes(action: Transition, state: StateId, states: &States) -> bool {
     match action {
-        Move::Read(value) => value == state,
-        Move::ReadBlank(value) => value == state || state == INITIAL,
-        Move::Write(_) => false,
-        Move::Cas { old, took, .. } => (old == state) == took,
-        Move::Append(_) => states.takes_appends(state),
+        Transition::Read(value) => value == state,
+        Transition::ReadBlank(value) => value == state || state == INITIAL,
+        Transition::Write(_) => false,
+        Transition::Cas { old, swapped, .. } => (old == state) == swapped,
+        Transition::Append(_) => states.allows_append(state),
     }
 }

@@ -1,8 +1,10 @@
-//! Reads that no order can explain, found without a search in O(n log n).
+//! Detects stale reads and lost writes in O(n log n), where a linearizability search would try every order.
 //!
-//! An operation that observes a value needs a write of it. It has none if no such write was invoked before it returned. Nor
-//! has it one if, after all those writes and before its own invocation, another operation ran from start to end and left
-//! another value. Lost writes and stale reads are of this kind, and a search would try every order before it gave up.
+//! An operation that observes a value needs a write of that value. It cannot be linearized if:
+//!
+//! - no such write was invoked before it returned, or
+//! - another operation left a different value in the register, and ran entirely after all those writes and before the
+//!   observing operation was invoked.
 
 use super::history::{Action, Datum, NULL, ValueId};
 use super::search::Call;
@@ -26,7 +28,7 @@ const APPENDED: ValueId = ValueId::MAX;
 
 /// An operation that returned, and the value of the register after it.
 #[derive(Clone, Copy)]
-struct Left {
+struct Outcome {
     id: u32,
     invoked: u32,
     value: ValueId,
@@ -34,28 +36,23 @@ struct Left {
 }
 
 /// Returns the stale read that returned first. `calls` are in the order of their invocations.
-pub(super) fn first(calls: &[Call], values: &[Datum]) -> Option<StaleRead> {
-    let effects = Effects::of(calls, values);
-    // By value: the invocation of each write, and the last return among the writes up to it.
-    let mut writes: IndexMap<ValueId, Vec<(u32, u32)>> = IndexMap::from([(NULL, vec![(0, 0)])]);
-    for call in calls {
-        if let Some(value) = effects.written(call.action) {
-            let writes = writes.entry(value).or_default();
-            let last = writes.last().map_or(0, |(_, last)| *last);
-            writes.push((call.invoked, call.returned.unwrap_or(u32::MAX).max(last)));
-        }
-    }
+pub(super) fn find_first(calls: &[Call], values: &[Datum]) -> Option<StaleRead> {
+    let effects = Effects::new(calls, values);
+    let writes = writes_by_value(calls, &effects);
     let mut returns: Vec<(u32, &Call)> = calls.iter().filter_map(|call| Some((call.returned?, call))).collect();
     returns.sort_by_key(|(returned, _)| *returned);
-    // Before each return: of the operations that have returned, the two with different values that were invoked last.
-    let mut latest: Vec<[Option<Left>; 2]> = vec![[None; 2]];
+    // `latest[i]` holds, among the first `i` operations to return, the two with different values that were invoked
+    // last. Two are enough, because at least one of them differs from any value that is read.
+    let mut latest: Vec<[Option<Outcome>; 2]> = vec![[None; 2]];
+    // For each value, the return position and the id of the first operation that observed it.
     let mut first_readers: IndexMap<ValueId, (u32, u32)> = IndexMap::new();
-    for (done, &(returned, call)) in returns.iter().enumerate() {
-        latest.push(effects.left(call).map_or(latest[done], |left| with(latest[done], left)));
+    for (index, &(returned, call)) in returns.iter().enumerate() {
+        latest.push(effects.outcome(call).map_or(latest[index], |outcome| latest_two(latest[index], outcome)));
         let Some(value) = effects.observed(call.action) else { continue };
         let (first_seen, first_reader) = *first_readers.entry(value).or_insert((returned, call.id));
         let stale = |replaced_by| Some(StaleRead { reader: call.id, returned, value, replaced_by, first_reader });
         let writes = writes.get(&value).map_or(&[][..], Vec::as_slice);
+        // The position by which all candidate writes of the value have taken effect.
         let written_by = match writes[..writes.partition_point(|(invoked, _)| *invoked < returned)] {
             [] => return stale(None),
             // A single write has taken effect once it was observed, even if it never returns.
@@ -63,39 +60,52 @@ pub(super) fn first(calls: &[Call], values: &[Datum]) -> Option<StaleRead> {
             [.., (_, last)] => last,
         };
         let before = returns.partition_point(|(returned, _)| *returned < call.invoked);
-        let replaces = |left: &Left| left.value != value && left.invoked > written_by;
+        let replaces = |outcome: &Outcome| outcome.value != value && outcome.invoked > written_by;
         if latest[before].iter().flatten().any(replaces) {
-            let all = returns[..before].iter().filter_map(|(_, call)| effects.left(call)).filter(replaces);
-            // A write explains it better than a read.
-            return stale(all.max_by_key(|left| (left.writes, left.invoked)).map(|left| left.id));
+            let all = returns[..before].iter().filter_map(|(_, call)| effects.outcome(call)).filter(replaces);
+            // Prefer a write to a read, because it makes a clearer explanation.
+            return stale(all.max_by_key(|outcome| (outcome.writes, outcome.invoked)).map(|outcome| outcome.id));
         }
     }
     None
 }
 
-/// Returns the two operations with different values that were invoked last, the later one first.
-fn with(two: [Option<Left>; 2], new: Left) -> [Option<Left>; 2] {
-    let all = || two.into_iter().flatten().chain([new]);
-    let last = all().max_by_key(|left| left.invoked).unwrap_or(new);
-    [Some(last), all().filter(|left| left.value != last.value).max_by_key(|left| left.invoked)]
+/// Groups the writes by value. Each is a pair of its invocation and the latest return among the group's writes so far.
+fn writes_by_value(calls: &[Call], effects: &Effects<'_>) -> IndexMap<ValueId, Vec<(u32, u32)>> {
+    let mut writes: IndexMap<ValueId, Vec<(u32, u32)>> = IndexMap::from([(NULL, vec![(0, 0)])]);
+    for call in calls {
+        if let Some(value) = effects.written(call.action) {
+            let group = writes.entry(value).or_default();
+            let latest_return = group.last().map_or(0, |(_, returned)| *returned);
+            group.push((call.invoked, call.returned.unwrap_or(u32::MAX).max(latest_return)));
+        }
+    }
+    writes
 }
 
-/// What actions show about the value of one register.
+/// Returns the two operations with different values that were invoked last, the later one first.
+fn latest_two(previous: [Option<Outcome>; 2], new: Outcome) -> [Option<Outcome>; 2] {
+    let all = || previous.into_iter().flatten().chain([new]);
+    let last = all().max_by_key(|outcome| outcome.invoked).unwrap_or(new);
+    [Some(last), all().filter(|outcome| outcome.value != last.value).max_by_key(|outcome| outcome.invoked)]
+}
+
+/// Derives which values the actions on one register observe and write.
 struct Effects<'a> {
     values: &'a [Datum],
-    appends: bool,
+    has_appends: bool,
     /// The empty string, if a read returned it for null as well. Here the two count as one value.
     blank: Option<ValueId>,
 }
 
 impl<'a> Effects<'a> {
-    fn of(calls: &[Call], values: &'a [Datum]) -> Self {
-        let appends = calls.iter().any(|call| matches!(call.action, Action::Append(_)));
+    fn new(calls: &[Call], values: &'a [Datum]) -> Self {
+        let has_appends = calls.iter().any(|call| matches!(call.action, Action::Append(_)));
         let blank = calls.iter().find_map(|call| if let Action::ReadBlank(id) = call.action { Some(id) } else { None });
-        Effects { values, appends, blank }
+        Effects { values, has_appends, blank }
     }
 
-    fn merged(&self, value: ValueId) -> ValueId {
+    fn normalize(&self, value: ValueId) -> ValueId {
         if Some(value) == self.blank { NULL } else { value }
     }
 
@@ -105,28 +115,31 @@ impl<'a> Effects<'a> {
 
     /// Returns the value that `action` found, unless appends may have produced it.
     fn observed(&self, action: Action) -> Option<ValueId> {
-        let (Action::Read(value) | Action::ReadBlank(value) | Action::Cas { old: value, took: true, .. }) = action
+        let (Action::Read(value) | Action::ReadBlank(value) | Action::Cas { old: value, swapped: true, .. }) = action
         else {
             return None;
         };
-        Some(self.merged(value)).filter(|value| !self.appends || self.text(*value).is_none())
+        Some(self.normalize(value)).filter(|value| !self.has_appends || self.text(*value).is_none())
     }
 
     fn written(&self, action: Action) -> Option<ValueId> {
         match action {
-            Action::Write(new) => Some(self.merged(new)),
-            Action::Cas { old, new, took: true } if self.merged(old) != self.merged(new) => Some(self.merged(new)),
+            Action::Write(new) => Some(self.normalize(new)),
+            Action::Cas { old, new, swapped: true } if self.normalize(old) != self.normalize(new) => {
+                Some(self.normalize(new))
+            }
             _ => None,
         }
     }
 
-    fn left(&self, call: &Call) -> Option<Left> {
+    /// Returns the value that `call` leaves in the register, if the call reveals it.
+    fn outcome(&self, call: &Call) -> Option<Outcome> {
         let (value, writes) = match call.action {
-            Action::Read(value) | Action::ReadBlank(value) => (self.merged(value), false),
-            Action::Write(new) | Action::Cas { new, took: true, .. } => (self.merged(new), true),
-            Action::Append(piece) if self.text(piece) != Some("") => (APPENDED, true),
-            Action::Append(_) | Action::Cas { took: false, .. } => return None,
+            Action::Read(value) | Action::ReadBlank(value) => (self.normalize(value), false),
+            Action::Write(new) | Action::Cas { new, swapped: true, .. } => (self.normalize(new), true),
+            Action::Append(suffix) if self.text(suffix) != Some("") => (APPENDED, true),
+            Action::Append(_) | Action::Cas { swapped: false, .. } => return None,
         };
-        Some(Left { id: call.id, invoked: call.invoked, value, writes })
+        Some(Outcome { id: call.id, invoked: call.invoked, value, writes })
     }
 }

@@ -1,40 +1,43 @@
-//! The sentences of a verdict. They name lines, processes and values as the file does.
+//! Builds the messages that explain a linearizability verdict, with lines, processes and values as the history file has
+//! them.
 
 use super::history::{Action, Datum, End, History, Notation, Operation, ValueId};
-use super::register::{RegisterHistory, reopened};
+use super::register::{RegisterHistory, without_result};
 use super::sources::{Source, observed};
 use super::stale::StaleRead;
 use crate::english;
 use indexmap::IndexSet;
 
-/// The number of other operations that a sentence names.
-const NAMED: usize = 3;
-/// The number of characters of a string that a sentence shows.
-const SHOWN: usize = 40;
+/// The maximum number of other operations that a message lists.
+const MAX_LISTED_OPERATIONS: usize = 3;
+/// The maximum number of characters of a string that a message shows.
+const MAX_SHOWN_CHARS: usize = 40;
 
-/// Says that the search has given up on the register `key`.
+/// Returns the message for a search that gave up on the register `key`.
 pub(super) fn unsettled(history: &History, key: usize, steps: u64) -> String {
     let register = history.keys[key].as_ref().map_or("the register".to_owned(), |key| format!("register {key:?}"));
     format!("inconclusive: not settled within {steps} steps; {register} has too many concurrent operations")
 }
 
-/// Says why no order of `part` explains the operation `last`. `core` are the operations in conflict, and
-/// `sources` the writes that they have seen.
+/// Explains why the operation `last` cannot be linearized. `core` lists the conflicting operations, and `sources` the
+/// writes that they observed.
 pub(super) fn conflict(
-    part: &RegisterHistory<'_>,
+    register: &RegisterHistory<'_>,
     last: u32,
     core: &[u32],
     sources: &[Source],
     stale: Option<StaleRead>,
 ) -> String {
-    let words = Words(part.history);
-    let operation = words.operation(last);
-    let key = part.history.keys[operation.key as usize].as_ref();
-    let on = key.map_or(String::new(), |key| format!(" on register {key:?}"));
+    let describer = Describer(register.history);
+    let operation = describer.operation(last);
+    let key = register.history.keys[operation.key as usize].as_ref();
+    let on_register = key.map_or(String::new(), |key| format!(" on register {key:?}"));
     let others: Vec<u32> = core.iter().copied().filter(|id| *id != last).collect();
-    let head = format!("{}: {}{on}", part.history.location(part.until), words.did(operation));
-    if let Some((old, Source { reader, write })) = inversion(part.history, last, &others, sources) {
-        let (read, newer, older) = (words.told(reader), words.began(write), words.told(old));
+    let head = format!("{}: {}{on_register}", register.history.location(register.until), describer.outcome(operation));
+    if let Some((old, Source { reader, write })) = inversion(register.history, last, &others, sources) {
+        let read = describer.located_outcome(reader);
+        let newer = describer.invocation(write);
+        let older = describer.located_outcome(old);
         return format!(
             "{head}, but {read} before this operation began, and that value is newer: {newer} after {older}"
         );
@@ -42,29 +45,34 @@ pub(super) fn conflict(
     let reason = match stale.filter(|stale| stale.reader == last) {
         Some(StaleRead { replaced_by: Some(other), .. }) => format!(
             "but {} before this operation began, and no write of {} can have taken effect in between",
-            words.told(other),
-            words.observed(operation)
+            describer.located_outcome(other),
+            describer.observed(operation)
         ),
-        Some(StaleRead { value, .. }) => match failed_write(part, value) {
-            Some(write) => format!("but every write of {} had failed: {}", words.value(value), words.told(write)),
+        Some(StaleRead { value, .. }) => match failed_write(register, value) {
+            Some(write) => format!(
+                "but every write of {} had failed: {}",
+                describer.value(value),
+                describer.located_outcome(write)
+            ),
             None if matches!(operation.action, Action::Read(_)) => "which nobody had written".to_owned(),
-            None => format!("but nobody had written {}", words.value(value)),
+            None => format!("but nobody had written {}", describer.value(value)),
         },
         None if others.is_empty() => "and no order of the operations up to there explains it".to_owned(),
         None if matches!(operation.end, End::Fail(_)) => {
-            format!("but only its effect explains that {}", words.listed(&others))
+            format!("but only its effect explains that {}", describer.list(&others))
         }
-        None => format!("and no order of the operations explains both this and that {}", words.listed(&others)),
+        None => format!("and no order of the operations explains both this and that {}", describer.list(&others)),
     };
     let pending: IndexSet<u32> =
-        sources.iter().map(|source| source.write).filter(|write| part.ends_at(*write).is_none()).collect();
-    let pending: Vec<String> = pending.iter().take(NAMED).map(|write| words.began(*write)).collect();
+        sources.iter().map(|source| source.write).filter(|write| register.ends_at(*write).is_none()).collect();
+    let pending: Vec<String> =
+        pending.iter().take(MAX_LISTED_OPERATIONS).map(|write| describer.invocation(*write)).collect();
     let pending = if pending.is_empty() { String::new() } else { format!("; {}", pending.join(", and ")) };
     format!("{head}, {reason}{pending}")
 }
 
-/// Finds the conflict in which `last` reads an old value after another read has returned a newer one, and `others` are that read
-/// and the old write. Returns the old write, and the earlier read with its write.
+/// Detects a new/old inversion: `last` reads an old value after another read has returned a newer one, and `others`
+/// consists of exactly that read and the old write. Returns the old write, and the earlier read with its source.
 fn inversion(history: &History, last: u32, others: &[u32], sources: &[Source]) -> Option<(u32, Source)> {
     let operation = |id: u32| history.operations[id as usize];
     let precedes = |one, other| matches!(operation(one).end, End::Ok(at) if at < operation(other).invoked);
@@ -76,26 +84,27 @@ fn inversion(history: &History, last: u32, others: &[u32], sources: &[Source]) -
 }
 
 /// Returns the last operation that tried to write `value` and failed.
-fn failed_write(part: &RegisterHistory<'_>, value: ValueId) -> Option<u32> {
-    part.members.iter().copied().rfind(|id| {
-        let Operation { action, invoked, .. } = part.history.operations[*id as usize];
+fn failed_write(register: &RegisterHistory<'_>, value: ValueId) -> Option<u32> {
+    register.operation_ids.iter().copied().rfind(|id| {
+        let Operation { action, invoked, .. } = register.history.operations[*id as usize];
         let tried = match action {
             Action::Write(new) => new == value,
             Action::Cas { old, new, .. } => new == value && old != value,
             _ => false,
         };
-        tried && invoked < part.until
+        tried && invoked < register.until
     })
 }
 
-/// Returns a value as the file writes it.
+/// Formats a value in the notation of the history file.
 pub(super) fn value(history: &History, id: ValueId) -> String {
-    Words(history).value(id)
+    Describer(history).value(id)
 }
 
-struct Words<'a>(&'a History);
+/// Formats the operations and values of a history.
+struct Describer<'a>(&'a History);
 
-impl Words<'_> {
+impl Describer<'_> {
     fn operation(&self, id: u32) -> Operation {
         self.0.operations[id as usize]
     }
@@ -104,11 +113,11 @@ impl Words<'_> {
         match self.0.values.get(id as usize).unwrap_or(&Datum::Null) {
             Datum::Null if self.0.notation == Notation::Json => "null".to_owned(),
             Datum::Null => "nil".to_owned(),
-            Datum::Flag(flag) => flag.to_string(),
+            Datum::Bool(flag) => flag.to_string(),
             Datum::Integer(integer) => integer.to_string(),
-            // Appended strings differ at their ends.
-            Datum::Text(text) => match text.char_indices().rev().nth(SHOWN) {
-                Some((cut, letter)) => format!("{:?}", format!("…{}", &text[cut + letter.len_utf8()..])),
+            // Keep the end of a long string, since that is where appends make strings differ.
+            Datum::Text(text) => match text.char_indices().rev().nth(MAX_SHOWN_CHARS) {
+                Some((cut, character)) => format!("{:?}", format!("…{}", &text[cut + character.len_utf8()..])),
                 None => format!("{text:?}"),
             },
         }
@@ -123,50 +132,55 @@ impl Words<'_> {
         self.value(value)
     }
 
-    /// "process 2 read 1".
-    fn did(&self, operation: Operation) -> String {
-        self.clause(operation, |past, plain| match operation.end {
-            End::Fail(_) => format!("failed to {plain}"),
+    /// Describes an outcome: "process 2 read 1".
+    fn outcome(&self, operation: Operation) -> String {
+        self.clause(operation, |past, infinitive| match operation.end {
+            End::Fail(_) => format!("failed to {infinitive}"),
             End::Ok(_) | End::Open => past.to_owned(),
         })
     }
 
-    /// "process 2 began to write 1 (line 5)".
-    fn began(&self, id: u32) -> String {
+    /// Describes an invocation: "process 2 began to write 1 (line 5)".
+    fn invocation(&self, id: u32) -> String {
         let operation = self.operation(id);
-        let clause = self.clause(Operation { action: reopened(operation.action), ..operation }, |_, plain| {
-            format!("began to {plain}")
-        });
+        let clause = self
+            .clause(Operation { action: without_result(operation.action), ..operation }, |_, infinitive| {
+                format!("began to {infinitive}")
+            });
         format!("{clause} ({})", self.0.location(operation.invoked))
     }
 
-    /// Says what a process did. `verb` gets the past tense and the infinitive.
+    /// Describes an operation. `verb` builds the verb phrase from the past tense and the infinitive.
     fn clause(&self, Operation { process, action, .. }: Operation, verb: impl Fn(&str, &str) -> String) -> String {
-        let what = match action {
+        let predicate = match action {
             Action::Read(value) | Action::ReadBlank(value) => format!("read {}", self.value(value)),
             Action::Write(value) => format!("{} {}", verb("wrote", "write"), self.value(value)),
-            Action::Append(piece) => format!("{} {}", verb("appended", "append"), self.value(piece)),
-            Action::Cas { old, new, took: true } => {
+            Action::Append(suffix) => format!("{} {}", verb("appended", "append"), self.value(suffix)),
+            Action::Cas { old, new, swapped: true } => {
                 format!("{} {} with {}", verb("replaced", "replace"), self.value(old), self.value(new))
             }
-            Action::Cas { old, took: false, .. } => format!("found a value other than {}", self.value(old)),
+            Action::Cas { old, swapped: false, .. } => format!("found a value other than {}", self.value(old)),
         };
-        format!("process {process} {what}")
+        format!("process {process} {predicate}")
     }
 
-    /// "process 2 read 1 (line 6)".
-    fn told(&self, id: u32) -> String {
+    /// Describes an outcome with its location: "process 2 read 1 (line 6)".
+    fn located_outcome(&self, id: u32) -> String {
         let operation = self.operation(id);
-        format!("{} ({})", self.did(operation), self.0.location(operation.end.position().unwrap_or(operation.invoked)))
+        format!(
+            "{} ({})",
+            self.outcome(operation),
+            self.0.location(operation.end.position().unwrap_or(operation.invoked))
+        )
     }
 
     /// Names the last few of `ids` that took effect, and counts the others.
-    fn listed(&self, ids: &[u32]) -> String {
+    fn list(&self, ids: &[u32]) -> String {
         let completed: Vec<u32> =
             ids.iter().copied().filter(|id| matches!(self.operation(*id).end, End::Ok(_))).collect();
         let named = if completed.is_empty() { ids } else { &completed };
-        let named = &named[named.len().saturating_sub(NAMED)..];
-        let all = english::and(named.iter().map(|id| self.told(*id)));
+        let named = &named[named.len().saturating_sub(MAX_LISTED_OPERATIONS)..];
+        let all = english::and(named.iter().map(|id| self.located_outcome(*id)));
         match ids.len() - named.len() {
             0 => all,
             1 => format!("{all}, given the outcome of one other operation"),

@@ -1,9 +1,10 @@
-//! The local rules of Raft's Figure 2, which speak of terms, votes and acknowledgements. A node is a number here, because
-//! it can be one of another program.
+//! Checks single steps of a Raft node against the rules for terms, votes and commits in Figure 2 of the Raft paper.
+//!
+//! Nodes are plain indices here, because the steps may come from the log of an external implementation.
 
 use consensus_protocols::protocol::majority;
 
-/// A local rule of Raft.
+/// A condition that each step of a Raft node must satisfy.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum RaftRule {
     TermsNeverGoBack,
@@ -49,28 +50,29 @@ impl std::fmt::Display for EntryId {
     }
 }
 
-/// What a node of Raft has done, with what is known of its past.
+/// A step of a Raft node, with the facts about its past that are needed to check it.
 #[derive(Clone, Debug)]
 pub enum RaftAct {
-    /// It sends or obeys a message of `term`, after it has been in the term `earlier`.
+    /// The node accepts (if `obeys`) or sends a message of `term`, after it has been in the term `earlier`.
     ActsInTerm { term: i64, obeys: bool, earlier: i64 },
-    /// It votes for `candidate`, after it has voted for `earlier` in that term.
+    /// The node votes for `candidate`, after it has voted for `earlier` in the same term.
     Votes { term: i64, candidate: usize, earlier: usize },
-    /// It votes for a candidate whose log ends at `theirs`, while its own log reaches `own`.
+    /// The node votes for a candidate whose log ends at `theirs`, while its own log reaches `own`.
     Supports { candidate: usize, theirs: EntryId, own: EntryId },
-    /// It acts as the leader with the votes of `voters`, which include its own, in a cluster of `nodes` nodes.
+    /// The node acts as leader with the votes of `voters`, including itself, in a cluster of `nodes` nodes.
     Leads { term: i64, voters: Vec<usize>, nodes: usize },
-    /// It acts as the leader of a term in which `first` has done that first.
+    /// The node acts as leader of a term whose first leader was `first`.
     SharesTerm { term: i64, first: usize },
-    /// It accepts entries after `previous`. Its own entry at that index has the term `own`, or no such entry has reached it.
+    /// The node accepts entries after `previous`. `own` is the term of its own entry at that index, if it has one.
     Accepts { previous: EntryId, own: Option<i64> },
-    /// Its log ends at `index`, with the term `term` if that is known, and no leader has replaced its entry `held`.
+    /// The node reveals that its log ends at `index` (of `term`, if known). It stored `held` earlier, and no leader has
+    /// replaced that entry.
     ShowsLog { index: i64, term: Option<i64>, held: EntryId },
-    /// As a leader, it commits an index that `holders` have acknowledged; they include itself.
+    /// A leader commits an index that `holders`, including itself, have acknowledged.
     Commits { index: i64, term: i64, holders: Vec<usize>, nodes: usize },
-    /// As a leader, it commits an index by counting. `own` is the first index of its own term.
+    /// A leader commits an index by counting replicas. `own` is the first index of its own term.
     Counts { index: i64, term: i64, own: i64 },
-    /// As a follower, it commits an index, while the messages of leaders allow it to commit up to `confirmed`.
+    /// A follower commits an index, while the leaders' messages allow it to commit up to `confirmed`.
     Follows { index: i64, confirmed: i64 },
 }
 
@@ -98,10 +100,10 @@ impl RaftAct {
         is_broken.then_some(rule)
     }
 
-    /// Says how the act breaks its rule, without a full stop. `name` names a node.
+    /// Describes how the act breaks its rule, without a final full stop. `name` formats a node.
     pub fn sentence(&self, node: usize, name: &dyn Fn(usize) -> String) -> String {
-        let other = |other: usize| if other == node { "itself".to_owned() } else { name(other) };
-        let others = |nodes: &[usize]| {
+        let name_or_itself = |other: usize| if other == node { "itself".to_owned() } else { name(other) };
+        let list_others = |nodes: &[usize]| {
             let names: Vec<String> = nodes.iter().filter(|other| **other != node).map(|other| name(*other)).collect();
             if names.is_empty() { "no other node".to_owned() } else { format!("only {}", names.join(" and ")) }
         };
@@ -112,8 +114,8 @@ impl RaftAct {
             }
             RaftAct::Votes { term, candidate, earlier } => format!(
                 "votes for {} in term {term}, although it has already voted for {} in that term",
-                other(candidate),
-                other(earlier)
+                name_or_itself(candidate),
+                name_or_itself(earlier)
             ),
             RaftAct::Supports { candidate, theirs, own } => {
                 format!("votes for {}, whose log ends at {theirs}, although it has stored {own}", name(candidate))
@@ -123,7 +125,7 @@ impl RaftAct {
             }
             RaftAct::Leads { term, ref voters, nodes } => format!(
                 "acts as the leader of term {term} among {nodes} nodes, but has received a vote in that term from {}",
-                others(voters)
+                list_others(voters)
             ),
             RaftAct::SharesTerm { term, first } => {
                 format!("acts as the leader of term {term}, in which {} has already acted as the leader", name(first))
@@ -143,7 +145,7 @@ impl RaftAct {
             }
             RaftAct::Commits { index, term, ref holders, nodes } => format!(
                 "commits index {index} as the leader of term {term} among {nodes} nodes, but {} had stored and acknowledged it in that term",
-                others(holders)
+                list_others(holders)
             ),
             RaftAct::Counts { index, term, .. } => format!(
                 "commits index {index}, an entry of an older term, before a majority has acknowledged an entry of its own \

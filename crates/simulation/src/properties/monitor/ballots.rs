@@ -1,4 +1,7 @@
-//! Ballots: One value per ballot, Promises never decrease, P2c; and Ben-Or's At most one proposed value per round.
+//! Checks the ballot invariants during a run, and describes their violations.
+//!
+//! These are Paxos's *One value per ballot*, *Promises never decrease* and *P2c*, and Ben-Or's *At most one proposed
+//! value per round*. A *position* is a slot of the log.
 
 use super::findings::Findings;
 use crate::properties::name::{Name, NameSet};
@@ -8,8 +11,8 @@ use crate::properties::run_history::snapshot::HistorySnapshot;
 use crate::properties::sentence::{Part, Sentence, say};
 use consensus_protocols::protocol::{Fact, NodeId, Problem, ProtocolInfo};
 
-/// The properties that this monitor judges.
-const BALLOTS: NameSet =
+/// The properties that this monitor checks.
+const BALLOT_PROPERTIES: NameSet =
     NameSet::of(&[Name::P2c, Name::OneValuePerBallot, Name::PromisesNeverDecrease, Name::OneProposalPerRound]);
 
 /// The monitor of a protocol with ballots.
@@ -18,14 +21,17 @@ pub struct BallotMonitor {
     history: Ballots,
     /// The protocol's word for ballot.
     ballot_word: &'static str,
-    /// The protocol's word for position, where there are several.
+    /// The protocol's word for a log slot, or `None` if it decides only one value.
     position_word: Option<&'static str>,
 }
 
 impl BallotMonitor {
     /// Creates the monitor of `nodes` nodes; `None` if the protocol promises none of these properties.
     pub fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
-        NameSet::promised(info).any(BALLOTS).then(|| BallotMonitor {
+        if !NameSet::promised(info).any(BALLOT_PROPERTIES) {
+            return None;
+        }
+        Some(BallotMonitor {
             history: Ballots::new(nodes),
             ballot_word: info.epoch_word(),
             position_word: (info.problem != Problem::Consensus).then_some(info.position_word),
@@ -35,35 +41,37 @@ impl BallotMonitor {
     /// Adds proposals, acceptances and promises to `snapshot`.
     pub fn add_to(&self, snapshot: &mut HistorySnapshot) {
         let proposed = self.history.proposed.iter();
-        snapshot.proposed = proposed.map(|(&(at, ballot), &(command, node))| (at, ballot, node, command)).collect();
+        snapshot.proposed =
+            proposed.map(|(&(position, ballot), &(command, node))| (position, ballot, node, command)).collect();
         let accepted = self.history.accepted.iter();
-        snapshot.accepted = accepted.map(|(&(at, node, ballot), &command)| (at, ballot, node, command)).collect();
+        snapshot.accepted =
+            accepted.map(|(&(position, node, ballot), &command)| (position, ballot, node, command)).collect();
         snapshot.promised.clone_from(&self.history.promised);
     }
 
-    /// `node` states a fact.
-    pub fn fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
+    /// Records and checks a promise, proposal or acceptance that `node` reports.
+    pub fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
         match fact {
-            Fact::Epoch { epoch } => self.promises(findings, node, epoch),
+            Fact::Epoch { epoch } => self.on_promise(findings, node, epoch),
             Fact::Proposes { position, ballot, command } => {
-                self.one_value_per_ballot(findings, node, Proposal { position, ballot, command }, " proposed ");
+                self.check_one_value_per_ballot(findings, node, Proposal { position, ballot, command }, " proposed ");
                 self.history.propose(node, position, ballot, command);
-                if findings.is_open(Name::P2c) {
-                    self.p2c_by_proposal(findings, node, Proposal { position, ballot, command });
+                if findings.is_checking(Name::P2c) {
+                    self.check_p2c_on_proposal(findings, node, Proposal { position, ballot, command });
                 }
             }
             Fact::Accepts { position, ballot, command } => {
-                self.one_value_per_ballot(findings, node, Proposal { position, ballot, command }, " accepted ");
-                if self.history.accept(node, position, ballot, command) && findings.is_open(Name::P2c) {
-                    self.p2c_by_acceptance(findings, node, Proposal { position, ballot, command });
+                self.check_one_value_per_ballot(findings, node, Proposal { position, ballot, command }, " accepted ");
+                if self.history.accept(node, position, ballot, command) && findings.is_checking(Name::P2c) {
+                    self.check_p2c_on_acceptance(findings, node, Proposal { position, ballot, command });
                 }
             }
             _ => {}
         }
     }
 
-    /// `node` starts again.
-    pub fn restarted(&mut self, node: NodeId, disk_lost: bool) {
+    /// Handles a restart. A node that has lost its disk is released from its promises.
+    pub fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
         if disk_lost {
             self.history.lose_disk(node);
         }
@@ -73,28 +81,34 @@ impl BallotMonitor {
         Part::Epoch(self.ballot_word, ballot)
     }
 
-    /// Returns the sentence with its position, where there are several.
-    fn at(&self, position: u64, why: Sentence) -> Sentence {
+    /// Appends the log slot to a message, unless the protocol decides only one value.
+    fn with_position(&self, position: u64, why: Sentence) -> Sentence {
         match self.position_word {
             Some(word) => why.then(&say!(", in {}", Part::Number(word, position))),
             None => why,
         }
     }
 
-    /// `node` has proposed or accepted a command.
-    fn one_value_per_ballot(&mut self, findings: &mut Findings, node: NodeId, proposal: Proposal, did: &'static str) {
+    /// Checks that the ballot has not been used for another value. `verb` says what `node` did with the proposal.
+    fn check_one_value_per_ballot(
+        &mut self,
+        findings: &mut Findings,
+        node: NodeId,
+        proposal: Proposal,
+        verb: &'static str,
+    ) {
         let Proposal { position, ballot, command } = proposal;
-        let (first, other) = self.history.carry(node, position, ballot, command);
+        let (first, other) = self.history.record_use(node, position, ballot, command);
         if one_value_per_ballot::violation([first], command).is_some() {
             let ballot = self.ballot(ballot);
-            let why = say!("{}{}{} in {}, although {} had used it for {}", node, did, command, ballot, other, first);
+            let why = say!("{}{}{} in {}, although {} had used it for {}", node, verb, command, ballot, other, first);
             for name in [Name::OneValuePerBallot, Name::OneProposalPerRound] {
-                findings.report(name, self.at(position, why.clone()));
+                findings.report(name, self.with_position(position, why.clone()));
             }
         }
     }
 
-    fn promises(&mut self, findings: &mut Findings, node: NodeId, ballot: u64) {
+    fn on_promise(&mut self, findings: &mut Findings, node: NodeId, ballot: u64) {
         let promised = self.history.promised[node.index()];
         if promises_never_decrease::is_violated(promised, ballot) {
             let (ballot, promised) = (self.ballot(ballot), self.ballot(promised));
@@ -104,28 +118,28 @@ impl BallotMonitor {
         self.history.promise(node, ballot);
     }
 
-    fn p2c_by_proposal(&self, findings: &mut Findings, node: NodeId, proposal: Proposal) {
+    fn check_p2c_on_proposal(&self, findings: &mut Findings, node: NodeId, proposal: Proposal) {
         let Proposal { position, ballot, command } = proposal;
         let violation = p2c::violation_by_proposal(&self.history, position, ballot, command);
-        if let Some((acceptor, number, other)) = violation {
-            let (ballot, number) = (self.ballot(ballot), self.ballot(number));
+        if let Some((acceptor, lower_ballot, other)) = violation {
+            let (ballot, lower_ballot) = (self.ballot(ballot), self.ballot(lower_ballot));
             let why = say!("{} proposed {} in {}", node, command, ballot)
-                .then(&say!(", but {} had accepted {} in {}", acceptor, other, number))
+                .then(&say!(", but {} had accepted {} in {}", acceptor, other, lower_ballot))
                 .then(&say!(", and no majority's promises could justify {}", command));
-            findings.report(Name::P2c, self.at(position, why));
+            findings.report(Name::P2c, self.with_position(position, why));
         }
     }
 
-    fn p2c_by_acceptance(&self, findings: &mut Findings, node: NodeId, proposal: Proposal) {
+    fn check_p2c_on_acceptance(&self, findings: &mut Findings, node: NodeId, proposal: Proposal) {
         let Proposal { position, ballot, command: accepted } = proposal;
-        if let Some((number, command)) = p2c::violation_by_acceptance(&self.history, position, ballot)
-            && let Some((_, proposer)) = self.history.proposed.get(&(position, number))
+        if let Some((higher_ballot, command)) = p2c::violation_by_acceptance(&self.history, position, ballot)
+            && let Some((_, proposer)) = self.history.proposed.get(&(position, higher_ballot))
         {
-            let (ballot, number) = (self.ballot(ballot), self.ballot(number));
+            let (ballot, higher_ballot) = (self.ballot(ballot), self.ballot(higher_ballot));
             let why = say!("{} accepted {} in {}", node, accepted, ballot)
-                .then(&say!(" after {} had proposed {} in {}", *proposer, command, number))
+                .then(&say!(" after {} had proposed {} in {}", *proposer, command, higher_ballot))
                 .then(&say!(", so no majority's promises justify that proposal"));
-            findings.report(Name::P2c, self.at(position, why));
+            findings.report(Name::P2c, self.with_position(position, why));
         }
     }
 }

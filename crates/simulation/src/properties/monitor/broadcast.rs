@@ -1,4 +1,7 @@
-//! Broadcast: No duplication, No creation and the orders; Validity and Agreement are judged by [`EventualDelivery`].
+//! Checks the properties of a broadcast protocol during a run, and describes their violations.
+//!
+//! Each delivery is checked for *No duplication*, *No creation*, and FIFO, causal and total order. [`EventualDelivery`]
+//! checks the liveness properties, *Validity* and *Agreement*.
 
 use super::eventual_delivery::EventualDelivery;
 use super::findings::Findings;
@@ -18,25 +21,25 @@ pub struct BroadcastMonitor {
 }
 
 impl BroadcastMonitor {
-    /// Creates the monitor of `nodes` nodes. `restarts`: the protocol recovers from restarts.
-    pub fn new(nodes: usize, restarts: bool) -> Self {
-        BroadcastMonitor { history: Broadcasts::new(nodes), eventual: EventualDelivery::new(nodes, restarts) }
+    /// Creates a monitor for `nodes` nodes. `supports_recovery` says whether a crashed node may rejoin.
+    pub fn new(nodes: usize, supports_recovery: bool) -> Self {
+        BroadcastMonitor { history: Broadcasts::new(nodes), eventual: EventualDelivery::new(nodes, supports_recovery) }
     }
 
-    /// A client asks `node` to broadcast `command`. A command that was broadcast before is the same message.
-    pub fn request(&mut self, findings: &Findings, node: NodeId, command: Command) {
+    /// Records that a client asks `node` to broadcast `command`. A repeated request does not create a new message.
+    pub fn on_request(&mut self, findings: &Findings, node: NodeId, command: Command) {
         if let Some(message) = self.history.broadcast(findings.now.at, node, command) {
-            if findings.is_open(Name::CausalOrder) {
+            if findings.is_checking(Name::CausalOrder) {
                 self.history.causal_pasts.broadcast(&message);
             }
-            if findings.is_open(Name::TotalOrder) {
+            if findings.is_checking(Name::TotalOrder) {
                 self.history.ranks.broadcast();
             }
         }
     }
 
-    /// `node` delivers `command`.
-    pub fn delivered(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
+    /// Checks and records the delivery of `command` at `node`.
+    pub fn on_delivery(&mut self, findings: &mut Findings, node: NodeId, command: Command) {
         let message = self.history.message(command);
         if no_creation::is_violated(command, message.as_ref()) {
             let why = say!("{} delivered {}, which no node had broadcast", node, command);
@@ -47,53 +50,54 @@ impl BroadcastMonitor {
             let why = say!("{} delivered {} of {} a second time", node, command, message.sender);
             return findings.report(Name::NoDuplication, why);
         }
-        // A message whose broadcast a crash has probably prevented has no place in its sender's order.
+        // Sequence number 0 marks a message that was presumed lost in its sender's crash. FIFO and causal order do not
+        // apply to it.
         let ordered = message.number > 0;
-        if ordered && findings.is_open(Name::FifoOrder) {
-            self.fifo_order(findings, node, command, &message);
+        if ordered && findings.is_checking(Name::FifoOrder) {
+            self.check_fifo_order(findings, node, command, &message);
         }
-        if ordered && findings.is_open(Name::CausalOrder) {
-            self.causal_order(findings, node, command, &message);
+        if ordered && findings.is_checking(Name::CausalOrder) {
+            self.check_causal_order(findings, node, command, &message);
             self.history.causal_pasts.deliver(node, &message);
         }
-        if findings.is_open(Name::TotalOrder) {
-            self.total_order(findings, node, command, &message);
+        if findings.is_checking(Name::TotalOrder) {
+            self.check_total_order(findings, node, command, &message);
             self.history.ranks.deliver(node, message.id);
         }
         self.history.deliver(node, &message);
-        self.eventual.delivered(&message);
+        self.eventual.on_delivery(&message);
     }
 
     #[inline]
-    fn fifo_order(&self, findings: &mut Findings, node: NodeId, later: Command, message: &BroadcastMessage) {
+    fn check_fifo_order(&self, findings: &mut Findings, node: NodeId, later: Command, message: &BroadcastMessage) {
         let missing = fifo_order::violation(&self.history, node, message);
-        if let Some(earlier) = missing.and_then(|number| self.history.numbered(message.sender, number)) {
-            let (earlier, sender) = (earlier.command, message.sender);
+        if let Some(earlier) = missing.and_then(|number| self.history.find_by_number(message.sender, number)) {
+            let earlier = earlier.command;
+            let sender = message.sender;
             let why = say!("{} delivered {} before {}, which {} had broadcast first", node, later, earlier, sender);
             findings.report(Name::FifoOrder, why);
         }
     }
 
     #[inline]
-    fn causal_order(&self, findings: &mut Findings, node: NodeId, later: Command, message: &BroadcastMessage) {
+    fn check_causal_order(&self, findings: &mut Findings, node: NodeId, later: Command, message: &BroadcastMessage) {
         let missing = causal_order::violation(&self.history, node, message);
-        let Some(missing) = missing.and_then(|(sender, number)| self.history.numbered(sender, number)) else { return };
-        let (earlier, sender) = (missing.command, message.sender);
+        let Some(missing) = missing.and_then(|(sender, number)| self.history.find_by_number(sender, number)) else {
+            return;
+        };
+        let earlier = missing.command;
+        let sender = message.sender;
         let why = if missing.sender == sender {
             say!("{} delivered {} before {}, which {} had broadcast first", node, later, earlier, sender)
         } else {
-            say!("{} delivered {} before {}, which may have caused it", node, later, earlier).then(&say!(
-                ": {} was in the causal past of {} when it broadcast {}",
-                earlier,
-                sender,
-                later
-            ))
+            let cause = say!(": {} was in the causal past of {} when it broadcast {}", earlier, sender, later);
+            say!("{} delivered {} before {}, which may have caused it", node, later, earlier).then(&cause)
         };
         findings.report(Name::CausalOrder, why);
     }
 
     #[inline]
-    fn total_order(&self, findings: &mut Findings, node: NodeId, second: Command, message: &BroadcastMessage) {
+    fn check_total_order(&self, findings: &mut Findings, node: NodeId, second: Command, message: &BroadcastMessage) {
         if let Some((other, first)) = total_order::violation(&self.history, node, message) {
             let first = self.history.record(first).command;
             let why =
@@ -102,26 +106,26 @@ impl BroadcastMonitor {
         }
     }
 
-    /// `node` crashes.
-    pub fn crashed(&mut self, node: NodeId) {
-        self.eventual.crashed(node);
+    /// Records that `node` has crashed.
+    pub fn on_crash(&mut self, node: NodeId) {
+        self.eventual.on_crash(node);
     }
 
-    /// `node` goes on after a pause.
-    pub fn resumed(&mut self, moment: &Moment, node: NodeId) {
-        self.eventual.resumed(moment, node);
+    /// Records that `node` has resumed after a pause.
+    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
+        self.eventual.on_resume(moment, node);
     }
 
-    /// `node` starts again.
-    pub fn restarted(&mut self, moment: &Moment, node: NodeId) {
+    /// Records that `node` has restarted, which clears its deliveries.
+    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
         self.history.restart(node);
-        self.eventual.restarted(moment, node);
+        self.eventual.on_restart(moment, node);
     }
 
-    /// Judges liveness.
-    pub fn judge(&mut self, findings: &mut Findings, conditions: &Conditions<'_>) {
-        if findings.any_open(NameSet::of(&[Name::Validity, Name::Agreement])) {
-            self.eventual.judge(findings, &self.history, conditions);
+    /// Checks the liveness properties.
+    pub fn check_liveness(&mut self, findings: &mut Findings, conditions: &Conditions<'_>) {
+        if findings.is_checking_any(NameSet::of(&[Name::Validity, Name::Agreement])) {
+            self.eventual.check_liveness(findings, &self.history, conditions);
         }
     }
 }

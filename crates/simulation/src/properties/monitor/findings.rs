@@ -1,4 +1,8 @@
-//! What the monitor has found: the first violation or counterexample of each property, and what liveness waits for.
+//! Collects the results of monitoring a run: the first violation of each property, and what each liveness property is
+//! waiting for.
+//!
+//! A *watched* property is one that the monitor checks, and a *promised* property is one that the protocol guarantees.
+//! A violation of a property that is not promised is reported only as a counterexample.
 
 use crate::properties::name::{Name, NameSet};
 use crate::properties::observation::Moment;
@@ -6,32 +10,32 @@ use crate::properties::sentence::{Sentence, Words};
 use crate::properties::status::{Property, Status, Violation};
 use consensus_protocols::protocol::{Problem, ProtocolInfo};
 
-/// How a liveness property stands that waits for something.
+/// The state of a liveness property that is waiting for an event.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Waiting {
-    /// It may still happen.
+    /// The event may still happen.
     Pending(Sentence),
-    /// It cannot happen without a change; the reason.
+    /// The event cannot happen under the current conditions, for this reason.
     Stalled(String),
 }
 
-/// The findings of a run.
+/// The status of all watched properties of a run.
 #[derive(Clone, Debug)]
 pub struct Findings {
-    /// The moment of the observation or judgement under way.
+    /// The event number and time of the check in progress.
     pub now: Moment,
     problem: Problem,
     watched: NameSet,
     promised: NameSet,
-    /// Watched and not violated yet: only these are judged.
-    open: NameSet,
-    /// In the order in which they were found.
-    found: Vec<(Name, Violation)>,
+    /// The watched properties that have not been violated yet. Only these are still checked.
+    checking: NameSet,
+    /// The first violation of each property, in the order of discovery.
+    violations: Vec<(Name, Violation)>,
     /// The liveness properties that wait for something; the others hold.
     waiting: Vec<(Name, Waiting)>,
     /// The safety properties on which a search has given up, and why.
-    unsettled: Vec<(Name, Sentence)>,
-    /// What had been pending for the longest time at the last judgement, and since when, in µs.
+    inconclusive: Vec<(Name, Sentence)>,
+    /// The start time (in µs) and description of the longest-pending event at the last liveness check.
     pub longest_pending: Option<(u64, Sentence)>,
 }
 
@@ -44,18 +48,18 @@ impl Findings {
             problem: info.problem,
             watched,
             promised,
-            open: watched,
-            found: Vec::new(),
+            checking: watched,
+            violations: Vec::new(),
             waiting: Vec::new(),
-            unsettled: Vec::new(),
+            inconclusive: Vec::new(),
             longest_pending: None,
         }
     }
 
     /// Returns whether `name` is watched and has not been violated yet.
     #[inline]
-    pub fn is_open(&self, name: Name) -> bool {
-        self.open.has(name)
+    pub fn is_checking(&self, name: Name) -> bool {
+        self.checking.has(name)
     }
 
     /// Returns whether the protocol promises `name`.
@@ -65,16 +69,16 @@ impl Findings {
 
     /// Returns whether one of `names` is watched and has not been violated yet.
     #[inline]
-    pub fn any_open(&self, names: NameSet) -> bool {
-        self.open.any(names)
+    pub fn is_checking_any(&self, names: NameSet) -> bool {
+        self.checking.any(names)
     }
 
     /// Records the first violation of `name`. Later ones are ignored.
     pub fn report(&mut self, name: Name, why: Sentence) {
-        if self.is_open(name) {
-            self.open = self.open.without(NameSet::of(&[name]));
+        if self.is_checking(name) {
+            self.checking = self.checking.without(NameSet::of(&[name]));
             self.waiting.retain(|(other, _)| *other != name);
-            self.found.push((name, Violation { name: name.text(), moment: self.now, why }));
+            self.violations.push((name, Violation { name: name.text(), moment: self.now, why }));
         }
     }
 
@@ -85,20 +89,20 @@ impl Findings {
 
     /// Records that a search has given up on the safety property `name`. A violation can still be found.
     pub fn give_up(&mut self, name: Name, why: Sentence) {
-        if self.unsettled.iter().all(|(other, _)| *other != name) {
-            self.unsettled.push((name, why));
+        if self.inconclusive.iter().all(|(other, _)| *other != name) {
+            self.inconclusive.push((name, why));
         }
     }
 
     /// Returns whether a search has given up on a promised property that is not known to be violated.
     pub fn is_inconclusive(&self) -> bool {
-        self.unsettled.iter().any(|(name, _)| self.is_open(*name) && self.promised.has(*name))
+        self.inconclusive.iter().any(|(name, _)| self.is_checking(*name) && self.promised.has(*name))
     }
 
-    /// Records how the liveness property `name` stands; `None` if it waits for nothing.
+    /// Records what the liveness property `name` is waiting for, or `None` if nothing is pending.
     pub fn update(&mut self, name: Name, waiting: Option<Waiting>) {
         self.waiting.retain(|(other, _)| *other != name);
-        if self.is_open(name) {
+        if self.is_checking(name) {
             self.waiting.extend(waiting.map(|waiting| (name, waiting)));
         }
     }
@@ -106,7 +110,7 @@ impl Findings {
     /// Returns the first violation of a promised property.
     #[inline]
     pub fn violated(&self) -> Option<&Violation> {
-        self.found.iter().find(|(name, _)| self.promised.has(*name)).map(|(_, violation)| violation)
+        self.violations.iter().find(|(name, _)| self.promised.has(*name)).map(|(_, violation)| violation)
     }
 
     /// Returns all watched properties.
@@ -120,19 +124,25 @@ impl Findings {
     }
 
     fn status(&self, name: Name, words: &Words<'_>) -> Status {
-        let found = self.found.iter().find(|(other, _)| *other == name);
-        let found = found.map(|(_, violation)| (violation.moment.event, violation.why.render(words)));
-        match (self.promised.has(name), found) {
-            (false, counterexample) => Status::NotPromised { counterexample },
-            (true, Some((event, why))) => Status::Violated { event, why },
-            (true, None) => match self.waiting.iter().find(|(other, _)| *other == name) {
-                Some((_, Waiting::Pending(why))) => Status::Pending { why: why.render(words) },
-                Some((_, Waiting::Stalled(why))) => Status::Stalled { why: why.clone() },
-                None => match self.unsettled.iter().find(|(other, _)| *other == name) {
-                    Some((_, why)) => Status::Pending { why: why.render(words) },
-                    None => Status::Holds,
-                },
+        let violation = lookup(&self.violations, name);
+        let counterexample = violation.map(|violation| (violation.moment.event, violation.why.render(words)));
+        if !self.promised.has(name) {
+            return Status::NotPromised { counterexample };
+        }
+        if let Some((event, why)) = counterexample {
+            return Status::Violated { event, why };
+        }
+        match lookup(&self.waiting, name) {
+            Some(Waiting::Pending(why)) => Status::Pending { why: why.render(words) },
+            Some(Waiting::Stalled(why)) => Status::Stalled { why: why.clone() },
+            None => match lookup(&self.inconclusive, name) {
+                Some(why) => Status::Pending { why: why.render(words) },
+                None => Status::Holds,
             },
         }
     }
+}
+
+fn lookup<T>(entries: &[(Name, T)], name: Name) -> Option<&T> {
+    entries.iter().find(|(other, _)| *other == name).map(|(_, value)| value)
 }

@@ -1,14 +1,18 @@
-//! Linearizability of what clients observed (Herlihy and Wing 1990), with the order of the log as its witness.
+//! Checks during a run that the replies to clients are linearizable (Herlihy and Wing 1990).
 //!
-//! The log suggests a linearization: every operation takes effect at its first position. It is one if each acknowledged
-//! operation has a position, each reply is that of a reference state machine there, and no operation stands before one
-//! that was acknowledged before it began. The last condition is one comparison with the highest acknowledged position
-//! at its beginning. A read that a leader answers without the log takes effect after the first position from there on at
-//! which its register held the value. As long as all this holds, the history is linearizable.
+//! The fast path uses the log as a *witness*: a candidate linearization in which each operation takes effect at its
+//! first log position. The witness is valid as long as:
 //!
-//! A witness that fails proves nothing yet: nodes that disagree about the log may still have given their clients
-//! answers that fit together. From then on the history itself is searched ([`OnlineSearch`]), so that `violated` is
-//! exact. If that search gives up, the property is inconclusive.
+//! - every acknowledged operation is in the log,
+//! - every reply equals that of a reference state machine at that position, and
+//! - every operation comes after the highest position that had been acknowledged when it was invoked.
+//!
+//! A read that a leader answers without the log takes effect at the first position, from that highest acknowledged one
+//! onwards, at which its register held the returned value.
+//!
+//! An invalid witness does not prove a violation: nodes that disagree about the log may still have given consistent
+//! replies. The monitor then switches to an exact search of the client history ([`OnlineSearch`]). If that search gives
+//! up, the property is inconclusive.
 
 use super::findings::Findings;
 use crate::properties::linearizable::online::{Answer, OnlineSearch};
@@ -34,65 +38,67 @@ pub struct LinearizabilityMonitor {
     history: PersistentVec<ClientEvent>,
     machine: ReferenceMachine,
     /// The highest position of an acknowledged operation.
-    acknowledged: u64,
+    max_acknowledged: u64,
     /// The search, once the witness has failed.
     search: Option<Arc<OnlineSearch>>,
 }
 
 impl LinearizabilityMonitor {
-    /// The operation `id` begins.
+    /// Records the invocation of operation `id`.
     pub fn invoked(&mut self, record: &mut OperationRecord, id: u32, operation: Operation) {
         if record.operation.is_some() {
             return;
         }
         record.operation = Some(operation);
-        record.floor = self.acknowledged;
+        record.acknowledged_before = self.max_acknowledged;
         self.history.push(ClientEvent::Invoked { id, operation });
         if let Some(search) = &mut self.search {
             Arc::make_mut(search).invoked(id, operation);
         }
     }
 
-    /// The operation gets its position in the order.
+    /// Applies an operation that has just received its log position to the reference state machine.
     pub fn ordered(&mut self, findings: &mut Findings, record: &mut OperationRecord) {
         let Some(operation) = record.operation else { return };
         record.reply = Some(self.machine.apply(record.position, operation));
-        if record.position <= record.floor && self.search.is_none() {
+        if record.position <= record.acknowledged_before && self.search.is_none() {
             self.start_search(findings);
         }
     }
 
-    /// The client receives the reply to the operation `id`.
+    /// Records and checks the reply to operation `id`.
     pub fn returned(&mut self, findings: &mut Findings, record: &OperationRecord, id: u32, reply: Reply) {
         let Some(operation) = record.operation else { return };
         self.history.push(ClientEvent::Returned { id, client: record.client, operation, reply });
         if let Some(search) = &mut self.search {
             let answer = Arc::make_mut(search).returned(id, operation, reply);
-            self.record(findings, answer);
-        } else if let Some(position) = self.witnessed(record, operation, reply) {
-            self.acknowledged = self.acknowledged.max(position);
+            self.report_answer(findings, answer);
+        } else if let Some(position) = self.witness_position(record, operation, reply) {
+            self.max_acknowledged = self.max_acknowledged.max(position);
         } else {
             self.start_search(findings);
         }
     }
 
     /// Returns the position of the log that explains the reply, if there is one.
-    fn witnessed(&self, record: &OperationRecord, operation: Operation, reply: Reply) -> Option<u64> {
+    fn witness_position(&self, record: &OperationRecord, operation: Operation, reply: Reply) -> Option<u64> {
         match (operation.action, reply) {
             _ if record.reply.is_some_and(|expected| agrees(reply, expected)) => Some(record.position),
-            (Action::Read, Reply::Read(seen)) => self.machine.held(operation.key, seen, record.floor),
+            (Action::Read, Reply::Read(seen)) => {
+                self.machine.first_position_holding(operation.key, seen, record.acknowledged_before)
+            }
             _ => None,
         }
     }
 
-    /// Searches the history so far, as the witness has failed.
+    /// Switches from the witness to the exact search, and replays the history so far into it.
     fn start_search(&mut self, findings: &mut Findings) {
         let mut search = OnlineSearch::default();
         for event in self.history.iter() {
             match *event {
                 ClientEvent::Invoked { id, operation } => search.invoked(id, operation),
                 ClientEvent::Returned { id, operation, reply, .. } => {
-                    self.record(findings, search.returned(id, operation, reply));
+                    self.report_answer(findings, search.returned(id, operation, reply));
                 }
             }
         }
@@ -100,7 +106,7 @@ impl LinearizabilityMonitor {
     }
 
     /// Passes an answer of the search on to the findings.
-    fn record(&self, findings: &mut Findings, answer: Answer) {
+    fn report_answer(&self, findings: &mut Findings, answer: Answer) {
         match answer {
             Answer::Explained => {}
             Answer::Unsettled => {
@@ -111,10 +117,10 @@ impl LinearizabilityMonitor {
                 );
                 findings.give_up(Name::Linearizability, why);
             }
-            Answer::Refuted(culprit) => {
+            Answer::Refuted(refuted_id) => {
                 let why = self.history.iter().rev().find_map(|event| match *event {
-                    ClientEvent::Returned { id, client, operation, reply } if id == culprit => {
-                        Some(refuted(client, operation, reply))
+                    ClientEvent::Returned { id, client, operation, reply } if id == refuted_id => {
+                        Some(describe_violation(client, operation, reply))
                     }
                     _ => None,
                 });
@@ -124,11 +130,11 @@ impl LinearizabilityMonitor {
     }
 }
 
-/// "client 2 read b from k, which no order of the operations explains".
-fn refuted(client: ClientId, operation: Operation, reply: Reply) -> Sentence {
+/// Describes a reply that cannot be linearized: "client 2 read b (key k), which no order of the operations explains".
+fn describe_violation(client: ClientId, operation: Operation, reply: Reply) -> Sentence {
     let client = Part::Client(client);
     let value = |value| Part::Value(Some(value));
-    let what = match (operation.action, reply) {
+    let description = match (operation.action, reply) {
         (Action::Read, Reply::Read(seen)) => say!("{} read {}", client, Part::Value(seen)),
         (Action::Read, _) => say!("{} read", client),
         (Action::Write(new), _) => say!("{} wrote {}", client, value(new)),
@@ -141,6 +147,6 @@ fn refuted(client: ClientId, operation: Operation, reply: Reply) -> Sentence {
         }
         (Action::Cas(old, new), _) => say!("{} swapped {} for {}", client, Part::Value(old), value(new)),
     };
-    let what = operation.key.map_or(what.clone(), |key| what.then(&say!(" (key {})", value(key))));
-    what.then(&say!(", which no order of the operations explains"))
+    let description = operation.key.map_or(description.clone(), |key| description.then(&say!(" (key {})", value(key))));
+    description.then(&say!(", which no order of the operations explains"))
 }

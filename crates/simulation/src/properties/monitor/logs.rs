@@ -1,5 +1,8 @@
-//! Leaders, logs and primaries: the properties of Raft's Figure 3 and of Zab, and those of Viewstamped Replication that
-//! say the same.
+//! Checks the properties of leaders and logs during a run, and describes their violations.
+//!
+//! These are the properties in Raft's Figure 3, their equivalents in Viewstamped Replication, and Zab's primary order.
+//! An *epoch* is a term or view, and a *position* is a log index. Two entries are *rivals* if they have the same
+//! position and epoch, but differ in their command or in an earlier entry.
 
 use super::findings::Findings;
 use crate::properties::history::{Entry, Log, LogHistory, PrimaryHistory};
@@ -14,11 +17,11 @@ use crate::properties::run_history::snapshot::HistorySnapshot;
 use crate::properties::sentence::{Part, say};
 use consensus_protocols::protocol::{Command, Fact, NodeId, ProtocolInfo};
 
-/// The properties of primaries.
+/// Zab's primary order properties.
 const PRIMARY_ORDER: NameSet =
     NameSet::of(&[Name::LocalPrimaryOrder, Name::GlobalPrimaryOrder, Name::PrimaryIntegrity]);
 
-/// The other properties that this monitor judges.
+/// The other properties that this monitor checks.
 const LEADERS_AND_LOGS: NameSet = NameSet::of(&[
     Name::ElectionSafety,
     Name::OnePrimaryPerView,
@@ -44,8 +47,10 @@ impl LogMonitor {
     pub fn new(info: &ProtocolInfo, nodes: usize) -> Option<Self> {
         let promised = NameSet::promised(info);
         let is_watched = promised.any(PRIMARY_ORDER) || promised.any(LEADERS_AND_LOGS);
-        let (epoch_word, position_word) = (info.epoch_word(), info.position_word);
-        is_watched.then(|| LogMonitor { history: Logs::new(nodes), epoch_word, position_word })
+        if !is_watched {
+            return None;
+        }
+        Some(LogMonitor { history: Logs::new(nodes), epoch_word: info.epoch_word(), position_word: info.position_word })
     }
 
     /// Adds leaders, the committed log and primaries to `snapshot`.
@@ -64,74 +69,89 @@ impl LogMonitor {
         Part::Number(self.position_word, position)
     }
 
-    /// `node` states a fact.
+    /// Records and checks a change that `node` reports in its log, epoch or role.
     #[inline]
-    pub fn fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
+    pub fn on_fact(&mut self, findings: &mut Findings, node: NodeId, fact: Fact) {
         match fact {
             Fact::Appends { position, epoch, command } => {
-                self.writes(findings, node, position, (epoch, command));
+                self.on_write(findings, node, position, (epoch, command));
             }
-            Fact::Commits { position } => self.commits(findings, node, position),
-            Fact::Truncates { from } => self.truncates(findings, node, from),
+            Fact::Commits { position } => self.on_commit(findings, node, position),
+            Fact::Truncates { from } => self.on_truncate(findings, node, from),
             Fact::Compacts { position } => self.history.compact(node, position),
             Fact::Epoch { epoch } => self.history.enter(node, epoch),
-            Fact::Leads { epoch } => self.leads(findings, node, epoch),
+            Fact::Leads { epoch } => self.on_elected(findings, node, epoch),
             Fact::StepsDown => self.history.step_down(node),
             _ => {}
         }
     }
 
-    /// `node` crashes.
-    pub fn crashed(&mut self, node: NodeId) {
+    /// Records a crash, which ends the node's leadership.
+    pub fn on_crash(&mut self, node: NodeId) {
         self.history.step_down(node);
     }
 
-    /// `node` starts again.
-    pub fn restarted(&mut self, node: NodeId, disk_lost: bool) {
+    /// Records that `node` has restarted.
+    pub fn on_restart(&mut self, node: NodeId, disk_lost: bool) {
         self.history.restart(node, disk_lost);
     }
 
     #[inline]
-    fn writes(&mut self, findings: &mut Findings, node: NodeId, position: u64, entry: Entry) {
+    fn on_write(&mut self, findings: &mut Findings, node: NodeId, position: u64, entry: Entry) {
         let log = self.history.node(node);
-        let (leads, overwrites) = (log.leads, position <= log.last);
-        if overwrites && leader_append_only::is_violated(leads) {
-            self.overwrites(findings, node, position, entry);
+        let leader_epoch = log.leader_epoch;
+        let overwrites = position <= log.last;
+        if overwrites && leader_append_only::is_violated(leader_epoch) {
+            self.check_overwrite(findings, node, position, entry);
         }
         let (epoch, command) = entry;
         let has_rivals = self.history.write(node, position, epoch, command);
-        if has_rivals && findings.is_open(Name::LogMatching) {
-            self.log_matching(findings, node, position);
+        if has_rivals && findings.is_checking(Name::LogMatching) {
+            self.check_log_matching(findings, node, position);
         }
-        if leads == Some(epoch) && findings.any_open(PRIMARY_ORDER) {
-            self.broadcasts(findings, node);
+        if leader_epoch == Some(epoch) && findings.is_checking_any(PRIMARY_ORDER) {
+            self.on_broadcast(findings, node);
         }
     }
 
-    /// A leader writes `entry` where its log has one.
-    fn overwrites(&self, findings: &mut Findings, node: NodeId, position: u64, entry: Entry) {
+    /// Reports a violation of Leader Append-Only if a leader replaces an entry with a different one.
+    fn check_overwrite(&self, findings: &mut Findings, node: NodeId, position: u64, entry: Entry) {
         let log = self.history.node(node);
-        let old = if position > log.base { self.history.log(node).and_then(|log| log.entry(position)) } else { None };
-        if let (Some((_, old)), Some(epoch), (_, new)) = (old.filter(|old| *old != entry), log.leads, entry) {
-            let (epoch, position) = (self.epoch(epoch), self.position(position));
-            let why = say!("{}, leader of {}, replaced {} at {} by {}", node, epoch, old, position, new);
-            findings.report(Name::LeaderAppendOnly, why);
+        if position <= log.snapshot_position {
+            return;
         }
+        let Some(epoch) = log.leader_epoch else { return };
+        let Some(old_entry) = self.history.log(node).and_then(|log| log.entry(position)) else { return };
+        if old_entry == entry {
+            return;
+        }
+        let (_, old) = old_entry;
+        let (_, new) = entry;
+        let why = say!(
+            "{}, leader of {}, replaced {} at {} by {}",
+            node,
+            self.epoch(epoch),
+            old,
+            self.position(position),
+            new
+        );
+        findings.report(Name::LeaderAppendOnly, why);
     }
 
-    fn truncates(&mut self, findings: &mut Findings, node: NodeId, from: u64) {
-        let leads = self.history.node(node).leads;
+    fn on_truncate(&mut self, findings: &mut Findings, node: NodeId, from: u64) {
+        let leader_epoch = self.history.node(node).leader_epoch;
         let Some(from) = self.history.truncate(node, from) else { return };
-        if leader_append_only::is_violated(leads) {
-            let (epoch, from) = (self.epoch(leads.unwrap_or(0)), self.position(from));
+        if leader_append_only::is_violated(leader_epoch) {
+            let epoch = self.epoch(leader_epoch.unwrap_or(0));
+            let from = self.position(from);
             let why = say!("{}, leader of {}, deleted its log from {} on", node, epoch, from);
             findings.report(Name::LeaderAppendOnly, why);
         }
     }
 
-    /// Judges the entries of `node` from `first` on. Only an entry that has rivals can break the rule, and only when it
-    /// is written.
-    fn log_matching(&self, findings: &mut Findings, node: NodeId, first: u64) {
+    /// Checks Log Matching for the entries of `node` from position `first` onwards. Only an entry with rivals can
+    /// violate it, and only when the entry is written.
+    fn check_log_matching(&self, findings: &mut Findings, node: NodeId, first: u64) {
         let Some(log) = self.history.log(node) else { return };
         for position in first..=log.last() {
             let log = log.up_to(position);
@@ -143,23 +163,31 @@ impl LogMonitor {
                 |log: TreeLog<'_>, position| log.entry(position).map_or(Command::NOOP, |(_, command)| command);
             let (ours, theirs) = (command(log, position), command(other, position));
             let epoch = self.epoch(log.entry(position).map_or(0, |(epoch, _)| epoch));
-            let place = self.position(position);
+            let position_label = self.position(position);
             let epoch_at_fork = |log: TreeLog<'_>| self.epoch(log.entry(fork).map_or(0, |(epoch, _)| epoch));
-            let same = say!("{} and {} have the same entry at {} of {}, but ", node, holder, place, epoch);
+            let same = say!("{} and {} have the same entry at {} of {}, but ", node, holder, position_label, epoch);
             let why = if ours == theirs && command(log, fork) == command(other, fork) {
-                let (fork, ours, theirs) = (self.position(fork), epoch_at_fork(log), epoch_at_fork(other));
-                same.then(&say!("their entries at {} are of {} and of {}", fork, ours, theirs))
+                same.then(&say!(
+                    "their entries at {} are of {} and of {}",
+                    self.position(fork),
+                    epoch_at_fork(log),
+                    epoch_at_fork(other)
+                ))
             } else if ours == theirs {
-                let (fork, ours, theirs) = (self.position(fork), command(log, fork), command(other, fork));
-                same.then(&say!("differ at {}: {} and {}", fork, ours, theirs))
+                same.then(&say!(
+                    "differ at {}: {} and {}",
+                    self.position(fork),
+                    command(log, fork),
+                    command(other, fork)
+                ))
             } else {
-                say!("{} has {} at {} of {} where {} has {}", node, ours, place, epoch, holder, theirs)
+                say!("{} has {} at {} of {} where {} has {}", node, ours, position_label, epoch, holder, theirs)
             };
             return findings.report(Name::LogMatching, why);
         }
     }
 
-    fn leads(&mut self, findings: &mut Findings, node: NodeId, epoch: u64) {
+    fn on_elected(&mut self, findings: &mut Findings, node: NodeId, epoch: u64) {
         if let Some(other) = election_safety::violation(&self.history, node, epoch) {
             let why = say!("{} leads {}, which {} had led before", node, self.epoch(epoch), other);
             findings.report_all(election_safety::NAMES, &why);
@@ -170,32 +198,28 @@ impl LogMonitor {
             && let Some((_, command)) = self.history.committed(position).entry(position)
         {
             let committed_in = self.epoch(self.history.committed_in(position));
-            let (epoch, position) = (self.epoch(epoch), self.position(position));
-            let why = say!("{} leads {}, but its log lacks {}", node, epoch, command).then(&say!(
-                ", which was committed at {} in {}",
-                position,
-                committed_in
-            ));
+            let commit = say!(", which was committed at {} in {}", self.position(position), committed_in);
+            let why = say!("{} leads {}, but its log lacks {}", node, self.epoch(epoch), command).then(&commit);
             findings.report_all(leader_completeness::NAMES, &why);
         }
     }
 
     #[inline]
-    fn commits(&mut self, findings: &mut Findings, node: NodeId, position: u64) {
-        if findings.any_open(PRIMARY_ORDER) {
-            self.delivers(findings, node, position);
+    fn on_commit(&mut self, findings: &mut Findings, node: NodeId, position: u64) {
+        if findings.is_checking_any(PRIMARY_ORDER) {
+            self.deliver_up_to(findings, node, position);
         }
-        if findings.is_open(Name::PrefixConsistency) {
-            self.prefix_consistency(findings, node, position);
+        if findings.is_checking(Name::PrefixConsistency) {
+            self.check_prefix_consistency(findings, node, position);
         }
         if let Some(newest) = self.history.commit(node, position)
-            && findings.any_open(NameSet::of(leader_completeness::NAMES))
+            && findings.is_checking_any(NameSet::of(leader_completeness::NAMES))
         {
-            self.completeness(findings, node, self.history.tree.log(newest));
+            self.check_leader_completeness(findings, node, self.history.tree.log(newest));
         }
     }
 
-    fn prefix_consistency(&self, findings: &mut Findings, node: NodeId, position: u64) {
+    fn check_prefix_consistency(&self, findings: &mut Findings, node: NodeId, position: u64) {
         let Some(log) = self.history.log(node).map(|log| log.up_to(position)) else { return };
         let Some(fork) = prefix_consistency::violation(&self.history, log) else { return };
         if let Some(((_, ours), (_, theirs))) = log.entry(fork).zip(self.history.committed(fork).entry(fork)) {
@@ -205,24 +229,22 @@ impl LogMonitor {
         }
     }
 
-    /// `node` is the first to know that `log` is committed.
-    fn completeness(&self, findings: &mut Findings, node: NodeId, log: TreeLog<'_>) {
+    /// Checks that the leaders of later epochs have `log`, which `node` is the first to commit.
+    fn check_leader_completeness(&self, findings: &mut Findings, node: NodeId, log: TreeLog<'_>) {
         let epoch = self.history.node(node).epoch;
         if let Some((later, leader)) = leader_completeness::violation_by_commit(&self.history, epoch, log)
             && let Some((_, command)) = log.entry(log.last())
         {
-            let (position, epoch, later) = (self.position(log.last()), self.epoch(epoch), self.epoch(later));
-            let why = say!("{} committed {} at {} in {}", node, command, position, epoch).then(&say!(
-                ", but {} was elected in {} without it",
-                leader,
-                later
-            ));
+            let position = self.position(log.last());
+            let election = say!(", but {} was elected in {} without it", leader, self.epoch(later));
+            let why = say!("{} committed {} at {} in {}", node, command, position, self.epoch(epoch)).then(&election);
             findings.report_all(leader_completeness::NAMES, &why);
         }
     }
 
-    /// `node`, a primary, has appended a transaction of its own epoch.
-    fn broadcasts(&mut self, findings: &mut Findings, node: NodeId) {
+    /// Records that the primary `node` has appended a transaction of its own epoch, and checks Primary integrity if it
+    /// is the epoch's first.
+    fn on_broadcast(&mut self, findings: &mut Findings, node: NodeId) {
         let Some(log) = self.history.log(node) else { return };
         let Some(entry @ (epoch, command)) = log.entry(log.last()) else { return };
         let id = log.id;
@@ -240,43 +262,43 @@ impl LogMonitor {
         self.history.primaries.first_broadcasts.insert(epoch, (node, delivered));
     }
 
-    /// `node` commits its log up to `position`: it delivers the transactions that it has not delivered yet.
-    fn delivers(&mut self, findings: &mut Findings, node: NodeId, position: u64) {
+    /// Checks and records the transactions that `node` newly delivers by committing its log up to `position`.
+    fn deliver_up_to(&mut self, findings: &mut Findings, node: NodeId, position: u64) {
         let log = self.history.node(node);
-        let known = self.history.primaries.progress(node).position.max(log.base);
+        let last_delivered = self.history.primaries.progress(node).position.max(log.snapshot_position);
         let position = position.min(log.last);
-        let Some(last) = (if position > known { log.id } else { None }) else { return };
-        for id in self.history.tree.after(self.history.tree.at(last, position), known) {
-            self.primary_order(findings, node, self.history.tree.log(id));
+        if position <= last_delivered {
+            return;
+        }
+        let Some(last) = log.id else { return };
+        for id in self.history.tree.entries_after(self.history.tree.ancestor_at(last, position), last_delivered) {
+            self.check_primary_order(findings, node, self.history.tree.log(id));
             let entry = self.history.tree.entry(id);
             self.history.primaries.deliver(node, entry.epoch, entry.position.into());
         }
     }
 
-    /// `node` delivers the last transaction of `log`.
-    fn primary_order(&self, findings: &mut Findings, node: NodeId, log: TreeLog<'_>) {
+    /// Checks the primary order properties when `node` delivers the last transaction of `log`.
+    fn check_primary_order(&self, findings: &mut Findings, node: NodeId, log: TreeLog<'_>) {
         let Some(entry @ (epoch, command)) = log.entry(log.last()) else { return };
-        let this = self.epoch(epoch);
+        let epoch_label = self.epoch(epoch);
         if let Some(later) = global_primary_order::violation(&self.history, node, entry) {
             let before = log.entry(log.last() - 1).map_or(Command::NOOP, |(_, command)| command);
-            let why = say!("{} delivered {} of {} after {} of {}", node, command, this, before, self.epoch(later));
+            let why =
+                say!("{} delivered {} of {} after {} of {}", node, command, epoch_label, before, self.epoch(later));
             findings.report(Name::GlobalPrimaryOrder, why);
         }
         if let Some(other) = local_primary_order::violation(&self.history, node, entry) {
             let number = self.history.delivered_of_epoch(node, epoch) + 1;
-            let why = say!("{} delivered {} as number {} of {}", node, command, number, this)
+            let why = say!("{} delivered {} as number {} of {}", node, command, number, epoch_label)
                 .then(&say!(", where its primary had broadcast {}", other));
             findings.report(Name::LocalPrimaryOrder, why);
         }
         if let Some(later) = primary_integrity::violation_by_delivery(&self.history, log)
             && let Some((primary, _)) = self.history.primaries.first_broadcasts.get(&later)
         {
-            let (primary, later) = (*primary, self.epoch(later));
-            let why = say!("{} delivered {} of {}", node, command, this).then(&say!(
-                ", which {} had not delivered when it broadcast in {}",
-                primary,
-                later
-            ));
+            let broadcast = say!(", which {} had not delivered when it broadcast in {}", *primary, self.epoch(later));
+            let why = say!("{} delivered {} of {}", node, command, epoch_label).then(&broadcast);
             findings.report(Name::PrimaryIntegrity, why);
         }
     }

@@ -1,4 +1,7 @@
-//! The monitor of a run: hands each observation to the monitors that need it, and collects what they find.
+//! Checks a protocol's properties during a simulated run.
+//!
+//! [`Monitor`] passes each event that the simulation reports to the specialised monitors, and collects their findings.
+//! Safety is checked on every event, and liveness on request.
 
 mod ballots;
 mod broadcast;
@@ -34,16 +37,16 @@ enum ProblemMonitor {
 
 /// Watches every property of the run's protocol.
 ///
-/// A monitor is part of a checkpoint: a clone shares its history. Once a property is violated, it is not judged any
-/// more.
+/// A clone shares the recorded history, so a monitor is cheap to store in a checkpoint. A violated property is no
+/// longer checked.
 #[derive(Clone, Debug)]
 pub struct Monitor {
     findings: Findings,
     problem: ProblemMonitor,
     logs: Option<Box<LogMonitor>>,
     ballots: Option<Box<BallotMonitor>>,
-    /// The nodes that lie, now or later.
-    liars: NodeSet,
+    /// The nodes that are Byzantine at any point in the run.
+    byzantine: NodeSet,
 }
 
 impl Monitor {
@@ -59,49 +62,53 @@ impl Monitor {
             problem,
             logs: LogMonitor::new(info, nodes).map(Box::new),
             ballots: BallotMonitor::new(info, nodes).map(Box::new),
-            liars: NodeSet::default(),
+            byzantine: NodeSet::default(),
         }
     }
 
-    /// Creates the monitor of a cluster with `liars`. Of the invariants of the protocol's own proof, it keeps one leader for
-    /// each epoch, among the honest nodes. The others speak of the logs and votes of all nodes.
-    pub(crate) fn among_liars(info: &'static ProtocolInfo, nodes: usize, liars: NodeSet) -> Self {
+    /// Creates a monitor for a cluster with Byzantine nodes. Of the protocol's internal invariants, it checks only that
+    /// each epoch has at most one honest leader. The others depend on the logs and votes of all nodes.
+    pub(crate) fn among_liars(info: &'static ProtocolInfo, nodes: usize, byzantine: NodeSet) -> Self {
         let findings = Findings::new(info, NameSet::among_liars(info));
-        Monitor { findings, ballots: None, liars, ..Monitor::new(info, nodes) }
+        Monitor { findings, ballots: None, byzantine, ..Monitor::new(info, nodes) }
     }
 
-    /// Records an observation and judges it.
+    /// Records an observation and checks the safety properties.
     pub fn observe(&mut self, moment: &Moment, observation: &Observation) {
         use ProblemMonitor::{Broadcast, Consensus, Replication};
         let findings = &mut self.findings;
         findings.now = *moment;
         match (*observation, &mut self.problem) {
-            (Observation::Fact { node, fact }, _) => self.fact(node, fact),
+            (Observation::Fact { node, fact }, _) => self.on_fact(node, fact),
             (Observation::Delivered { node, position, command, repeat }, problem) => match problem {
-                Consensus(consensus) => consensus.delivered(findings, node, command),
-                Broadcast(broadcast) => broadcast.delivered(findings, node, command),
-                Replication(replication) => replication.delivered(findings, node, position, command, repeat),
+                Consensus(consensus) => consensus.on_delivery(findings, node, command),
+                Broadcast(broadcast) => broadcast.on_delivery(findings, node, command),
+                Replication(replication) => replication.on_delivery(findings, node, position, command, repeat),
             },
             (Observation::Request { node, command }, problem) => match problem {
-                Consensus(consensus) => consensus.request(moment, node, command),
-                Broadcast(broadcast) => broadcast.request(findings, node, command),
-                Replication(replication) => replication.request(moment, node, command),
+                Consensus(consensus) => consensus.on_request(moment, node, command),
+                Broadcast(broadcast) => broadcast.on_request(findings, node, command),
+                Replication(replication) => replication.on_request(moment, node, command),
             },
             (Observation::Resumed { node }, problem) => match problem {
-                Consensus(consensus) => consensus.resumed(moment, node),
-                Broadcast(broadcast) => broadcast.resumed(moment, node),
-                Replication(replication) => replication.resumed(moment, node),
+                Consensus(consensus) => consensus.on_resume(moment, node),
+                Broadcast(broadcast) => broadcast.on_resume(moment, node),
+                Replication(replication) => replication.on_resume(moment, node),
             },
-            (Observation::Crashed { node }, _) => self.crashed(node),
-            (Observation::Restarted { node, disk_lost }, _) => self.restarted(moment, node, disk_lost),
-            (Observation::Invoked { client, serial, operation }, Replication(log)) => {
-                log.invoked(client, serial, operation)
+            (Observation::Crashed { node }, _) => self.on_crash(node),
+            (Observation::Restarted { node, disk_lost }, _) => self.on_restart(moment, node, disk_lost),
+            (Observation::Invoked { client, serial, operation }, Replication(replication)) => {
+                replication.invoked(client, serial, operation)
             }
-            (Observation::Returned { client, serial, reply }, Replication(log)) => {
-                log.returned(findings, client, serial, reply)
+            (Observation::Returned { client, serial, reply }, Replication(replication)) => {
+                replication.returned(findings, client, serial, reply)
             }
-            (Observation::GaveUp { client, serial }, Replication(log)) => log.gave_up(client, serial),
-            (Observation::SnapshotInstalled { node, from }, Replication(log)) => log.installed(node, from.position),
+            (Observation::GaveUp { client, serial }, Replication(replication)) => {
+                replication.on_give_up(client, serial)
+            }
+            (Observation::SnapshotInstalled { node, from }, Replication(replication)) => {
+                replication.on_snapshot(node, from.position)
+            }
             // Only a replicated log has operations and snapshots.
             (_, Consensus(_) | Broadcast(_)) => {}
         }
@@ -120,87 +127,89 @@ impl Monitor {
     }
 
     #[inline]
-    fn fact(&mut self, node: NodeId, fact: Fact) {
-        if !self.liars.is_empty() && (self.liars.contains(node) || !fact.is_about_leader()) {
+    fn on_fact(&mut self, node: NodeId, fact: Fact) {
+        if !self.byzantine.is_empty() && (self.byzantine.contains(node) || !fact.is_about_leader()) {
             return;
         }
         if let Some(logs) = &mut self.logs {
-            logs.fact(&mut self.findings, node, fact);
+            logs.on_fact(&mut self.findings, node, fact);
         }
         if let Some(ballots) = &mut self.ballots {
-            ballots.fact(&mut self.findings, node, fact);
+            ballots.on_fact(&mut self.findings, node, fact);
         }
     }
 
-    fn crashed(&mut self, node: NodeId) {
+    fn on_crash(&mut self, node: NodeId) {
         if let ProblemMonitor::Broadcast(broadcast) = &mut self.problem {
-            broadcast.crashed(node);
+            broadcast.on_crash(node);
         }
         if let Some(logs) = &mut self.logs {
-            logs.crashed(node);
+            logs.on_crash(node);
         }
     }
 
-    fn restarted(&mut self, moment: &Moment, node: NodeId, disk_lost: bool) {
+    fn on_restart(&mut self, moment: &Moment, node: NodeId, disk_lost: bool) {
         match &mut self.problem {
-            ProblemMonitor::Consensus(consensus) => consensus.restarted(moment, node),
-            ProblemMonitor::Broadcast(broadcast) => broadcast.restarted(moment, node),
-            ProblemMonitor::Replication(replication) => replication.restarted(moment, node),
+            ProblemMonitor::Consensus(consensus) => consensus.on_restart(moment, node),
+            ProblemMonitor::Broadcast(broadcast) => broadcast.on_restart(moment, node),
+            ProblemMonitor::Replication(replication) => replication.on_restart(moment, node),
         }
         if let Some(logs) = &mut self.logs {
-            logs.restarted(node, disk_lost);
+            logs.on_restart(node, disk_lost);
         }
         if let Some(ballots) = &mut self.ballots {
-            ballots.restarted(node, disk_lost);
+            ballots.on_restart(node, disk_lost);
         }
     }
 
-    /// Judges the liveness properties by the model's bound. Call it before [`Monitor::properties`], and now and then in
-    /// a run that is to stop at a violation. Costs O(n).
+    /// Checks the liveness properties against the time bound in `conditions`, in O(n). Call this before
+    /// [`Monitor::properties`], and periodically in a run that should stop at a violation.
     pub fn judge(&mut self, moment: &Moment, conditions: &Conditions<'_>) {
         self.judge_with(moment, conditions, Newcomers::default());
     }
 
-    /// Does the same as [`Monitor::judge`] in a cluster that need not add these `newcomers`.
+    /// Checks liveness like [`Monitor::judge`], but does not require that `newcomers` are added to the cluster.
     pub fn judge_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
         self.judge_clients(moment, conditions, newcomers, &|_| None);
     }
 
-    /// Does the same as [`Monitor::judge_with`]. `out_of_reach` names a possible leader that a client does not reach.
+    /// Checks liveness like [`Monitor::judge_with`], but exempts the requests of each client for which
+    /// `unreachable_leader` returns a possible leader that the client cannot reach.
     pub(crate) fn judge_clients(
         &mut self,
         moment: &Moment,
         conditions: &Conditions<'_>,
         newcomers: Newcomers,
-        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
+        unreachable_leader: &dyn Fn(ClientId) -> Option<NodeId>,
     ) {
         let findings = &mut self.findings;
-        (findings.now, findings.longest_pending) = (*moment, None);
+        findings.now = *moment;
+        findings.longest_pending = None;
         match &mut self.problem {
-            ProblemMonitor::Consensus(consensus) => consensus.judge(findings, conditions),
-            ProblemMonitor::Broadcast(broadcast) => broadcast.judge(findings, conditions),
+            ProblemMonitor::Consensus(consensus) => consensus.check_liveness(findings, conditions),
+            ProblemMonitor::Broadcast(broadcast) => broadcast.check_liveness(findings, conditions),
             ProblemMonitor::Replication(replication) => {
-                replication.judge(findings, conditions, newcomers, out_of_reach)
+                replication.check_liveness(findings, conditions, newcomers, unreachable_leader)
             }
         }
     }
 
-    /// Returns what had been pending for the longest time at the last judgement, and since when, in µs.
+    /// Returns the start time (in µs) and description of the longest-pending event at the last liveness check.
     pub(crate) fn longest_pending(&self) -> Option<(u64, Sentence)> {
         self.findings.longest_pending.clone()
     }
 
-    /// Returns every watched property and how it stands.
+    /// Returns every watched property with its status.
     pub fn properties(&self, words: &Words<'_>) -> impl Iterator<Item = Property> {
         self.findings.properties(words)
     }
 
-    /// Returns whether a search has given up on a promised property, which may or may not hold. Costs nothing.
+    /// Returns whether a search has given up on a property that the protocol promises. This is a cheap lookup.
     pub fn is_inconclusive(&self) -> bool {
         self.findings.is_inconclusive()
     }
 
-    /// Returns the first violation of a promised property. Costs nothing.
+    /// Returns the first violation of a property that the protocol promises. This is a cheap lookup.
     pub fn violated(&self) -> Option<&Violation> {
         self.findings.violated()
     }

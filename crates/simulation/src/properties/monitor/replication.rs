@@ -1,5 +1,8 @@
-//! A replicated state machine: State Machine Safety, No creation, No duplication, Linearizability; and, for liveness,
-//! Validity and Agreement.
+//! Checks the properties of a replicated state machine during a run, and describes their violations.
+//!
+//! The safety properties are State Machine Safety, No creation, No duplication and Linearizability, and the liveness
+//! properties are Validity and Agreement. A node *delivers* a command when it hands the command to its state machine.
+//! The first command that any node delivers at each log position defines the *global order*.
 
 use super::findings::Findings;
 use super::linearizability::LinearizabilityMonitor;
@@ -24,9 +27,9 @@ pub struct ReplicationMonitor {
     active_since: Vec<u64>,
     /// The nodes that have restarted: they deliver the log again from its beginning or from a snapshot.
     restarted: NodeSet,
-    /// The nodes whose deliveries since they last started are not a prefix of the order.
+    /// The nodes whose deliveries since they last started are not a prefix of the global order.
     diverged: NodeSet,
-    /// All operations before this one are delivered or ended.
+    /// All operations with a lower id have been delivered, acknowledged or abandoned.
     oldest_pending: u32,
 }
 
@@ -44,48 +47,55 @@ impl ReplicationMonitor {
         }
     }
 
-    /// A client asks `node` for `command`.
-    pub fn request(&mut self, moment: &Moment, node: NodeId, command: Command) {
+    /// Records that a client sends `command` to `node`.
+    pub fn on_request(&mut self, moment: &Moment, node: NodeId, command: Command) {
         self.operations.request(moment.at, node, command);
     }
 
-    /// A client begins an operation.
+    /// Records that a client invokes an operation.
     pub fn invoked(&mut self, client: ClientId, serial: u32, operation: Operation) {
-        let id = self.operations.open(client, serial);
+        let id = self.operations.get_or_insert(client, serial);
         self.linearizability.invoked(self.operations.get_mut(id), id, operation);
     }
 
-    /// A client receives the reply to an operation.
+    /// Records the reply to an operation, and checks Linearizability.
     pub fn returned(&mut self, findings: &mut Findings, client: ClientId, serial: u32, reply: Reply) {
-        let id = self.operations.open(client, serial);
+        let id = self.operations.get_or_insert(client, serial);
         let record = self.operations.get_mut(id);
         record.acknowledged = true;
-        if findings.is_open(Name::Linearizability) {
+        if findings.is_checking(Name::Linearizability) {
             self.linearizability.returned(findings, record, id, reply);
         }
     }
 
-    /// A client stops asking for an operation.
-    pub fn gave_up(&mut self, client: ClientId, serial: u32) {
-        let id = self.operations.open(client, serial);
+    /// Records that a client has stopped retrying an operation.
+    pub fn on_give_up(&mut self, client: ClientId, serial: u32) {
+        let id = self.operations.get_or_insert(client, serial);
         self.operations.get_mut(id).given_up = true;
     }
 
-    /// `node` delivers `command` at `position`; `repeat`: its state machine leaves it out as a repeat.
-    pub fn delivered(&mut self, findings: &mut Findings, node: NodeId, position: u64, command: Command, repeat: bool) {
+    /// Checks and records a delivery. `repeat` is true if the state machine skips the command as a duplicate.
+    pub fn on_delivery(
+        &mut self,
+        findings: &mut Findings,
+        node: NodeId,
+        position: u64,
+        command: Command,
+        repeat: bool,
+    ) {
         if let Some(last) = state_machine_safety::gap(&self.history, node, position) {
             self.diverged.insert(node);
             let why = say!("{} delivered position {} right after position {}", node, position, last);
             findings.report(Name::StateMachineSafety, why);
         }
-        self.history.reach(node, position);
-        self.resumed(&findings.now, node);
+        self.history.set_last_delivered(node, position);
+        self.on_resume(&findings.now, node);
         if self.history.delivered_at(position) != Some(command) {
             self.new_command(findings, node, position, command);
         }
         if state_machine_safety::violation(&self.history, position, command).is_some() {
             self.diverged.insert(node);
-            self.conflict(findings, node, position, command);
+            self.report_conflict(findings, node, position, command);
         } else if !repeat
             && !self.diverged.contains(node)
             && let Some(first) = no_duplication::earlier_position(&self.history, position)
@@ -95,7 +105,8 @@ impl ReplicationMonitor {
         }
     }
 
-    /// A command is delivered where it was not delivered before. The first command at a position enters the order.
+    /// Handles a command that the global order does not have at `position`: checks that a client requested it, and
+    /// extends the order if this is the next free position.
     fn new_command(&mut self, findings: &mut Findings, node: NodeId, position: u64, command: Command) {
         let id = if command.is_noop() { None } else { self.operations.requested(command) };
         if no_creation::is_violated(command, id.as_ref()) {
@@ -113,7 +124,7 @@ impl ReplicationMonitor {
             let record = self.operations.get_mut(id);
             if record.position == 0 {
                 record.position = position;
-                if findings.is_open(Name::Linearizability) {
+                if findings.is_checking(Name::Linearizability) {
                     self.linearizability.ordered(findings, record);
                 }
             }
@@ -122,7 +133,7 @@ impl ReplicationMonitor {
         self.history.push(FirstDelivery { command, node, at: findings.now.at, first_position });
     }
 
-    fn conflict(&self, findings: &mut Findings, node: NodeId, position: u64, command: Command) {
+    fn report_conflict(&self, findings: &mut Findings, node: NodeId, position: u64, command: Command) {
         let Some(&FirstDelivery { command: earlier, node: other, .. }) = self.history.get(position) else { return };
         let why = if other == node {
             say!("{} delivered {} at position {} where it had delivered {} before", node, command, position, earlier)
@@ -132,60 +143,61 @@ impl ReplicationMonitor {
         findings.report_all(state_machine_safety::NAMES, &why);
     }
 
-    /// `node` goes on after a pause.
-    pub fn resumed(&mut self, moment: &Moment, node: NodeId) {
+    /// Records that `node` is active at `moment`, for example after a pause.
+    pub fn on_resume(&mut self, moment: &Moment, node: NodeId) {
         self.active_since[node.index()] = moment.at;
     }
 
-    /// `node` starts again.
-    pub fn restarted(&mut self, moment: &Moment, node: NodeId) {
-        self.history.reach(node, 0);
+    /// Records a restart, after which `node` delivers the log again.
+    pub fn on_restart(&mut self, moment: &Moment, node: NodeId) {
+        self.history.set_last_delivered(node, 0);
         self.restarted.insert(node);
         self.diverged.remove(node);
-        self.resumed(moment, node);
+        self.on_resume(moment, node);
     }
 
-    /// The state machine of `node` is replaced by that of a snapshot, after `position`.
-    pub fn installed(&mut self, node: NodeId, position: u64) {
-        self.history.reach(node, position);
+    /// Records that `node` has installed a snapshot of the log up to `position`.
+    pub fn on_snapshot(&mut self, node: NodeId, position: u64) {
+        self.history.set_last_delivered(node, position);
     }
 
-    /// Judges liveness.
-    pub fn judge(
+    /// Checks Validity and Agreement. `unreachable_leader` returns a possible leader that a client cannot reach.
+    pub fn check_liveness(
         &mut self,
         findings: &mut Findings,
         conditions: &Conditions<'_>,
         newcomers: Newcomers,
-        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
+        unreachable_leader: &dyn Fn(ClientId) -> Option<NodeId>,
     ) {
-        if findings.is_open(Name::Validity) {
-            let (pending, owed) = self.undelivered(conditions.connected, newcomers, out_of_reach).unzip();
-            let promised = conditions.promised && owed.unwrap_or(true);
-            liveness::judge(findings, Name::Validity, pending, &Conditions { promised, ..*conditions });
+        if findings.is_checking(Name::Validity) {
+            let (pending, is_required) =
+                self.oldest_undelivered(conditions.connected, newcomers, unreachable_leader).unzip();
+            let promised = conditions.promised && is_required.unwrap_or(true);
+            liveness::check(findings, Name::Validity, pending, &Conditions { promised, ..*conditions });
         }
-        if findings.is_open(Name::Agreement) {
-            let pending = conditions.must_deliver.iter().filter_map(|node| self.behind(node));
+        if findings.is_checking(Name::Agreement) {
+            let pending = conditions.must_deliver.iter().filter_map(|node| self.first_missing_delivery(node));
             let pending = pending.min_by_key(|(since, ..)| *since).map(|(since, node, next)| {
                 // The node can have the command at another position: after a retry, or once logs differ.
                 let position = self.history.last_delivered(node) + 1;
-                let what = if next.node == node {
+                let description = if next.node == node {
                     say!("position {}, where it had delivered {} before", position, next.command)
                 } else {
                     say!("position {}, where {} delivered {}", position, next.node, next.command)
                 };
-                Pending { since, what: liveness::lacks(node, self.restarted, &what) }
+                Pending { since, description: liveness::describe_missing(node, self.restarted, &description) }
             });
-            liveness::judge(findings, Name::Agreement, pending, conditions);
+            liveness::check(findings, Name::Agreement, pending, conditions);
         }
     }
 
-    /// Returns the oldest operation that its client waits for and that no node has delivered, and whether the protocol
-    /// owes its delivery. Operations that it owes come first.
-    fn undelivered(
+    /// Returns the oldest operation that a client is waiting for and no node has delivered, and whether the protocol is
+    /// required to deliver it. Required operations take priority over older ones that are exempt.
+    fn oldest_undelivered(
         &mut self,
         connected: NodeSet,
         newcomers: Newcomers,
-        out_of_reach: &dyn Fn(ClientId) -> Option<NodeId>,
+        unreachable_leader: &dyn Fn(ClientId) -> Option<NodeId>,
     ) -> Option<(Pending, bool)> {
         let operations = &self.operations;
         let is_done = |id: &u32| {
@@ -198,23 +210,26 @@ impl ReplicationMonitor {
             let record = operations.get(id);
             Some((record, record.command()?))
         });
-        let excuse = |command: Command| {
-            let cut_off = || Some(say!("; its client does not reach {}", out_of_reach(command.client)?));
+        let exemption = |command: Command| {
+            let cut_off = || Some(say!("; its client does not reach {}", unreachable_leader(command.client)?));
             newcomers.excuse(command).or_else(cut_off)
         };
         // A client whose node cannot serve it tries another one after a timeout, which can be long.
-        let (record, command) =
-            pending.min_by_key(|(record, command)| (excuse(*command).is_some(), !connected.contains(record.asked)))?;
-        let (at, asked) = (Part::Time(record.at), record.asked);
-        let what = say!("no node has delivered {}, requested since {} and last sent to {}", command, at, asked);
-        Some(match excuse(command) {
-            Some(excuse) => (Pending { since: record.at, what: what.then(&excuse) }, false),
-            None => (Pending { since: record.at, what }, connected.contains(asked)),
+        let (record, command) = pending.min_by_key(|(record, command)| {
+            (exemption(*command).is_some(), !connected.contains(record.last_contacted))
+        })?;
+        let at = Part::Time(record.at);
+        let last_contacted = record.last_contacted;
+        let description =
+            say!("no node has delivered {}, requested since {} and last sent to {}", command, at, last_contacted);
+        Some(match exemption(command) {
+            Some(exemption) => (Pending { since: record.at, description: description.then(&exemption) }, false),
+            None => (Pending { since: record.at, description }, connected.contains(last_contacted)),
         })
     }
 
     /// Returns the first delivery that `node` lacks, and since when it is pending.
-    fn behind(&self, node: NodeId) -> Option<(u64, NodeId, &FirstDelivery)> {
+    fn first_missing_delivery(&self, node: NodeId) -> Option<(u64, NodeId, &FirstDelivery)> {
         let since = *self.active_since.get(node.index())?;
         let next = self.history.get(self.history.last_delivered(node).saturating_add(1))?;
         Some((next.at.max(since), node, next))

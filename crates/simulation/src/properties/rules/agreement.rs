@@ -4,7 +4,7 @@
 use crate::properties::history::DecisionHistory;
 use consensus_protocols::protocol::Command;
 
-/// Returns the earlier decision from which `command` differs.
+/// Returns the run's first decision if deciding `command` would contradict it.
 pub fn violation(history: &impl DecisionHistory, command: Command) -> Option<Command> {
     history.first_decision().filter(|first| first.value != command.value)
 }

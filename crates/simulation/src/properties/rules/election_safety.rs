@@ -6,10 +6,10 @@ use crate::properties::history::LogHistory;
 use crate::properties::name::Name;
 use consensus_protocols::protocol::NodeId;
 
-/// The names of the property.
+/// The names under which different protocols promise this property.
 pub const NAMES: &[Name] = &[Name::ElectionSafety, Name::OnePrimaryPerView, Name::Leadership];
 
-/// Returns the other leader that `epoch` had when `node` begins to lead it.
+/// Checks the election of `node` in `epoch` (a term or view). Returns the epoch's earlier leader if it is another node.
 pub fn violation(history: &impl LogHistory, node: NodeId, epoch: u64) -> Option<NodeId> {
     history.leader(epoch).filter(|leader| *leader != node)
 }

@@ -3,9 +3,13 @@
 
 use crate::properties::history::Log;
 
-/// Returns the first position at which two logs differ although their entries at `position` are of the same epoch.
+/// Returns the first index at which two logs differ, up to index `position`, if their entries at `position` have the
+/// same epoch (term).
 pub fn violation<L: Log>(one: L, other: L, position: u64) -> Option<u64> {
-    let ((one_epoch, _), (other_epoch, _)) = (one.entry(position)?, other.entry(position)?);
-    let same_epoch = one_epoch == other_epoch;
-    same_epoch.then(|| one.up_to(position).first_missing(other.up_to(position))).flatten()
+    let (one_epoch, _) = one.entry(position)?;
+    let (other_epoch, _) = other.entry(position)?;
+    if one_epoch != other_epoch {
+        return None;
+    }
+    one.up_to(position).first_missing(other.up_to(position))
 }

@@ -1,7 +1,8 @@
-//! The safety properties, one file each: its source and its rule.
+//! The safety properties. Each file cites the definition of one property and implements its check.
 //!
-//! A rule says whether an event breaks the property, and by what. It reads a [`history`](super::history): that of a run
-//! or that of the checker. The monitor makes a sentence of what a rule returns; the checker only marks the step.
+//! A rule decides whether an event violates the property, given the [`history`](super::history) so far, and returns the
+//! evidence. The simulation's monitor turns that evidence into a message, while the model checker only marks the step
+//! as a violation.
 //!
 //! | problem | rules |
 //! |---|---|

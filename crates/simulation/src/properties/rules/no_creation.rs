@@ -1,5 +1,5 @@
 //! No creation: "if a process delivers a message m with sender s, then m was previously broadcast by process s" (Cachin
-//! et al., BEB3). In replication: only commands that a client asked for are delivered (TOB3), and no-ops of leaders.
+//! et al., BEB3). A replicated log may deliver only commands that a client requested (TOB3) and leaders' no-ops.
 
 use consensus_protocols::protocol::Command;
 

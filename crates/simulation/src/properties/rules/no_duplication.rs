@@ -1,7 +1,7 @@
 //! No duplication: "no message is delivered more than once" (Cachin et al., BEB2).
 //!
-//! In replication the property concerns the state machine. A client's retry may be ordered twice, but the state machine
-//! must leave it out the second time (Raft's thesis, §6.3), also after a snapshot.
+//! For a replicated log, the property applies to the state machine. A retried command may appear in the log twice, but
+//! the state machine must skip the second copy, even after a snapshot (Ongaro's Raft thesis, §6.3).
 
 use crate::properties::history::{BroadcastMessage, DeliveryHistory};
 use consensus_protocols::protocol::NodeId;
@@ -11,7 +11,8 @@ pub fn is_violated(message: &BroadcastMessage, node: NodeId) -> bool {
     message.delivered.contains(node)
 }
 
-/// Returns the earlier position of the command that a state machine applies at `position`.
+/// Returns the earlier log index of the command at index `position`, if the command is a duplicate.
 pub fn earlier_position(history: &impl DeliveryHistory, position: u64) -> Option<u64> {
-    Some(history.first_position(position)).filter(|first| *first != position)
+    let first = history.first_position(position);
+    (first != position).then_some(first)
 }

@@ -5,10 +5,11 @@
 use crate::properties::name::Name;
 use consensus_protocols::protocol::Command;
 
-/// The names of the property.
+/// The names under which different protocols promise this property.
 pub const NAMES: &[Name] = &[Name::OneValuePerBallot, Name::OneProposalPerRound];
 
-/// Returns the command with another value among those that the ballot `carried` when `command` is proposed or accepted.
-pub fn violation(carried: impl IntoIterator<Item = Command>, command: Command) -> Option<Command> {
-    carried.into_iter().find(|other| other.value != command.value)
+/// Returns a command in `earlier` whose value differs from that of `command`. `earlier` holds the commands that were
+/// already proposed or accepted in the same ballot.
+pub fn violation(earlier: impl IntoIterator<Item = Command>, command: Command) -> Option<Command> {
+    earlier.into_iter().find(|other| other.value != command.value)
 }

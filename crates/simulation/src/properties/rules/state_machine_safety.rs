@@ -9,15 +9,17 @@ use crate::properties::history::DeliveryHistory;
 use crate::properties::name::Name;
 use consensus_protocols::protocol::{Command, NodeId};
 
-/// The names of the property.
+/// The names under which different protocols promise this property.
 pub const NAMES: &[Name] = &[Name::StateMachineSafety, Name::CommittedLogsAgree, Name::TotalOrder];
 
-/// Returns the other command that was delivered at `position` before.
+/// Returns the command that was applied earlier at the log index `position`, if it differs from `command`.
 pub fn violation(history: &impl DeliveryHistory, position: u64, command: Command) -> Option<Command> {
     history.delivered_at(position).filter(|earlier| *earlier != command)
 }
 
-/// Returns the last position that `node` has delivered if `position` is not the next one.
+/// Returns the last index that `node` has applied, if `position` does not directly follow it.
 pub fn gap(history: &impl DeliveryHistory, node: NodeId, position: u64) -> Option<u64> {
-    Some(history.last_delivered(node)).filter(|last| position.checked_sub(1) != Some(*last))
+    let last = history.last_delivered(node);
+    let is_next = position.checked_sub(1) == Some(last);
+    if is_next { None } else { Some(last) }
 }

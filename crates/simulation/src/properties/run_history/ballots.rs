@@ -1,10 +1,11 @@
-//! Ballots: proposals, acceptances and promises.
+//! Records all proposals, acceptances and promises of a run, so that the Paxos invariants can be checked. A *position*
+//! is a slot of the log.
 
 use crate::properties::history::BallotHistory;
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::{Command, NodeId};
 
-/// A proposal at a position.
+/// A command proposed for a log slot in a ballot.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Proposal {
     pub position: u64,
@@ -15,13 +16,13 @@ pub struct Proposal {
 /// All proposals, acceptances and promises.
 #[derive(Clone, Debug)]
 pub struct Ballots {
-    /// By position and ballot: the first command that was proposed or accepted, and the node that did so.
-    carried: PersistentMap<(u64, u64), (Command, NodeId)>,
-    /// By position, acceptor and ballot.
+    /// For each `(position, ballot)`, the first command that was proposed or accepted, and the node that did so.
+    first_uses: PersistentMap<(u64, u64), (Command, NodeId)>,
+    /// The accepted command for each `(position, acceptor, ballot)`.
     pub accepted: PersistentMap<(u64, NodeId, u64), Command>,
-    /// By position and ballot: the first proposal, and its proposer.
+    /// For each `(position, ballot)`, the first proposal and its proposer.
     pub proposed: PersistentMap<(u64, u64), (Command, NodeId)>,
-    /// By node: the highest ballot that it has promised.
+    /// The highest ballot that each node has promised.
     pub promised: Vec<u64>,
 }
 
@@ -29,7 +30,7 @@ impl Ballots {
     /// Creates the history of `nodes` nodes.
     pub fn new(nodes: usize) -> Self {
         Ballots {
-            carried: PersistentMap::default(),
+            first_uses: PersistentMap::default(),
             accepted: PersistentMap::default(),
             proposed: PersistentMap::default(),
             promised: vec![0; nodes],
@@ -38,8 +39,8 @@ impl Ballots {
 
     /// Records that `node` proposes or accepts `command` under `ballot`. Returns the first command under this ballot,
     /// and the node that proposed or accepted it.
-    pub fn carry(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> (Command, NodeId) {
-        *self.carried.entry((position, ballot), (command, node)).0
+    pub fn record_use(&mut self, node: NodeId, position: u64, ballot: u64, command: Command) -> (Command, NodeId) {
+        *self.first_uses.entry((position, ballot), (command, node)).0
     }
 
     /// Records a proposal.
@@ -71,13 +72,13 @@ impl BallotHistory for Ballots {
 
     fn accepted_below(&self, position: u64, node: NodeId, ballot: u64) -> Option<(u64, Command)> {
         let below = self.accepted.before(&(position, node, ballot));
-        let below = below.filter(|((at, acceptor, _), _)| (*at, *acceptor) == (position, node));
+        let below = below.filter(|((slot, acceptor, _), _)| (*slot, *acceptor) == (position, node));
         below.map(|((_, _, number), command)| (*number, *command))
     }
 
     fn proposed_above(&self, position: u64, ballot: u64) -> impl Iterator<Item = (u64, Command)> {
         let above = self.proposed.from((position, ballot)).filter(move |((_, number), _)| *number != ballot);
-        let above = above.take_while(move |((at, _), _)| *at == position);
+        let above = above.take_while(move |((slot, _), _)| *slot == position);
         above.map(|((_, number), (command, _))| (*number, *command))
     }
 }

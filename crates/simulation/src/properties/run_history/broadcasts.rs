@@ -1,7 +1,8 @@
-//! Broadcast: all messages, and which node has delivered which.
+//! Records the messages that were broadcast in a run and the nodes that delivered them, so that the broadcast
+//! properties can be checked.
 //!
-//! A node that restarts begins a new list of deliveries: a message that it delivers again is no duplicate, and only the
-//! new list counts for its order.
+//! A restart clears a node's deliveries. Delivering a message again afterwards is not a duplicate, and only the new
+//! deliveries are checked for their order.
 
 use super::causal_pasts::CausalPasts;
 use super::delivery_ranks::DeliveryRanks;
@@ -15,7 +16,8 @@ use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 pub struct BroadcastRecord {
     pub command: Command,
     pub sender: NodeId,
-    /// The sender's number for it, from 1; 0 if a crash of the sender has probably prevented the broadcast.
+    /// The sender's sequence number, starting at 1. It is reset to 0 if the message is presumed lost in the sender's
+    /// crash.
     pub number: u32,
     /// When it was broadcast, in µs.
     pub at: u64,
@@ -29,15 +31,16 @@ pub struct Broadcasts {
     nodes: usize,
     records: PersistentVec<BroadcastRecord>,
     index: PersistentMap<Command, u32>,
-    /// By sender: how many messages it has broadcast.
-    broadcast: Vec<u32>,
-    /// By sender: the number of its last message that some node has delivered.
+    /// The number of messages that each node has broadcast.
+    broadcast_counts: Vec<u32>,
+    /// For each sender, the highest sequence number that any node has delivered.
     last_delivered: Vec<u32>,
-    /// `delivered[p · n + s]`: how many messages of `s` node `p` has delivered since it last started.
+    /// A matrix: `delivered[node * nodes + sender]` counts the sender's messages that the node has delivered since it
+    /// last started.
     delivered: Vec<u32>,
-    /// Recorded while causal order is watched.
+    /// Updated only while causal order is being checked.
     pub causal_pasts: CausalPasts,
-    /// Recorded while total order is watched.
+    /// Updated only while total order is being checked.
     pub ranks: DeliveryRanks,
 }
 
@@ -48,7 +51,7 @@ impl Broadcasts {
             nodes,
             records: PersistentVec::default(),
             index: PersistentMap::default(),
-            broadcast: vec![0; nodes],
+            broadcast_counts: vec![0; nodes],
             last_delivered: vec![0; nodes],
             delivered: vec![0; nodes * nodes],
             causal_pasts: CausalPasts::new(nodes),
@@ -73,8 +76,8 @@ impl Broadcasts {
         Some(BroadcastMessage { id, sender, number, delivered })
     }
 
-    /// Returns the `number`th message of `sender`. It looks through all messages.
-    pub fn numbered(&self, sender: NodeId, number: u32) -> Option<&BroadcastRecord> {
+    /// Finds the message of `sender` with this sequence number, by linear search.
+    pub fn find_by_number(&self, sender: NodeId, number: u32) -> Option<&BroadcastRecord> {
         self.records.iter().find(|record| record.sender == sender && record.number == number)
     }
 
@@ -86,9 +89,10 @@ impl Broadcasts {
         }
         let id = self.len();
         self.index.insert(command, id);
-        let count = &mut self.broadcast[sender.index()];
+        let count = &mut self.broadcast_counts[sender.index()];
         *count += 1;
-        let (number, delivered) = (*count, NodeSet::default());
+        let number = *count;
+        let delivered = NodeSet::default();
         self.records.push(BroadcastRecord { command, sender, number, at, delivered });
         Some(BroadcastMessage { id, sender, number, delivered })
     }
@@ -112,21 +116,22 @@ impl Broadcasts {
         }
         let row = node.index() * self.nodes;
         self.delivered[row..row + self.nodes].fill(0);
-        self.withdraw(node);
-        self.causal_pasts.restart(node, self.broadcast[node.index()]);
+        self.mark_lost(node);
+        self.causal_pasts.restart(node, self.broadcast_counts[node.index()]);
         self.ranks.restart(node);
     }
 
-    /// Withdraws the messages of `sender` after the last one that some node has delivered. They may never have reached
-    /// its disk, so no order waits for them. A message that is delivered after all has no place in the order.
-    fn withdraw(&mut self, sender: NodeId) {
+    /// Marks as lost the messages of `sender` after the last one that any node has delivered. They may never have
+    /// reached its disk, so later messages need not wait for them. If one is delivered after all, it is exempt from
+    /// FIFO and causal order.
+    fn mark_lost(&mut self, sender: NodeId) {
         let last = self.last_delivered[sender.index()];
         let lost = |(_, record): &(usize, &BroadcastRecord)| record.sender == sender && record.number > last;
         let ids: Vec<usize> = self.records.iter().enumerate().filter(lost).map(|(id, _)| id).collect();
         for id in ids {
             self.records[id].number = 0;
         }
-        self.broadcast[sender.index()] = last;
+        self.broadcast_counts[sender.index()] = last;
     }
 }
 

@@ -1,52 +1,53 @@
-//! Vector clocks of broadcast messages, which no protocol can see.
+//! Tracks a vector clock for each broadcast message, so that causal order can be checked. The clocks belong to the
+//! monitor, and are invisible to the protocol.
 
 use crate::properties::history::BroadcastMessage;
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::NodeId;
 use smallvec::SmallVec;
 
-/// The causal past of every message, as one number per sender: how many of its messages are in it.
+/// The causal past of every message as a vector clock, which counts the messages of each sender in that past.
 #[derive(Clone, Debug)]
 pub struct CausalPasts {
     nodes: usize,
-    /// `next[p · n + s]`: how many messages of `s` are in the past of what `p` does next.
-    next: Vec<u32>,
-    /// By message: its past, itself included.
-    pasts: PersistentVec<SmallVec<[u32; 5]>>,
+    /// The current vector clock of each node, as a matrix indexed by `node * nodes + sender`.
+    node_clocks: Vec<u32>,
+    /// The vector clock of each message, which counts the message itself.
+    message_clocks: PersistentVec<SmallVec<[u32; 5]>>,
 }
 
 impl CausalPasts {
-    /// Creates the pasts of a cluster of `nodes` nodes.
+    /// Creates zeroed clocks for `nodes` nodes.
     pub fn new(nodes: usize) -> Self {
-        CausalPasts { nodes, next: vec![0; nodes * nodes], pasts: PersistentVec::default() }
+        CausalPasts { nodes, node_clocks: vec![0; nodes * nodes], message_clocks: PersistentVec::default() }
     }
 
-    /// Returns the past of the message `id`, by sender.
+    /// Returns the vector clock of the message `id`.
     pub fn of(&self, id: u32) -> impl Iterator<Item = u32> {
-        self.pasts[id as usize].iter().copied()
+        self.message_clocks[id as usize].iter().copied()
     }
 
     /// Records the broadcast of the next message.
     pub fn broadcast(&mut self, message: &BroadcastMessage) {
         let row = message.sender.index() * self.nodes;
-        let next = &mut self.next[row..row + self.nodes];
-        next[message.sender.index()] = message.number;
-        self.pasts.push(SmallVec::from_slice(next));
+        let clock = &mut self.node_clocks[row..row + self.nodes];
+        clock[message.sender.index()] = message.number;
+        self.message_clocks.push(SmallVec::from_slice(clock));
     }
 
     /// Records that `node` delivers `message`.
     pub fn deliver(&mut self, node: NodeId, message: &BroadcastMessage) {
         let row = node.index() * self.nodes;
-        let next = &mut self.next[row..row + self.nodes];
-        for (next, past) in next.iter_mut().zip(&self.pasts[message.id as usize]) {
-            *next = (*next).max(*past);
+        let clock = &mut self.node_clocks[row..row + self.nodes];
+        for (count, message_count) in clock.iter_mut().zip(&self.message_clocks[message.id as usize]) {
+            *count = (*count).max(*message_count);
         }
     }
 
-    /// Records that `node`, which has broadcast `broadcast` messages, starts again and has delivered nothing.
-    pub fn restart(&mut self, node: NodeId, broadcast: u32) {
+    /// Resets the clock of a restarted node, so that it covers only the node's own `broadcast_count` messages.
+    pub fn restart(&mut self, node: NodeId, broadcast_count: u32) {
         let row = node.index() * self.nodes;
-        self.next[row..row + self.nodes].fill(0);
-        self.next[row + node.index()] = broadcast;
+        self.node_clocks[row..row + self.nodes].fill(0);
+        self.node_clocks[row + node.index()] = broadcast_count;
     }
 }

@@ -1,4 +1,5 @@
-//! Consensus on one value: what was proposed, and what each node decided.
+//! Records the proposals and decisions of a run of single-value consensus, so that its safety properties can be
+//! checked.
 
 use crate::properties::history::DecisionHistory;
 use consensus_protocols::persistent_map::PersistentMap;
@@ -12,6 +13,7 @@ pub struct Decisions {
     decided: Vec<Option<Command>>,
     /// The nodes that have decided since they last started.
     since_start: NodeSet,
+    /// The first decision of the run, and the node that made it.
     first: Option<(NodeId, Command)>,
 }
 
@@ -38,7 +40,7 @@ impl Decisions {
         self.since_start.insert(node);
     }
 
-    /// Records that `node` starts again.
+    /// Records that `node` has restarted, after which it may repeat its decision.
     pub fn restart(&mut self, node: NodeId) {
         self.since_start.remove(node);
     }

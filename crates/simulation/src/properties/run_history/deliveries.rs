@@ -1,4 +1,5 @@
-//! Replication: the command that was delivered first at each position.
+//! Records the first command that any node delivered to its state machine at each log index (*position*). Later
+//! deliveries are compared with it to check State Machine Safety.
 
 use crate::properties::history::DeliveryHistory;
 use consensus_protocols::persistent_vec::PersistentVec;
@@ -10,17 +11,18 @@ pub struct FirstDelivery {
     pub command: Command,
     /// The node that delivered it first.
     pub node: NodeId,
-    /// When, in µs.
+    /// The time of the delivery, in µs.
     pub at: u64,
-    /// The first position of the same command: this one, unless a client's retry was ordered again.
+    /// The earliest position of the same command. It differs from this one only if a retry put the command into the log
+    /// again.
     pub first_position: u64,
 }
 
-/// The delivered sequence, and how far each node has come.
+/// The sequence of delivered commands, and each node's progress through it.
 #[derive(Clone, Debug)]
 pub struct Deliveries {
     positions: PersistentVec<FirstDelivery>,
-    /// By node: the last position that it has delivered since it last started.
+    /// For each node, the last position that it has delivered since it last started.
     last: Vec<u64>,
 }
 
@@ -46,8 +48,8 @@ impl Deliveries {
         self.positions.push(delivery);
     }
 
-    /// Records that the state machine of `node` now stands after `position`.
-    pub fn reach(&mut self, node: NodeId, position: u64) {
+    /// Records that the state machine of `node` now reflects the log up to `position`.
+    pub fn set_last_delivered(&mut self, node: NodeId, position: u64) {
         self.last[node.index()] = position;
     }
 }

@@ -1,5 +1,7 @@
-//! The order of deliveries at each node, as far as total order asks for it: for each pair of nodes, which of their
-//! common messages came last. So a delivery costs one comparison per node.
+//! Records the order of deliveries at each node, so that total order broadcast can be checked.
+//!
+//! A message has *rank* k at a node if it is that node's k-th delivery. The last common message is kept for each pair
+//! of nodes, so checking a delivery takes one comparison per node.
 
 use crate::properties::history::OtherDelivery;
 use consensus_protocols::persistent_vec::PersistentVec;
@@ -8,7 +10,7 @@ use smallvec::{SmallVec, smallvec};
 
 /// A message and its rank among the deliveries of some node.
 #[derive(Clone, Copy, Debug, Default)]
-struct Ranked {
+struct RankedMessage {
     rank: u32,
     message: u32,
 }
@@ -17,14 +19,15 @@ struct Ranked {
 #[derive(Clone, Debug)]
 pub struct DeliveryRanks {
     nodes: usize,
-    /// By node: how many deliveries it has made, those before a restart included.
-    made: Vec<u32>,
-    /// By node: `made` when it last started. Deliveries up to this rank do not count.
-    base: Vec<u32>,
-    /// By message: its rank at each node, from 1; 0 where it was never delivered.
+    /// For each node, the number of its deliveries, including those before a restart.
+    delivery_counts: Vec<u32>,
+    /// For each node, its delivery count when it last started. Deliveries up to this rank are ignored.
+    counts_at_start: Vec<u32>,
+    /// For each message, its rank at each node, or 0 if that node has never delivered it.
     ranks: PersistentVec<SmallVec<[u32; 5]>>,
-    /// `last[p · n + q]`: of the messages that `p` and `q` have in common, the one of the highest rank at `q`.
-    last: Vec<Ranked>,
+    /// A matrix: entry `a * nodes + b` is the message that `b` delivered last among those that both `a` and `b` have
+    /// delivered, with its rank at `b`.
+    last_common: Vec<RankedMessage>,
 }
 
 impl DeliveryRanks {
@@ -32,23 +35,21 @@ impl DeliveryRanks {
     pub fn new(nodes: usize) -> Self {
         DeliveryRanks {
             nodes,
-            made: vec![0; nodes],
-            base: vec![0; nodes],
+            delivery_counts: vec![0; nodes],
+            counts_at_start: vec![0; nodes],
             ranks: PersistentVec::default(),
-            last: vec![Ranked::default(); nodes * nodes],
+            last_common: vec![RankedMessage::default(); nodes * nodes],
         }
     }
 
     /// Returns the deliveries of the message `id` at nodes other than `node`.
     pub fn other_deliveries(&self, node: NodeId, id: u32) -> impl Iterator<Item = OtherDelivery> {
         let row = node.index() * self.nodes;
-        let ranks = self.ranks[id as usize].iter().zip(&self.base).zip(&self.last[row..row + self.nodes]);
-        let others =
-            (0..).map(NodeId).zip(ranks).filter(move |(other, ((rank, base), _))| rank > base && *other != node);
-        others.map(|(node, ((rank, _), last))| OtherDelivery {
-            node,
-            rank: *rank,
-            last_common: (last.rank, last.message),
+        let ranks = self.ranks[id as usize].iter().enumerate();
+        let others = ranks.filter(move |&(other, &rank)| other != node.index() && rank > self.counts_at_start[other]);
+        others.map(move |(other, &rank)| {
+            let common = self.last_common[row + other];
+            OtherDelivery { node: NodeId(other as u8), rank, last_common: (common.rank, common.message) }
         })
     }
 
@@ -57,28 +58,28 @@ impl DeliveryRanks {
         self.ranks.push(smallvec![0; self.nodes]);
     }
 
-    /// Records that `node` delivers the message `id`, which comes after all common messages at every other node.
+    /// Records that `node` delivers the message `id`. Assumes that the delivery respects total order.
     pub fn deliver(&mut self, node: NodeId, id: u32) {
-        let (n, q) = (self.nodes, node.index());
-        self.made[q] += 1;
-        let own = Ranked { rank: self.made[q], message: id };
+        let node = node.index();
+        self.delivery_counts[node] += 1;
+        let own = RankedMessage { rank: self.delivery_counts[node], message: id };
         let ranks = &mut self.ranks[id as usize];
-        ranks[q] = own.rank;
-        for (p, &rank) in ranks.iter().enumerate() {
-            if p != q && rank > self.base[p] {
-                self.last[q * n + p] = Ranked { rank, message: id };
-                self.last[p * n + q] = own;
+        ranks[node] = own.rank;
+        for (other, &rank) in ranks.iter().enumerate() {
+            if other != node && rank > self.counts_at_start[other] {
+                self.last_common[node * self.nodes + other] = RankedMessage { rank, message: id };
+                self.last_common[other * self.nodes + node] = own;
             }
         }
     }
 
     /// Records that `node` starts again, with an empty list of deliveries.
     pub fn restart(&mut self, node: NodeId) {
-        let (n, q) = (self.nodes, node.index());
-        self.base[q] = self.made[q];
-        for p in 0..n {
-            self.last[p * n + q] = Ranked::default();
-            self.last[q * n + p] = Ranked::default();
+        let node = node.index();
+        self.counts_at_start[node] = self.delivery_counts[node];
+        for other in 0..self.nodes {
+            self.last_common[other * self.nodes + node] = RankedMessage::default();
+            self.last_common[node * self.nodes + other] = RankedMessage::default();
         }
     }
 }

@@ -1,10 +1,12 @@
-//! The logs of all nodes as one tree.
+//! Stores all past and present logs of all nodes as one prefix tree, so that logs are cheap to keep and to compare.
 //!
-//! A log is a path from the root: the parent of an entry is the entry before it, and two logs share their path as far
-//! as they are equal. So a log is one number, that of its last entry, and two logs are equal up to an index exactly if
-//! they have the same entry there. The log of a leader at its election can be kept at no cost. Entries are never
-//! removed. Each has a second, longer edge (the skew-binary jump pointer of Myers 1983), by which the entry at any
-//! index is found in O(log n).
+//! A log is a path from the root, identified by the id of its last entry. Two logs are equal up to an index exactly if
+//! they have the same id there. Entries are never removed, so an old log, such as a leader's log at its election, stays
+//! available at no cost. Each entry also has a skew-binary jump pointer (Myers 1983), which finds the entry at any
+//! index in O(log n).
+//!
+//! A *position* is a log index, and an *epoch* is a term. Distinct entries with the same position and epoch are
+//! *rivals*: two logs that hold rivals violate Log Matching.
 
 use crate::properties::history::{Entry, Log};
 use consensus_protocols::persistent_map::PersistentMap;
@@ -21,7 +23,7 @@ pub const ROOT: EntryId = EntryId(0);
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct EntryId(u32);
 
-/// One entry.
+/// A log entry with its links in the tree.
 #[derive(Clone, Copy, Debug)]
 pub struct TreeEntry {
     pub epoch: u64,
@@ -76,12 +78,12 @@ impl LogTree {
         EntryId(self.entry(id).parent)
     }
 
-    /// Returns the entries after position `known` on the path to `last`, in their order.
+    /// Returns the entries after position `position` on the path to `last`, in their order.
     #[inline]
-    pub fn after(&self, last: EntryId, known: u64) -> Vec<EntryId> {
-        let mut entries = Vec::with_capacity(u64::from(self.entry(last).position).saturating_sub(known) as usize);
+    pub fn entries_after(&self, last: EntryId, position: u64) -> Vec<EntryId> {
+        let mut entries = Vec::with_capacity(u64::from(self.entry(last).position).saturating_sub(position) as usize);
         let mut id = last;
-        while u64::from(self.entry(id).position) > known {
+        while u64::from(self.entry(id).position) > position {
             entries.push(id);
             id = self.parent(id);
         }
@@ -105,13 +107,9 @@ impl LogTree {
 
     fn create(&mut self, parent: EntryId, epoch: u64, command: Command) -> EntryId {
         let id = self.entries.len() as u32;
-        let (position, jump, sibling) = {
-            let above = self.entry(parent);
-            let jump = self.entry(EntryId(above.jump));
-            let far = self.entry(EntryId(jump.jump)).position;
-            let even = above.position - jump.position == jump.position - far;
-            (above.position + 1, if even { jump.jump } else { parent.0 }, above.first_child)
-        };
+        let position = self.entry(parent).position + 1;
+        let sibling = self.entry(parent).first_child;
+        let jump = self.jump_for_child(parent);
         let rival = self.index.insert((position, epoch), id);
         self.entries.push(TreeEntry {
             epoch,
@@ -131,9 +129,19 @@ impl LogTree {
         EntryId(id)
     }
 
-    /// Returns the entry at `position` on the path to `id`, or `id` itself if it stands before `position`.
+    /// Returns the jump pointer for a new child of `parent`. If the next two jumps from `parent` are equally long, the
+    /// child skips both. Otherwise it points to `parent`.
+    fn jump_for_child(&self, parent: EntryId) -> u32 {
+        let start = self.entry(parent);
+        let first = self.entry(EntryId(start.jump));
+        let second = self.entry(EntryId(first.jump));
+        let equally_long = start.position - first.position == first.position - second.position;
+        if equally_long { first.jump } else { parent.0 }
+    }
+
+    /// Returns the entry at `position` on the path to `id`, or `id` itself if that path is shorter.
     #[inline]
-    pub fn at(&self, id: EntryId, position: u64) -> EntryId {
+    pub fn ancestor_at(&self, id: EntryId, position: u64) -> EntryId {
         let mut id = id;
         loop {
             let entry = self.entry(id);
@@ -146,16 +154,16 @@ impl LogTree {
     }
 
     /// Returns whether the log that ends with `last` has the entry `id`.
-    pub fn has(&self, last: EntryId, id: EntryId) -> bool {
+    pub fn contains(&self, last: EntryId, id: EntryId) -> bool {
         let position = self.entry(id).position;
-        self.entry(last).position >= position && self.at(last, u64::from(position)) == id
+        self.entry(last).position >= position && self.ancestor_at(last, u64::from(position)) == id
     }
 
     /// Returns the other entries of the same position and epoch.
     pub fn rivals(&self, id: EntryId) -> impl Iterator<Item = EntryId> {
         let entry = self.entry(id);
         let newest = self.index.get(&(entry.position, entry.epoch)).copied();
-        std::iter::successors(newest, |next| Some(self.entry(EntryId(*next)).next_rival).filter(|n| *n != NONE))
+        std::iter::successors(newest, |next| Some(self.entry(EntryId(*next)).next_rival).filter(|rival| *rival != NONE))
             .map(EntryId)
             .filter(move |other| *other != id)
     }
@@ -187,23 +195,27 @@ impl Log for TreeLog<'_> {
     }
 
     fn entry(self, position: u64) -> Option<Entry> {
-        let entry = self.tree.entry(self.tree.at(self.id, position));
+        let entry = self.tree.entry(self.tree.ancestor_at(self.id, position));
         (position > 0 && u64::from(entry.position) == position).then_some((entry.epoch, entry.command))
     }
 
     fn up_to(self, position: u64) -> Self {
-        TreeLog { id: self.tree.at(self.id, position), ..self }
+        TreeLog { id: self.tree.ancestor_at(self.id, position), ..self }
     }
 
-    /// An entry stands for all entries before it, so that bisection finds the position.
+    /// Uses binary search, since logs that share an entry also share all entries before it.
     fn first_missing(self, other: Self) -> Option<u64> {
-        if self.tree.has(self.id, other.id) {
+        if self.tree.contains(self.id, other.id) {
             return None;
         }
         let (mut common, mut missing) = (0, other.last());
         while missing - common > 1 {
             let middle = common + (missing - common) / 2;
-            if self.tree.has(self.id, self.tree.at(other.id, middle)) { common = middle } else { missing = middle }
+            if self.tree.contains(self.id, self.tree.ancestor_at(other.id, middle)) {
+                common = middle
+            } else {
+                missing = middle
+            }
         }
         Some(missing)
     }

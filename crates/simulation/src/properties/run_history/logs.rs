@@ -1,8 +1,8 @@
-//! The logs of all nodes, their leaders, and what is committed.
+//! Records each node's log, each epoch's leader and the committed log, so that properties such as Leader Completeness
+//! can be checked. An *epoch* is a term or view, and a *position* is a log index.
 //!
-//! A protocol states a fact about a log when the fact is true on the disk. A log that a snapshot has cut keeps its
-//! place in the [`LogTree`]: the entry at the cut is known, since it stood in the node's own log or is the committed
-//! one.
+//! A protocol reports a change to its log once the change is on disk. A compacted log remains a full path in the
+//! [`LogTree`], because the last entry of its snapshot is found in the node's own log or in the committed log.
 
 use super::log_tree::{EntryId, LogTree, ROOT, TreeLog};
 use super::primaries::Primaries;
@@ -19,16 +19,18 @@ pub struct NodeLog {
     /// The position of the last entry.
     pub last: u64,
     /// A snapshot holds everything up to this position.
-    pub base: u64,
-    /// The last cut by a snapshot whose entry is known, for a restart from the same disk.
-    cut: Option<(u64, EntryId)>,
+    pub snapshot_position: u64,
+    /// The position and id of the last entry in the latest snapshot for which that entry is known. It survives a
+    /// restart unless the disk is lost.
+    snapshot_end: Option<(u64, EntryId)>,
     /// The node's epoch.
     pub epoch: u64,
-    /// The epoch that it leads.
-    pub leads: Option<u64>,
+    /// The epoch in which the node is leader, if it currently is one.
+    pub leader_epoch: Option<u64>,
 }
 
-const EMPTY: NodeLog = NodeLog { id: Some(ROOT), last: 0, base: 0, cut: None, epoch: 0, leads: None };
+const EMPTY: NodeLog =
+    NodeLog { id: Some(ROOT), last: 0, snapshot_position: 0, snapshot_end: None, epoch: 0, leader_epoch: None };
 
 /// A leader and its log when it was elected, if that is known.
 #[derive(Clone, Copy, Debug)]
@@ -37,7 +39,7 @@ struct Leader {
     log: Option<EntryId>,
 }
 
-/// All logs.
+/// The history of logs, leaders and commits in a run.
 #[derive(Clone, Debug)]
 pub struct Logs {
     pub tree: LogTree,
@@ -46,9 +48,9 @@ pub struct Logs {
     leaders: PersistentMap<u64, Leader>,
     /// The committed entry of each position.
     committed: PersistentVec<EntryId>,
-    /// Pairs of a position and an epoch: in epochs up to this one, the log was committed up to the position. Both ascend.
+    /// Pairs `(position, epoch)`, ascending in both: by the end of `epoch`, the log was committed up to `position`.
     committed_in: PersistentVec<(u64, u64)>,
-    /// Recorded where primary order is watched.
+    /// Updated only while Zab's primary order is being checked.
     pub primaries: Primaries,
 }
 
@@ -78,7 +80,8 @@ impl Logs {
     /// Returns the first node whose log has the entry `id` after its snapshot.
     pub fn holder(&self, id: EntryId) -> Option<NodeId> {
         let position = u64::from(self.tree.entry(id).position);
-        let holds = |log: &NodeLog| position > log.base && log.id.is_some_and(|last| self.tree.has(last, id));
+        let holds =
+            |log: &NodeLog| position > log.snapshot_position && log.id.is_some_and(|last| self.tree.contains(last, id));
         self.nodes.iter().position(holds).map(|node| NodeId(node as u8))
     }
 
@@ -103,39 +106,43 @@ impl Logs {
         self.leaders.iter().map(|(epoch, leader)| (*epoch, leader.node, leader.log.map(|id| self.tree.log(id))))
     }
 
-    /// Records that `node` writes an entry at `position`; entries after it stay. Returns whether the log has an entry
-    /// now that it did not have before and that has rivals.
+    /// Records that `node` writes an entry at `position`, keeping any later entries. Returns whether the log has gained
+    /// an entry with *rivals* (other entries of the same position and epoch), which may violate Log Matching.
     #[inline]
     pub fn write(&mut self, node: NodeId, position: u64, epoch: u64, command: Command) -> bool {
         let log = self.nodes[node.index()];
-        if position <= log.base {
+        if position <= log.snapshot_position {
             return false;
         }
         if position <= log.last {
             return self.overwrite(node, position, epoch, command);
         }
-        let follows = position - 1 == log.last;
-        let before = if follows { log.id } else { self.known(node, position - 1) };
+        // A gap before `position` means that a snapshot covers the missing entries.
+        let is_contiguous = position - 1 == log.last;
+        let before = if is_contiguous { log.id } else { self.snapshot_entry(node, position - 1) };
         let id = before.map(|before| self.tree.child(before, epoch, command));
         let log = &mut self.nodes[node.index()];
-        if !follows {
-            log.base = position - 1;
+        if !is_contiguous {
+            log.snapshot_position = position - 1;
         }
-        (log.id, log.last) = (id, position);
+        log.id = id;
+        log.last = position;
         id.is_some_and(|id| self.tree.entry(id).has_rivals)
     }
 
+    /// Replaces the entry at `position` and rebuilds the rest of the log on top of it. Returns whether a new entry has
+    /// rivals.
     fn overwrite(&mut self, node: NodeId, position: u64, epoch: u64, command: Command) -> bool {
         let Some(last) = self.node(node).id else { return false };
-        let old = self.tree.at(last, position);
+        let old = self.tree.ancestor_at(last, position);
         let mut id = self.tree.child(self.tree.parent(old), epoch, command);
         if id == old {
             return false;
         }
         let mut has_rivals = self.tree.entry(id).has_rivals;
-        for later in self.tree.after(last, position) {
-            let (epoch, command) = (self.tree.entry(later).epoch, self.tree.entry(later).command);
-            id = self.tree.child(id, epoch, command);
+        for later in self.tree.entries_after(last, position) {
+            let entry = *self.tree.entry(later);
+            id = self.tree.child(id, entry.epoch, entry.command);
             has_rivals |= self.tree.entry(id).has_rivals;
         }
         self.nodes[node.index()].id = Some(id);
@@ -148,46 +155,53 @@ impl Logs {
         if from > log.last {
             return None;
         }
-        let from = from.max(log.base.saturating_add(1));
-        let id = log.id.map(|id| self.tree.at(id, from - 1));
+        let from = from.max(log.snapshot_position.saturating_add(1));
+        let id = log.id.map(|id| self.tree.ancestor_at(id, from - 1));
         let log = &mut self.nodes[node.index()];
-        (log.id, log.last) = (id, from - 1);
+        log.id = id;
+        log.last = from - 1;
         Some(from)
     }
 
     /// Records that a snapshot of `node` holds everything up to `position`.
     pub fn compact(&mut self, node: NodeId, position: u64) {
         let log = *self.node(node);
-        let own = log.id.and_then(|id| (log.base..=log.last).contains(&position).then(|| self.tree.at(id, position)));
-        // A snapshot of another node replaces the entry at its position. If entries follow there, it agrees with the
-        // log.
-        let cut = if position < log.last { own } else { self.known(node, position).or(own) };
+        let is_in_log = (log.snapshot_position..=log.last).contains(&position);
+        let own = if is_in_log { log.id.map(|id| self.tree.ancestor_at(id, position)) } else { None };
+        // A snapshot from another node can replace the entry at `position`. If the node keeps later entries, the
+        // snapshot must match its own log.
+        let snapshot_end = if position < log.last { own } else { self.snapshot_entry(node, position).or(own) };
         let log = &mut self.nodes[node.index()];
-        log.base = log.base.max(position);
-        log.cut = cut.map(|id| (position, id)).or(log.cut);
+        log.snapshot_position = log.snapshot_position.max(position);
+        log.snapshot_end = snapshot_end.map(|id| (position, id)).or(log.snapshot_end);
         if position >= log.last {
-            (log.id, log.last) = (cut, position);
+            log.id = snapshot_end;
+            log.last = position;
         }
     }
 
-    /// Returns the entry at `position`, beyond the end of the node's log: from its own cut, or the committed one.
-    fn known(&self, node: NodeId, position: u64) -> Option<EntryId> {
-        let cut = self.node(node).cut.filter(|(at, _)| *at == position).map(|(_, id)| id);
-        cut.or_else(|| self.committed.get(usize::try_from(position).ok()?.checked_sub(1)?).copied())
+    /// Returns the last entry of a snapshot that ends at `position`, from the node's earlier snapshot or else from the
+    /// committed log.
+    fn snapshot_entry(&self, node: NodeId, position: u64) -> Option<EntryId> {
+        let snapshot_end = self.node(node).snapshot_end.filter(|(at, _)| *at == position).map(|(_, id)| id);
+        snapshot_end.or_else(|| self.committed.get(usize::try_from(position).ok()?.checked_sub(1)?).copied())
     }
 
     /// Records that `node` knows its log up to `position` to be committed. Returns the committed log if it has grown.
     #[inline]
     pub fn commit(&mut self, node: NodeId, position: u64) -> Option<EntryId> {
         let log = *self.node(node);
-        let known = self.committed.len() as u64;
+        let committed_length = self.committed.len() as u64;
         let position = position.min(log.last);
-        let last = if position > known && log.base <= known { log.id? } else { return None };
-        let newest = self.tree.at(last, position);
-        self.tree.after(newest, known).into_iter().for_each(|id| self.committed.push(id));
+        if position <= committed_length || log.snapshot_position > committed_length {
+            return None;
+        }
+        let last = log.id?;
+        let newest = self.tree.ancestor_at(last, position);
+        self.tree.entries_after(newest, committed_length).into_iter().for_each(|id| self.committed.push(id));
         let epoch = self.committed_in.last().map_or(log.epoch, |(_, epoch)| log.epoch.max(*epoch));
         match self.committed_in.last_mut() {
-            Some((last, same)) if *same == epoch => *last = position,
+            Some((last, last_epoch)) if *last_epoch == epoch => *last = position,
             _ => self.committed_in.push((position, epoch)),
         }
         Some(newest)
@@ -197,25 +211,25 @@ impl Logs {
     pub fn enter(&mut self, node: NodeId, epoch: u64) {
         let log = &mut self.nodes[node.index()];
         log.epoch = epoch;
-        log.leads = log.leads.filter(|leads| *leads >= epoch);
+        log.leader_epoch = log.leader_epoch.filter(|leader_epoch| *leader_epoch >= epoch);
     }
 
     /// Records that `node` leads `epoch` from now on.
     pub fn lead(&mut self, node: NodeId, epoch: u64) {
         let log = &mut self.nodes[node.index()];
-        log.leads = Some(epoch);
+        log.leader_epoch = Some(epoch);
         self.leaders.entry(epoch, Leader { node, log: log.id });
     }
 
     /// Records that `node` does not lead any more; its disk stays as it is.
     pub fn step_down(&mut self, node: NodeId) {
-        self.nodes[node.index()].leads = None;
+        self.nodes[node.index()].leader_epoch = None;
     }
 
-    /// Records that `node` starts again. It states the facts about its log again.
+    /// Resets the log of a restarted node, which reports its entries again as it recovers.
     pub fn restart(&mut self, node: NodeId, disk_lost: bool) {
         let log = &mut self.nodes[node.index()];
-        *log = NodeLog { cut: if disk_lost { None } else { log.cut }, ..EMPTY };
+        *log = NodeLog { snapshot_end: if disk_lost { None } else { log.snapshot_end }, ..EMPTY };
         self.primaries.restart(node);
     }
 }
@@ -256,7 +270,7 @@ impl PrimaryHistory for Logs {
         self.primaries.progress(node).delivered(epoch)
     }
 
-    /// Epochs ascend along a log, so that bisection finds the last transaction.
+    /// Uses binary search, since epochs never decrease along a log.
     fn committed_of_epochs_before(&self, epoch: u64) -> TreeLog<'_> {
         self.committed(self.committed.partition_point(|id| self.tree.entry(*id).epoch < epoch) as u64)
     }

@@ -1,5 +1,7 @@
-//! The history of a run as the monitor records it. It grows with every observation, at a cost per observation that does
-//! not grow with the run, and a clone shares it.
+//! Records the events of a simulated run, so that the property monitor can check new events against earlier ones.
+//!
+//! The cost of recording an event does not grow with the length of the run. The collections are persistent, so a clone
+//! shares their memory.
 
 pub mod ballots;
 pub mod broadcasts;

@@ -1,34 +1,35 @@
-//! The operations of clients on a replicated state machine.
+//! Tracks each client operation on a replicated state machine from its request to its reply, for the safety and
+//! liveness checks.
 
 use crate::properties::observation::{Operation, Reply};
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::{ClientId, Command, NodeId, Value};
 
-/// One operation, named by client and serial number, however often the client retried it.
+/// An operation, identified by its client and serial number. Retries share one record.
 #[derive(Clone, Copy, Debug)]
 pub struct OperationRecord {
     pub client: ClientId,
     pub serial: u32,
     /// The value of the command, once a node has received it.
     pub value: Option<Value>,
-    /// The node that the client asked last.
-    pub asked: NodeId,
-    /// When a node was asked first, in µs.
+    /// The node to which the client last sent the request.
+    pub last_contacted: NodeId,
+    /// The time of the first request, in µs.
     pub at: u64,
-    /// What it does, if the client's side is observed.
+    /// What the operation does, if its invocation was observed.
     pub operation: Option<Operation>,
-    /// The highest position of an operation that was acknowledged before this one began.
-    pub floor: u64,
-    /// Its first position in the order; 0 while it has none.
+    /// The highest log index of any operation that was acknowledged before this one was invoked.
+    pub acknowledged_before: u64,
+    /// The first log index at which it was delivered, or 0 if it has none yet.
     pub position: u64,
     /// The reply of the reference state machine at that position.
     pub reply: Option<Reply>,
-    /// Whether a node has delivered it, be it at a position that the order has given to another command.
+    /// Whether any node has delivered it, even at an index where another command was delivered first.
     pub delivered: bool,
     /// Whether the client has received an answer.
     pub acknowledged: bool,
-    /// Whether the client has stopped asking.
+    /// Whether the client has stopped retrying.
     pub given_up: bool,
 }
 
@@ -43,13 +44,14 @@ impl OperationRecord {
 #[derive(Clone, Debug, Default)]
 pub struct Operations {
     records: PersistentVec<OperationRecord>,
-    /// By serial number first: then recent operations lie together at the end, where the map is fastest.
+    /// Maps `(serial, client)` to an id. The serial number comes first, so that recent operations are at the end of the
+    /// map, where access is fastest.
     index: PersistentMap<(u32, ClientId), u32>,
 }
 
 impl Operations {
-    /// Returns the number of the operation, which is added if it is new.
-    pub fn open(&mut self, client: ClientId, serial: u32) -> u32 {
+    /// Returns the id of an operation, and creates its record if it is new.
+    pub fn get_or_insert(&mut self, client: ClientId, serial: u32) -> u32 {
         if let Some(id) = self.index.get(&(serial, client)) {
             return *id;
         }
@@ -59,10 +61,10 @@ impl Operations {
             client,
             serial,
             value: None,
-            asked: NodeId(0),
+            last_contacted: NodeId(0),
             at: 0,
             operation: None,
-            floor: 0,
+            acknowledged_before: 0,
             position: 0,
             reply: None,
             delivered: false,
@@ -74,15 +76,16 @@ impl Operations {
 
     /// Records that a client asks `node` for `command` at `at` µs.
     pub fn request(&mut self, at: u64, node: NodeId, command: Command) {
-        let id = self.open(command.client, command.serial);
+        let id = self.get_or_insert(command.client, command.serial);
         let record = self.get_mut(id);
-        record.asked = node;
+        record.last_contacted = node;
         if record.value.is_none() {
-            (record.value, record.at) = (Some(command.value), at);
+            record.value = Some(command.value);
+            record.at = at;
         }
     }
 
-    /// Returns the number of the operation that asked for `command`.
+    /// Returns the id of the operation that requested `command`, if there is one.
     pub fn requested(&self, command: Command) -> Option<u32> {
         let id = self.index.get(&(command.serial, command.client)).copied();
         id.filter(|id| self.get(*id).value == Some(command.value))

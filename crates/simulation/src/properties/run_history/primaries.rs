@@ -1,11 +1,12 @@
-//! Primaries: what each has broadcast, and how much of it each node has delivered.
+//! Records the transactions that each primary (Zab's leader) has broadcast, and how many of them each node has
+//! delivered, so that the primary order properties can be checked.
 
 use super::log_tree::{EntryId, LogTree};
 use crate::properties::history::Entry;
 use consensus_protocols::persistent_map::PersistentMap;
 use consensus_protocols::protocol::{Command, NodeId};
 
-/// How far a node has delivered since it last started.
+/// The deliveries of one node since it last started.
 #[derive(Clone, Debug, Default)]
 pub struct DeliveryProgress {
     /// The last position that it has delivered.
@@ -14,7 +15,7 @@ pub struct DeliveryProgress {
     pub epoch: u64,
     /// How many transactions of this epoch it has delivered.
     count: u64,
-    /// The same for the other epochs.
+    /// The number of delivered transactions for each of the other epochs.
     counts: PersistentMap<u64, u64>,
 }
 
@@ -28,22 +29,21 @@ impl DeliveryProgress {
 /// Broadcasts and deliveries of transactions.
 #[derive(Clone, Debug)]
 pub struct Primaries {
-    /// By epoch and number, from 1: what the primary of the epoch broadcast.
+    /// The broadcast commands, keyed by epoch and by sequence number within the epoch, starting at 1.
     pub broadcasts: PersistentMap<(u64, u64), Command>,
     nodes: Vec<DeliveryProgress>,
-    /// By epoch: the primary, and the last transaction that it had delivered when it first broadcast.
+    /// For each epoch, its primary and the last transaction that the primary had delivered when it first broadcast.
     pub first_broadcasts: PersistentMap<u64, (NodeId, EntryId)>,
 }
 
-/// The history of primaries by value, for the checker.
+/// A plain copy of the primaries' history, which the model checker stores in its states.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct PrimaryVariables {
-    /// What the primaries broadcast: epoch, number within the epoch, command; ascending.
+    /// All broadcasts, as sorted `(epoch, sequence number, command)`.
     pub broadcasts: Vec<(u64, u64, Command)>,
-    /// By node: the epoch of the transaction that it delivered last, and how many of each epoch it has delivered since
-    /// it last started.
+    /// For each node, the epoch of its last delivery, and the `(epoch, count)` of its deliveries since it last started.
     pub delivered: Vec<(u64, Vec<(u64, u64)>)>,
-    /// By epoch: the transactions that its primary had delivered when it first broadcast.
+    /// For each epoch, the transactions that its primary had delivered when it first broadcast.
     pub first_broadcasts: Vec<(u64, Vec<Entry>)>,
 }
 
@@ -75,18 +75,19 @@ impl Primaries {
         let progress = &mut self.nodes[node.index()];
         if epoch != progress.epoch {
             progress.counts.insert(progress.epoch, progress.count);
-            (progress.count, progress.epoch) = (progress.delivered(epoch), epoch);
+            progress.count = progress.delivered(epoch);
+            progress.epoch = epoch;
         }
         progress.count += 1;
         progress.position = position;
     }
 
-    /// Records that `node` starts again and delivers everything again.
+    /// Clears the deliveries of a restarted node, which will deliver everything again.
     pub fn restart(&mut self, node: NodeId) {
         self.nodes[node.index()] = DeliveryProgress::default();
     }
 
-    /// Returns the history by value.
+    /// Copies the history for the model checker.
     pub fn variables(&self, tree: &LogTree) -> PrimaryVariables {
         let delivered = |DeliveryProgress { epoch, count, counts, .. }: &DeliveryProgress| {
             let mut counts = counts.clone();

@@ -1,16 +1,18 @@
-//! Recognises the data types other than registers that Jepsen, Elle and Maelstrom test.
+//! Recognises history entries for data types other than registers, which Jepsen, Elle and Maelstrom also test. They are
+//! not supported, and naming the data type gives a clearer error message.
 
 use super::super::history::ONLY_REGISTERS;
-use super::{Fields, word};
+use super::{Fields, keyword};
 use serde_json::Value as Json;
 
 const TRANSACTION: &str = "a transaction, as in Elle's list-append and rw-register";
 
-/// Says that an entry belongs to another data type, if it does.
-pub(super) fn refusal(fields: &Fields) -> Option<String> {
+/// Returns an error message if the entry operates on something other than a register.
+pub(super) fn unsupported_error(fields: &Fields) -> Option<String> {
+    // The value of a transaction is a list of steps, such as `[[:append 1 2] [:r 1 nil]]`.
     let is_step = |step: &Json| step.as_array().is_some_and(|parts| parts.len() > 1 && parts[0].is_string());
     let steps = fields.value.as_ref().and_then(Json::as_array);
-    let what = match word(&fields.f).as_deref() {
+    let description = match keyword(&fields.f).as_deref() {
         _ if steps.is_some_and(|steps| !steps.is_empty() && steps.iter().all(is_step)) => TRANSACTION,
         Some("txn" | "transaction") => TRANSACTION,
         Some("add" | "remove" | "inc" | "incr" | "increment" | "dec" | "decr") => "an operation on a set or a counter",
@@ -19,5 +21,5 @@ pub(super) fn refusal(fields: &Fields) -> Option<String> {
         Some("transfer") => "a transfer between accounts",
         _ => return None,
     };
-    Some(format!("the entry is {what}; {ONLY_REGISTERS}"))
+    Some(format!("the entry is {description}; {ONLY_REGISTERS}"))
 }

@@ -1,33 +1,39 @@
-//! Finds where a form of EDN ends, without reading it. The fields that a history ignores can hold anything that Clojure
-//! prints: `##Inf`, `1N`, regular expressions, objects and exceptions.
+//! Finds the boundaries of *forms* (syntactic elements) in EDN, Clojure's data notation, without parsing them.
+//!
+//! This lets the history parser skip unknown fields, which can hold anything that Clojure prints: `##Inf`, `1N`,
+//! regular expressions, objects and exceptions.
 
 use super::skip_separators;
 
 /// Returns the forms of the map, vector or list with which `text` begins, and its length in bytes. Returns `None` if
 /// its brackets do not match.
-pub(super) fn within(text: &str) -> Option<(Vec<&str>, usize)> {
-    let closing = closing(*text.as_bytes().first()?)?;
-    let (mut forms, mut rest, mut discarded) = (Vec::new(), &text[1..], 0);
+pub(super) fn split_collection(text: &str) -> Option<(Vec<&str>, usize)> {
+    let closing = closing_bracket(*text.as_bytes().first()?)?;
+    let mut forms = Vec::new();
+    let mut rest = &text[1..];
+    // Each `#_` discards one of the following forms.
+    let mut to_discard = 0;
     loop {
         rest = skip_separators(rest);
         if let Some(after) = rest.strip_prefix(char::from(closing)) {
             return Some((forms, text.len() - after.len()));
         }
         if let Some(after) = rest.strip_prefix("#_") {
-            (rest, discarded) = (after, discarded + 1);
+            rest = after;
+            to_discard += 1;
             continue;
         }
-        let after = skip(rest)?;
-        match discarded {
+        let after = skip_form(rest)?;
+        match to_discard {
             0 => forms.push(&rest[..rest.len() - after.len()]),
-            _ => discarded -= 1,
+            _ => to_discard -= 1,
         }
         rest = after;
     }
 }
 
 /// Returns the text after the form with which `text` begins.
-fn skip(mut text: &str) -> Option<&str> {
+fn skip_form(mut text: &str) -> Option<&str> {
     loop {
         match text.as_bytes() {
             [b'#', b'<', ..] => return Some(&text[text.find('>')? + 1..]),
@@ -43,19 +49,19 @@ fn skip(mut text: &str) -> Option<&str> {
 
 /// Returns the text after the bracket that closes the one with which `text` begins.
 fn skip_brackets(mut text: &str) -> Option<&str> {
-    let mut open = Vec::new();
+    let mut expected_brackets = Vec::new();
     loop {
         let first = *text.as_bytes().first()?;
-        text = match closing(first) {
+        text = match closing_bracket(first) {
             Some(bracket) => {
-                open.push(bracket);
+                expected_brackets.push(bracket);
                 &text[1..]
             }
-            None if open.pop_if(|bracket| *bracket == first).is_some() => &text[1..],
+            None if expected_brackets.pop_if(|bracket| *bracket == first).is_some() => &text[1..],
             None if first == b'"' => skip_string(text)?,
             None => skip_token(text)?,
         };
-        if open.is_empty() {
+        if expected_brackets.is_empty() {
             return Some(text);
         }
         text = skip_separators(text);
@@ -64,6 +70,7 @@ fn skip_brackets(mut text: &str) -> Option<&str> {
 
 /// Returns the text after the string with which `text` begins.
 pub(super) fn skip_string(text: &str) -> Option<&str> {
+    // Treat the opening quote as escaped, so that it does not end the string.
     let mut escaped = true;
     let end = text.bytes().position(|byte| {
         let ends = byte == b'"' && !escaped;
@@ -73,15 +80,17 @@ pub(super) fn skip_string(text: &str) -> Option<&str> {
     Some(&text[end + 1..])
 }
 
+/// Returns the text after a leading symbol, keyword, number or character, or `None` if there is none.
 fn skip_token(text: &str) -> Option<&str> {
-    // The character `\}` closes nothing.
-    let start = text.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |letter| 1 + letter.len_utf8());
-    let rest =
-        text[start..].trim_start_matches(|letter: char| !letter.is_whitespace() && !",;\"()[]{}".contains(letter));
+    // In a character literal such as `\}`, the character after the backslash is not a delimiter.
+    let start =
+        text.strip_prefix('\\').and_then(|rest| rest.chars().next()).map_or(0, |character| 1 + character.len_utf8());
+    let rest = text[start..]
+        .trim_start_matches(|character: char| !character.is_whitespace() && !",;\"()[]{}".contains(character));
     (rest.len() < text.len()).then_some(rest)
 }
 
-fn closing(bracket: u8) -> Option<u8> {
+fn closing_bracket(bracket: u8) -> Option<u8> {
     match bracket {
         b'{' => Some(b'}'),
         b'[' => Some(b']'),

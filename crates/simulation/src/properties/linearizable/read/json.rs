@@ -1,47 +1,52 @@
-//! Entries as JSON objects and arrays.
+//! Parses history entries in JSON: either an object, or a row of the form `[process, type, f, value]`.
 
 use super::{Fields, Malformed, forms};
 use serde::de::DeserializeOwned;
 
-/// What Python and JavaScript write for numbers that JSON does not have.
+/// The non-finite numbers that Python and JavaScript write, although they are not valid JSON.
 const NOT_FINITE: [&str; 3] = ["-Infinity", "Infinity", "NaN"];
 
-/// Reads the object or the row with which `text` begins.
-pub(super) fn first(text: &str) -> Result<(Fields, usize), Malformed> {
+/// Parses the object or row at the start of `text`, and returns its fields and its length in bytes.
+pub(super) fn parse_entry(text: &str) -> Result<(Fields, usize), Malformed> {
     if text.starts_with('[') {
-        let (columns, length) = tolerantly(text)?;
-        return Ok((Fields::of_row(columns)?, length));
+        let (columns, length) = parse_lenient(text)?;
+        return Ok((Fields::from_row(columns)?, length));
     }
-    tolerantly(text)
+    parse_lenient(text)
 }
 
-/// Reads the value with which `text` begins, also if it has numbers that are not finite.
-pub(super) fn tolerantly<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
-    strictly(text).or_else(|error| strictly(&with_finite_numbers(text).ok_or(error)?))
+/// Parses the value at the start of `text`, tolerating non-finite numbers. Also returns its length in bytes.
+pub(super) fn parse_lenient<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
+    parse_strict(text).or_else(|error| parse_strict(&replace_non_finite(text).ok_or(error)?))
 }
 
-fn strictly<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
+fn parse_strict<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed> {
     let mut values = serde_json::Deserializer::from_str(text).into_iter();
     match values.next() {
         Some(Ok(value)) => Ok((value, values.byte_offset())),
         Some(Err(error)) if !error.is_eof() => {
-            let sentence = error.to_string();
-            let cause = sentence.rsplit_once(" at line ").map_or(sentence.as_str(), |(cause, _)| cause);
+            let message = error.to_string();
+            let cause = message.rsplit_once(" at line ").map_or(message.as_str(), |(cause, _)| cause);
             Err(Malformed::Syntax(format!("not valid JSON: {cause}"), error.line().saturating_sub(1)))
         }
         _ => Err(Malformed::Unfinished),
     }
 }
 
-/// Returns the entry with which `text` begins, with an empty object in the place of each number that is not finite. Such
-/// a value is refused only where it matters.
-fn with_finite_numbers(text: &str) -> Option<String> {
-    let mut rest = &text[..forms::within(text)?.1];
+/// Returns the entry at the start of `text` with each non-finite number replaced by `{}`, padded to the same length.
+/// The empty object is rejected later only if the value is used.
+fn replace_non_finite(text: &str) -> Option<String> {
+    let (_, length) = forms::split_collection(text)?;
+    let mut rest = &text[..length];
     let mut entry = String::new();
     while !rest.is_empty() {
         let (outside, string) = rest.split_at(rest.find('"').unwrap_or(rest.len()));
-        let replace = |part: String, word: &&str| part.replace(word, &format!("{:1$}", "{}", word.len()));
-        entry += &NOT_FINITE.iter().fold(outside.to_owned(), replace);
+        let mut unquoted = outside.to_owned();
+        for literal in NOT_FINITE {
+            let placeholder = format!("{:1$}", "{}", literal.len());
+            unquoted = unquoted.replace(literal, &placeholder);
+        }
+        entry += &unquoted;
         rest = forms::skip_string(string).unwrap_or_default();
         entry += &string[..string.len() - rest.len()];
     }

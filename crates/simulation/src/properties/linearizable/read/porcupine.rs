@@ -1,5 +1,7 @@
-//! Entries with the call and the return of an operation. Porcupine's `Operation` is read, with the input and the output
-//! of its key-value model; other such forms are recognised and refused.
+//! Handles history records that hold both the call and the return of an operation.
+//!
+//! The only supported format is the `Operation` of Porcupine, a linearizability checker for Go, with its key-value
+//! model. Similar formats are recognised so that they can be rejected with a helpful message.
 
 use super::super::order::Time;
 use super::Fields;
@@ -8,9 +10,15 @@ use serde_json::Value as Json;
 pub(super) const CONVENTION: &str = "the entries are read as operations of Porcupine's key-value model: Op 0 is get, 1 is \
                                      put and 2 is append, and operations whose times touch are concurrent";
 
-/// The names of the two times in an entry with a whole operation.
-const BEGINNINGS: &[&str] = &["call", "called", "start", "started", "begin", "invoke", "invoked", "invocation"];
-const ENDS: &[&str] = &[
+// The operation codes of Porcupine's key-value model.
+const OP_GET: u64 = 0;
+const OP_PUT: u64 = 1;
+const OP_APPEND: u64 = 2;
+
+/// Common names for the field with an operation's start time.
+const START_FIELDS: &[&str] = &["call", "called", "start", "started", "begin", "invoke", "invoked", "invocation"];
+/// Common names for the field with an operation's end time.
+const END_FIELDS: &[&str] = &[
     "return",
     "returned",
     "ret",
@@ -24,10 +32,14 @@ const ENDS: &[&str] = &[
     "response",
 ];
 
-/// Returns the invocation and the completion for an operation of the key-value model.
+/// Splits an operation of the key-value model into its invocation and its completion. Returns `None` for any other
+/// record.
 pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
-    let (input, output) = (fields.input.as_object()?, fields.output.as_object()?);
-    let (mut op, mut key, mut written, mut read) = (None, None, None, None);
+    let input = fields.input.as_object()?;
+    let output = fields.output.as_object()?;
+    let mut op = None;
+    let mut key = None;
+    let mut written = None;
     for (name, value) in input {
         match name.as_str() {
             "Op" | "op" => op = value.as_u64(),
@@ -37,16 +49,21 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
             _ => return None,
         }
     }
+    let mut read = None;
     for (name, value) in output {
-        read = if name.eq_ignore_ascii_case("value") { Some(value.as_str()?) } else { return None };
+        if !name.eq_ignore_ascii_case("value") {
+            return None;
+        }
+        read = Some(value.as_str()?);
     }
     let (f, written, read) = match op? {
-        0 if written.is_none_or(str::is_empty) => ("get", None, Some(read?)),
-        1 => ("put", Some(written?), None),
-        2 => ("append", Some(written?), None),
+        OP_GET if written.is_none_or(str::is_empty) => ("get", None, Some(read?)),
+        OP_PUT => ("put", Some(written?), None),
+        OP_APPEND => ("append", Some(written?), None),
         _ => return None,
     };
-    let (key, process) = (key?, fields.client.as_u64().unwrap_or(0));
+    let key = key?;
+    let process = fields.client.as_u64().unwrap_or(0);
     let entry = |kind: &str, value: Option<&str>, time: &Json| Fields {
         process: process.into(),
         kind: kind.into(),
@@ -56,29 +73,38 @@ pub(super) fn split(fields: &Fields) -> Option<[Fields; 2]> {
         time: time.clone(),
         ..Fields::default()
     };
-    (Time::of(&fields.call)? <= Time::of(&fields.returned)?)
-        .then(|| [entry("invoke", written, &fields.call), entry("ok", read, &fields.returned)])
+    if Time::parse(&fields.call)? > Time::parse(&fields.returned)? {
+        return None;
+    }
+    Some([entry("invoke", written, &fields.call), entry("ok", read, &fields.returned)])
 }
 
-/// Says what form the text of an entry has, if it is one of Porcupine's or has both times of an operation.
-pub(super) fn refusal(entry: &str) -> Option<String> {
-    let in_name = |letter: char| letter.is_alphanumeric() || "_-".contains(letter);
+/// Returns the field names in `entry`, in lower case and without separators or a suffix such as `_time`.
+fn field_names(entry: &str) -> Vec<String> {
+    let in_name = |character: char| character.is_alphanumeric() || "_-".contains(character);
     // The names of fields: `"name":` in JSON, and `:name` in EDN.
     let json = entry.split("\":").map(|before| &before[before.trim_end_matches(in_name).len()..]);
-    let edn = entry.split(':').skip(1).map(|after| after.split(|letter| !in_name(letter)).next().unwrap_or_default());
+    let edn =
+        entry.split(':').skip(1).map(|after| after.split(|character| !in_name(character)).next().unwrap_or_default());
     let is_edn = !entry.contains("\":");
     let mut names: Vec<&str> = if is_edn { edn.collect() } else { json.collect() };
-    if let Some(index) = names.iter().position(|name| is_edn && *name == "type") {
+    // In EDN, the value of `:type` is a keyword such as `:invoke`, which must not be mistaken for a field name.
+    if is_edn && let Some(index) = names.iter().position(|name| *name == "type") {
         names.drain(index..names.len().min(index + 2));
     }
-    let plain = |name: &&str| {
+    let normalize = |name: &&str| {
         let name = name.replace(['_', '-'], "").to_ascii_lowercase();
         let units = ["timestamp", "time", "ts", "at", "ns", "us", "ms"];
         units.iter().find_map(|unit| name.strip_suffix(unit)).unwrap_or(&name).to_owned()
     };
-    let names: Vec<String> = names.iter().map(plain).collect();
+    names.iter().map(normalize).collect()
+}
+
+/// Returns an error message if a rejected entry looks like a whole operation or like Porcupine's `Event`.
+pub(super) fn unsupported_error(entry: &str) -> Option<String> {
+    let names = field_names(entry);
     let has = |known: &[&str]| names.iter().any(|name| known.contains(&name.as_str()));
-    let form = if has(BEGINNINGS) && has(ENDS) {
+    let problem = if has(START_FIELDS) && has(END_FIELDS) {
         "the entry has both the call and the return of an operation, and that form is read only for Porcupine's \
          key-value model, with a Return that is not before its Call"
     } else if has(&["kind"]) && has(&["clientid"]) {
@@ -86,5 +112,5 @@ pub(super) fn refusal(entry: &str) -> Option<String> {
     } else {
         return None;
     };
-    Some(format!("{form}; write two entries, of the types invoke and ok, each with process, f, value and time"))
+    Some(format!("{problem}; write two entries, of the types invoke and ok, each with process, f, value and time"))
 }
