@@ -1,25 +1,27 @@
-//! The messages in flight as a list, with all actions on a message.
+//! The panel that lists the messages in flight, with buttons to deliver, drop, hold, delay or duplicate each one.
 
 use super::lookahead::{Found, effect_of_delivery, other_steps};
 use super::symbols::colour_class;
 use crate::actions::Actions;
 use consensus_engine::scenario::Action;
 use consensus_presentation::details::messages::{Field, MessageLine, Messages};
-use consensus_presentation::details::{message_words as sentences, words};
+use consensus_presentation::details::{message_words, words};
 use consensus_presentation::internal::arrival::Obstacle;
 use yew::prelude::*;
 
-/// Returns the list. `one`: it is for one message that a visitor has selected.
-pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool) -> Html {
-    if let (true, [line]) = (one, &messages.lines[..]) {
-        return message(actions, line, messages.inboxes, lookahead);
+/// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.
+pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, is_single: bool) -> Html {
+    if is_single && let [line] = &messages.lines[..] {
+        return message_details(actions, line, messages.inboxes, lookahead);
     }
-    let mut inbox = None;
-    let line = |line: &MessageLine| {
-        let heading = messages.inboxes && inbox.replace(line.to) != Some(line.to);
+    let mut previous_receiver = None;
+    let list_item = |line: &MessageLine| {
+        let starts_inbox = messages.inboxes && previous_receiver != Some(line.to);
+        previous_receiver = Some(line.to);
+        let available = message_actions(actions, line, messages.inboxes);
         html! {
             <>
-                if heading {
+                if starts_inbox {
                     <li><h3>{ words::inbox(line.to) }</h3></li>
                 }
                 <li key={line.id}>
@@ -34,7 +36,7 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
                     <p class="fields">{ line.summary() }</p>
                     { effect_of_delivery(lookahead, line.id) }
                     <p class="action-list">
-                        { for message_actions(actions, line, messages.inboxes).into_iter().map(|action| button(actions, line, action, None)) }
+                        { for available.into_iter().map(|action| action_button(actions, line, action, None)) }
                     </p>
                 </li>
             </>
@@ -42,13 +44,13 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
     };
     html! {
         <>
-            if !one {
+            if !is_single {
                 { other_steps(lookahead) }
             }
-            if messages.lines.is_empty() && !one {
+            if messages.lines.is_empty() && !is_single {
                 <p class="soft">{ words::NO_MESSAGES }</p>
             }
-            <ul class="messages">{ for messages.lines.iter().map(line) }</ul>
+            <ul class="messages">{ for messages.lines.iter().map(list_item) }</ul>
             if messages.more > 0 {
                 <p class="soft">{ words::more(messages.more) }</p>
             }
@@ -56,24 +58,24 @@ pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, one: bool
     }
 }
 
+/// Returns what keeps the message from arriving, if anything does.
 fn obstacle(actions: &Actions, line: &MessageLine) -> Option<Obstacle> {
     actions.playback.read(|session, _| Obstacle::of(session.world(), line))
 }
 
-/// Returns a message with what can be done to it, and with its fields. Its sentence is the title of the panel.
-fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Found) -> Html {
+/// Renders one message's arrival status, action buttons and fields. The panel's title already describes the message.
+fn message_details(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Found) -> Html {
     let mut offered = message_actions(actions, line, manual).into_iter();
     let first = offered.next();
     let field = |field: &Field| {
         let command = |(name, colour): &(String, Option<u8>)| {
-            let own = colour_class(*colour);
-            html! { <span class={classes!("cell", "confirmed", own)}>{ name }</span> }
+            html! { <span class={classes!("cell", "confirmed", colour_class(*colour))}>{ name }</span> }
         };
         html! {
             <div>
                 <dt>{ field.label }</dt>
                 <dd>
-                    if field.commands.is_empty() || field.commands.len() > SHOWN {
+                    if field.commands.is_empty() || field.commands.len() > MAX_COMMAND_CELLS {
                         { &field.value }
                     } else {
                         { for field.commands.iter().map(command) }
@@ -83,76 +85,79 @@ fn message(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Foun
             </div>
         }
     };
-    // What the paper alone has a name for comes last.
-    let (named, rest_of_fields): (Vec<&Field>, Vec<&Field>) =
+    // Fields without a label, which only have their name from the protocol's paper, come last.
+    let (labelled, unlabelled): (Vec<&Field>, Vec<&Field>) =
         line.fields.iter().partition(|field| !field.label.is_empty());
     html! {
         <div class="message">
             if let Some(obstacle) = obstacle(actions, line) {
                 <p>{ obstacle.explanation(line) }</p>
             } else {
-                <p>{ sentences::arrives(line.held, manual, line.in_ms) }</p>
+                <p>{ message_words::arrives(line.held, manual, line.in_ms) }</p>
             }
             { effect_of_delivery(lookahead, line.id) }
             <p class="try">
-                { for first.map(|action| button(actions, line, action, Some("button"))) }
-                { for offered.map(|action| button(actions, line, action, Some("tool"))) }
+                { for first.map(|action| action_button(actions, line, action, Some("button"))) }
+                { for offered.map(|action| action_button(actions, line, action, Some("tool"))) }
             </p>
-            <dl class="box message-fields">{ for named.into_iter().chain(rest_of_fields).map(field) }</dl>
-            <p class="soft">{ sentences::paper(line.kind) }</p>
+            <dl class="box message-fields">{ for labelled.into_iter().chain(unlabelled).map(field) }</dl>
+            <p class="soft">{ message_words::paper(line.kind) }</p>
         </div>
     }
 }
 
-/// Returns the buttons of a message in an open inbox. `by_hand`: the message itself is the button that delivers it.
+/// Renders the action buttons of a message in an open inbox. With `by_hand`, clicking the message itself delivers it,
+/// so there is no button for delivery.
 pub fn other_actions(actions: &Actions, line: &MessageLine, by_hand: bool) -> Html {
     let manual = actions.playback.read(|session, _| session.world().network().manual());
-    let is_other = |(_, action): &(&str, Action)| match action {
+    let needs_button = |(_, action): &(&str, Action)| match action {
         Action::DeliverMessage { .. } => !by_hand,
         Action::DropMessage { .. } => true,
-        // The message's details have them.
+        // Without `by_hand`, a click opens the details panel, which offers the remaining actions.
         _ => by_hand,
     };
-    let others = message_actions(actions, line, manual).into_iter().filter(is_other);
-    others.map(|action| button(actions, line, action, None)).collect()
+    let others = message_actions(actions, line, manual).into_iter().filter(needs_button);
+    others.map(|action| action_button(actions, line, action, None)).collect()
 }
 
 /// The largest number of commands that are drawn as cells.
-const SHOWN: usize = 4;
+const MAX_COMMAND_CELLS: usize = 4;
 
-/// The time by which a message is delayed, µs.
+/// How long the delay button postpones a message, in microseconds.
 const DELAY_US: u64 = 100_000;
 
-/// Returns what can be done to a message, with labels, the most likely first. `manual`: each message waits until a person
-/// delivers it, so that nothing can hold or delay it. A challenge allows some of it only.
+/// Returns the labelled actions that are allowed on a message, most useful first. A challenge may forbid some. With
+/// `manual` delivery, every message already waits for the user, so it cannot be held or delayed.
 fn message_actions(actions: &Actions, line: &MessageLine, manual: bool) -> Vec<(&'static str, Action)> {
     let id = line.id;
-    let (drop, deliver) = ((words::DROP, Action::DropMessage { id }), (words::DELIVER, Action::DeliverMessage { id }));
-    let copy = (words::DUPLICATE, Action::DuplicateMessage { id });
+    let drop = (words::DROP, Action::DropMessage { id });
+    let deliver = (words::DELIVER, Action::DeliverMessage { id });
+    let duplicate = (words::DUPLICATE, Action::DuplicateMessage { id });
     let release = (words::RELEASE, Action::ReleaseMessage { id });
     let hold = if line.held { release } else { (words::HOLD, Action::HoldMessage { id }) };
     let delay = (words::DELAY, Action::DelayMessage { id, by_us: DELAY_US });
-    let all = if manual { vec![deliver, drop, copy] } else { vec![drop, deliver, hold, delay, copy] };
+    let all = if manual { vec![deliver, drop, duplicate] } else { vec![drop, deliver, hold, delay, duplicate] };
     all.into_iter().filter(|(_, action)| actions.playback.query(|player| player.refuses(action)).is_none()).collect()
 }
 
-fn button(
+fn action_button(
     actions: &Actions,
     line: &MessageLine,
     (label, action): (&'static str, Action),
     class: Option<&'static str>,
 ) -> Html {
-    // Links in order ignore a second copy, as TCP does.
+    // In-order links discard duplicates, as TCP does.
     let in_order = actions.playback.read(|session, _| session.world().network().in_order());
     if in_order && matches!(action, Action::DuplicateMessage { .. }) {
         return html! {};
     }
-    let (actions, name) = (actions.clone(), words::message(line.kind, line.from, line.to));
-    // In the list, the other messages stay.
-    let over = class.is_some() && matches!(action, Action::DeliverMessage { .. });
+    let actions = actions.clone();
+    let name = words::message(line.kind, line.from, line.to);
+    // Only the single-message panel passes a class. The list stays open, because it has other messages to show.
+    let closes_panel = class.is_some() && matches!(action, Action::DeliverMessage { .. });
     let onclick = move |_| {
         actions.intervene(action.clone());
-        if over {
+        if closes_panel {
             actions.details(None);
         }
     };

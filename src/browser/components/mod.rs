@@ -1,4 +1,4 @@
-//! What a person sees, one file for each part. Components read views and act through [`crate::actions`].
+//! The Yew components of the user interface. They render view models and change state through [`crate::actions`].
 
 mod algorithm;
 pub mod announcer;

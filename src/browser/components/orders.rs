@@ -1,4 +1,5 @@
-//! Broadcasts: the messages that each node has delivered, and lines that join the same message in neighbouring rows.
+//! Draws the delivery order of a broadcast protocol. Each node's row lists the messages it has delivered, and lines
+//! connect the same message in adjacent rows. Lines cross where two nodes' orders differ.
 
 use super::symbols::value;
 use consensus_engine::protocol::NodeId;
@@ -7,23 +8,23 @@ use consensus_presentation::protocols::broadcast::orders::{Join, Orders};
 use consensus_presentation::protocols::broadcast::words;
 use yew::prelude::*;
 
-/// Returns what a node has delivered, and the note on what it holds back. The lines reach down to the next row.
+/// Renders a node's delivered messages, the lines to the next row, and a note on the messages that it holds back.
 pub fn beside(orders: &Orders, node: NodeId, held_back: Option<String>) -> Html {
     let held_back = held_back.map(|note| html! { <p class="held-back">{ note }</p> });
     let sequence = &orders.sequences[node.index()];
     if sequence.is_out_of_sight() {
-        let behind = || html! { <p class="out-of-sight">{ words::behind(sequence) }</p> };
-        return html! { <div class="list">{ held_back.unwrap_or_else(behind) }</div> };
+        let lag_note = || html! { <p class="out-of-sight">{ words::behind(sequence) }</p> };
+        return html! { <div class="list">{ held_back.unwrap_or_else(lag_note) }</div> };
     }
     let columns = sequence.messages.len();
-    // All lines of a colour are one path. One unit is a column, and the middle of a message is the middle of its column.
-    let mut lines = vec![String::new(); COLOURS as usize];
+    // Lines of the same colour share one SVG path. The x unit is one column, so adding 0.5 gives a message's centre.
+    let mut path_by_colour = vec![String::new(); COLOURS as usize];
     for Join { from, to, colour } in &sequence.joins {
         let (from, to) = (*from as f64 + 0.5, *to as f64 + 0.5);
-        lines[usize::from(*colour)] += &format!("M{from} 0C{from} .6 {to} .4 {to} 1");
+        path_by_colour[usize::from(*colour)] += &format!("M{from} 0C{from} .6 {to} .4 {to} 1");
     }
-    let path = |(colour, d): (usize, String)| html! { <path class={format!("own-{colour}")} {d} /> };
-    let paths = lines.into_iter().enumerate().filter(|(_, d)| !d.is_empty()).map(path);
+    let path = |(colour, path_data): (usize, String)| html! { <path class={format!("own-{colour}")} d={path_data} /> };
+    let paths = path_by_colour.into_iter().enumerate().filter(|(_, path_data)| !path_data.is_empty()).map(path);
     html! {
         <div class="list">
         <ol class="sequence" aria-label={words::delivered(node)}>
@@ -42,7 +43,7 @@ pub fn beside(orders: &Orders, node: NodeId, held_back: Option<String>) -> Html 
     }
 }
 
-/// Whether the orders differ.
+/// Renders the note below the rows that says whether the delivery orders differ.
 pub fn notes(orders: &Orders) -> Html {
     html! {
         <div class="lane notes">

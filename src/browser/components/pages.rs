@@ -1,4 +1,4 @@
-//! The screens without a run.
+//! Selects the component for each screen that shows no simulation, such as the lesson list or the glossary.
 
 use super::link::Link;
 use super::{clients, deck, editor, handout, headline, homework, lessons, map, marks, message_log, practice, remember};
@@ -13,24 +13,25 @@ use consensus_presentation::learning;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the screen, or `None` if it is one with a run.
+/// Renders the current screen, or returns `None` if that screen shows a simulation.
 pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
     let content = match &state.screen {
         Screen::Run | Screen::Activity(_) | Screen::Workbench(_) => return None,
-        Screen::Slide(place) => super::plain_slide::screen(actions, place.plain()?, place.deck.language.clone()),
+        Screen::Slide(slide) => super::plain_slide::screen(actions, slide.plain()?, slide.deck.language.clone()),
         Screen::History(history, file) => {
             return Some(html! {
-                <clients::Clients event=0 now=0 opened={history.clone()} file={file.clone()} notice={state.notice.clone()} />
+                <clients::Clients event=0 now=0 opened={history.clone()} file={file.clone()}
+                    notice={state.notice.clone()} />
             });
         }
         Screen::Loading(Route { destination: Destination::Deck(..), .. }, reason) => {
             deck::missing(actions, reason.as_ref())
         }
         Screen::Loading(_, None) => html! { <h1>{ learning::words::LOADING }</h1> },
-        Screen::Loading(_, Some(sentence)) => html! {
+        Screen::Loading(_, Some(error)) => html! {
             <section class="lessons">
                 <h1>{ words::NOT_OPENED }</h1>
-                <p class="lead" role="alert">{ sentence }</p>
+                <p class="lead" role="alert">{ error }</p>
                 <p class="aids"><Link class="link" to={Route::default()}>{ words::TO_PLAYGROUND }</Link></p>
             </section>
         },
@@ -51,57 +52,62 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
 }
 
 fn page(actions: &Actions, state: &State, page: &Page) -> Html {
-    let loaded = state.course.clone().and_then(Result::ok);
-    let with_course = |content: &dyn Fn(&Course) -> Html, foot: Html| {
+    let loaded_course = state.course.clone().and_then(Result::ok);
+    let with_course = |content: &dyn Fn(&Course) -> Html, footer: Html| {
         let content = match &state.course {
             None => html! { <h1>{ learning::words::LOADING }</h1> },
-            Some(Err(sentence)) => html! { <h1 role="alert">{ sentence }</h1> },
+            Some(Err(error)) => html! { <h1 role="alert">{ error }</h1> },
             Some(Ok(course)) => content(course),
         };
-        html! { <section class="lessons">{ content }{ foot }</section> }
+        html! { <section class="lessons">{ content }{ footer }</section> }
     };
     match page {
         Page::Lessons if courses::is_own() => html! {
-            <>{ front_page::way_out(actions) }{ with_course(&|course| front_page::page(actions, course), lessons::files(actions)) }</>
+            <>
+                { front_page::way_out(actions) }
+                { with_course(&|course| front_page::page(actions, course), lessons::files(actions)) }
+            </>
         },
         Page::Lessons => with_course(&|course| lessons::lessons(actions, course), lessons::files(actions)),
         Page::Challenges(filter) => with_course(&|course| lessons::challenges(actions, course, filter), html! {}),
         Page::Remember => with_course(&remember::page, html! {}),
         Page::Practice => practice::kinds(actions),
-        Page::Test => html! { <test::TestMe course={loaded} /> },
-        Page::Glossary(term) => html! { <terms::AllTerms term={term.clone()} course={loaded} /> },
+        Page::Test => html! { <test::TestMe course={loaded_course} /> },
+        Page::Glossary(term) => html! { <terms::AllTerms term={term.clone()} course={loaded_course} /> },
         Page::Scenarios(filter) => html! { <scenarios::Scenarios filter={filter.clone()} /> },
         Page::Map { crash } => map::page(actions, *crash),
         Page::Exercises => workbench::exercises::page(actions),
         Page::Teach | Page::Plan(_) | Page::Print(_) => html! { <teach::Plans page={page.clone()} /> },
-        Page::Material => teach::material(actions, loaded.as_deref()),
+        Page::Material => teach::material(actions, loaded_course.as_deref()),
         Page::Draft(key) => editor::editor(actions, key),
         Page::Marking => teach::marking(actions),
-        Page::Search(query) => html! { <search::Search query={query.clone()} course={loaded} /> },
+        Page::Search(query) => html! { <search::Search query={query.clone()} course={loaded_course} /> },
         Page::Logs => html! { <message_log::MessageLog /> },
         Page::Position { text, asks } => super::position::screen(state, text.as_deref(), *asks),
-        // It opens with its example.
+        // This route opens an example history as `Screen::History`, so it has no content of its own.
         Page::Histories => html! {},
     }
 }
 
-/// Loads the lessons and challenges when a page needs them. The preview of a course ends on the pages of *Teach*.
+/// Loads the course (its lessons and challenges) when the screen needs it. Closes the preview of a draft course when
+/// the user returns to a *Teach* page.
 #[hook]
 pub fn use_course(actions: &Actions, state: &State) {
     use Page::{Challenges, Glossary, Lessons, Material, Remember, Search, Test};
-    let needed = matches!(
+    let page_uses_course = matches!(
         &state.screen,
         Screen::Page(Lessons | Challenges(_) | Remember | Test | Material | Glossary(_) | Search(_))
     );
     let offers_challenges =
         state.lesson().is_some_and(|progress| matches!(progress.current().exercise, Exercise::Challenges(_)));
-    // The top of each page has the title of a lecturer's course.
-    let needed = needed || offers_challenges || courses::is_own() && !crate::address::embedded();
-    let previews = courses::kept_course().is_some_and(|course| course.draft.is_some());
-    let teaches = matches!(&state.screen, Screen::Page(_)) && Place::of(state) == Some(Place::Teach);
+    // If a lecturer's course is open, every page shows its title in the header.
+    let shows_course_title = courses::is_own() && !crate::address::embedded();
+    let needed = page_uses_course || offers_challenges || shows_course_title;
+    let is_previewing_draft = courses::kept_course().is_some_and(|course| course.draft.is_some());
+    let is_teach_page = matches!(&state.screen, Screen::Page(_)) && Place::of(state) == Some(Place::Teach);
     let actions = actions.clone();
-    use_effect_with((needed, courses::kept_course().is_some(), teaches), move |(needed, ..)| {
-        if previews && teaches {
+    use_effect_with((needed, courses::kept_course().is_some(), is_teach_page), move |(needed, ..)| {
+        if is_previewing_draft && is_teach_page {
             actions.close_course();
         } else if *needed {
             yew::platform::spawn_local(async move { actions.enter_course().await });

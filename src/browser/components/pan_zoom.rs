@@ -1,5 +1,8 @@
-//! Pan, zoom and scrub in the space–time diagram: the wheel and two fingers zoom, dragging pans, dragging the present
-//! scrubs. A click selects an event or goes to a moment. Keys do the same.
+//! Handles mouse, touch and keyboard input on the space–time diagram.
+//!
+//! The wheel and pinching zoom, and dragging pans. Dragging the playhead, which marks the current time, scrubs through
+//! the run. A click selects an event or seeks to that time. If the axis shows rounds, the diagram cannot zoom and
+//! scrolls by whole columns.
 
 use crate::canvas::{LEFT, STEP, TOP, Viewport};
 use crate::playback::Playback;
@@ -10,30 +13,30 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, PointerEvent, WheelEvent};
 use yew::prelude::*;
 
-/// The smallest and the largest width: 5 ms to an hour, or 5 steps to the longest run.
-const SMALLEST_WIDTH: f64 = 5_000.0;
-const LARGEST_WIDTH: f64 = 3.6e9;
-/// The longest movement that counts as a click, pixels.
+/// The limits of the visible range: 5 ms to an hour, or 5 steps to the longest run.
+const MIN_WIDTH: f64 = 5_000.0;
+const MAX_WIDTH: f64 = 3.6e9;
+/// The longest pointer movement that still counts as a click, in pixels.
 const CLICK_DISTANCE: f64 = 4.0;
-/// The distance from the present within which a drag scrubs, pixels.
+/// A drag that starts within this many pixels of the playhead scrubs.
 const SCRUB_DISTANCE: f64 = 8.0;
-/// Two fingers that are closer count as this far apart, pixels.
-const PINCH_DISTANCE: f64 = 20.0;
-/// The place of the present in a diagram that follows it, as a part of the width.
-const PRESENT: f64 = 0.8;
-/// The factor of one step of the zoom buttons and keys, and of the wheel.
-const ZOOM: f64 = 1.6;
+/// The lower limit on the distance between two pinching fingers, in pixels.
+const MIN_PINCH_DISTANCE: f64 = 20.0;
+/// Where the playhead is while the diagram follows it, as a fraction of the width.
+const PLAYHEAD_FRACTION: f64 = 0.8;
+/// The zoom factor per button click or key press.
+const BUTTON_ZOOM: f64 = 1.6;
 const WHEEL_ZOOM: f64 = 1.2;
 
-/// The time that is shown after a click on the block of a leader, µs.
-const ROUNDS: f64 = 600_000.0;
+/// The visible range after a click on a leader's block in the overview, in microseconds.
+const DETAIL_WIDTH_US: f64 = 600_000.0;
 
-/// The distance by which a drag or the wheel moves the diagram of rounds by one column, pixels.
-const COLUMN: f64 = 90.0;
+/// How far the user must drag or scroll to move by one round.
+const PIXELS_PER_ROUND: f64 = 90.0;
 
 /// What a drag does.
 #[derive(Clone, Copy, PartialEq)]
-enum Mode {
+enum DragMode {
     Pan,
     Scrub,
 }
@@ -46,36 +49,44 @@ struct DragStart {
     width: f64,
 }
 
-/// The state of the gestures.
+/// Tracks the gesture in progress and applies it to the viewport.
 pub struct PanZoom {
     pub viewport: Rc<Viewport>,
     playback: Playback,
     canvas: RefCell<Option<Element>>,
     /// The pointers that are down: id and x.
     pointers: RefCell<Vec<(i32, f64)>>,
-    mode: Cell<Option<Mode>>,
+    mode: Cell<Option<DragMode>>,
     start: Cell<DragStart>,
     /// Whether the pointer has moved too far for a click.
     moved: Cell<bool>,
-    /// The movement that has not made a whole column so far, pixels.
-    rest: Cell<f64>,
+    /// The scroll distance that does not yet add up to a whole round, in pixels.
+    scroll_remainder: Cell<f64>,
 }
 
 impl PanZoom {
     pub fn new(viewport: Rc<Viewport>, playback: Playback) -> PanZoom {
-        let (canvas, pointers, mode, start, moved, rest) = Default::default();
-        PanZoom { viewport, playback, canvas, pointers, mode, start, moved, rest }
+        PanZoom {
+            viewport,
+            playback,
+            canvas: RefCell::default(),
+            pointers: RefCell::default(),
+            mode: Cell::default(),
+            start: Cell::default(),
+            moved: Cell::default(),
+            scroll_remainder: Cell::default(),
+        }
     }
 
-    /// Follows the present again.
+    /// Makes the diagram follow the playhead again.
     pub fn follow(&self) {
         self.viewport.fixed.set(None);
         self.viewport.back.set(0);
         self.playback.repaint();
     }
 
-    /// Returns the time that has been computed so far, µs.
-    pub fn now(&self) -> u64 {
+    /// Returns how far the run has been simulated, in microseconds.
+    pub fn simulated_until(&self) -> u64 {
         self.playback.read(|session, shown| session.head().now().max(shown))
     }
 
@@ -84,61 +95,71 @@ impl PanZoom {
         self.playback.repaint();
     }
 
-    /// Shows the rounds around the moment at `x`.
-    fn open(&self, x: f64, pixels: f64) {
-        let at = self.viewport.from.get() as f64 + (x - LEFT) / pixels * self.width();
-        self.viewport.width.set(ROUNDS as u64);
-        self.pan_to(at - ROUNDS / 4.0);
+    /// Converts an x coordinate on the canvas to a value on the axis.
+    fn time_at(&self, x: f64, plot_width: f64) -> f64 {
+        self.viewport.from.get() as f64 + (x - LEFT) / plot_width * self.width()
+    }
+
+    /// Zooms from the overview to a few rounds around `x`.
+    fn zoom_to_detail(&self, x: f64, plot_width: f64) {
+        let time = self.time_at(x, plot_width);
+        self.viewport.width.set(DETAIL_WIDTH_US as u64);
+        self.pan_to(time - DETAIL_WIDTH_US / 4.0);
         self.playback.repaint();
     }
 
-    /// Shows a shorter or a longer time around the present.
+    /// Zooms in around the playhead.
     pub fn zoom_in(&self) {
-        self.zoom(PRESENT, 1.0 / ZOOM);
+        self.zoom(PLAYHEAD_FRACTION, 1.0 / BUTTON_ZOOM);
     }
 
     pub fn zoom_out(&self) {
-        self.zoom(PRESENT, ZOOM);
+        self.zoom(PLAYHEAD_FRACTION, BUTTON_ZOOM);
     }
 
-    /// Shows one earlier round, or one later one.
+    /// Scrolls back by one round.
     pub fn earlier(&self) {
-        self.turn(COLUMN);
+        self.scroll_rounds(PIXELS_PER_ROUND);
     }
 
     pub fn later(&self) {
-        self.turn(-COLUMN);
+        self.scroll_rounds(-PIXELS_PER_ROUND);
     }
 
-    /// Moves the diagram of rounds to the right.
-    fn turn(&self, pixels: f64) {
-        let (back, pixels) = (&self.viewport.back, self.rest.get() + pixels);
-        back.set(back.get().saturating_add_signed((pixels / COLUMN) as isize));
-        self.rest.set(pixels % COLUMN);
+    /// Scrolls by whole rounds. Positive `pixels` reveal earlier rounds.
+    fn scroll_rounds(&self, pixels: f64) {
+        let back = &self.viewport.back;
+        let pixels = self.scroll_remainder.get() + pixels;
+        back.set(back.get().saturating_add_signed((pixels / PIXELS_PER_ROUND) as isize));
+        self.scroll_remainder.set(pixels % PIXELS_PER_ROUND);
         self.playback.repaint();
     }
 
-    /// Multiplies the width by `factor`; the moment at `part` of the width stays in its place.
-    fn zoom(&self, part: f64, factor: f64) {
+    /// Multiplies the visible range by `factor`, keeping the point at `fraction` of the width fixed.
+    fn zoom(&self, fraction: f64, factor: f64) {
         if self.viewport.rounds() {
             return;
         }
         let before = self.width();
-        let after = (before * factor).clamp(SMALLEST_WIDTH, LARGEST_WIDTH);
+        let after = (before * factor).clamp(MIN_WIDTH, MAX_WIDTH);
         self.viewport.width.set(after as u64);
-        let from = self.viewport.fixed.get().or_else(|| (part != PRESENT).then(|| self.viewport.from.get()));
+        let from = match self.viewport.fixed.get() {
+            // Zooming around any other point stops following the playhead.
+            None if fraction != PLAYHEAD_FRACTION => Some(self.viewport.from.get()),
+            fixed => fixed,
+        };
         if let Some(from) = from {
-            self.viewport.fixed.set(Some((from as f64 + part * (before - after)).max(0.0) as u64));
+            self.viewport.fixed.set(Some((from as f64 + fraction * (before - after)).max(0.0) as u64));
         }
         self.playback.repaint();
     }
 
-    /// Moves the diagram by a part of its width.
-    fn pan(&self, part: f64) {
+    /// Pans by a fraction of the visible range.
+    fn pan(&self, fraction: f64) {
         if self.viewport.rounds() {
-            return self.turn(-COLUMN * part.signum());
+            return self.scroll_rounds(-PIXELS_PER_ROUND * fraction.signum());
         }
-        self.pan_to(self.viewport.from.get() as f64 + part * self.width());
+        self.pan_to(self.viewport.from.get() as f64 + fraction * self.width());
         self.playback.repaint();
     }
 
@@ -146,13 +167,13 @@ impl PanZoom {
         self.viewport.fixed.set(Some(from.max(0.0) as u64));
     }
 
-    /// Goes to the moment at `x`.
-    fn seek(&self, x: f64, pixels: f64) {
-        let at = (self.viewport.from.get() as f64 + (x - LEFT) / pixels * self.width()).max(0.0) as u64;
+    /// Moves the playhead to `x`.
+    fn seek(&self, x: f64, plot_width: f64) {
+        let time = self.time_at(x, plot_width).max(0.0) as u64;
         if self.viewport.steps() {
-            self.playback.seek((at / STEP) as u32)
+            self.playback.seek((time / STEP) as u32)
         } else {
-            self.playback.change(|player| player.seek_time(at))
+            self.playback.change(|player| player.seek_time(time))
         }
     }
 
@@ -164,52 +185,52 @@ impl PanZoom {
     /// Returns the pointer's position on the canvas, and the width of the diagram in pixels.
     fn position(&self, event: &MouseEvent) -> (f64, f64, f64) {
         let Some(canvas) = &*self.canvas.borrow() else { return (0.0, 0.0, 1.0) };
-        let edge = canvas.get_bounding_client_rect();
-        let (x, y) = (f64::from(event.client_x()) - edge.x(), f64::from(event.client_y()) - edge.y());
-        (x, y, (edge.width() - LEFT).max(1.0))
+        let bounds = canvas.get_bounding_client_rect();
+        let (x, y) = (f64::from(event.client_x()) - bounds.x(), f64::from(event.client_y()) - bounds.y());
+        (x, y, (bounds.width() - LEFT).max(1.0))
     }
 
     fn on_pointer_down(&self, event: &PointerEvent) {
-        let (x, y, pixels) = self.position(event);
+        let (x, y, plot_width) = self.position(event);
         if let Some(canvas) = &*self.canvas.borrow() {
             let _ = canvas.set_pointer_capture(event.pointer_id());
         }
         self.pointers.borrow_mut().push((event.pointer_id(), x));
         if self.pointers.borrow().len() == 1 {
             let (events, shown) = self.playback.read(|session, shown| (session.world().events(), shown));
-            let present = if self.viewport.steps() { u64::from(events) * STEP } else { shown };
-            let present_x = LEFT + (present as f64 - self.viewport.from.get() as f64) / self.width() * pixels;
-            let scrub = !self.viewport.rounds() && ((x - present_x).abs() < SCRUB_DISTANCE || y < TOP);
-            self.mode.set(Some(if scrub { Mode::Scrub } else { Mode::Pan }));
+            let playhead = if self.viewport.steps() { u64::from(events) * STEP } else { shown };
+            let playhead_x = LEFT + (playhead as f64 - self.viewport.from.get() as f64) / self.width() * plot_width;
+            let scrub = !self.viewport.rounds() && ((x - playhead_x).abs() < SCRUB_DISTANCE || y < TOP);
+            self.mode.set(Some(if scrub { DragMode::Scrub } else { DragMode::Pan }));
             self.moved.set(false);
         }
         self.start.set(DragStart { x, from: self.viewport.from.get() as f64, width: self.width() });
     }
 
     fn on_pointer_move(&self, event: &PointerEvent) {
-        let (x, y, pixels) = self.position(event);
+        let (x, y, plot_width) = self.position(event);
         self.viewport.pointer.set(Some((x, y)));
         let mut pointers = self.pointers.borrow_mut();
         let distance = |pointers: &[(i32, f64)]| match pointers {
-            [(_, one), (_, other)] => Some((one - other).abs().max(PINCH_DISTANCE)),
+            [(_, one), (_, other)] => Some((one - other).abs().max(MIN_PINCH_DISTANCE)),
             _ => None,
         };
         let before = distance(&pointers);
-        let own = pointers.iter_mut().find(|(id, _)| *id == event.pointer_id());
-        let last = own.map_or(x, |(_, own)| std::mem::replace(own, x));
+        let pointer = pointers.iter_mut().find(|(id, _)| *id == event.pointer_id());
+        let previous_x = pointer.map_or(x, |(_, stored_x)| std::mem::replace(stored_x, x));
         if let (Some(before), Some(after)) = (before, distance(&pointers)) {
             self.moved.set(true);
             let middle = (pointers[0].1 + pointers[1].1) / 2.0;
-            return self.zoom((middle - LEFT) / pixels, before / after);
+            return self.zoom((middle - LEFT) / plot_width, before / after);
         }
         let DragStart { x: start, from, width } = self.start.get();
         if pointers.len() == 1 && (x - start).abs() > CLICK_DISTANCE {
             self.moved.set(true);
         }
         match self.mode.get() {
-            Some(Mode::Scrub) if self.moved.get() => self.seek(x, pixels),
-            Some(Mode::Pan) if self.viewport.rounds() => self.turn(x - last),
-            Some(Mode::Pan) if self.moved.get() => self.pan_to(from - (x - start) / pixels * width),
+            Some(DragMode::Scrub) if self.moved.get() => self.seek(x, plot_width),
+            Some(DragMode::Pan) if self.viewport.rounds() => self.scroll_rounds(x - previous_x),
+            Some(DragMode::Pan) if self.moved.get() => self.pan_to(from - (x - start) / plot_width * width),
             _ => {}
         }
         self.playback.repaint();
@@ -232,14 +253,14 @@ impl PanZoom {
             return;
         }
         event.prevent_default();
-        let (x, _, pixels) = self.position(event);
+        let (x, _, plot_width) = self.position(event);
         if self.viewport.rounds() {
-            self.turn(-event.delta_x() - event.delta_y());
+            self.scroll_rounds(-event.delta_x() - event.delta_y());
         } else if is_sideways {
-            self.pan((event.delta_x() + event.delta_y()) / pixels);
+            self.pan((event.delta_x() + event.delta_y()) / plot_width);
         } else {
             let factor = if event.delta_y() > 0.0 { WHEEL_ZOOM } else { 1.0 / WHEEL_ZOOM };
-            self.zoom(((x - LEFT) / pixels).clamp(0.0, 1.0), factor);
+            self.zoom(((x - LEFT) / plot_width).clamp(0.0, 1.0), factor);
         }
     }
 
@@ -265,16 +286,16 @@ impl PanZoom {
                 self.playback.repaint();
             }
             name => {
-                let click = self.on_pointer_up(event.unchecked_ref());
-                if !click || name == "pointercancel" {
+                let is_click = self.on_pointer_up(event.unchecked_ref());
+                if !is_click || name == "pointercancel" {
                     return;
                 }
-                let (x, _, pixels) = self.position(event.unchecked_ref());
+                let (x, _, plot_width) = self.position(event.unchecked_ref());
                 match self.viewport.hover.get() {
-                    Some(number) => select.emit(Some(number)),
-                    None if self.viewport.far() => self.open(x, pixels),
+                    Some(event_number) => select.emit(Some(event_number)),
+                    None if self.viewport.far() => self.zoom_to_detail(x, plot_width),
                     None if self.viewport.rounds() => select.emit(None),
-                    None if x > LEFT => self.seek(x, pixels),
+                    None if x > LEFT => self.seek(x, plot_width),
                     None => {}
                 }
             }
@@ -282,8 +303,8 @@ impl PanZoom {
     }
 }
 
-/// Handles the gestures on a canvas. `select` is called with the event that was clicked, `changed` when the diagram
-/// follows the present no longer or shows another width.
+/// Attaches the gesture listeners to `canvas`. `select` receives the simulation event that was clicked. `changed` is
+/// triggered when the zoom changes or the diagram stops following the playhead.
 #[hook]
 pub fn use_pan_zoom(
     pan_zoom: &Rc<PanZoom>,
@@ -295,7 +316,7 @@ pub fn use_pan_zoom(
     use_effect_with((), move |()| {
         let canvas = canvas.cast::<Element>();
         pan_zoom.canvas.replace(canvas.clone());
-        // Yew listens at the page's root, where a browser does not allow to prevent the scrolling by the wheel.
+        // Yew attaches its listeners to the document root, where browsers do not let them cancel wheel scrolling.
         let listen = |name: &'static str| {
             let (pan_zoom, select, changed) = (pan_zoom.clone(), select.clone(), changed.clone());
             let options = EventListenerOptions::enable_prevent_default();

@@ -1,4 +1,4 @@
-//! A course on paper: its slides as figures with room for their questions, then its tasks.
+//! The printable handout of a course: its slides as figures with space for answers, followed by its tasks.
 
 use super::{plain_slide, practice};
 use crate::courses::Course;
@@ -9,9 +9,10 @@ use consensus_presentation::figure::{self, Request};
 use consensus_presentation::practice::{Kind, Question};
 use yew::prelude::*;
 
-/// Returns the page. The answers have a sheet of their own, which is printed only while it is open.
+/// Renders the handout. The answers are on a separate sheet, which is printed only if the user expands it.
 pub fn page(course: &Course) -> Html {
-    let (mut slides, mut tasks, mut answers) = (Vec::new(), Vec::new(), Vec::new());
+    let mut slides = Vec::new();
+    let mut answers = Vec::new();
     for deck in course.scenarios.iter().chain(&course.decks) {
         slides.push(html! { <h2 lang={deck.language.clone()}>{ &deck.title }</h2> });
         for slide in &deck.slides {
@@ -19,46 +20,23 @@ pub fn page(course: &Course) -> Html {
                 AnySlide::Run(slide) => slide,
                 AnySlide::Plain(plain) => {
                     let content = html! { <div lang={deck.language.clone()}>{ plain_slide::content(plain) }</div> };
-                    slides.push(entry("plain", &plain.caption, &plain.text, deck.language.clone(), content));
+                    slides.push(article("plain", &plain.caption, &plain.text, deck.language.clone(), content));
                     continue;
                 }
             };
-            let PrintedSlide { caption, text, figure, answer } = PrintedSlide::of(slide, view(&slide.run));
+            let PrintedSlide { caption, text, figure, answer } = PrintedSlide::of(slide, figure_request(&slide.run));
             let class = if answer.is_some() { "slide asks" } else { "slide" };
-            let lang = deck.language.clone().filter(|_| slide.narration.is_some());
-            slides.push(entry(class, &caption, &text, lang.clone(), Html::from_html_unchecked(figure.into())));
-            answers.extend(answer.filter(|answer| !answer.is_empty()).map(|answer| task(&caption, &answer, lang)));
+            // Only the author's narration is in the deck's language.
+            let lang = if slide.narration.is_some() { deck.language.clone() } else { None };
+            slides.push(article(class, &caption, &text, lang.clone(), Html::from_html_unchecked(figure.into())));
+            if let Some(answer) = answer
+                && !answer.is_empty()
+            {
+                answers.push(task(&caption, &answer, lang));
+            }
         }
     }
-    tasks.extend(
-        course.all_lessons().map(|lesson| task(&lesson.title, &lesson.summary, course.language_of(&lesson.id))),
-    );
-    tasks.extend(
-        course
-            .exercises
-            .iter()
-            .map(|exercise| task(&exercise.title, &exercise.summary, course.language_of_exercise(exercise))),
-    );
-    tasks.extend(
-        course
-            .listed_challenges()
-            .map(|challenge| task(&challenge.title, &challenge.mission, course.language_of(&challenge.id))),
-    );
-    for set in &course.practice {
-        tasks.push(html! {
-            <article class="task">
-                <h3 lang={course.language_of(&set.id)}>{ &set.title }</h3><p>{ words::SAMPLE_QUESTIONS }</p>
-            </article>
-        });
-        // A rare seed has no question.
-        let sample = |(number, id): (u64, &&str)| {
-            let kind = Kind::find(id)?;
-            (number << 8..).find_map(|seed| kind.question(seed))
-        };
-        let mut kinds = set.questions.clone();
-        kinds.dedup();
-        tasks.extend((0..).zip(&kinds).filter_map(sample).map(question));
-    }
+    let tasks = course_tasks(course);
     let print = |_| _ = gloo::utils::window().print();
     html! {
         <div class="paper">
@@ -75,8 +53,42 @@ pub fn page(course: &Course) -> Html {
     }
 }
 
-/// Returns the figure that shows what the link of a slide opens.
-fn view(run: &Run) -> Request {
+/// Renders a summary of each lesson, exercise and challenge, and sample questions for each practice set.
+fn course_tasks(course: &Course) -> Vec<Html> {
+    let mut tasks = Vec::new();
+    for lesson in course.all_lessons() {
+        tasks.push(task(&lesson.title, &lesson.summary, course.language_of(&lesson.id)));
+    }
+    for exercise in &course.exercises {
+        tasks.push(task(&exercise.title, &exercise.summary, course.language_of_exercise(exercise)));
+    }
+    for challenge in course.listed_challenges() {
+        tasks.push(task(&challenge.title, &challenge.mission, course.language_of(&challenge.id)));
+    }
+    for set in &course.practice {
+        tasks.push(html! {
+            <article class="task">
+                <h3 lang={course.language_of(&set.id)}>{ &set.title }</h3><p>{ words::SAMPLE_QUESTIONS }</p>
+            </article>
+        });
+        let mut kinds = set.questions.clone();
+        kinds.dedup();
+        let samples = (0..).zip(kinds).filter_map(|(index, kind_id)| sample_question(index, kind_id));
+        tasks.extend(samples.map(question));
+    }
+    tasks
+}
+
+/// Generates the sample question at `index` of a set, skipping the few seeds that produce no question.
+fn sample_question(index: u64, kind_id: &str) -> Option<Question> {
+    const SEEDS_PER_SAMPLE: u64 = 256;
+    let kind = Kind::find(kind_id)?;
+    let first_seed = index * SEEDS_PER_SAMPLE;
+    (first_seed..).find_map(|seed| kind.question(seed))
+}
+
+/// Returns the request for a figure with the same view as the slide's link.
+fn figure_request(run: &Run) -> Request {
     let Run::Link(link) = run else { return Request::default() };
     let layout = Route::of_link(link).layout;
     let kind = (layout.pane == Pane::Diagram).then_some(figure::Kind::Spacetime);
@@ -87,18 +99,18 @@ fn heading(title: &str) -> Html {
     html! { <h2>{ title }</h2> }
 }
 
-fn entry(class: &'static str, title: &str, text: &str, lang: Option<String>, picture: Html) -> Html {
-    html! { <article {class}><hgroup {lang}><h3>{ title }</h3><p>{ text }</p></hgroup><div>{ picture }</div></article> }
+fn article(class: &'static str, title: &str, text: &str, lang: Option<String>, body: Html) -> Html {
+    html! { <article {class}><hgroup {lang}><h3>{ title }</h3><p>{ text }</p></hgroup><div>{ body }</div></article> }
 }
 
 fn task(title: &str, text: &str, lang: Option<String>) -> Html {
-    entry("task", title, text, lang, Html::default())
+    article("task", title, text, lang, Html::default())
 }
 
 fn question(question: Question) -> Html {
     let choices = question.choices.iter().map(|choice| html! { <li>{ choice }</li> });
     let class = if question.several { "question several" } else { "question" };
-    entry(
+    article(
         class,
         &question.ask,
         &question.given,

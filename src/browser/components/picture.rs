@@ -1,4 +1,5 @@
-//! The picture that explains a protocol: headings above the rows, something beside each node, and notes below.
+//! Dispatches to the protocol-specific visualisation (`Picture`) of the nodes' rows. Each has column headings, content
+//! beside every node, and notes below. Plain logs (`Picture::Lists`) are rendered by the rows themselves.
 
 use super::{attempts, known_values, orders, votes};
 use crate::actions::Actions;
@@ -7,7 +8,7 @@ use consensus_presentation::protocols::broadcast::held_back;
 use consensus_presentation::protocols::picture::Picture;
 use yew::prelude::*;
 
-/// Returns the headings above the rows.
+/// Renders the headings above the rows.
 pub fn headings(picture: &Picture) -> Html {
     match picture {
         Picture::Lists | Picture::Orders(_) => html! {},
@@ -17,7 +18,7 @@ pub fn headings(picture: &Picture) -> Html {
     }
 }
 
-/// Returns the notes below the rows.
+/// Renders the notes below the rows.
 pub fn notes(picture: &Picture) -> Html {
     match picture {
         Picture::Lists => html! {},
@@ -28,7 +29,7 @@ pub fn notes(picture: &Picture) -> Html {
     }
 }
 
-/// Returns what stands beside a node, unless that is its list.
+/// Renders the content of one node's row.
 pub fn beside(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
     match picture {
         Picture::Lists => html! {},

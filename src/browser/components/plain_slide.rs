@@ -1,4 +1,4 @@
-//! A slide without a run, on the projector and on paper.
+//! Renders a slide that has text, definitions or a table instead of a simulation, for presenting and for printing.
 
 use super::beats;
 use super::glossary::Explained;
@@ -6,7 +6,7 @@ use crate::actions::Actions;
 use consensus_engine::learning::internal::{Definition, PlainSlide};
 use yew::prelude::*;
 
-/// Returns the screen. Its buttons stand where those of a run do.
+/// Renders the slide for presenting. Its navigation buttons are in the same location as on a simulation slide.
 pub fn screen(actions: &Actions, slide: &PlainSlide, lang: Option<String>) -> Html {
     html! {
         <>
@@ -22,7 +22,7 @@ pub fn screen(actions: &Actions, slide: &PlainSlide, lang: Option<String>) -> Ht
     }
 }
 
-/// Returns the definitions and the table.
+/// Renders the definitions and the table.
 pub fn content(PlainSlide { definitions, table, .. }: &PlainSlide) -> Html {
     let definition = |Definition { term, text }: &Definition| html! { <div><dt>{ term }</dt><dd>{ text }</dd></div> };
     let cell = |text: &String, scope: Option<&'static str>| match scope {
@@ -39,7 +39,7 @@ pub fn content(PlainSlide { definitions, table, .. }: &PlainSlide) -> Html {
                 <dl class="slide-definitions">{ for definitions.iter().map(definition) }</dl>
             }
             if let Some((headings, rows)) = table.split_first() {
-                // A narrow window scrolls the table sideways, also by keys.
+                // In a narrow window the table scrolls horizontally. `tabindex` lets the keyboard scroll it.
                 <div class="slide-table" tabindex="0">
                     <table>
                         <thead><tr>{ for headings.iter().map(|text| cell(text, Some("col"))) }</tr></thead>

@@ -1,4 +1,4 @@
-//! Saves an image of the page as a PNG file, and a series of slides as a zip file of them.
+//! Downloads an image as a PNG file, or a series of slides as a zip archive of PNG files.
 
 use crate::{download, files};
 use consensus_presentation::figure::png_scale;
@@ -27,7 +27,8 @@ extern "C" {
     fn zip_slides(this: &Archives, name: &str, slides: Vec<String>) -> Promise;
 }
 
-/// Offers SVG documents of 16:9 for download, as numbered pictures in the file `name`.zip. An error is a sentence.
+/// Converts 16:9 SVG documents to numbered PNG files, and downloads them as `<name>.zip`. An error is a message for the
+/// user.
 pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), String> {
     let module: Archives = JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?.unchecked_into();
     let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(files::sentence)?;
@@ -37,18 +38,22 @@ pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), String> 
 
 /// Offers the `img` element `image` for download. Returns `None` if the browser cannot draw it.
 pub fn save(name: &str, image: &NodeRef) -> Option<()> {
-    let image = Some(image.get()?.unchecked_into::<Image>()).filter(|image| image.width() > 0.0)?;
+    let image: Image = image.get()?.unchecked_into();
+    if image.width() <= 0.0 {
+        return None;
+    }
     let scale = png_scale(image.width(), image.height());
     let (width, height) = ((image.width() * scale) as u32, (image.height() * scale) as u32);
     let canvas: HtmlCanvasElement = document().create_element("canvas").ok()?.unchecked_into();
     canvas.set_width(width);
     canvas.set_height(height);
-    canvas.get_context("2d").ok()??.unchecked_into::<Context>().draw(&image, 0, 0, width, height).ok()?;
+    let context: Context = canvas.get_context("2d").ok()??.unchecked_into();
+    context.draw(&image, 0, 0, width, height).ok()?;
     let name = name.to_owned();
-    let done = Closure::once_into_js(move |blob: JsValue| {
+    let on_encoded = Closure::once_into_js(move |blob: JsValue| {
         if let Some(blob) = blob.dyn_ref::<Blob>() {
             download::save_blob(&name, blob);
         }
     });
-    canvas.to_blob(done.unchecked_ref()).ok()
+    canvas.to_blob(on_encoded.unchecked_ref()).ok()
 }

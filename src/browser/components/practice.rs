@@ -1,4 +1,4 @@
-//! Practice: the list of the kinds of question, and one question with its answer.
+//! The practice screens: the list of question kinds, and a multiple-choice question that is generated from a seed.
 
 use super::glossary::Explained;
 use super::link::Link;
@@ -16,11 +16,12 @@ use consensus_presentation::topics::{TOPICS, Topic};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the kinds of question with the learner's results, topic by topic.
+/// Renders the kinds of question with the learner's results, topic by topic.
 pub fn kinds(actions: &Actions) -> Html {
     let results = learner::record();
     let kind = |kind: &'static Kind| {
-        let (actions, score) = (actions.clone(), results.score(kind));
+        let actions = actions.clone();
+        let score = results.score(kind);
         html! {
             <li>
                 <button type="button" data-practice={kind.id} onclick={move |_| actions.open_practice(kind, None)}>
@@ -57,12 +58,14 @@ pub fn kinds(actions: &Actions) -> Html {
             <h1 id="practice">{ words::TITLE }</h1>
             <p class="lead">{ words::ABOUT }</p>
             <div class="map">{ for TOPICS.iter().filter(|topic| Kind::of(topic).next().is_some()).map(topic) }</div>
-            <p class="foot soft">{ record::words::RESULTS_NOTE }{ " " }{ record::words::mistakes(results.mistakes().len()) }</p>
+            <p class="foot soft">
+                { record::words::RESULTS_NOTE }{ " " }{ record::words::mistakes(results.mistakes().len()) }
+            </p>
         </section>
     }
 }
 
-/// Returns the screen with the question of a seed.
+/// Renders the screen with the question of a seed.
 pub fn screen(actions: &Actions, Drill { kind, seed, lesson }: &Drill) -> Html {
     let back = match lesson.clone() {
         Some((lesson, step)) => {
@@ -79,20 +82,24 @@ pub fn screen(actions: &Actions, Drill { kind, seed, lesson }: &Drill) -> Html {
 struct PracticeProps {
     kind: &'static Kind,
     seed: u64,
-    /// The way back.
+    /// The link back to the lesson or the list.
     children: Html,
 }
 
-/// Questions of one kind, one after the other.
+/// Renders the question for `seed` and records the answer. The next question uses the next seed.
 #[component]
 fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
-    let (actions, kind, seed) = (use_actions(), *kind, *seed);
+    let actions = use_actions();
+    let kind = *kind;
+    let seed = *seed;
     let posed = use_memo(seed, |seed| pose(kind, *seed).map(Rc::new));
-    // The seed of the question that was answered last, and whether that answer has counted.
-    let answered = use_state(|| None);
-    let (score, repeated) = (learner::record().score(kind), *answered == Some((seed, false)));
-    let on_answer = Callback::from(move |right| {
-        answered.set(Some((seed, learner::update(|record| record.answer(kind, seed, right)))))
+    // The seed of the last answered question, and whether the answer counted towards the score. Repeats do not.
+    let last_answer = use_state(|| None);
+    let score = learner::record().score(kind);
+    let is_repeat = *last_answer == Some((seed, false));
+    let on_answer = Callback::from(move |is_correct| {
+        let was_counted = learner::update(|record| record.answer(kind, seed, is_correct));
+        last_answer.set(Some((seed, was_counted)));
     });
     let on_next = Callback::from(move |()| actions.open_practice(kind, Some(seed.wrapping_add(1))));
     let href = address::public(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
@@ -108,7 +115,7 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
             </p>
             if let Some(posed) = (*posed).clone() {
                 <Exercise key={seed} {posed} next={words::NEXT} {on_answer} {on_next} />
-                if repeated {
+                if is_repeat {
                     <p class="soft">{ record::words::ANSWERED_BEFORE }</p>
                 }
             } else {
@@ -122,57 +129,65 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExerciseProps {
     pub posed: Rc<Posed>,
-    /// The label of the button that goes on.
+    /// The label of the button that continues after the answer.
     pub next: &'static str,
-    /// Gets whether the answer is right.
+    /// Called with whether the answer is correct.
     pub on_answer: Callback<bool>,
     pub on_next: Callback<()>,
 }
 
-/// One question, before and after it is answered.
+/// Renders a question with its choices and, once it is answered, the verdict and explanation.
 #[component]
 pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProps) -> Html {
-    let (actions, question) = (use_actions(), &posed.question);
-    let (chosen, answered) = (use_state(Vec::<usize>::new), use_state(|| false));
-    let (heading, outcome) = (use_node_ref(), use_node_ref());
-    let said = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
-    use_effect_with(said, {
+    let actions = use_actions();
+    let question = &posed.question;
+    let chosen = use_state(Vec::<usize>::new);
+    let answered = use_state(|| false);
+    let heading = use_node_ref();
+    let outcome = use_node_ref();
+    let announcement = answered.then(|| format!("{} {}", words::verdict(question, &chosen), question.why));
+    use_effect_with(announcement, {
         let actions = actions.clone();
-        move |said| actions.update(|state| state.practice_verdict.clone_from(said))
+        move |announcement| actions.update(|state| state.practice_verdict.clone_from(announcement))
     });
-    // The focus leads the keyboard, and the window of a phone, to what is new.
-    use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |new| {
+    // Move the focus to the new content, which also scrolls it into view on a phone.
+    use_effect_with(if *answered { outcome.clone() } else { heading.clone() }, |target| {
         if dom::may_take_focus() {
-            dom::focus(new.cast());
+            dom::focus(target.cast());
         }
     });
-    let hand_in = {
+    let submit = {
         let (posed, answered, on_answer) = (posed.clone(), answered.setter(), on_answer.clone());
         Callback::from(move |chosen: Vec<usize>| {
             answered.set(true);
             on_answer.emit(chosen == posed.question.answer);
         })
     };
-    let choice = |(number, text): (usize, &String)| {
-        let (selected, right) = (chosen.contains(&number), *answered && question.answer.contains(&number));
+    let choice = |(index, text): (usize, &String)| {
+        let selected = chosen.contains(&index);
+        let show_as_correct = *answered && question.answer.contains(&index);
+        // The selection that results from clicking this choice.
         let toggled: Vec<usize> =
-            (0..question.choices.len()).filter(|choice| chosen.contains(choice) != (*choice == number)).collect();
-        let (chosen, hand_in, several) = (chosen.setter(), hand_in.clone(), question.several);
+            (0..question.choices.len()).filter(|choice| chosen.contains(choice) != (*choice == index)).collect();
+        let chosen = chosen.setter();
+        let submit = submit.clone();
+        let is_multi_select = question.several;
         let onclick = move |_| {
             chosen.set(toggled.clone());
-            if !several {
-                hand_in.emit(toggled.clone());
+            if !is_multi_select {
+                submit.emit(toggled.clone());
             }
         };
-        let (mark, label) = match (*answered && selected, right) {
+        let (mark, label) = match (*answered && selected, show_as_correct) {
             (true, true) => (Some("right"), None),
             (true, false) => (Some("mistaken"), Some(YOUR_ANSWER)),
-            (false, true) => (Some("missed"), Some(if several { MISSED } else { RIGHT_ANSWER })),
+            (false, true) => (Some("missed"), Some(if is_multi_select { MISSED } else { RIGHT_ANSWER })),
             (false, false) => (None, None),
         };
         html! {
             <li>
-                <button type="button" class={classes!("card", mark)} aria-pressed={selected.to_string()} disabled={*answered} {onclick}>
+                <button type="button" class={classes!("card", mark)} aria-pressed={selected.to_string()}
+                    disabled={*answered} {onclick}>
                     { text }
                     if let Some(label) = label {
                         <small>{ label }</small>
@@ -182,7 +197,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
         }
     };
     let watch = actions.on_with(posed.clone(), |actions, posed| actions.watch_question(&posed.question));
-    let check = actions.on_with((hand_in.clone(), (*chosen).clone()), |_, (hand_in, chosen)| hand_in.emit(chosen));
+    let check = actions.on_with((submit.clone(), (*chosen).clone()), |_, (submit, chosen)| submit.emit(chosen));
     html! {
         <>
             <h1 ref={heading} tabindex="-1">{ &question.ask }</h1>
@@ -197,7 +212,7 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
                         { for question.choices.iter().enumerate().map(choice) }
                     </ul>
                     if *answered {
-                        // With a name of its own, the focus does not read the verdict a second time.
+                        // The label keeps screen readers from reading the verdict again on focus.
                         <div class="outcome" role="group" aria-label={words::OUTCOME} ref={outcome} tabindex="-1">
                             { verdict(question, &chosen) }
                             <p class="onward">
@@ -209,10 +224,12 @@ pub fn Exercise(ExerciseProps { posed, next, on_answer, on_next }: &ExerciseProp
                                     <Link class="link" to={Page::position(position.to_string())}>{ EDIT_STATE }</Link>
                                 }
                             </p>
-                            { for question.explanation.iter().map(rule) }
+                            { for question.explanation.iter().map(applied_rules) }
                         </div>
                     } else if question.several {
-                        <p class="onward"><button type="button" class="button" onclick={check}>{ words::CHECK }</button></p>
+                        <p class="onward">
+                            <button type="button" class="button" onclick={check}>{ words::CHECK }</button>
+                        </p>
                     }
                 </div>
             </div>
@@ -232,8 +249,8 @@ fn verdict(question: &Question, chosen: &[usize]) -> Html {
     }
 }
 
-/// Returns the lines of pseudocode that the handler took, each with the values that decided.
-fn rule(explanation: &Explanation) -> Html {
+/// Renders the lines of pseudocode that the handler executed, each with the values that determined its outcome.
+fn applied_rules(explanation: &Explanation) -> Html {
     html! {
         if !explanation.reasons.is_empty() {
             <section class="applied">
@@ -248,17 +265,17 @@ fn rule(explanation: &Explanation) -> Html {
     }
 }
 
-/// Returns what a question shows.
+/// Renders the table of facts that a question is about.
 pub fn table(Table { counts, columns, rows }: &Table) -> Html {
     let row = |row: &Row| {
         let mut cells = Vec::new();
-        let mut next = 0;
-        for own in &row.cells {
-            cells.extend((next..own.column).map(|_| html! { <td></td> }));
-            cells.push(cell(own));
-            next = own.column + own.span;
+        let mut next_column = 0;
+        for cell in &row.cells {
+            cells.extend((next_column..cell.column).map(|_| html! { <td></td> }));
+            cells.push(table_cell(cell));
+            next_column = cell.column + cell.span;
         }
-        cells.extend((next..columns.len()).map(|_| html! { <td></td> }));
+        cells.extend((next_column..columns.len()).map(|_| html! { <td></td> }));
         html! {
             <tr>
                 <th scope="row">
@@ -271,12 +288,12 @@ pub fn table(Table { counts, columns, rows }: &Table) -> Html {
             </tr>
         }
     };
-    let timed = columns.iter().all(String::is_empty);
+    let is_timeline = columns.iter().all(String::is_empty);
     html! {
-        <table class={classes!("given", timed.then_some("timed"))}>
+        <table class={classes!("given", is_timeline.then_some("timed"))}>
             <thead>
                 <tr>
-                    if timed {
+                    if is_timeline {
                         <td></td>
                         <th scope="col" colspan={columns.len().to_string()}>{ *counts }</th>
                     } else {
@@ -295,7 +312,7 @@ pub fn table(Table { counts, columns, rows }: &Table) -> Html {
 /// The number of colours for cells.
 const COLOURS: u64 = 5;
 
-fn cell(Cell { column, span, text, note, colour }: &Cell) -> Html {
+fn table_cell(Cell { column, span, text, note, colour }: &Cell) -> Html {
     let colour = format!("own-{}", colour.map_or(COLOURS, |colour| colour % COLOURS));
     html! {
         <td colspan={span.to_string()}>

@@ -1,5 +1,5 @@
-//! The figure that takes the place of the stage or the diagram on paper. A canvas is painted for the screen's size and
-//! colours, and never in a frame that has not been in view.
+//! Replaces the view of the simulation with an SVG figure during printing. The canvas cannot be printed: it is drawn
+//! for the screen's size and colours, and stays blank in an iframe that has never been scrolled into view.
 
 use crate::actions::use_actions;
 use crate::{address, print};
@@ -11,44 +11,47 @@ use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct PrintedProps {
-    /// Returns the figure for the present moment.
+    /// Describes the figure to draw. Called when printing starts.
     pub request: Callback<(), Request>,
 }
 
-/// Returns the rows for paper, or in a frame the best figure of its run. The title is the page's headline.
+/// Renders the print version of the nodes' rows or, in an embed, the figure that best suits the run. The figure has no
+/// title, because the page's headline is printed above it.
 pub fn rows() -> Html {
     let request = Callback::from(|()| Request { title: Some(String::new()), ..Request::default() });
     html! { <Printed {request} /> }
 }
 
-/// The place of the figure. It is empty unless the page is being printed.
+/// Renders the figure's container, which is empty except during printing.
 #[component]
 pub fn Printed(PrintedProps { request }: &PrintedProps) -> Html {
-    let (actions, place) = (use_actions(), use_node_ref());
+    let actions = use_actions();
+    let container = use_node_ref();
     let playback = actions.playback.clone();
-    let latest = use_mut_ref(|| request.clone());
-    latest.replace(request.clone());
-    use_effect_with(place.clone(), move |place| {
-        let listeners = place.cast::<Element>().map(|place| {
-            let filled = place.clone();
+    let latest_request = use_mut_ref(|| request.clone());
+    latest_request.replace(request.clone());
+    use_effect_with(container.clone(), move |container| {
+        let listeners = container.cast::<Element>().map(|container| {
+            let target = container.clone();
             // The browser prints as soon as the listeners have returned, so this cannot wait for a render.
-            let before = EventListener::new(&window(), "beforeprint", move |_| {
-                let request = latest.borrow().emit(());
-                let is_run = actions.state().activity().is_none() && request.kind.is_none();
+            let before_print = EventListener::new(&window(), "beforeprint", move |_| {
+                let request = latest_request.borrow().emit(());
+                let may_choose_figure = actions.state().activity().is_none() && request.kind.is_none();
                 let svg = playback.query(|player| {
-                    if is_run && address::embedded() {
+                    if may_choose_figure && address::embedded() {
                         print::best_figure(player, request.title)
                     } else {
                         print::figure(player, request)
                     }
                 });
-                filled.set_inner_html(&svg.unwrap_or_default());
-                // The headline has to be of the same moment.
+                target.set_inner_html(&svg.unwrap_or_default());
+                // Update the headline, so that it describes the same moment as the figure.
                 playback.publish();
             });
-            (before, EventListener::new(&window(), "afterprint", move |_| place.set_inner_html("")))
+            let after_print = EventListener::new(&window(), "afterprint", move |_| container.set_inner_html(""));
+            (before_print, after_print)
         });
         move || drop(listeners)
     });
-    html! { <div class="printed" ref={place}></div> }
+    html! { <div class="printed" ref={container}></div> }
 }

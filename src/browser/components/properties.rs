@@ -1,15 +1,16 @@
-//! The properties with their status, and the broken assumptions. Each violation leads to its event.
+//! The panel that shows whether each safety and liveness property holds, and which of the protocol's assumptions the
+//! run has broken. Each violation links to the event that caused it.
 
 use crate::playback::Playback;
-use consensus_presentation::details::properties::{BrokenAssumption, Properties as Model, PropertyLine};
+use consensus_presentation::details::properties::{BrokenAssumption, Properties as PropertiesView, PropertyLine};
 use consensus_presentation::details::words;
 use consensus_presentation::network::{self, Timing};
 use consensus_presentation::{english, workbench};
 use yew::prelude::*;
 
-/// Returns the list.
-pub fn list(playback: &Playback, properties: &Model) -> Html {
-    let jump = |name: &str, event: u32| {
+/// Renders the properties, followed by the broken assumptions.
+pub fn list(playback: &Playback, properties: &PropertiesView) -> Html {
+    let jump_button = |name: &str, event: u32| {
         let playback = playback.clone();
         // Events are numbered from 0: the effect of event 5 is visible after 6 events.
         html! {
@@ -18,8 +19,8 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
         }
     };
     let problem = playback.read(|session, _| session.scenario().protocol.problem);
-    let line = |line: &PropertyLine| {
-        let (class, mark) = match line.status {
+    let property_item = |line: &PropertyLine| {
+        let (class, symbol) = match line.status {
             "holds" => ("holds", "✓"),
             "violated" => ("violated", "✕"),
             "pending" => ("pending", "…"),
@@ -27,30 +28,35 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             "not promised" if line.event.is_some() => ("open", "✕"),
             _ => ("open", "–"),
         };
-        let (says, source) = line.source.rsplit_once(". ").unwrap_or((line.source.trim_end_matches('.'), ""));
-        let why = if line.status == "holds" { None } else { line.why.as_ref() };
+        // `source` is the property's statement, optionally followed by a citation as its last sentence.
+        let (statement, citation) = line.source.rsplit_once(". ").unwrap_or((line.source.trim_end_matches('.'), ""));
+        let reason = if line.status == "holds" { None } else { line.why.as_ref() };
         html! {
             <li {class}>
-                <span class="mark" aria-hidden="true">{ mark }</span>
+                <span class="mark" aria-hidden="true">{ symbol }</span>
                 <span>{ words::guarantee(line.name) }</span>
                 <em>{ words::internal::status(line, problem) }</em>
                 if let Some(event) = line.event {
-                    { jump(line.name, event) }
+                    { jump_button(line.name, event) }
                 }
-                <p>{ says }{ "." }<small>{ source }</small></p>
-                if let Some(why) = why {
-                    <p><b>{ english::upper(why) }</b></p>
+                <p>{ statement }{ "." }<small>{ citation }</small></p>
+                if let Some(reason) = reason {
+                    <p><b>{ english::upper(reason) }</b></p>
                 }
             </li>
         }
     };
-    let broken = |broken: &BrokenAssumption| {
+    let assumption_item = |broken: &BrokenAssumption| {
         html! {
             <li>
                 <span class="mark" aria-hidden="true">{ "✕ " }</span>
                 <b>{ english::upper(broken.breach) }{ "." }</b>
                 <p>{ words::ASSUMED }{ broken.sentence }</p>
-                <p>{ english::upper(&words::broken_by(&broken.by, broken.at)) }{ " " }{ jump(broken.sentence, broken.event) }</p>
+                <p>
+                    { english::upper(&words::broken_by(&broken.by, broken.at)) }
+                    { " " }
+                    { jump_button(broken.sentence, broken.event) }
+                </p>
             </li>
         }
     };
@@ -69,12 +75,12 @@ pub fn list(playback: &Playback, properties: &Model) -> Html {
             if let Some(outside) = &properties.outside {
                 <p><b>{ outside }</b></p>
             }
-            <ul class="properties">{ for properties.lines.iter().map(line) }</ul>
+            <ul class="properties">{ for properties.lines.iter().map(property_item) }</ul>
             <h3>{ words::ASSUMPTIONS }</h3>
             if properties.broken.is_empty() && !matches!(timing, Timing::Ended { .. }) {
                 <p class="soft">{ none_broken }</p>
             }
-            <ul class="ledger">{ for properties.broken.iter().map(broken) }</ul>
+            <ul class="ledger">{ for properties.broken.iter().map(assumption_item) }</ul>
         </>
     }
 }

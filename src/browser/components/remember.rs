@@ -1,4 +1,4 @@
-//! What to remember: at the end of a lesson, and in a printable summary.
+//! Renders the key takeaways of lessons, both at the end of a lesson and as a printable summary of the course.
 
 use super::glossary::Explained;
 use super::lessons::core_path;
@@ -9,13 +9,20 @@ use consensus_presentation::learning::words::{self, internal as path_words};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the terms of a lesson, each with its statement and its source. `marked`: whether other terms lead to the glossary.
-pub fn takeaways(lesson: &Lesson, lang: Option<String>, marked: bool) -> Html {
+/// Renders a lesson's takeaways, each with its term, statement and source. With `link_glossary`, other terms in a
+/// statement link to the glossary.
+pub fn takeaways(lesson: &Lesson, lang: Option<String>, link_glossary: bool) -> Html {
     let takeaway = |Takeaway { term, statement, source }: &Takeaway| {
         html! {
             <div>
                 <dt>{ term }</dt>
-                <dd>if marked { <Explained text={statement.clone()} before={term.clone()} /> } else { { statement } }</dd>
+                <dd>
+                    if link_glossary {
+                        <Explained text={statement.clone()} before={term.clone()} />
+                    } else {
+                        { statement }
+                    }
+                </dd>
                 <dd class="source" lang="en">{ words::READ_ON }{ source }</dd>
             </div>
         }
@@ -23,7 +30,8 @@ pub fn takeaways(lesson: &Lesson, lang: Option<String>, marked: bool) -> Html {
     html! { <dl class="takeaways" {lang}>{ for lesson.remember.iter().map(takeaway) }</dl> }
 }
 
-/// Returns the summary. That of the shipped course opens on the core path, which prints on one A4 page.
+/// Renders the summary page. For the built-in course, it initially shows only the core lessons, which fit on one A4
+/// page.
 pub fn page(course: &Course) -> Html {
     let lesson = |(number, lesson): (usize, &Rc<Lesson>)| {
         html! {
@@ -34,17 +42,19 @@ pub fn page(course: &Course) -> Html {
         }
     };
     let print = |_| _ = gloo::utils::window().print();
-    let long = html! { <div class="sheet">{ for (1..).zip(course.all_lessons()).map(lesson) }</div> };
+    let full_summary = html! { <div class="sheet">{ for (1..).zip(course.all_lessons()).map(lesson) }</div> };
     html! {
         <div class="remember">
             <h1>{ words::REMEMBER }</h1>
             <p class="lead">{ &course.title }<span class="of-one-page">{ path_words::ONE_PAGE }</span></p>
             <div class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></div>
             if courses::is_own() {
-                { long }
+                { full_summary }
             } else {
-                <details><summary>{ path_words::LONG_SUMMARY }</summary>{ long }</details>
-                <div class="sheet one-page">{ for core_path(course).iter().map(|lesson| takeaways(lesson, None, false)) }</div>
+                <details><summary>{ path_words::LONG_SUMMARY }</summary>{ full_summary }</details>
+                <div class="sheet one-page">
+                    { for core_path(course).iter().map(|lesson| takeaways(lesson, None, false)) }
+                </div>
             }
         </div>
     }

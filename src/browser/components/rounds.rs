@@ -1,16 +1,16 @@
-//! The rounds in which Ben-Or's protocol decides, over many seeds, as a table with bars.
+//! A histogram of the round in which Ben-Or's protocol decides, over runs with many seeds.
 
 use crate::checker::Rounds;
 use consensus_presentation::check::words;
 use yew::prelude::*;
 
-/// Returns the table: a row for each round, and one for undecided runs.
+/// Renders the table: a row for each round, and one for undecided runs.
 pub fn table(rounds: &Rounds) -> Html {
     let counts = rounds.decided.iter().chain([&rounds.undecided]).flatten();
-    let most = counts.copied().max().unwrap_or(0).max(1);
+    let max_count = counts.copied().max().unwrap_or(0).max(1);
     let row = |name: String, counts: &[u32; 2]| {
         let cell = |count: &u32| {
-            html! { <td>{ bar(f64::from(*count) / f64::from(most)) }<span>{ *count }</span></td> }
+            html! { <td>{ bar(f64::from(*count) / f64::from(max_count)) }<span>{ *count }</span></td> }
         };
         html! { <tr><th scope="row">{ name }</th>{ for counts.iter().map(cell) }</tr> }
     };
@@ -30,11 +30,11 @@ pub fn table(rounds: &Rounds) -> Html {
     }
 }
 
-/// Returns a bar. `part`: its length, from 0 to 1.
-fn bar(part: f64) -> Html {
+/// Draws a bar that fills `fraction` (0 to 1) of the available width.
+fn bar(fraction: f64) -> Html {
     html! {
         <svg class="bar" viewBox="0 0 1 1" preserveAspectRatio="none" aria-hidden="true">
-            <rect width={part.to_string()} height="1" />
+            <rect width={fraction.to_string()} height="1" />
         </svg>
     }
 }

@@ -1,4 +1,4 @@
-//! The scenarios that come with the playground, and a file of one's own.
+//! The page that lists the built-in scenarios and lets the user open a scenario file.
 
 use super::file::OpenFile;
 use super::filter;
@@ -22,98 +22,100 @@ pub struct ScenariosProps {
     pub filter: Filter,
 }
 
-/// The page. With a filter, it lists all scenarios that pass.
+/// Renders the featured scenarios with thumbnails or, if a filter is set, a list of all that match.
 #[component]
 pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
     let actions = use_actions();
-    let all = use_state_eq(|| false);
-    let toggle = actions.on_with(all.clone(), |_, all| all.set(!*all));
+    let show_all = use_state_eq(|| false);
+    let toggle = actions.on_with(show_all.clone(), |_, show_all| show_all.set(!*show_all));
     let open = actions.handler(|actions, text: String| actions.report(actions.open_run_file(&text)));
     let count = library::all().count() + library::BUGS.len();
-    let narrowed = *filter != Filter::default();
-    let listed = use_memo((filter.clone(), *all || narrowed), |(filter, lists)| {
-        if !lists {
+    let is_filtered = *filter != Filter::default();
+    let listed = use_memo((filter.clone(), *show_all || is_filtered), |(filter, shows_list)| {
+        if !shows_list {
             return Vec::new();
         }
-        let every =
+        let scenarios =
             library::all().chain(library::BUGS).filter_map(|shipped| Some((shipped.stem, shipped.scenario().ok()?)));
-        every.filter(|(stem, scenario)| filter.passes(scenario, || topics::of_scenario(stem, scenario))).collect()
+        scenarios.filter(|(stem, scenario)| filter.passes(scenario, || topics::of_scenario(stem, scenario))).collect()
     });
     html! {
         <section class="scenarios" aria-labelledby="scenarios-title">
             <div class="head">
                 <h1 id="scenarios-title">{ words::TITLE }</h1>
-                <OpenFile label={words::OPEN_FILE} accept=".json,.txt,application/json" most={bounds::FILE_BYTES} {open} />
-                if !narrowed {
-                    <button type="button" class="link" id="all-scenarios" aria-pressed={all.to_string()} onclick={toggle}>
+                <OpenFile label={words::OPEN_FILE} accept=".json,.txt,application/json" most={bounds::FILE_BYTES}
+                    {open} />
+                if !is_filtered {
+                    <button type="button" class="link" id="all-scenarios" aria-pressed={show_all.to_string()}
+                        onclick={toggle}>
                         { words::all(count) }
                     </button>
                 }
             </div>
             <p class="lead">{ words::NOTE }</p>
             { filter::menus(&actions, filter, Page::Scenarios, [listed.len(), count]) }
-            if narrowed && listed.is_empty() {
+            if is_filtered && listed.is_empty() {
                 <p>{ topics::words::NO_SCENARIO }</p>
-            } else if *all || narrowed {
+            } else if *show_all || is_filtered {
                 { by_protocol(&actions, &listed) }
             } else {
-                <Groups />
+                <FeaturedGroups />
             }
         </section>
     }
 }
 
-/// The time for the computation of pictures in each frame, ms, and the number of events between two looks at the clock.
+/// The time spent on computing thumbnails in each frame.
 const SLICE_MS: f64 = 6.0;
-const EVENTS: u32 = 50;
+/// The number of events to simulate between checks of the elapsed time.
+const EVENTS_PER_BATCH: u32 = 50;
 
-/// A scenario with a picture.
+/// A featured scenario.
 struct Entry {
+    /// The name of the scenario's file, without the extension.
     stem: &'static str,
     scenario: Scenario,
-    /// The moment that the picture shows, µs.
-    at: u64,
+    /// The simulated time that the thumbnail shows.
+    time_us: u64,
 }
 
-/// Computes the pictures of these scenarios, some in each frame.
+/// Computes the thumbnails over several frames, and returns those that are ready.
 #[hook]
 fn use_pictures(entries: &[Entry]) -> Vec<Option<Rc<Picture>>> {
     let done = use_state(Vec::new);
-    let scenarios = || entries.iter().map(|entry| (entry.scenario.clone(), entry.at)).collect();
+    let scenarios = || entries.iter().map(|entry| (entry.scenario.clone(), entry.time_us)).collect();
     let pictures = use_mut_ref(|| Pictures::new(scenarios()));
-    dom::use_slices(
-        SLICE_MS,
-        {
-            let pictures = pictures.clone();
-            move || pictures.borrow_mut().advance(EVENTS)
-        },
-        {
-            let done = done.clone();
-            move || {
-                let pictures = pictures.borrow();
-                if pictures.done.len() > done.len() {
-                    done.set(pictures.done.clone());
-                }
+    let advance = {
+        let pictures = pictures.clone();
+        move || pictures.borrow_mut().advance(EVENTS_PER_BATCH)
+    };
+    let publish = {
+        let done = done.clone();
+        move || {
+            let pictures = pictures.borrow();
+            if pictures.done.len() > done.len() {
+                done.set(pictures.done.clone());
             }
-        },
-    );
+        }
+    };
+    dom::use_slices(SLICE_MS, advance, publish);
     (*done).clone()
 }
 
-/// The scenarios in groups, each with a picture.
+/// Renders the featured scenarios by group, each with a thumbnail.
 #[component]
-fn Groups() -> Html {
+fn FeaturedGroups() -> Html {
     let actions = use_actions();
     let entries = use_memo((), |()| {
-        let read = |(stem, ms): &(&'static str, u64)| {
-            Some(Entry { stem, scenario: library::find(stem)?.scenario().ok()?, at: ms * 1000 })
+        let load_entry = |(stem, ms): &(&'static str, u64)| {
+            Some(Entry { stem, scenario: library::find(stem)?.scenario().ok()?, time_us: ms * 1000 })
         };
-        GROUPS.iter().flat_map(|group| group.pictures).filter_map(read).collect::<Vec<_>>()
+        GROUPS.iter().flat_map(|group| group.pictures).filter_map(load_entry).collect::<Vec<_>>()
     });
     let pictures = use_pictures(&entries);
-    let item = |(place, Entry { stem, scenario, .. }): (usize, &Entry)| {
+    let item = |(index, Entry { stem, scenario, .. }): (usize, &Entry)| {
         let onclick = actions.on_with(scenario.clone(), Actions::try_start);
-        let picture = pictures.get(place).cloned().flatten();
+        let picture = pictures.get(index).cloned().flatten();
         html! {
             <li key={*stem}>
                 <button type="button" data-scenario={*stem} {onclick}>
@@ -127,36 +129,39 @@ fn Groups() -> Html {
         }
     };
     let group = |group: &library::Group| {
-        let own = |(_, entry): &(usize, &Entry)| group.pictures.iter().any(|(stem, _)| *stem == entry.stem);
+        let is_in_group = |(_, entry): &(usize, &Entry)| group.pictures.iter().any(|(stem, _)| *stem == entry.stem);
         html! {
             <section class="group" aria-label={group.title}>
                 <h2>{ group.title }</h2>
-                <ul>{ for entries.iter().enumerate().filter(own).map(item) }</ul>
+                <ul>{ for entries.iter().enumerate().filter(is_in_group).map(item) }</ul>
             </section>
         }
     };
     html! { <>{ for GROUPS.iter().map(group) }</> }
 }
 
-/// Returns scenarios, by protocol.
+/// Renders a section for each protocol, in which the scenarios of its deliberately broken variants come last.
 fn by_protocol(actions: &Actions, scenarios: &[(&'static str, Scenario)]) -> Html {
     let item = |(stem, scenario): &(&'static str, Scenario)| {
         let onclick = actions.on_with(scenario.clone(), Actions::try_start);
-        html! { <li key={*stem}><button type="button" data-scenario={*stem} {onclick}>{ &scenario.title }</button></li> }
+        html! {
+            <li key={*stem}><button type="button" data-scenario={*stem} {onclick}>{ &scenario.title }</button></li>
+        }
     };
-    let of = |protocol: &'static str, broken: bool| {
-        let own = scenarios.iter().filter(move |(_, scenario)| scenario.protocol.id == protocol);
-        own.filter(move |(_, scenario)| (scenario.variant != "correct") == broken)
+    let scenarios_of = |protocol: &'static str, broken: bool| {
+        let of_protocol = scenarios.iter().filter(move |(_, scenario)| scenario.protocol.id == protocol);
+        of_protocol.filter(move |(_, scenario)| (scenario.variant != "correct") == broken)
     };
-    let protocols = registry::ALL.iter().filter(|info| scenarios.iter().any(|(_, own)| own.protocol.id == info.id));
+    let protocols =
+        registry::ALL.iter().filter(|info| scenarios.iter().any(|(_, scenario)| scenario.protocol.id == info.id));
     html! {
         for info in protocols {
             <section class="protocol" aria-label={info.title}>
                 <h2 translate="no">{ info.title }</h2>
-                <ul>{ for of(info.id, false).map(item) }</ul>
-                if of(info.id, true).next().is_some() {
+                <ul>{ for scenarios_of(info.id, false).map(item) }</ul>
+                if scenarios_of(info.id, true).next().is_some() {
                     <h3>{ words::BROKEN }</h3>
-                    <ul>{ for of(info.id, true).map(item) }</ul>
+                    <ul>{ for scenarios_of(info.id, true).map(item) }</ul>
                 }
             </section>
         }

@@ -1,4 +1,5 @@
-//! The settings of the network, the protocol and the workload. Applying them starts a new run.
+//! The dialog with the settings of the network, the protocol and the workload. It edits a draft of the scenario, and
+//! applying the draft starts a new run.
 
 use super::dialog::Dialog;
 use crate::actions::use_actions;
@@ -17,43 +18,43 @@ pub struct SettingsProps {
     pub scenario: Rc<Scenario>,
 }
 
-/// Applies the text of a field to a scenario. An error is a sentence about the field.
-type Change = Rc<dyn Fn(&mut Scenario, &str) -> Result<(), &'static str>>;
+/// Parses a field's text and stores the value in a scenario. The error is a message for the user.
+type FieldSetter = Rc<dyn Fn(&mut Scenario, &str) -> Result<(), &'static str>>;
 
-fn change(change: impl Fn(&mut Scenario, &str) -> Result<(), &'static str> + 'static) -> Change {
-    Rc::new(change)
+fn field_setter(set: impl Fn(&mut Scenario, &str) -> Result<(), &'static str> + 'static) -> FieldSetter {
+    Rc::new(set)
 }
 
-/// Returns the change of a field that holds a whole number.
-fn whole(set: impl Fn(&mut Scenario, u64) + 'static) -> Change {
-    change(move |scenario, text| {
+/// Returns a setter that parses a non-negative integer.
+fn integer_setter(set: impl Fn(&mut Scenario, u64) + 'static) -> FieldSetter {
+    field_setter(move |scenario, text| {
         set(scenario, text.trim().parse().map_err(|_| words::NOT_A_NUMBER)?);
         Ok(())
     })
 }
 
-/// Returns the change of a field that holds milliseconds.
-fn milliseconds(set: impl Fn(&mut Scenario, u64) + 'static) -> Change {
-    whole(move |scenario, ms| set(scenario, ms.saturating_mul(1000)))
+/// Returns a setter that parses milliseconds and passes microseconds to `set`.
+fn ms_setter(set: impl Fn(&mut Scenario, u64) + 'static) -> FieldSetter {
+    integer_setter(move |scenario, ms| set(scenario, ms.saturating_mul(1000)))
 }
 
 const PPM_PER_PERCENT: f64 = 10_000.0;
 
-fn percent(ppm: u32) -> String {
+fn format_percent(ppm: u32) -> String {
     (f64::from(ppm) / PPM_PER_PERCENT).to_string()
 }
 
-/// Returns the change of a field that holds a percentage.
-fn percentage(set: impl Fn(&mut Scenario, u32) + 'static) -> Change {
-    change(move |scenario, text| {
-        // A number as in a scenario file.
+/// Returns a setter that parses a percentage and passes parts per million to `set`.
+fn percent_setter(set: impl Fn(&mut Scenario, u32) + 'static) -> FieldSetter {
+    field_setter(move |scenario, text| {
+        // Parse as JSON, to accept the same numbers as a scenario file.
         let percent = serde_json::from_str::<f64>(text).ok().filter(|percent| (0.0..=100.0).contains(percent));
         set(scenario, (percent.ok_or(words::NOT_A_SHARE)? * PPM_PER_PERCENT).round() as u32);
         Ok(())
     })
 }
 
-/// The dialog.
+/// Renders the dialog. It cannot be submitted while it shows an error.
 #[component]
 pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     let actions = use_actions();
@@ -64,25 +65,25 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
         move |event: SubmitEvent| {
             event.prevent_default();
             let next = Scenario { title: String::new(), watch: String::new(), ..(*draft).clone() };
-            if let Err(sentence) = actions.start(next) {
-                error.set(Some(words::refusal(&sentence)));
+            if let Err(message) = actions.start(next) {
+                error.set(Some(words::refusal(&message)));
             }
         }
     };
-    let set = {
+    let on_edit = {
         let (draft, error) = (draft.clone(), error.clone());
-        Callback::from(move |(label, change, text): (String, Change, String)| {
+        Callback::from(move |(label, setter, text): (String, FieldSetter, String)| {
             let mut next = (*draft).clone();
-            match change(&mut next, &text) {
+            match setter(&mut next, &text) {
                 Ok(()) => {
                     draft.set(next);
                     error.set(None);
                 }
-                Err(sentence) => error.set(Some(format!("{label}: {sentence}"))),
+                Err(message) => error.set(Some(format!("{label}: {message}"))),
             }
         })
     };
-    let form = Form { draft: &draft, set };
+    let form = Form { draft: &draft, on_edit };
     html! {
         <Dialog title={words::TITLE}>
             <form onsubmit={apply}>
@@ -93,8 +94,8 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
                     { form.workload() }
                 </div>
                 <div class="foot">
-                    if let Some(sentence) = &*error {
-                        <p class="refused" role="alert">{ sentence }</p>
+                    if let Some(message) = &*error {
+                        <p class="refused" role="alert">{ message }</p>
                     }
                     <button type="submit" class="button" disabled={error.is_some()}>{ words::APPLY }</button>
                 </div>
@@ -103,16 +104,17 @@ pub fn Settings(SettingsProps { scenario }: &SettingsProps) -> Html {
     }
 }
 
+/// Renders the form's fields with the values of `draft`.
 struct Form<'a> {
     draft: &'a Scenario,
-    /// Applies a change: the label of the field, the change, and the text of the field.
-    set: Callback<(String, Change, String)>,
+    /// Called with a field's label, setter and new text.
+    on_edit: Callback<(String, FieldSetter, String)>,
 }
 
 impl Form<'_> {
-    fn input(&self, label: &str, value: String, change: Change) -> Html {
+    fn input(&self, label: &str, value: String, setter: FieldSetter) -> Html {
         let name = label.to_owned();
-        let oninput = self.set.reform(move |event: InputEvent| (name.clone(), change.clone(), dom::value(&event)));
+        let oninput = self.on_edit.reform(move |event: InputEvent| (name.clone(), setter.clone(), dom::value(&event)));
         html! {
             <label class="row">
                 <span>{ label }</span>
@@ -121,20 +123,22 @@ impl Form<'_> {
         }
     }
 
-    /// Returns a menu. `choose` gets the place of the option that is chosen.
-    fn choice(
+    /// Renders a drop-down menu. `choose` receives the index of the selected option.
+    fn select(
         &self,
         label: &str,
         names: &[&str],
         chosen: usize,
         choose: impl Fn(&mut Scenario, usize) + 'static,
     ) -> Html {
-        let (name, change) = (label.to_owned(), whole(move |scenario, place| choose(scenario, place as usize)));
-        let onchange = self.set.reform(move |event: Event| (name.clone(), change.clone(), dom::value(&event)));
-        let option = |(place, name): (usize, &&str)| {
-            // A browser ignores the attribute of an option that a person has chosen before, so a changed option is a new one.
-            let selected = place == chosen;
-            html! { <option key={format!("{place}{selected}")} value={place.to_string()} {selected}>{ *name }</option> }
+        let name = label.to_owned();
+        let setter = integer_setter(move |scenario, index| choose(scenario, index as usize));
+        let onchange = self.on_edit.reform(move |event: Event| (name.clone(), setter.clone(), dom::value(&event)));
+        let option = |(index, name): (usize, &&str)| {
+            // Browsers ignore the `selected` attribute once the user has picked the option. Including it in the key
+            // makes Yew recreate the element.
+            let selected = index == chosen;
+            html! { <option key={format!("{index}{selected}")} value={index.to_string()} {selected}>{ *name }</option> }
         };
         html! {
             <label class="row">
@@ -147,81 +151,89 @@ impl Form<'_> {
     fn network(&self) -> Html {
         let network = self.draft.network;
         let ms = |us: u64| (us / 1000).to_string();
-        let partial = network.model == Model::PartiallySynchronous;
+        let is_partially_synchronous = network.model == Model::PartiallySynchronous;
         const SCHEDULERS: [Scheduler; 3] = [Scheduler::Random, Scheduler::Manual, Scheduler::Adversary];
-        let chosen = SCHEDULERS.iter().position(|own| *own == network.scheduler).unwrap_or(0);
+        let chosen = SCHEDULERS.iter().position(|candidate| *candidate == network.scheduler).unwrap_or(0);
         // The adversary is listed only while it is chosen.
         let schedulers = &[words::RANDOM, words::MANUAL, words::ADVERSARY][..=chosen.max(1)];
-        let scheduler = |next: &mut Scenario, place: usize| {
-            next.network.scheduler = SCHEDULERS[place];
-            // Links can only keep an order that no person changes.
+        let set_scheduler = |next: &mut Scenario, index: usize| {
+            next.network.scheduler = SCHEDULERS[index];
+            // With manual delivery the user picks the order, so links cannot guarantee one.
             if next.network.scheduler == Scheduler::Manual {
                 next.network.links = Links::AnyOrder;
                 setup::set_late_messages(next, None);
             }
         };
-        let links = |next: &mut Scenario, place: usize| next.network.links = [Links::AnyOrder, Links::InOrder][place];
-        let drift = whole(|next, ppm| next.network.drift_ppm = ppm.try_into().unwrap_or(u32::MAX));
+        let set_links =
+            |next: &mut Scenario, index: usize| next.network.links = [Links::AnyOrder, Links::InOrder][index];
+        let set_drift = integer_setter(|next, ppm| next.network.drift_ppm = ppm.try_into().unwrap_or(u32::MAX));
+        let set_delta = ms_setter(|next, us| next.network.delta_us = us);
+        let set_min_delay = ms_setter(|next, us| next.network.min_us = us);
+        let set_gst = ms_setter(|next, us| next.network.gst_us = us);
+        let set_loss = percent_setter(|next, ppm| next.network.loss_ppm = ppm);
+        let set_duplication = percent_setter(|next, ppm| next.network.duplication_ppm = ppm);
+        let loss_label = if is_partially_synchronous { words::LOSS_GST } else { words::LOSS };
+        let links_index = usize::from(network.links == Links::InOrder);
         html! {
             <fieldset>
                 <legend>{ words::NETWORK }</legend>
                 if network.model != Model::Asynchronous {
-                    { self.input(words::DELTA, ms(network.delta_us), milliseconds(|next, us| next.network.delta_us = us)) }
+                    { self.input(words::DELTA, ms(network.delta_us), set_delta) }
                 }
-                { self.input(words::MIN, ms(network.min_us), milliseconds(|next, us| next.network.min_us = us)) }
+                { self.input(words::MIN, ms(network.min_us), set_min_delay) }
                 if network.model != Model::Synchronous && network.scheduler == Scheduler::Random {
                     { self.late_messages() }
                 }
-                if partial {
+                if is_partially_synchronous {
                     if LateMessages::of(self.draft).is_none() || network.gst_us > 0 {
                         <div class="setting">
-                            { self.input(words::GST, ms(network.gst_us), milliseconds(|next, us| next.network.gst_us = us)) }
+                            { self.input(words::GST, ms(network.gst_us), set_gst) }
                             <p class="soft">{ words::GST_NOTE }</p>
                         </div>
                     }
-                    { self.input(words::DRIFT, network.drift_ppm.to_string(), drift) }
+                    { self.input(words::DRIFT, network.drift_ppm.to_string(), set_drift) }
                 }
                 if network.model != Model::Synchronous {
-                    { self.input(if partial { words::LOSS_GST } else { words::LOSS }, percent(network.loss_ppm),
-                        percentage(|next, ppm| next.network.loss_ppm = ppm)) }
-                    { self.input(words::DUPLICATION, percent(network.duplication_ppm),
-                        percentage(|next, ppm| next.network.duplication_ppm = ppm)) }
-                    { self.choice(words::SCHEDULER, schedulers, chosen, scheduler) }
+                    { self.input(loss_label, format_percent(network.loss_ppm), set_loss) }
+                    { self.input(words::DUPLICATION, format_percent(network.duplication_ppm), set_duplication) }
+                    { self.select(words::SCHEDULER, schedulers, chosen, set_scheduler) }
                 }
-                { self.choice(words::LINKS, &[words::ANY_ORDER, words::IN_ORDER], (network.links == Links::InOrder).into(), links) }
+                { self.select(words::LINKS, &[words::ANY_ORDER, words::IN_ORDER], links_index, set_links) }
             </fieldset>
         }
     }
 
-    /// Returns the fields of the steps that make messages late.
+    /// Renders the fields that control when and by how much messages are late.
     fn late_messages(&self) -> Html {
         let late = LateMessages::of(self.draft);
-        let switch = |next: &mut Scenario, place| {
-            setup::set_late_messages(next, if place == 1 { LateMessages::usual(next) } else { None })
+        let set_enabled = |next: &mut Scenario, index| {
+            setup::set_late_messages(next, if index == 1 { LateMessages::usual(next) } else { None })
         };
         let edit = |next: &mut Scenario, edit: &dyn Fn(&mut LateMessages)| {
             let mut late = LateMessages::of(next);
-            late.iter_mut().for_each(edit);
+            if let Some(late) = &mut late {
+                edit(late);
+            }
             setup::set_late_messages(next, late);
         };
-        let time = |label, us: u64, set: fn(&mut LateMessages, u64)| {
-            self.input(label, (us / 1000).to_string(), milliseconds(move |next, us| edit(next, &|late| set(late, us))))
+        let time_input = |label, us: u64, set: fn(&mut LateMessages, u64)| {
+            self.input(label, (us / 1000).to_string(), ms_setter(move |next, us| edit(next, &|late| set(late, us))))
         };
-        let share = percentage(move |next, ppm| edit(next, &|late| late.lateness.share_ppm = ppm));
+        let set_share = percent_setter(move |next, ppm| edit(next, &|late| late.lateness.share_ppm = ppm));
         html! {
             <>
-                { self.choice(words::LATE, &words::LATE_CHOICES, late.is_some().into(), switch) }
+                { self.select(words::LATE, &words::LATE_CHOICES, late.is_some().into(), set_enabled) }
                 if let Some(LateMessages { from_us, for_us, lateness }) = late {
                     if let (Some(for_us), Model::PartiallySynchronous) = (for_us, self.draft.network.model) {
-                        { time(words::UNSTABLE_FROM, from_us, |late, us| late.from_us = us) }
+                        { time_input(words::UNSTABLE_FROM, from_us, |late, us| late.from_us = us) }
                         <div class="setting">
-                            { time(words::UNSTABLE_FOR, for_us, |late, us| late.for_us = Some(us)) }
+                            { time_input(words::UNSTABLE_FOR, for_us, |late, us| late.for_us = Some(us)) }
                             <p class="soft">{ words::UNSTABLE_NOTE }</p>
                         </div>
                     }
-                    { self.input(words::LATE_SHARE, percent(lateness.share_ppm), share) }
-                    { time(words::LATE_MIN, lateness.min_us, |late, us| late.lateness.min_us = us) }
-                    { time(words::LATE_MAX, lateness.max_us, |late, us| late.lateness.max_us = us) }
+                    { self.input(words::LATE_SHARE, format_percent(lateness.share_ppm), set_share) }
+                    { time_input(words::LATE_MIN, lateness.min_us, |late, us| late.lateness.min_us = us) }
+                    { time_input(words::LATE_MAX, lateness.max_us, |late, us| late.lateness.max_us = us) }
                 }
             </>
         }
@@ -238,7 +250,7 @@ impl Form<'_> {
             <fieldset>
                 <legend>{ words::PROTOCOL }</legend>
                 if !info.variants.is_empty() {
-                    { self.choice(words::VARIANT, &names, chosen, move |next, place| next.variant = ids[place]) }
+                    { self.select(words::VARIANT, &names, chosen, move |next, index| next.variant = ids[index]) }
                 }
                 { self.preset() }
                 { for info.settings.iter().map(|setting| self.setting(setting)) }
@@ -246,39 +258,43 @@ impl Form<'_> {
         }
     }
 
-    /// Returns the menu that sets several settings at once, if the protocol has presets.
+    /// Renders the menu that sets several settings at once, if the protocol has presets.
     fn preset(&self) -> Html {
-        let (protocol, chosen) = (self.draft.protocol.id, setup::preset(self.draft));
+        let protocol = self.draft.protocol.id;
+        let chosen = setup::preset(self.draft);
         let Some(explained) = chosen.or(Preset::of(protocol).next()) else { return html! {} };
         let presets: Vec<_> = once(None).chain(Preset::of(protocol).map(Some)).collect();
         let names: Vec<_> =
             presets.iter().map(|preset| preset.map_or(words::NO_PRESET, |preset| preset.title)).collect();
-        let place = presets.iter().position(|preset| *preset == chosen).unwrap_or(0);
-        let menu = self.choice(words::RULES, &names, place, move |next, place| setup::set_preset(next, presets[place]));
+        let index = presets.iter().position(|preset| *preset == chosen).unwrap_or(0);
+        let menu = self.select(words::RULES, &names, index, move |next, index| setup::set_preset(next, presets[index]));
         html! { <div class="setting">{ menu }<p class="soft">{ explained.about }</p></div> }
     }
 
     fn setting(&self, setting: &'static Setting) -> Html {
-        let (name, label) = (setting.name, words::label(setting.name));
-        let given = self.draft.settings.iter().find(|(given, _)| *given == name).map(|(_, value)| *value);
-        let field = match (setting.kind, given) {
-            (SettingKind::Flag { default }, given) => {
-                let on = if let Some(SettingValue::Flag(flag)) = given { flag } else { default };
-                let set = move |next: &mut Scenario, place| setup::set(next, name, SettingValue::Flag(place == 0));
-                self.choice(&label, &["on", "off"], (!on).into(), set)
+        let name = setting.name;
+        let label = words::label(setting.name);
+        let configured =
+            self.draft.settings.iter().find(|(configured, _)| *configured == name).map(|(_, value)| *value);
+        let field = match (setting.kind, configured) {
+            (SettingKind::Flag { default }, configured) => {
+                let on = if let Some(SettingValue::Flag(flag)) = configured { flag } else { default };
+                let set = move |next: &mut Scenario, index| setup::set(next, name, SettingValue::Flag(index == 0));
+                self.select(&label, &["on", "off"], (!on).into(), set)
             }
-            (SettingKind::Integer { default, .. }, given) => {
-                let value = if let Some(SettingValue::Integer(value)) = given { value } else { default };
-                let set = change(move |next, text| {
+            (SettingKind::Integer { default, .. }, configured) => {
+                let value = if let Some(SettingValue::Integer(value)) = configured { value } else { default };
+                let set = field_setter(move |next, text| {
                     let value = text.trim().parse().map_err(|_| words::NOT_A_NUMBER)?;
                     setup::set(next, name, SettingValue::Integer(value));
                     Ok(())
                 });
                 self.input(&label, value.to_string(), set)
             }
-            (SettingKind::Timeout { default, .. }, given) => {
-                let (low, high) = if let Some(SettingValue::Range(low, high)) = given { (low, high) } else { default };
-                let set = change(move |next, text| {
+            (SettingKind::Timeout { default, .. }, configured) => {
+                let (low, high) =
+                    if let Some(SettingValue::Range(low, high)) = configured { (low, high) } else { default };
+                let set = field_setter(move |next, text| {
                     let (low, high) = text.split_once(['–', '-']).ok_or(words::NOT_A_RANGE)?;
                     let number = |text: &str| text.trim().parse().map_err(|_| words::NOT_A_RANGE);
                     setup::set(next, name, SettingValue::Range(number(low)?, number(high)?));
@@ -296,22 +312,29 @@ impl Form<'_> {
             return html! {};
         }
         let clients = self.draft.clients;
-        let count = whole(|next, count| {
+        let set_count = integer_setter(|next, count| {
             let mut clients = next.clients.unwrap_or_else(default_clients);
             clients.count = count.try_into().unwrap_or(u16::MAX);
             next.clients = (count > 0).then_some(clients);
         });
-        let machine = |next: &mut Scenario, place: usize| {
-            next.clients.iter_mut().for_each(|own| own.state_machine = MACHINES[place])
+        let set_machine = |next: &mut Scenario, index: usize| {
+            if let Some(clients) = &mut next.clients {
+                clients.state_machine = MACHINES[index];
+            }
         };
-        let think = milliseconds(|next, us| next.clients.iter_mut().for_each(|clients| clients.think_us = us));
+        let set_think_time = ms_setter(|next, us| {
+            if let Some(clients) = &mut next.clients {
+                clients.think_us = us;
+            }
+        });
+        let machine_index = |machine: StateMachine| MACHINES.iter().position(|other| *other == machine).unwrap_or(0);
         html! {
             <fieldset>
                 <legend>{ words::WORKLOAD }</legend>
-                { self.input(words::CLIENTS, clients.map_or(0, |clients| clients.count).to_string(), count) }
+                { self.input(words::CLIENTS, clients.map_or(0, |clients| clients.count).to_string(), set_count) }
                 if let Some(clients) = clients {
-                    { self.choice(words::MACHINE, &words::MACHINES, MACHINES.iter().position(|own| *own == clients.state_machine).unwrap_or(0), machine) }
-                    { self.input(words::THINK, (clients.think_us / 1000).to_string(), think) }
+                    { self.select(words::MACHINE, &words::MACHINES, machine_index(clients.state_machine), set_machine) }
+                    { self.input(words::THINK, (clients.think_us / 1000).to_string(), set_think_time) }
                 }
             </fieldset>
         }

@@ -1,4 +1,4 @@
-//! The link to what the page shows, and the HTML that embeds its run or its exercise.
+//! The *Share* dialog, with a link to the current screen and HTML snippets that embed it in another page.
 
 use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
@@ -15,58 +15,65 @@ use yew::prelude::*;
 
 #[derive(PartialEq, Properties)]
 pub struct ShareProps {
-    /// Whether the run goes on when the dialog closes.
+    /// Whether playback resumes when the dialog closes.
     pub playing: bool,
 }
 
-/// The dialog.
+/// Renders the links and snippets that apply to the current screen.
 #[component]
 pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     let actions = use_actions();
     let state = actions.state();
-    let (own, visit) = (actions.clone(), state.visit);
-    use_effect_with((), move |()| {
-        move || {
-            if playing && own.state().visit == visit {
-                own.playback.play();
+    use_effect_with((), {
+        let actions = actions.clone();
+        let visit = state.visit;
+        // Resume playback on unmount, unless the user has navigated elsewhere.
+        move |()| {
+            move || {
+                if playing && actions.state().visit == visit {
+                    actions.playback.play();
+                }
             }
         }
     });
-    let of_run = (words::SHARE, words::SHARE_NOTE);
-    // Another page can open an exercise only if the site has it.
+    let run_labels = (words::SHARE, words::SHARE_NOTE);
+    // A link can refer to a lesson or challenge only if the site hosts it.
     let ((title, note), is_exercise) = match &state.screen {
         Screen::Practice(_) => ((words::SHARE_QUESTION, words::QUESTION_NOTE), true),
-        Screen::Activity(Activity::Lesson(own)) if courses::site_has_lesson(&own.lesson) => {
+        Screen::Activity(Activity::Lesson(progress)) if courses::site_has_lesson(&progress.lesson) => {
             (page_words::SHARE_STEP, true)
         }
-        Screen::Activity(Activity::Challenge(own)) => (of_run, courses::site_has_challenge(&own.challenge)),
-        _ if state.has_run() => (of_run, false),
+        Screen::Activity(Activity::Challenge(attempt)) => (run_labels, courses::site_has_challenge(&attempt.challenge)),
+        _ if state.has_run() => (run_labels, false),
         _ => (page_words::SHARE_PAGE, false),
     };
     let is_position = matches!(state.screen, Screen::Page(Page::Position { .. }));
-    let run = || actions.link().map(|link| Route::of_link(&link));
-    let shown = if state.lesson().is_some() && !is_exercise { run() } else { actions.shown_route() };
+    let run_route = || actions.link().map(|link| Route::of_link(&link));
+    let shared_route = if state.lesson().is_some() && !is_exercise { run_route() } else { actions.shown_route() };
+    let is_challenge = |route: &Route| matches!(route.destination, Destination::Challenge(_));
+    let exercise_link =
+        |destination: Destination| Route::from(destination).print(&address::context(|name, _| name == "lessons"));
     html! {
         <Dialog key="share" {title}>
-            { match shown {
+            { match shared_route {
                 Ok(route) => html! {
                     <>
                         { link_field(note, &route) }
-                        if let (Some(_), true, Ok(run)) = (state.lesson(), is_exercise && state.has_run(), run()) {
+                        if let Ok(run) = run_route() && state.lesson().is_some() && is_exercise && state.has_run() {
                             { link_field(page_words::RUN_ALONE, &run) }
                         }
-                        if is_exercise && matches!(route.destination, Destination::Challenge(_)) {
+                        if is_exercise && is_challenge(&route) {
                             { link_field(page_words::FROM_THE_BEGINNING, &route.destination.clone().into()) }
                         }
                         if is_exercise {
                             <p>{ words::EXERCISE_NOTE }</p>
-                            { embeddings(&Route::from(route.destination).print(&address::context(|name, _| name == "lessons"))) }
-                        } else if is_position || route.run.is_some() && !matches!(route.destination, Destination::Challenge(_)) {
-                            { embeddings(&route.fragment()) }
+                            { embed_snippets(&exercise_link(route.destination)) }
+                        } else if is_position || (route.run.is_some() && !is_challenge(&route)) {
+                            { embed_snippets(&route.fragment()) }
                         }
                     </>
                 },
-                Err(sentence) => html! { <p class="refused" role="alert">{ sentence }</p> },
+                Err(error) => html! { <p class="refused" role="alert">{ error }</p> },
             } }
             if state.has_run() {
                 { super::figure::opener() }
@@ -75,31 +82,31 @@ pub fn Share(&ShareProps { playing }: &ShareProps) -> Html {
     }
 }
 
-/// Returns the dialog with the link that a student hands in for a challenge.
+/// Renders the dialog with the link that a student hands in for a challenge.
 pub fn hand_in(actions: &Actions) -> Html {
     html! {
         <Dialog key="hand-in" title={learning_words::HAND_IN_TITLE}>
             { match actions.shown_route() {
                 Ok(route) => answer_field(learning_words::HAND_IN_NOTE, &route),
-                Err(sentence) => html! { <p class="refused" role="alert">{ sentence }</p> },
+                Err(error) => html! { <p class="refused" role="alert">{ error }</p> },
             } }
         </Dialog>
     }
 }
 
-/// Returns the HTML that shows an address as `<consensus-playground>` and in a plain frame. `link` begins with `?` or `#`.
-fn embeddings(link: &str) -> Html {
+/// Renders snippets that embed `link` as a `<consensus-playground>` and as an iframe. `link` starts with `?` or `#`.
+fn embed_snippets(link: &str) -> Html {
     let page = address::public_page();
     let (folder, file) = page.rsplit_once('/').unwrap_or_default();
     let element = format!(r#"<consensus-playground link="{}"></consensus-playground>"#, link.replace('&', "&amp;"));
-    // Notes cannot reach into a folder of this computer, but the file can lie beside them.
+    // The embedding page cannot load an absolute `file:` URL, but it can load a copy in its own folder.
     let is_local = page.starts_with("file:");
     let source = if is_local { file } else { &page };
     let frame = format!(
         r#"<iframe src="{source}?view=embed{}" width="100%" height="640" title="Consensus playground"></iframe>"#,
         link.replacen('?', "&", 1)
     );
-    // Only a site has `embed.js`.
+    // The custom element needs `embed.js`, which only the full site has.
     let is_site =
         folder.starts_with("http") && (address::is_hosted() || address::on_disk()) && matches!(file, "" | "index.html");
     if !is_site {
@@ -108,21 +115,25 @@ fn embeddings(link: &str) -> Html {
     }
     html! {
         <>
-            <CopyField label={words::ELEMENT_NOTE} text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
+            <CopyField label={words::ELEMENT_NOTE}
+                text={format!(r#"<script src="{folder}/embed.js"></script>{element}"#)} />
             <CopyField label={words::EMBED_NOTE} text={frame} />
         </>
     }
 }
 
-/// Returns the HTML that shows a file of the visitor's as `<consensus-playground>`, with the file inside.
+/// Renders a `<consensus-playground>` snippet that contains the user's JSON file inline.
 pub fn file_embedding(label: &'static str, json: &str) -> Html {
     let page = address::public_page();
     let site =
         page.rsplit_once('/').filter(|(folder, file)| folder.starts_with("http") && matches!(*file, "" | "index.html"));
     let folder = site.map_or("playground", |(folder, _)| folder);
-    // The field has one line. These signs occur only in the file's texts, where HTML or Markdown would act on them.
-    let line = json.lines().map(str::trim).collect::<String>();
-    let json = "'&<>`*".chars().fold(line, |json, sign| json.replace(sign, &format!("\\u{:04x}", u32::from(sign))));
+    // Join the lines, because the snippet is shown in a single-line input.
+    let mut json = json.lines().map(str::trim).collect::<String>();
+    // Escape the characters that HTML or Markdown would interpret. They can occur only inside JSON strings.
+    for character in "'&<>`*".chars() {
+        json = json.replace(character, &format!("\\u{:04x}", u32::from(character)));
+    }
     let element = format!("<consensus-playground json='{json}'></consensus-playground>");
     html! {
         <>
@@ -134,28 +145,28 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
     }
 }
 
-/// Returns the address of a route in a field, with a button that copies it.
+/// Renders the address of a route in a field, with a button that copies it.
 pub fn link_field(label: &'static str, route: &Route) -> Html {
     html! { <CopyField {label} text={address::public(route)} /> }
 }
 
 /// Does the same as [`link_field`] for a link that a student hands in.
 pub fn answer_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::public(route)} from_disk={learning_words::HAND_IN_FROM_DISK} /> }
+    html! { <CopyField {label} text={address::public(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 struct CopyFieldProps {
     label: &'static str,
     text: String,
-    /// The note below the address of a file.
+    /// The note to show if `text` is a `file:` URL.
     #[prop_or(words::LINK_FROM_DISK)]
-    from_disk: &'static str,
+    local_file_note: &'static str,
 }
 
-/// A text, and a button that copies it.
+/// Renders a read-only input with a copy button. If copying fails, it selects the text for the user to copy.
 #[component]
-fn CopyField(CopyFieldProps { label, text, from_disk }: &CopyFieldProps) -> Html {
+fn CopyField(CopyFieldProps { label, text, local_file_note }: &CopyFieldProps) -> Html {
     let status = use_state(|| "");
     let field = use_node_ref();
     let copy = {
@@ -164,7 +175,7 @@ fn CopyField(CopyFieldProps { label, text, from_disk }: &CopyFieldProps) -> Html
             let (text, status, field) = (text.clone(), status.clone(), field.clone());
             yew::platform::spawn_local(async move {
                 let copied = copy_to_clipboard(&text).await;
-                if let (false, Some(field)) = (copied, field.cast::<HtmlInputElement>()) {
+                if !copied && let Some(field) = field.cast::<HtmlInputElement>() {
                     field.select();
                 }
                 status.set(if copied { words::COPIED } else { words::COPY_BY_HAND });
@@ -181,14 +192,14 @@ fn CopyField(CopyFieldProps { label, text, from_disk }: &CopyFieldProps) -> Html
                 <button type="button" class="button" onclick={copy}>{ words::COPY }</button>
             </div>
             if text.starts_with("file:") {
-                <p class="soft">{ *from_disk }</p>
+                <p class="soft">{ *local_file_note }</p>
             }
             <p class="soft" role="status">{ *status }</p>
         </>
     }
 }
 
-/// Copies a text; returns false if the browser refuses. Frames and insecure pages have no clipboard.
+/// Copies `text` and returns whether that succeeded. Iframes and insecure pages may have no clipboard access.
 async fn copy_to_clipboard(text: &str) -> bool {
     let navigator = window().navigator();
     let available = js_sys::Reflect::has(&navigator, &"clipboard".into()).unwrap_or(false);

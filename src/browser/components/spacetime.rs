@@ -1,5 +1,5 @@
-//! The diagram: the run before the present moment, in the same rows as on the stage. A canvas shows it. Buttons zoom, and
-//! explain how a command was committed or what led to an event.
+//! The space–time diagram screen. A canvas draws the run's history to the left of the *stage*, which has a row for each
+//! node. Selecting an event explains what caused it, or how it committed a command.
 
 mod selection;
 mod toolbar;
@@ -24,15 +24,15 @@ use consensus_presentation::spacetime::{Summary, clock_words, words};
 use consensus_presentation::stage::cluster::Cluster;
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::BrokenGuarantee;
-use selection::{Explained, Selection, use_selection};
+use selection::{Explanation, Selection, use_selection};
 use std::rc::Rc;
 use toolbar::Toolbar;
-use viewport::{Change, use_clocks, use_viewport, visible_stretch};
+use viewport::{ViewportChange, use_clocks, use_viewport, visible_figure};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct SpacetimeDiagramProps {
-    /// The event that is explained at first.
+    /// The event to select and explain when the diagram opens.
     pub explained: Option<u32>,
     pub clocks: Option<ClockKind>,
     pub cluster: Rc<Cluster>,
@@ -40,56 +40,61 @@ pub struct SpacetimeDiagramProps {
     pub problem: Problem,
     pub notice: Option<Notice>,
     pub broken: Option<Rc<BrokenGuarantee>>,
-    /// The branch of the run. Another one can have other events after the present.
+    /// The current branch of the run. Changing it triggers a render, because branches can differ in later events.
     pub branch: usize,
 }
 
-/// The screen.
+/// Renders the headline, the toolbar and the diagram.
 #[component]
 pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
     let SpacetimeDiagramProps { clocks, cluster, logs, problem, notice, .. } = props;
-    let (playback, canvas) = (use_actions().playback, use_node_ref());
+    let playback = use_actions().playback;
+    let canvas = use_node_ref();
     let viewport = use_viewport(&canvas);
-    let (selection, explained) = use_selection(&viewport, props.explained);
+    let (selection, explanation) = use_selection(&viewport, props.explained);
     // The viewport is shared with the painter, so Yew does not notice when it changes.
-    let changed = use_force_update();
+    let rerender = use_force_update();
     let pan_zoom = use_memo((), |()| PanZoom::new(viewport.clone(), playback.clone()));
-    use_pan_zoom(&pan_zoom, &canvas, selection.callback(Selection::select), changed.clone());
+    use_pan_zoom(&pan_zoom, &canvas, selection.callback(Selection::select), rerender.clone());
     use_clocks(&viewport, &canvas, &selection, *clocks);
 
     let on_change = {
         let selection = selection.clone();
-        Callback::from(move |change: Change| {
-            selection.leave_round();
+        Callback::from(move |change: ViewportChange| {
+            selection.clear_round_selection();
             change.apply(&pan_zoom);
-            changed.force_update();
+            rerender.force_update();
         })
     };
     let figure = {
         let (playback, viewport) = (playback.clone(), viewport.clone());
-        Callback::from(move |()| playback.read(|session, shown| visible_stretch(&viewport, session, shown)))
+        Callback::from(move |()| playback.read(|session, shown| visible_figure(&viewport, session, shown)))
     };
-    let (title, lead) = headline(props, explained.as_ref(), &viewport, &playback);
-    let (far, selected) = (viewport.far(), viewport.selected.get());
-    let reading = clocks.map(|_| {
+    let (title, lead) = headline(props, explanation.as_ref(), &viewport, &playback);
+    let is_overview = viewport.far();
+    let selected = viewport.selected.get();
+    let clock_reading = clocks.map(|_| {
         let run = playback.read(|session, _| (session.scenario().clone(), session.interventions().to_vec()));
         html! { <Reading event={selected} {run} choose={selection.callback(Selection::reveal)} /> }
     });
     let faces = playback.read(|session, _| Faces::of(session.world(), cluster, logs));
-    let keys = if viewport.rounds() { axis::KEYS } else { words::KEYS };
-    let past = html! { <canvas ref={canvas} role="img" aria-label={words::LABEL} title={keys} tabindex="0"></canvas> };
+    let keyboard_help = if viewport.rounds() { axis::KEYS } else { words::KEYS };
+    let past = html! {
+        <canvas ref={canvas} role="img" aria-label={words::LABEL} title={keyboard_help} tabindex="0"></canvas>
+    };
+    let is_general_lead = explanation.is_none() && !is_overview && clocks.is_none();
     html! {
         <>
-            <section class="headline" id={explained.as_ref().map(|_| "picked")} aria-label={act::LABEL}>
+            <section class="headline" id={explanation.as_ref().map(|_| "picked")} aria-label={act::LABEL}>
                 <h1>{ title }</h1>
-                <p class={classes!("lead", (explained.is_none() && !far && clocks.is_none()).then_some("general"))}>{ lead }</p>
-                if let Some(explained) = &*explained {
-                    <Reasons event={explained.detail.number} />
+                <p class={classes!("lead", is_general_lead.then_some("general"))}>{ lead }</p>
+                if let Some(explanation) = &*explanation {
+                    <Reasons event={explanation.detail.number} />
                 }
-                <Toolbar axis={viewport.axis.get()} {far} follows={viewport.fixed.get().is_none()} {selected}
+                <Toolbar axis={viewport.axis.get()} {is_overview} follows={viewport.fixed.get().is_none()} {selected}
                     clocks={*clocks} notice={notice.clone()} figure={figure.clone()} {on_change}
                     on_select_last={selection.callback(|selection, _| selection.select_last())} />
-                { for reading }
+                { for clock_reading }
             </section>
             <Stage cluster={cluster.clone()} logs={logs.clone()} picture={Rc::new(Picture::Lists)} problem={*problem}
                 tool={None} details={None} broken={None} {faces} {past} />
@@ -101,7 +106,7 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
 /// Returns the title above the diagram, and the sentences below it.
 fn headline(
     SpacetimeDiagramProps { clocks, cluster, problem, broken, .. }: &SpacetimeDiagramProps,
-    explained: Option<&Explained>,
+    explanation: Option<&Explanation>,
     viewport: &Viewport,
     playback: &Playback,
 ) -> (String, String) {
@@ -109,13 +114,17 @@ fn headline(
         let lead = if *problem == Problem::Broadcast { axis::BROADCASTS } else { clock_words::WHAT_COUNTS };
         return (clock_words::title(kind, cluster.nodes.len()), lead.to_owned());
     }
-    match explained {
-        Some(Explained { confirmation: Some(found), .. }) => words::confirmation(found),
-        Some(found) if broken.as_ref().is_some_and(|broken| broken.event == found.detail.number) => {
-            words::violation(&found.detail, found.missing)
+    match explanation {
+        Some(Explanation { confirmation: Some(confirmation), .. }) => words::confirmation(confirmation),
+        Some(selected) if broken.as_ref().is_some_and(|broken| broken.event == selected.detail.number) => {
+            words::violation(&selected.detail, selected.missing_rule)
         }
-        Some(found) => words::event(&found.detail, cluster.nodes.len()),
+        Some(selected) => words::event(&selected.detail, cluster.nodes.len()),
         None if viewport.far() => words::summary(&playback.read(|session, _| Summary::of(session))),
-        None => (words::ROUNDS.0.to_owned(), if viewport.rounds() { axis::ROUNDS } else { words::ROUNDS.1 }.to_owned()),
+        None => {
+            let (title, default_lead) = words::ROUNDS;
+            let lead = if viewport.rounds() { axis::ROUNDS } else { default_lead };
+            (title.to_owned(), lead.to_owned())
+        }
     }
 }

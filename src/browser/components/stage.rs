@@ -1,5 +1,6 @@
-//! The stage: a row for each node, with its inbox on the left and its list on the right. The canvas below the rows shows what
-//! moves. All positions come from [`consensus_presentation::stage::layout`].
+//! The *stage*, the main view of the cluster. Each node has a row, with its inbox on the left and its log on the right.
+//! A canvas underneath animates the messages. [`consensus_presentation::stage::layout`] computes all coordinates and
+//! returns them as a `Board`.
 
 mod commands;
 mod evidence;
@@ -35,8 +36,8 @@ use consensus_presentation::stage::layout::{Board, Content, Room, Sizes};
 use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
-use pointer::Pointer;
-use rows::{Marked, Rows};
+use pointer::PointerHandlers;
+use rows::{Highlights, Rows};
 use std::rc::Rc;
 use yew::prelude::*;
 
@@ -47,22 +48,23 @@ pub struct StageProps {
     pub picture: Rc<Picture>,
     pub problem: Problem,
     pub tool: Option<Tool>,
-    /// What is open beside the stage.
+    /// The details panel that is open beside the stage.
     pub details: Option<Details>,
-    /// The broken guarantee that is shown with the lists.
+    /// The violated property to show with the logs.
     pub broken: Option<Rc<BrokenGuarantee>>,
-    /// The facts about the nodes. The rows beside the space–time diagram have none.
+    /// Facts about the nodes, such as terms and timers. `None` beside the space–time diagram.
     #[prop_or_default]
     pub evidence: Option<Rc<Evidence>>,
     /// What the nodes have not delivered yet, if the protocol shows that.
     #[prop_or_default]
     pub work: Option<OpenWork>,
+    /// The twins that simulate each Byzantine node, and which nodes hear from which twin.
     #[prop_or_default]
     pub faces: Option<Faces>,
     /// The nodes' states, and the client that is drawn.
     #[prop_or_default]
     pub commands: Rc<CommandView>,
-    /// The nodes that the learner bets on, in this order.
+    /// The nodes that the learner picked as a prediction, in the order picked.
     #[prop_or_default]
     pub bets: Vec<NodeId>,
     /// The nodes that are the right answer to a question.
@@ -74,40 +76,45 @@ pub struct StageProps {
     /// Whether the run has solved a challenge.
     #[prop_or_default]
     pub solved: bool,
-    /// What is to the left of the nodes instead of the messages on their way.
+    /// The space–time diagram, which replaces the messages in flight to the left of the nodes.
     #[prop_or_default]
     pub past: Option<Html>,
 }
 
 impl StageProps {
-    /// Returns what the layout has to place. `opened` is the node whose inbox is open.
+    /// Collects the input for the layout. `opened` is the node whose inbox is open.
     fn content<'a>(&'a self, inboxes: &'a Inboxes, opened: Option<NodeId>) -> Content<'a> {
         let mut content = Content::new(&self.cluster, &self.logs, &self.picture, self.problem, inboxes);
-        (content.broken, content.opened, content.bets) = (self.broken.as_deref(), opened, &self.bets);
-        (content.work, content.faces) = (self.work.as_ref(), self.faces.as_ref());
+        content.broken = self.broken.as_deref();
+        content.opened = opened;
+        content.bets = &self.bets;
+        content.work = self.work.as_ref();
+        content.faces = self.faces.as_ref();
         content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
         content.unrolled = self.past.is_some();
-        (content.commands, content.evidence) = (Some(&*self.commands), self.evidence.as_deref());
+        content.commands = Some(&*self.commands);
+        content.evidence = self.evidence.as_deref();
         content
     }
 
-    fn shows_lists(&self) -> bool {
+    fn shows_logs(&self) -> bool {
         *self.picture == Picture::Lists
     }
 
-    fn marked(&self) -> Marked {
-        let broken = self.broken.as_ref().filter(|_| self.shows_lists());
-        let sides = broken.and_then(|broken| broken.disagreement.as_ref()).into_iter().flat_map(|found| &found.sides);
-        Marked {
+    fn highlights(&self) -> Highlights {
+        let broken = if self.shows_logs() { self.broken.as_ref() } else { None };
+        let disagreement = broken.and_then(|broken| broken.disagreement.as_ref());
+        let sides = disagreement.into_iter().flat_map(|disagreement| &disagreement.sides);
+        Highlights {
             inspected: if let Some(Details::Node(node)) = self.details { Some(node) } else { None },
             bets: self.bets.clone(),
-            right: self.right.clone(),
+            correct: self.right.clone(),
             disagreeing: sides.map(|(node, _)| *node).collect(),
         }
     }
 
-    /// Returns the classes by which the style sheet tells the variants of the stage apart.
-    fn classes(&self, sizes: &Sizes, report: &Report, marked: &Marked) -> Classes {
+    /// Returns the CSS classes for the stage's current layout and mode.
+    fn classes(&self, sizes: &Sizes, report: &Report, highlights: &Highlights) -> Classes {
         classes!(
             "stage",
             if sizes.many { "many" } else { "few" },
@@ -118,29 +125,39 @@ impl StageProps {
             report.is_fast.then_some("fast"),
             (sizes.below > 0.0).then_some("work-below"),
             self.tool.is_some().then_some("choosing"),
-            (!marked.disagreeing.is_empty()).then_some("disagreement"),
+            (!highlights.disagreeing.is_empty()).then_some("disagreement"),
             self.past.is_some().then_some("unrolled"),
         )
     }
 }
 
-/// The stage.
+/// The sizes that the layout assumes until the stage has been measured, in pixels.
+const DEFAULT_WIDTH: f64 = 1000.0;
+const DEFAULT_HEIGHT: f64 = 400.0;
+const DEFAULT_FONT_SIZE: f64 = 13.5;
+
+/// Measures the available space, computes the layout and renders the stage.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
     let StageProps { cluster, logs, picture, tool, broken, faces, commands, past, .. } = props;
     let actions = use_actions();
-    let (stage, rows, canvas) = (use_node_ref(), use_node_ref(), use_node_ref());
+    let stage = use_node_ref();
+    let rows = use_node_ref();
+    let canvas = use_node_ref();
     // The node whose inbox is open.
     let opened = use_state_eq(|| None::<NodeId>);
     let shared = use_memo((), |()| Shared::default());
     let report = painter::use_painter(&canvas, &shared);
-    let (inboxes, playing) = (&report.inboxes, report.is_playing);
-    let measured = place::use_space(&rows);
+    let inboxes = &report.inboxes;
+    let playing = report.is_playing;
+    let measured = place::use_available_space(&rows);
     let content = props.content(inboxes, *opened);
-    let (terms, open_work) = (content.shows_terms(), content.open_work());
-    let board = use_board(content, measured.unwrap_or(Room::new(1000.0, 400.0, 13.5)), playing);
+    let shows_terms = content.shows_terms();
+    let open_work = content.open_work();
+    let space = measured.unwrap_or(Room::new(DEFAULT_WIDTH, DEFAULT_HEIGHT, DEFAULT_FONT_SIZE));
+    let board = use_board(content, space, playing);
     place::use_sizes(&stage, &board);
-    // This must follow the sizes: only they make the page long enough to show all of an open inbox.
+    // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
     use_effect_with(board.tray.map(|(node, _)| node), |tray| {
         if tray.is_some() {
             dom::reveal(".tray".to_owned(), false);
@@ -148,21 +165,24 @@ pub fn Stage(props: &StageProps) -> Html {
     });
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
-    // On a phone, the words of a result push the last rows behind the player.
+    // On a phone, the text of a result pushes the last rows under the playback controls, so scroll them into view.
     use_effect_with(board.sizes.compact && (props.solved || !props.right.is_empty()), |has_result| {
-        // A frame must not scroll its host.
+        // An iframe must not scroll the page that embeds it.
         if *has_result && dom::may_take_focus() {
             dom::reveal(".board".to_owned(), false);
-            // If both do not fit, the verdict stays in sight.
+            // Reveal the verdict last, so that it stays visible if there is no space for both.
             dom::reveal("h1".to_owned(), false);
         }
     });
 
-    let pictures = (!props.shows_lists())
-        .then(|| NodeId::all(cluster.nodes.len()).map(|node| beside(picture, node, &actions)).collect::<Vec<_>>());
-    let pointer = Pointer { actions, shared, rows: rows.clone() };
-    let marked = props.marked();
-    let class = props.classes(&board.sizes, &report, &marked);
+    let pictures: Option<Vec<Html>> = if props.shows_logs() {
+        None
+    } else {
+        Some(NodeId::all(cluster.nodes.len()).map(|node| beside(picture, node, &actions)).collect())
+    };
+    let pointer = PointerHandlers { actions, shared, rows: rows.clone() };
+    let highlights = props.highlights();
+    let class = props.classes(&board.sizes, &report, &highlights);
     let guarantee = broken.as_ref().map(|broken| notes::broken_guarantee(broken, faces.as_ref()));
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
@@ -177,20 +197,21 @@ pub fn Stage(props: &StageProps) -> Html {
                     <canvas ref={canvas} aria-hidden="true"></canvas>
                 }
                 <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} faces={faces.clone()}
-                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {marked} tool={*tool} {terms} {playing}
-                    animates={playing && !report.is_fast}
+                    evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {highlights} tool={*tool}
+                    {shows_terms} {playing} animates={playing && !report.is_fast}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />
-                { notes::all(&board) }
-                { commands::all(&board, commands) }
-                // An `if` block always counts as one child. With another number of children, Yew would replace the canvas.
+                { notes::render(&board) }
+                { commands::render(&board, commands) }
+                // An `if` block always counts as one child. If the number of children changed, Yew would recreate the
+                // canvas.
                 if let Some(open) = open_work {
-                    { work::all(&board, open) }
+                    { work::render(&board, open) }
                 }
                 if let Some(area) = board.aside {
                     <place::Placed class="aside" {area}>{ guarantee.clone() }</place::Placed>
                 }
             </div>
-            // The name of each node tells a screen reader the same.
+            // Screen readers get these facts from each node's accessible name.
             <p class="footnotes" aria-hidden="true">{ board.footnotes.join(" ") }</p>
             { picture::notes(picture) }
             if let Some(open) = open_work && !board.work.is_empty() {
@@ -200,7 +221,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 { guarantee }
             }
             if past.is_none() {
-                <legend::Key legend={board.legend.clone()} />
+                <legend::LegendView legend={board.legend.clone()} />
             }
         </section>
     }
@@ -210,14 +231,15 @@ pub fn Stage(props: &StageProps) -> Html {
 #[hook]
 fn use_board(content: Content<'_>, room: Room, playing: bool) -> Rc<Board> {
     let earlier_name = use_name_width(&content, room.width);
-    let earlier = use_mut_ref(legend::Earlier::default);
-    let earlier_entries = earlier.borrow_mut().entries(playing);
+    let recent = use_mut_ref(legend::RecentEntries::default);
+    let earlier_entries = recent.borrow_mut().entries(playing);
     // The new binding has a lifetime that is short enough to borrow these entries.
     let mut content = content;
-    (content.earlier_name, content.earlier_entries) = (earlier_name, &earlier_entries);
+    content.earlier_name = earlier_name;
+    content.earlier_entries = &earlier_entries;
     let board = Board::of(&content, room);
     if playing {
-        earlier.borrow_mut().note(&board.legend);
+        recent.borrow_mut().record(&board.legend);
     }
     Rc::new(board)
 }

@@ -1,9 +1,9 @@
-//! The small parts that the stage and all pictures share: values, marks and counts.
+//! Small visual elements that the protocols' views share: coloured values, icons and quorum counters.
 
 use consensus_presentation::colour::Label;
 use yew::prelude::*;
 
-/// Returns the last column of a row: what the node has decided.
+/// Renders the last column of a row: what the node has decided.
 pub fn decision(decided: &Option<Label>) -> Html {
     html! {
         <div class="decision">
@@ -14,27 +14,32 @@ pub fn decision(decided: &Option<Label>) -> Html {
     }
 }
 
-/// Returns a value in its colour. `class` says whether it is decided.
+/// Renders a value in its colour. The CSS `class` shows whether it is decided.
 pub fn value(label: &Label, class: &'static str) -> Html {
     html! { <span class={classes!("value", format!("own-{}", label.colour), class)}>{ label.text.to_string() }</span> }
 }
 
-/// Returns the class that gives a command its colour. A no-op has none.
+/// Returns the CSS class for a command's colour. `None` stands for a no-op, which has a class of its own.
 pub fn colour_class(colour: Option<u8>) -> String {
     colour.map_or_else(|| "begins".to_owned(), |colour| format!("own-{colour}"))
 }
 
-/// A mark with a meaning of its own.
+/// An icon for a kind of message or reply.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Mark {
+    /// A tick, for a positive reply.
     Yes,
+    /// A cross, for a rejection.
     No,
+    /// A question mark, for a request.
     Ask,
+    /// A tick that acknowledges a stored entry.
     Stored,
+    /// An arrowhead, for any other message.
     Plain,
 }
 
-/// Returns a mark. What it means is said beside it, or as hidden text.
+/// Draws an icon. Screen readers skip it, so the caller must provide visible or hidden text.
 pub fn mark(mark: Mark) -> Html {
     let (class, shape) = match mark {
         Mark::Yes => ("mark yes", html! { <><circle r="11" /><path d="M-5 0l3.5 4L5-4" /></> }),
@@ -52,7 +57,7 @@ pub fn mark(mark: Mark) -> Html {
     html! { <svg {class} viewBox="-12 -12 24 24" aria-hidden="true">{ shape }</svg> }
 }
 
-/// Returns how many there are of those that are needed: filled dots and empty places.
+/// Renders progress towards a quorum as `need` dots, of which the first `have` are filled.
 pub fn count_of(have: usize, need: usize) -> Html {
     let dot = |i: usize| html! { <i class={classes!((i >= have).then_some("lacks"))}></i> };
     html! {

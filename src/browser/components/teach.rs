@@ -1,4 +1,4 @@
-//! The tabs of *Teach*: the ready plans, the lecturer's own material, and marking.
+//! The pages of the *Teach* section: ready-made lecture plans, the lecturer's own material, and marking.
 
 mod plans;
 
@@ -18,35 +18,41 @@ use consensus_presentation::{marks, outline};
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Returns the page with the lecturer's drafts, and the ways to begin one.
+/// Renders the page that lists the lecturer's drafts and offers to create one.
 pub fn material(actions: &Actions, course: Option<&Course>) -> Html {
     let new_course = actions.on(|actions| actions.open_draft(outline::new_course()));
+    let built_in_course = if courses::is_own() { None } else { course };
     html! {
         <section class="lessons drafts">
             <h1>{ words::MATERIAL }</h1>
             <p class="lead">{ words::MATERIAL_NOTE }</p>
             <p class="onward">
-                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_making)}>{ words::MAKE }</button>
+                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_making)}>
+                    { words::MAKE }
+                </button>
                 <button type="button" class="button second" onclick={new_course}>{ outline::words::START }</button>
                 <Link class="link" to={Page::POSITION}>{ position::words::CHECK_QUESTION }</Link>
             </p>
-            { copies(actions, course.filter(|_| !courses::is_own())) }
+            { copy_form(actions, built_in_course) }
             { super::drafts::list(actions) }
         </section>
     }
 }
 
-/// Returns the menu that makes a draft from a file of the site. The value of an option is the address of that file.
-fn copies(actions: &Actions, shipped: Option<&Course>) -> Html {
+/// Renders the form that copies a course, lesson or challenge into a new draft. Each option's value is a file's URL.
+fn copy_form(actions: &Actions, built_in_course: Option<&Course>) -> Html {
     let onsubmit = actions.handler(|actions, event: SubmitEvent| {
         event.prevent_default();
         let address = dom::find::<HtmlSelectElement>("#original").map(|menu| menu.value()).unwrap_or_default();
         actions.spawn(async move |actions| actions.edit_copy(&address).await);
     });
     let option = |value: String, text: &str| html! { <option {value} selected=false>{ text }</option> };
-    let lessons = shipped.into_iter().flat_map(Course::all_lessons);
-    let challenges = shipped.into_iter().flat_map(Course::listed_challenges).filter(|own| !own.handout).map(|own| {
-        option(format!("challenges/{}.json", own.id), &format!("{} ({})", own.title, own.scenario.protocol.title))
+    let lessons = built_in_course.into_iter().flat_map(Course::all_lessons);
+    let lesson_options = lessons.map(|lesson| option(format!("lessons/{}.json", lesson.id), &lesson.title));
+    let challenges = built_in_course.into_iter().flat_map(Course::listed_challenges);
+    let challenge_options = challenges.filter(|challenge| !challenge.handout).map(|challenge| {
+        let label = format!("{} ({})", challenge.title, challenge.scenario.protocol.title);
+        option(format!("challenges/{}.json", challenge.id), &label)
     });
     html! {
         <form class="takeover" {onsubmit}>
@@ -55,16 +61,16 @@ fn copies(actions: &Actions, shipped: Option<&Course>) -> Html {
                 { for address::course().map(|address| option(address, words::THIS_COURSE)) }
                 { option(courses::SHIPPED.to_owned(), words::SHIPPED_COURSE) }
                 <optgroup label={outline::words::heading(Part::Lesson)}>
-                    { for lessons.map(|own| option(format!("lessons/{}.json", own.id), &own.title)) }
+                    { for lesson_options }
                 </optgroup>
-                <optgroup label={outline::words::heading(Part::Challenge)}>{ for challenges }</optgroup>
+                <optgroup label={outline::words::heading(Part::Challenge)}>{ for challenge_options }</optgroup>
             </select>
             <button type="submit" class="tool">{ authoring::challenge::words::COPY }</button>
         </form>
     }
 }
 
-/// Returns the page that asks for the table of a class.
+/// Renders the page on which the lecturer opens a table of students' answers for marking.
 pub fn marking(actions: &Actions) -> Html {
     html! {
         <section class="lessons">

@@ -1,4 +1,4 @@
-//! *Test me*: ten mixed questions, and then the topics to review.
+//! The *Test me* page: a quiz of ten questions on mixed topics, followed by the topics that the learner should review.
 
 use super::link::Link;
 use super::practice::Exercise;
@@ -15,23 +15,29 @@ pub struct TestMeProps {
     pub course: Option<Rc<Course>>,
 }
 
-/// The page. A test that was begun goes on at its first open question.
+/// Renders the current question, or else the start or result page. An unfinished test resumes at its first unanswered
+/// question.
 #[component]
 pub fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
     let record = learner::record();
-    // The question stays with its explanation until the learner goes on.
-    let shown = use_state(|| record.test().and_then(Test::next_number));
-    let item = record.test().zip(*shown).and_then(|(test, number)| Some((test, number, test.items().get(number)?)));
-    let posed = use_memo(item.map(|(.., item)| (item.kind, item.seed)), |_| posed(item?.2).map(Rc::new));
+    // Kept apart from the record, so that an answered question and its explanation stay until the learner continues.
+    let question_number = use_state(|| record.test().and_then(Test::next_number));
+    let current = record.test().zip(*question_number);
+    let item = current.and_then(|(test, number)| test.items().get(number));
+    let posed = use_memo(item.map(|item| (item.kind, item.seed)), |_| posed(item?).map(Rc::new));
     let on_next = {
-        let shown = shown.setter();
+        let question_number = question_number.setter();
         Callback::from(move |()| {
-            shown.set(learner::record().test().and_then(Test::next_number));
+            question_number.set(learner::record().test().and_then(Test::next_number));
             dom::scroll_to_top();
         })
     };
-    if let (Some((test, number, item)), Some(posed)) = (item, (*posed).clone()) {
-        let on_answer = Callback::from(move |right| learner::update(|record| record.answer_test(number, right)));
+    if let Some((test, number)) = current
+        && let Some(item) = item
+        && let Some(posed) = (*posed).clone()
+    {
+        let on_answer =
+            Callback::from(move |is_correct| learner::update(|record| record.answer_test(number, is_correct)));
         let next = if number + 1 < test.items().len() { words::NEXT } else { words::SEE_RESULT };
         return html! {
             <section class="practice" aria-label={words::TEST}>
@@ -62,7 +68,7 @@ pub fn TestMe(TestMeProps { course }: &TestMeProps) -> Html {
     }
 }
 
-/// Returns the topics in which a finished test had mistakes, the weakest first, each with its lesson.
+/// Renders the topics in which a finished test had mistakes, the weakest first, each with its lesson.
 fn review(test: &Test, record: &Record, course: Option<&Course>) -> Html {
     let lessons: Vec<_> = course.into_iter().flat_map(Course::all_lessons).collect();
     let topic = |(rank, weakness): (usize, &Weakness)| {
@@ -72,13 +78,21 @@ fn review(test: &Test, record: &Record, course: Option<&Course>) -> Html {
                 <dd>{ words::weakness(weakness) }</dd>
                 <dd class="aids">
                     if let Some(lesson) = weakness.lesson(lessons.iter().copied()) {
-                        <Link class="link" to={Destination::Lesson(lesson.id.clone(), 0)}>{ words::lesson(&lesson.title) }</Link>
+                        <Link class="link" to={Destination::Lesson(lesson.id.clone(), 0)}>
+                            { words::lesson(&lesson.title) }
+                        </Link>
                     }
-                    <Link class="link" to={Destination::Practice(weakness.kind.id.to_owned(), None)}>{ words::PRACTISE }</Link>
+                    <Link class="link" to={Destination::Practice(weakness.kind.id.to_owned(), None)}>
+                        { words::PRACTISE }
+                    </Link>
                 </dd>
             </div>
         }
     };
     let weaknesses = ranked(test, record, &lessons);
-    html! { if !weaknesses.is_empty() { <h2>{ words::TO_REVIEW }</h2><dl class="takeaways">{ for (1..).zip(&weaknesses).map(topic) }</dl> } }
+    html! {
+        if !weaknesses.is_empty() {
+            <h2>{ words::TO_REVIEW }</h2><dl class="takeaways">{ for (1..).zip(&weaknesses).map(topic) }</dl>
+        }
+    }
 }

@@ -1,22 +1,28 @@
-//! The small picture of a scenario.
+//! Draws a scenario's SVG thumbnail: a row for each node with its log entries, a line at each network partition, and a
+//! "≠" badge if a property is violated. All lengths are in pixels.
 
 use super::symbols::colour_class;
 use consensus_presentation::scenarios::thumbnail::{Cell, Row, Thumbnail};
 use yew::prelude::*;
 
-/// The size of the picture, and the place of the first command.
 const WIDTH: f64 = 132.0;
 const HEIGHT: f64 = 76.0;
-const LIST: f64 = 20.0;
-/// The largest distance between two rows, and the gaps between cells and at a cut.
-const PITCH: f64 = 20.0;
-const GAP: f64 = 3.0;
-const CUT: f64 = 5.0;
-/// The largest width of a command, and the space for the mark of a violation.
-const WIDE: f64 = 30.0;
-const MARK: f64 = 34.0;
+/// The top and bottom margins combined.
+const VERTICAL_MARGIN: f64 = 2.0;
+/// The x coordinate of the first log entry.
+const LOG_LEFT: f64 = 20.0;
+/// The maximum distance between the tops of adjacent rows.
+const MAX_ROW_PITCH: f64 = 20.0;
+const CELL_GAP: f64 = 3.0;
+/// The extra space between two rows that a partition separates.
+const PARTITION_GAP: f64 = 5.0;
+const MAX_CELL_WIDTH: f64 = 30.0;
+const MAX_CELL_HEIGHT: f64 = 14.0;
+const MAX_NODE_RADIUS: f64 = 4.5;
+/// The space reserved for the violation badge.
+const BADGE_WIDTH: f64 = 34.0;
 
-/// Returns the picture, which is empty until it has been computed.
+/// Renders the thumbnail, or an empty placeholder while it is still being computed.
 pub fn thumbnail(picture: Option<&Thumbnail>) -> Html {
     html! {
         <svg class="thumbnail" width={WIDTH.to_string()} height={HEIGHT.to_string()}
@@ -27,18 +33,22 @@ pub fn thumbnail(picture: Option<&Thumbnail>) -> Html {
 }
 
 fn draw(picture: &Thumbnail) -> Html {
-    let (rows, cuts) = (picture.rows.len() as f64, picture.cuts.len() as f64);
-    let pitch = ((HEIGHT - 2.0 - cuts * CUT) / rows).min(PITCH);
-    let top = (HEIGHT - pitch * rows - cuts * CUT) / 2.0;
-    let y = |row: usize| top + row as f64 * pitch + picture.cuts.iter().filter(|cut| **cut <= row).count() as f64 * CUT;
-    let longest = picture.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(1);
-    let space = WIDTH - LIST - if picture.violated { MARK } else { 0.0 };
-    let width = (space / longest as f64 - GAP).min(WIDE);
+    let row_count = picture.rows.len() as f64;
+    let cut_count = picture.cuts.len() as f64;
+    let pitch = ((HEIGHT - VERTICAL_MARGIN - cut_count * PARTITION_GAP) / row_count).min(MAX_ROW_PITCH);
+    let top = (HEIGHT - pitch * row_count - cut_count * PARTITION_GAP) / 2.0;
+    let row_top = |row: usize| {
+        let cuts_above = picture.cuts.iter().filter(|cut| **cut <= row).count();
+        top + row as f64 * pitch + cuts_above as f64 * PARTITION_GAP
+    };
+    let max_log_length = picture.rows.iter().map(|row| row.cells.len()).max().unwrap_or(0).max(1);
+    let log_width = WIDTH - LOG_LEFT - if picture.violated { BADGE_WIDTH } else { 0.0 };
+    let cell_width = (log_width / max_log_length as f64 - CELL_GAP).min(MAX_CELL_WIDTH);
     html! {
         <>
-            { for picture.rows.iter().enumerate().map(|(place, own)| row(own, y(place), pitch, width)) }
+            { for picture.rows.iter().enumerate().map(|(index, row)| draw_row(row, row_top(index), pitch, cell_width)) }
             { for picture.cuts.iter().map(|cut| {
-                let y = y(*cut) - (CUT + GAP) / 2.0;
+                let y = row_top(*cut) - (PARTITION_GAP + CELL_GAP) / 2.0;
                 html! { <path class="wall" d={format!("M0 {y:.1}H{WIDTH}")} /> }
             }) }
             if picture.violated {
@@ -50,26 +60,28 @@ fn draw(picture: &Thumbnail) -> Html {
     }
 }
 
-fn row(row: &Row, y: f64, pitch: f64, width: f64) -> Html {
-    let height = (pitch - GAP).min(14.0);
-    let middle = y + height / 2.0;
-    let radius = (height / 2.0).min(4.5);
+/// Draws a node, as a hexagon if it is a leader and otherwise as a circle, followed by its log.
+fn draw_row(row: &Row, y: f64, pitch: f64, cell_width: f64) -> Html {
+    let height = (pitch - CELL_GAP).min(MAX_CELL_HEIGHT);
+    let centre_y = y + height / 2.0;
+    let radius = (height / 2.0).min(MAX_NODE_RADIUS);
     let cell = |(column, cell): (usize, &Option<Cell>)| {
         let cell = (*cell)?;
-        let own = colour_class(cell.colour);
-        let class = classes!(own, (!cell.confirmed).then_some("open"), (!row.up).then_some("off"));
-        let x = LIST + column as f64 * (width + GAP);
+        let colour = colour_class(cell.colour);
+        let class = classes!(colour, (!cell.confirmed).then_some("open"), (!row.up).then_some("off"));
+        let x = LOG_LEFT + column as f64 * (cell_width + CELL_GAP);
         Some(html! {
-            <rect {class} x={x.to_string()} y={format!("{y:.1}")} width={width.to_string()} height={format!("{height:.1}")}
-                rx="3" />
+            <rect {class} x={x.to_string()} y={format!("{y:.1}")} width={cell_width.to_string()}
+                height={format!("{height:.1}")} rx="3" />
         })
     };
     html! {
         <>
             if row.leads {
-                <path class="lead" d={format!("M6 {:.1}l5.5 3v6l-5.5 3-5.5-3v-6z", middle - 6.0)} />
+                <path class="lead" d={format!("M6 {:.1}l5.5 3v6l-5.5 3-5.5-3v-6z", centre_y - 6.0)} />
             } else {
-                <circle class={if row.up { "up" } else { "down" }} cx="6" cy={format!("{middle:.1}")} r={radius.to_string()} />
+                <circle class={if row.up { "up" } else { "down" }} cx="6" cy={format!("{centre_y:.1}")}
+                    r={radius.to_string()} />
             }
             { for row.cells.iter().enumerate().filter_map(cell) }
         </>

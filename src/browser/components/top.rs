@@ -1,4 +1,5 @@
-//! The top of the page: its name, the five places, *Search* and *Share*, and below them the tabs of the present place.
+//! The page header: the site's name, links to its five main sections (`Place`), *Search* and *Share*, and the tabs of
+//! the current section.
 
 use super::link::{self, Link};
 use crate::actions::Actions;
@@ -8,21 +9,30 @@ use crate::state::{Screen, State};
 use consensus_presentation::labels::{self, top};
 use yew::prelude::*;
 
-/// Returns the top of the page.
+const SEARCH_ICON: &str = "M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z";
+const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
+
+/// Renders the header.
 pub fn top(actions: &Actions, state: &State) -> Html {
-    let present = Place::of(state);
-    let place = |place: Place| {
+    let current = Place::of(state);
+    let section_link = |place: Place| {
         let id = format!("place-{}", place.title().to_lowercase());
-        html! { <Link key={place.title()} class="tab" {id} to={place.route()} current={present == Some(place)}>{ place.title() }</Link> }
+        html! {
+            <Link key={place.title()} class="tab" {id} to={place.route()} current={current == Some(place)}>
+                { place.title() }
+            </Link>
+        }
     };
-    let searches = matches!(state.screen, Screen::Page(Page::Search(_)));
-    // The handout of one task has no menus.
-    let has_menus =
-        present == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_)) || state.only_task().is_none();
-    // A lecturer's course decides which places there are, and its title where they stand. A link must not move under the pointer.
-    let has_places = has_menus && (state.course.is_some() || !crate::courses::is_own());
-    let places =
-        Place::ALL.into_iter().filter(|own| has_places && (present == Some(*own) || is_offered(state, &own.route())));
+    let is_search_page = matches!(state.screen, Screen::Page(Page::Search(_)));
+    let is_teach_page = current == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_));
+    // A course that consists of a single task needs no navigation.
+    let has_menus = is_teach_page || state.only_task().is_none();
+    // A lecturer's course determines which links exist, and its title shifts them. Wait until it has loaded, so that no
+    // link moves under the pointer.
+    let shows_sections = has_menus && (state.course.is_some() || !crate::courses::is_own());
+    let is_listed = |place: &Place| current == Some(*place) || is_offered(state, &place.route());
+    let sections: Vec<Place> =
+        if shows_sections { Place::ALL.into_iter().filter(is_listed).collect() } else { Vec::new() };
     html! {
         <header>
             <div class="top">
@@ -31,43 +41,52 @@ pub fn top(actions: &Actions, state: &State) -> Html {
                 } else {
                     <a class="name" href={crate::address::href(&Route::default())}>{ labels::NAME }</a>
                 }
-                <nav aria-label={top::LABEL}>{ for places.map(place) }</nav>
+                <nav aria-label={top::LABEL}>{ for sections.into_iter().map(section_link) }</nav>
                 if has_menus {
-                    <Link class="tab signed" id="search" title={words::SEARCH_KEY} to={Page::Search(String::new())} current={searches}>
-                        { icon("M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z", words::SEARCH) }
+                    <Link class="tab signed" id="search" title={words::SEARCH_KEY} to={Page::Search(String::new())}
+                        current={is_search_page}>
+                        { icon(SEARCH_ICON, words::SEARCH) }
                     </Link>
                 }
                 <button type="button" class="signed" id="share" onclick={actions.on(Actions::share)}>
-                    { icon("M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7", top::SHARE) }
+                    { icon(SHARE_ICON, top::SHARE) }
                 </button>
             </div>
-            if let Some(feature) = feature_of(state).filter(|feature| feature.is_tab && has_menus) {
+            if let Some(feature) = feature_of(state) && feature.is_tab && has_menus {
                 { tabs(actions, state, &feature) }
             }
         </header>
     }
 }
 
-/// Returns an icon with its word. A phone shows the icon alone.
-fn icon(d: &'static str, word: &'static str) -> Html {
-    html! { <><svg width="18" height="18" viewBox="0 0 18 18" role="img" aria-label={word}><path {d} /></svg><span aria-hidden="true">{ word }</span></> }
+/// Renders an icon with its label. Phones show only the icon.
+fn icon(path_data: &'static str, label: &'static str) -> Html {
+    html! {
+        <>
+            <svg width="18" height="18" viewBox="0 0 18 18" role="img" aria-label={label}><path d={path_data} /></svg>
+            <span aria-hidden="true">{ label }</span>
+        </>
+    }
 }
 
-fn tabs(actions: &Actions, state: &State, present: &Feature) -> Html {
-    let teaches = present.place == Place::Teach;
-    let own = features().into_iter().filter(|feature| feature.is_tab && feature.place == present.place);
-    let own = own.filter(|feature| teaches || feature.title == present.title || is_offered(state, &feature.route));
+fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
+    let is_teach_section = current.place == Place::Teach;
+    let section_tabs = features().into_iter().filter(|feature| feature.is_tab && feature.place == current.place);
+    let section_tabs = section_tabs
+        .filter(|feature| is_teach_section || feature.title == current.title || is_offered(state, &feature.route));
     let tab = |Feature { title, about, route, .. }: Feature| {
-        html! { <Link key={title} class="tab" title={about} to={route} current={title == present.title}>{ title }</Link> }
+        html! {
+            <Link key={title} class="tab" title={about} to={route} current={title == current.title}>{ title }</Link>
+        }
     };
     html! {
-        <nav class="tabs" aria-label={present.place.title()}>
-            <>{ for own.map(tab) }</>
-            if teaches && crate::address::manual("").is_some() {
+        <nav class="tabs" aria-label={current.place.title()}>
+            <>{ for section_tabs.map(tab) }</>
+            if is_teach_section && crate::address::manual("").is_some() {
                 { link::manual("plans.html", "", "tab", html! { words::MANUAL }) }
             }
-            // Under *Marking*, it is the main button of the page.
-            if teaches && present.route != Page::Marking.into() {
+            // The *Marking* page already has this button as its main action.
+            if is_teach_section && current.route != Page::Marking.into() {
                 { super::file::open_button(actions, "tool open-file") }
             }
         </nav>

@@ -1,4 +1,5 @@
-//! Ben-Or: a column for each round with the vote of each node, and what leads to its next one.
+//! Visualises Ben-Or's randomised consensus as a table with a row per node and a column per round. Each cell shows the
+//! node's vote and how the node chose its next one.
 
 use super::symbols::{decision, value};
 use consensus_engine::protocol::NodeId;
@@ -7,7 +8,7 @@ use consensus_presentation::protocols::ben_or::words;
 use consensus_presentation::protocols::words::DECIDES;
 use yew::prelude::*;
 
-/// How the votes of each round are divided.
+/// Renders the column headings, with each round's tally of votes.
 pub fn headings(votes: &Votes) -> Html {
     let heading = |(round, tally): &(u64, [usize; 2])| {
         html! {
@@ -26,23 +27,29 @@ pub fn headings(votes: &Votes) -> Html {
     }
 }
 
-/// The votes of a node.
+/// Renders a node's row: its vote in each round, and its decision.
 pub fn beside(votes: &Votes, node: NodeId) -> Html {
-    let own = &votes.votes[node.index()];
-    let vote = |(i, vote): (usize, &Option<Vote>)| {
-        let next = vote.as_ref().and_then(|vote| vote.next);
-        let after = vote.as_ref().and_then(|vote| vote.becomes.as_ref()).map_or("", |value| &*value.text);
+    let node_votes = &votes.votes[node.index()];
+    let cell = |(column, vote): (usize, &Option<Vote>)| {
+        let reason = vote.as_ref().and_then(|vote| vote.next);
+        let next_value = vote.as_ref().and_then(|vote| vote.becomes.as_ref()).map_or("", |value| &*value.text);
         html! {
-            <div class="attempt vote" key={votes.rounds[i].0}>
+            <div class="attempt vote" key={votes.rounds[column].0}>
                 if let Some(vote) = vote {
                     { value(&vote.value, "confirmed") }
                 }
-                { match next {
+                { match reason {
                     Some(Reason::Coin) => html! {
-                        <span class="next"><span class="hidden">{ words::COIN }</span><i class="coin">{ after }</i></span>
+                        <span class="next">
+                            <span class="hidden">{ words::COIN }</span><i class="coin">{ next_value }</i>
+                        </span>
                     },
-                    Some(Reason::Majority) => html! { <span class="next"><span>{ words::hears(after) }</span></span> },
-                    Some(Reason::Joined) => html! { <span class="next"><span>{ words::COPIES }{ after }</span></span> },
+                    Some(Reason::Majority) => html! {
+                        <span class="next"><span>{ words::hears(next_value) }</span></span>
+                    },
+                    Some(Reason::Joined) => html! {
+                        <span class="next"><span>{ words::COPIES }{ next_value }</span></span>
+                    },
                     None => html! {},
                 } }
             </div>
@@ -50,13 +57,13 @@ pub fn beside(votes: &Votes, node: NodeId) -> Html {
     };
     html! {
         <div class="attempts votes">
-            { for own.iter().enumerate().map(vote) }
+            { for node_votes.iter().enumerate().map(cell) }
             { decision(&votes.decisions[node.index()]) }
         </div>
     }
 }
 
-/// What the circle means.
+/// Renders the legend for the coin symbol, if any node has tossed a coin.
 pub fn notes(votes: &Votes) -> Html {
     html! {
         <div class="lane notes">

@@ -1,4 +1,7 @@
-//! The marks of a class in one table, with the lecturer's decisions and the points of a worksheet.
+//! Shows the results of marking a class's homework, with one row per student.
+//!
+//! If the uploaded file is a *worksheet* (a grading table, such as Moodle exports), the lecturer can also award points,
+//! decide doubtful cases and download the completed file. The `Policy` holds those decisions.
 
 use crate::download::save;
 use crate::route::{Destination, Route};
@@ -21,26 +24,27 @@ pub struct ResultsProps {
     pub marks: Rc<[Mark]>,
 }
 
-/// The totals, the settings, the buttons that save, and a row for each student. Only a worksheet has points.
+/// Renders the totals, the grading options, the download buttons and the table of students.
 #[component]
 pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -> Html {
-    let read =
+    let parsed =
         use_memo((), |()| (Submissions::of(table), Worksheet::parse(file.as_deref().unwrap_or_default(), table)));
-    let (submissions, worksheet) = &*read;
+    let (submissions, worksheet) = &*parsed;
     let maximum = worksheet.as_ref().ok().and_then(Worksheet::maximum);
-    let typed = use_state(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
-    let (deadline, policy) = (use_state(String::new), use_state(Policy::default));
+    let points_text = use_state(|| maximum.map_or("1".to_owned(), |maximum| maximum.to_string()));
+    let deadline = use_state(String::new);
+    let policy = use_state(Policy::default);
     let mut marks = marks.to_vec();
     submissions.flag(&mut marks, submissions.deadline(&deadline).ok());
     let marks: Rc<[Mark]> = marks.into();
 
     let points = worksheet.as_ref().map_err(|error| InputError::from(*error)).and_then(|worksheet| {
         check_links(&marks)?;
-        Ok((worksheet, worksheet.points(Some(Points::read(&typed)?))?))
+        Ok((worksheet, worksheet.points(Some(Points::read(&points_text)?))?))
     });
     let remark = match &points {
         Ok((worksheet, _)) => Some(worksheet.next_step().to_owned()),
-        // Only a table with grades is meant for points.
+        // A table that is not a worksheet needs no points, so this is not worth reporting.
         Err(_) if matches!(worksheet, Err(WorksheetError::NoGrades | WorksheetError::NotUtf8)) => None,
         Err(error) => Some(error.to_string()),
     };
@@ -51,26 +55,15 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         outcome(row).map_or(marks[row].is_undecided(&[]), |outcome| outcome.is_open && outcome.earned.is_none())
     };
 
-    let mut boxes = Vec::new();
-    if points.is_some() {
-        for &flag in Flag::ACCEPTABLE.iter().filter(|flag| marks.iter().any(|mark| mark.flags.contains(flag))) {
-            let onchange = change(&policy, move |policy, event| {
-                policy.accepted.retain(|other| *other != flag);
-                policy.accepted.extend(dom::checked(event).then_some(flag));
-            });
-            boxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
-        }
-    }
-    if policy.regrade || outcomes.iter().any(|row| !row.is_protected && row.given.is_some() && row.earned != row.own) {
-        let onchange = change(&policy, |policy, event| policy.regrade = dom::checked(event));
-        boxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
-    }
+    let checkboxes = policy_checkboxes(&policy, &marks, &outcomes, points.is_some());
     let file_name = |kind| words::internal::file_name(assignment.title(), kind);
     let save_points = {
-        let (name, read, marks, policy) = (file_name("points"), read.clone(), marks.clone(), policy.clone());
+        let name = file_name("points");
+        let (parsed, marks, policy) = (parsed.clone(), marks.clone(), policy.clone());
         let points = points.map(|(_, points)| points);
         move |_| {
-            if let (Ok(worksheet), Some(points)) = (&read.1, points)
+            if let (_, Ok(worksheet)) = &*parsed
+                && let Some(points) = points
                 && let Ok(filled) = worksheet.fill_by(&marks, points, &policy)
             {
                 save(&name, &filled.text);
@@ -78,38 +71,44 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
         }
     };
     let save_marks = {
-        let (name, table, marks) = (file_name("marks"), table.clone(), marks.clone());
+        let name = file_name("marks");
+        let table = table.clone();
+        let marks = marks.clone();
         move |_| save(&name, &class::to_csv(&table, &marks))
     };
-    let line = |place: usize| {
-        let (row, outcome) = (&table.rows[place], outcome(place));
-        let points = outcome.map(|outcome| points_cell(place, &row.name, outcome, &policy));
-        student(assignment, row, &marks[place], is_undecided(place), points, outcome.and_then(why_these_points))
+    let table_row = |index: usize| {
+        let row = &table.rows[index];
+        let outcome = outcome(index);
+        let points = outcome.map(|outcome| points_cell(index, &row.name, outcome, &policy));
+        student_row(assignment, row, &marks[index], is_undecided(index), points, outcome.and_then(points_explanation))
     };
     let undecided = (0..marks.len()).filter(|row| is_undecided(*row)).count();
     let without_points = (points.is_some() && undecided > 0).then(|| words::internal::SOME_WITHOUT_POINTS.to_owned());
     let remarks = [words::internal::ids_lacking(&marks), without_points, remark];
+    let headings = words::internal::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> });
     html! {
         <>
             <p class="lead" role="status">{ words::internal::totals(Some(table), &marks, undecided) }</p>
             if submissions.have_several_tasks {
-                <p id="several-tasks"><b>{ sentence(words::internal::SEVERAL_TASKS) }</b></p>
+                <p id="several-tasks"><b>{ to_sentence(words::internal::SEVERAL_TASKS) }</b></p>
             }
             <p class="marking">
                 if worksheet.is_ok() {
                     <label>
                         { words::POINTS }{ " " }
-                        <input id="points" class="short" inputmode="decimal" value={(*typed).clone()} oninput={dom::bind(&typed, dom::value)}
+                        <input id="points" class="short" inputmode="decimal" value={(*points_text).clone()}
+                            oninput={dom::bind(&points_text, dom::value)}
                             aria-invalid={points.is_none().then_some("true")} aria-describedby="worksheet-remarks" />
                     </label>
                 }
                 if submissions.have_times() {
                     <label>
                         { words::internal::DEADLINE }{ " " }
-                        <input id="deadline" class="short" type="datetime-local" oninput={dom::bind(&deadline, dom::value)} />
+                        <input id="deadline" class="short" type="datetime-local"
+                            oninput={dom::bind(&deadline, dom::value)} />
                     </label>
                 }
-                <>{ for boxes }</>
+                <>{ for checkboxes }</>
             </p>
             <p class="marking">
                 if worksheet.is_ok() {
@@ -118,17 +117,46 @@ pub fn Results(ResultsProps { file, table, assignment, marks }: &ResultsProps) -
                 }
                 <button type="button" class="link" id="save-marks" onclick={save_marks}>{ words::SAVE }</button>
             </p>
-            <div id="worksheet-remarks" aria-live="polite">{ for remarks.iter().flatten().map(|own| note(own)) }</div>
+            <div id="worksheet-remarks" aria-live="polite">
+                { for remarks.iter().flatten().map(|remark| clause_paragraph(remark)) }
+            </div>
             <table class="marks">
-                <thead><tr>{ for words::internal::headings(points.is_some()).map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
-                <tbody>{ for (0..marks.len()).map(line) }</tbody>
+                <thead><tr>{ for headings }</tr></thead>
+                <tbody>{ for (0..marks.len()).map(table_row) }</tbody>
             </table>
         </>
     }
 }
 
-/// Returns the listener that changes the policy.
-fn change(policy: &UseStateHandle<Policy>, edit: impl Fn(&mut Policy, &Event) + 'static) -> Callback<Event> {
+/// Renders the options that apply to this class: accepting flagged answers, and overwriting existing grades.
+fn policy_checkboxes(
+    policy: &UseStateHandle<Policy>,
+    marks: &[Mark],
+    outcomes: &[Outcome],
+    has_points: bool,
+) -> Vec<Html> {
+    let mut checkboxes = Vec::new();
+    if has_points {
+        for &flag in Flag::ACCEPTABLE.iter().filter(|flag| marks.iter().any(|mark| mark.flags.contains(flag))) {
+            let onchange = policy_handler(policy, move |policy, event| {
+                policy.accepted.retain(|other| *other != flag);
+                if dom::checked(event) {
+                    policy.accepted.push(flag);
+                }
+            });
+            checkboxes.push(checkbox(words::internal::accept(flag), policy.accepted.contains(&flag), onchange));
+        }
+    }
+    let can_regrade = |row: &Outcome| !row.is_protected && row.given.is_some() && row.earned != row.own;
+    if policy.regrade || outcomes.iter().any(can_regrade) {
+        let onchange = policy_handler(policy, |policy, event| policy.regrade = dom::checked(event));
+        checkboxes.push(checkbox(words::internal::REGRADE, policy.regrade, onchange));
+    }
+    checkboxes
+}
+
+/// Returns an event handler that applies `edit` to the policy.
+fn policy_handler(policy: &UseStateHandle<Policy>, edit: impl Fn(&mut Policy, &Event) + 'static) -> Callback<Event> {
     let policy = policy.clone();
     Callback::from(move |event| {
         let mut next = (*policy).clone();
@@ -141,8 +169,8 @@ fn checkbox(label: &'static str, checked: bool, onchange: Callback<Event>) -> Ht
     html! { <label><input type="checkbox" {checked} {onchange} />{ " " }{ label }</label> }
 }
 
-/// Says why the points of a row are not simply those that its answer earns.
-fn why_these_points(Outcome { given, earned, own, saved, is_protected, .. }: Outcome) -> Option<String> {
+/// Explains why a row's points differ from those that its answer earns, if they do.
+fn points_explanation(Outcome { given, earned, own, saved, is_protected, .. }: Outcome) -> Option<String> {
     if is_protected {
         return Some(words::internal::PROTECTED.to_owned());
     }
@@ -152,43 +180,45 @@ fn why_these_points(Outcome { given, earned, own, saved, is_protected, .. }: Out
     words::internal::existing_grade(given?, earned, own != given)
 }
 
-/// Returns the points of a row, or the list with which the lecturer gives or denies them.
+/// Renders a row's points or, if the lecturer has to decide, a menu to award or deny them.
 fn points_cell(row: usize, name: &str, outcome: Outcome, policy: &UseStateHandle<Policy>) -> Html {
     if !outcome.is_open {
         return Html::from(outcome.saved.map(|points| points.to_string()).unwrap_or_default());
     }
     const CHOICES: [Option<bool>; 3] = [None, Some(true), Some(false)];
-    let option = |(gives, label): (Option<bool>, &'static str)| {
-        html! { <option selected={gives == policy.decision(row)}>{ label }</option> }
+    let option = |(awards_points, label): (Option<bool>, &'static str)| {
+        html! { <option selected={awards_points == policy.decision(row)}>{ label }</option> }
     };
-    let onchange = change(policy, move |policy, event| {
+    let onchange = policy_handler(policy, move |policy, event| {
         policy.decisions.retain(|(other, _)| *other != row);
-        policy.decisions.extend(CHOICES[dom::chosen(event)].map(|gives| (row, gives)));
+        policy.decisions.extend(CHOICES[dom::chosen(event)].map(|awards_points| (row, awards_points)));
     });
     html! {
-        <select aria-label={words::internal::points_of(name)} {onchange}>{ for CHOICES.into_iter().zip(words::internal::YOUR_DECISION).map(option) }</select>
+        <select aria-label={words::internal::points_of(name)} {onchange}>
+            { for CHOICES.into_iter().zip(words::internal::YOUR_DECISION).map(option) }
+        </select>
     }
 }
 
-fn student(
+fn student_row(
     assignment: &Assignment,
     row: &Row,
     mark: &Mark,
     is_undecided: bool,
     points: Option<Html>,
-    grade: Option<String>,
+    points_note: Option<String>,
 ) -> Html {
     let destination = match assignment.challenge() {
         Some(challenge) if courses::site_has_challenge(challenge) => Destination::Challenge(challenge.id.clone()),
-        // A new tab does not know a challenge from the lecturer's disk, so it shows the bare run.
+        // A new tab cannot load a challenge from the lecturer's disk, so link to the run alone.
         _ => Destination::Run,
     };
-    let run = mark.link.as_ref().map(|link| address::href(&Route { destination, ..Route::of_link(link) }));
+    let run_url = mark.link.as_ref().map(|link| address::href(&Route { destination, ..Route::of_link(link) }));
     html! {
         <tr class={classes!(is_undecided.then_some("open"))}>
             <th scope="row" translate="no">
-                if let Some(run) = run {
-                    <a href={run} target="_blank">{ &row.name }</a>
+                if let Some(run_url) = run_url {
+                    <a href={run_url} target="_blank">{ &row.name }</a>
                 } else {
                     { &row.name }
                 }
@@ -200,15 +230,16 @@ fn student(
             if let Some(points) = points {
                 <td class="points">{ points }</td>
             }
-            <td>{ mark.reason() }{ for mark.notes.iter().chain(&grade).map(|own| note(own)) }</td>
+            <td>{ mark.reason() }{ for mark.notes.iter().chain(&points_note).map(|note| clause_paragraph(note)) }</td>
         </tr>
     }
 }
 
-pub(super) fn note(clause: &str) -> Html {
-    html! { <p class="soft">{ sentence(clause) }</p> }
+pub(super) fn clause_paragraph(clause: &str) -> Html {
+    html! { <p class="soft">{ to_sentence(clause) }</p> }
 }
 
-pub(super) fn sentence(clause: &str) -> String {
+/// Capitalises a clause and appends a full stop.
+pub(super) fn to_sentence(clause: &str) -> String {
     format!("{}.", upper(clause))
 }

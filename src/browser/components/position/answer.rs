@@ -1,6 +1,7 @@
-//! The answer to a position: the search for it, its findings and its storyboard.
+//! Computes and renders the answer to a *position*, a cluster state that the user typed. The answer says whether the
+//! state is reachable. It consists of findings and a *storyboard*, a series of snapshots of a run that reaches it.
 
-use super::board::{self, Marks};
+use super::board::{self, Annotations};
 use crate::actions::Actions;
 use crate::checker::position::FullSearch;
 use consensus_position::internal::{Answer, Cell, Detail, Effort, Finding, Panel, Position, answer};
@@ -10,41 +11,49 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The pause in editing after which a worker starts, ms.
-const REST_MS: u32 = 200;
+/// How long editing must pause before the full search starts in a web worker.
+const DEBOUNCE_MS: u32 = 200;
 
-/// Returns the answer, and whether a longer search is still looking for a better one.
+/// Returns the best answer so far, and whether the full search is pending. That search is needed only if the quick one
+/// is inconclusive.
 #[hook]
 pub fn use_answer(position: Option<&Position>) -> (Option<Rc<Answer>>, bool) {
-    let quick = use_memo(position.cloned(), |position| position.as_ref().map(|it| Rc::new(answer(it, Effort::Quick))));
-    let quick = (*quick).clone();
-    let full = use_state(|| None::<(Position, Option<Rc<Answer>>)>);
-    let found = full.as_ref().filter(|(own, _)| Some(own) == position).map(|(_, answer)| answer.clone());
-    let sought = position.filter(|_| found.is_none() && quick.as_ref().is_some_and(|quick| quick.possible.is_none()));
-    use_effect_with(sought.cloned(), move |sought| {
+    let quick_answer = use_memo(position.cloned(), |position| {
+        position.as_ref().map(|position| Rc::new(answer(position, Effort::Quick)))
+    });
+    let quick_answer = (*quick_answer).clone();
+    let last_search = use_state(|| None::<(Position, Option<Rc<Answer>>)>);
+    let search_result = match &*last_search {
+        Some((searched, answer)) if Some(searched) == position => Some(answer.clone()),
+        _ => None,
+    };
+    let is_inconclusive = quick_answer.as_ref().is_some_and(|answer| answer.possible.is_none());
+    let to_search = if is_inconclusive && search_result.is_none() { position } else { None };
+    use_effect_with(to_search.cloned(), move |to_search| {
         let search = Rc::new(OnceCell::new());
-        let started = search.clone();
-        let timer = sought.clone().map(|position| {
-            let own = position.clone();
-            let done = Callback::from(move |answer: Option<Answer>| full.set(Some((own.clone(), answer.map(Rc::new)))));
-            Timeout::new(REST_MS, move || _ = started.set(FullSearch::start(position, done)))
+        let timer = to_search.clone().map(|position| {
+            let (search, searched) = (search.clone(), position.clone());
+            let on_done = Callback::from(move |answer: Option<Answer>| {
+                last_search.set(Some((searched.clone(), answer.map(Rc::new))))
+            });
+            Timeout::new(DEBOUNCE_MS, move || _ = search.set(FullSearch::start(position, on_done)))
         });
         move || drop((timer, search))
     });
-    (found.flatten().or(quick), sought.is_some())
+    (search_result.flatten().or(quick_answer), to_search.is_some())
 }
 
-/// Renders findings, which open their runs and light up their cells.
+/// Renders findings. Hovering over a finding, or focusing it, highlights the cells that it refers to.
 pub struct Findings {
     pub actions: Actions,
-    pub light: UseStateSetter<Vec<Cell>>,
+    pub highlight: UseStateSetter<Vec<Cell>>,
 }
 
 impl Findings {
-    /// Returns the argument, and the details below it.
-    pub fn all(&self, answer: &Answer) -> Html {
-        let list =
-            |findings: &[Finding]| findings.iter().map(|it| html! { <li>{ self.sentence(it) }</li> }).collect::<Html>();
+    /// Renders the main findings, followed by collapsible details.
+    pub fn render_all(&self, answer: &Answer) -> Html {
+        let item = |finding: &Finding| html! { <li>{ self.render_finding(finding) }</li> };
+        let list = |findings: &[Finding]| findings.iter().map(item).collect::<Html>();
         let detail = |Detail { title, findings }: &Detail| {
             html! { <details><summary>{ title }</summary><ul>{ list(findings) }</ul></details> }
         };
@@ -56,18 +65,21 @@ impl Findings {
         }
     }
 
-    /// Returns the text of a finding.
-    pub fn sentence(&self, Finding { text, cells, proof }: &Finding) -> Html {
+    /// Renders one finding. If a run proves it, part of the text is a button that opens that run.
+    pub fn render_finding(&self, Finding { text, cells, proof }: &Finding) -> Html {
         let parts = proof.as_ref().and_then(|proof| Some((text.split_once(&proof.words)?, proof)));
-        // Without a button, only the finding itself can take the focus that lights up its cells.
+        // A finding without a button must be focusable itself, so that keyboard users can highlight its cells.
         let tabindex = (parts.is_none() && !cells.is_empty()).then_some("0");
         html! {
-            <span class="finding" {tabindex} onpointerenter={self.lighting(cells)} onpointerleave={self.lighting(&[])}
-                onfocusin={self.lighting(cells)} onfocusout={self.lighting(&[])}>
+            <span class="finding" {tabindex} onpointerenter={self.highlight_callback(cells)}
+                onpointerleave={self.highlight_callback(&[])}
+                onfocusin={self.highlight_callback(cells)} onfocusout={self.highlight_callback(&[])}>
                 if let Some(((before, after), proof)) = parts {
                     { before }
                     <button type="button" class="link" title={words::OPENS_RUN}
-                        onclick={self.actions.on_with(proof.run.scenario.clone(), |actions, run| actions.open_evidence(&run, true))}>
+                        onclick={self.actions.on_with(proof.run.scenario.clone(), |actions, run| {
+                            actions.open_evidence(&run, true)
+                        })}>
                         { &proof.words }
                     </button>
                     { after }
@@ -78,9 +90,10 @@ impl Findings {
         }
     }
 
-    fn lighting<E: 'static>(&self, cells: &[Cell]) -> Callback<E> {
-        let (light, cells) = (self.light.clone(), cells.to_vec());
-        Callback::from(move |_| light.set(cells.clone()))
+    fn highlight_callback<E: 'static>(&self, cells: &[Cell]) -> Callback<E> {
+        let highlight = self.highlight.clone();
+        let cells = cells.to_vec();
+        Callback::from(move |_| highlight.set(cells.clone()))
     }
 }
 
@@ -90,15 +103,15 @@ pub struct StoryboardProps {
     pub answer: Rc<Answer>,
 }
 
-/// The panels of the run that reaches the position.
+/// Renders the snapshots of the run that reaches the position.
 #[component]
 pub fn Storyboard(StoryboardProps { position, answer }: &StoryboardProps) -> Html {
     let panels = answer.witness.as_ref().map_or(&[][..], |run| &run.panels);
-    let panel = |(place, panel): (usize, &Panel)| {
+    let panel = |(index, panel): (usize, &Panel)| {
         html! {
             <li>
-                <h3>{ figure::words::label(position, place, panels.len()) }{ " " }{ &panel.title }</h3>
-                { board::board(&panel.state, &Marks { leader: panel.leader, ..Marks::default() }, None) }
+                <h3>{ figure::words::label(position, index, panels.len()) }{ " " }{ &panel.title }</h3>
+                { board::board(&panel.state, &Annotations { leader: panel.leader, ..Annotations::default() }, None) }
                 <p class="soft">{ &panel.caption }</p>
             </li>
         }

@@ -1,4 +1,5 @@
-//! The board: a row for each node, with its log or its promise and proposal. It is also each panel of the storyboard.
+//! Renders a *position* (a cluster state that the user enters) as a grid, the *board*. Each node has a row with its
+//! Raft log, or with its Paxos promise and proposal. The board is either editable or read-only.
 
 use super::editing::{self, Editing, Focus};
 use consensus_position::internal::{Cell, MAX_NODES, Position};
@@ -8,78 +9,91 @@ use consensus_presentation::internal::position::edit::{Edit, Spot};
 use consensus_presentation::internal::position::{figure, words};
 use yew::prelude::*;
 
-/// What an answer adds to the board.
+/// Boards with more columns than these limits get successively more compact styles.
+const MAX_NORMAL_COLUMNS: usize = 6;
+const MAX_LONG_COLUMNS: usize = 11;
+
+/// The results of analysing the position that are shown on the board.
 #[derive(Default)]
-pub struct Marks<'a> {
+pub struct Annotations<'a> {
     pub at_fault: &'a [Cell],
     pub at_risk: &'a [Cell],
-    /// The cells of the finding that the visitor points at.
-    pub lit: &'a [Cell],
-    /// What is said beside each row: as text, and as it is shown.
+    /// The cells of the finding that the user hovers over.
+    pub highlighted: &'a [Cell],
+    /// The remark beside each row, as plain text and as HTML.
     pub remarks: Vec<(&'a str, Html)>,
-    /// The row of a panel's leader or proposer.
+    /// The row of the leader or proposer, if the board is a snapshot of a run.
     pub leader: Option<usize>,
 }
 
-impl Marks<'_> {
-    /// Returns the class and the words of each mark on a cell.
-    fn of(&self, cell: Cell) -> impl Iterator<Item = (&'static str, &'static str)> {
-        let all = [(self.at_fault, "at-fault", words::AT_FAULT), (self.at_risk, "at-risk", words::AT_RISK)];
-        all.into_iter().filter(move |(cells, ..)| cells.contains(&cell)).map(|(_, class, words)| (class, words))
+impl Annotations<'_> {
+    /// Returns the CSS class and the meaning of each mark on a cell.
+    fn marks_on(&self, cell: Cell) -> impl Iterator<Item = (&'static str, &'static str)> {
+        let marks = [(self.at_fault, "at-fault", words::AT_FAULT), (self.at_risk, "at-risk", words::AT_RISK)];
+        marks.into_iter().filter(move |(cells, ..)| cells.contains(&cell)).map(|(_, class, meaning)| (class, meaning))
     }
 
-    /// Returns what the marks mean, if there are any. A screen reader hears it with each cell.
+    /// Renders the legend, if any cell is marked. Screen readers skip it, because each cell's label has the meaning.
     fn legend(&self) -> Option<Html> {
-        let all = [
+        let marks = [
             (self.at_fault, words::LOOK_AT_FAULT, words::AT_FAULT),
             (self.at_risk, words::LOOK_AT_RISK, words::AT_RISK),
         ];
-        let (_, look, meaning) = all.into_iter().find(|(cells, ..)| !cells.is_empty())?;
-        Some(html! { <span class="soft" aria-hidden="true">{ look }{ ": " }{ meaning }</span> })
+        let (_, style, meaning) = marks.into_iter().find(|(cells, ..)| !cells.is_empty())?;
+        Some(html! { <span class="soft" aria-hidden="true">{ style }{ ": " }{ meaning }</span> })
     }
 
     fn label(&self, cell: Cell, square: &Square) -> String {
-        self.of(cell).fold(square.label.clone(), |label, (_, words)| format!("{label}, {words}"))
+        self.marks_on(cell).fold(square.label.clone(), |label, (_, meaning)| format!("{label}, {meaning}"))
     }
 
     fn classes(&self, cell: Cell, square: &Square) -> Classes {
-        let marks = Classes::from_iter(self.of(cell).map(|(class, _)| class));
+        let mark_classes = Classes::from_iter(self.marks_on(cell).map(|(class, _)| class));
         classes!(
             "square",
             square.colour.map(|colour| format!("own-{colour}")),
-            marks,
-            self.lit.contains(&cell).then_some("lit")
+            mark_classes,
+            self.highlighted.contains(&cell).then_some("lit")
         )
     }
 }
 
-/// Returns the board. Without `editing`, it can only be read.
-pub fn board(position: &Position, marks: &Marks<'_>, editing: Option<&Editing>) -> Html {
+/// Renders the board, which is read-only if `editing` is `None`.
+pub fn board(position: &Position, annotations: &Annotations<'_>, editing: Option<&Editing>) -> Html {
     let headings = board::headings(position);
     let class = classes!(
         "position-board",
         matches!(position, Position::Paxos(_)).then_some("acceptors"),
-        (headings.len() > 6).then_some("long"),
-        (headings.len() > 11).then_some("longest"),
+        (headings.len() > MAX_NORMAL_COLUMNS).then_some("long"),
+        (headings.len() > MAX_LONG_COLUMNS).then_some("longest"),
     );
-    let row = |(place, row): (usize, &Row)| {
-        let class =
-            classes!((row.leads || marks.leader == Some(place)).then_some("leads"), row.down.then_some("crashed"));
+    let row = |(row_index, row): (usize, &Row)| {
+        let class = classes!(
+            (row.leads || annotations.leader == Some(row_index)).then_some("leads"),
+            row.down.then_some("crashed")
+        );
+        let cells = match editing {
+            Some(editing) => editable_row(row_index, row, annotations, editing),
+            None => read_only_row(row_index, row, annotations),
+        };
+        // Omit a remark that only repeats the row's note.
+        let remark = annotations.remarks.get(row_index).filter(|(text, _)| !row.note.ends_with(text));
         html! {
             <li {class}>
-                { editing.map_or_else(|| fixed_row(place, row, marks), |editing| edited_row(place, row, marks, editing)) }
+                { cells }
                 <p class="row-remark">
                     if !row.note.is_empty() {
                         <b>{ &row.note }</b>{ " " }
                     }
-                    { marks.remarks.get(place).filter(|(text, _)| !row.note.ends_with(text)).map(|(_, shown)| shown.clone()) }
+                    { remark.map(|(_, rendered)| rendered.clone()) }
                 </p>
             </li>
         }
     };
+    let has_invalid_text = editing.is_some_and(|editing| editing.snapshot.current().is_none());
     html! {
         <>
-            <ol {class} aria-label={editing.map(|_| words::BOARD)} inert={editing.is_some_and(|it| it.shown.current().is_none())}>
+            <ol {class} aria-label={editing.map(|_| words::BOARD)} inert={has_invalid_text}>
                 <li class="headings" aria-hidden="true">
                     <span class="squares">
                         for heading in &headings {
@@ -93,8 +107,8 @@ pub fn board(position: &Position, marks: &Marks<'_>, editing: Option<&Editing>) 
                 <p class="soft">{ sentence }</p>
             }
             if let Some(editing) = editing {
-                { tools(editing, marks.legend()) }
-            } else if let Some(legend) = marks.legend() {
+                { toolbar(editing, annotations.legend()) }
+            } else if let Some(legend) = annotations.legend() {
                 <p>{ legend }</p>
             }
         </>
@@ -105,70 +119,81 @@ fn content(square: &Square) -> Html {
     html! { <>{ &square.text }if let Some(command) = &square.command { <small>{ command }</small> }</> }
 }
 
-fn fixed_row(place: usize, row: &Row, marks: &Marks<'_>) -> Html {
-    let squares = || row.squares.iter().enumerate().map(|(column, square)| (Cell { row: place, column }, square));
-    let label = Vec::from_iter(squares().map(|(cell, square)| marks.label(cell, square))).join("; ");
+fn read_only_row(row_index: usize, row: &Row, annotations: &Annotations<'_>) -> Html {
+    let squares = || row.squares.iter().enumerate().map(|(column, square)| (Cell { row: row_index, column }, square));
+    let label = Vec::from_iter(squares().map(|(cell, square)| annotations.label(cell, square))).join("; ");
     html! {
         <>
             <span class="holder" translate="no">{ &row.name }</span>
-            <span class="squares" role="img" aria-label={if label.is_empty() { words::EMPTY.to_owned() } else { label }}>
+            <span class="squares" role="img"
+                aria-label={if label.is_empty() { words::EMPTY.to_owned() } else { label }}>
                 for (cell, square) in squares() {
-                    <span class={marks.classes(cell, square)}>{ content(square) }</span>
+                    <span class={annotations.classes(cell, square)}>{ content(square) }</span>
                 }
             </span>
         </>
     }
 }
 
-/// Returns a row of buttons. Tab stops at its node, and the arrow keys lead from there to its cells.
-fn edited_row(place: usize, row: &Row, marks: &Marks<'_>, editing: &Editing) -> Html {
+/// Renders a row of buttons. Tab stops at the node's name, and the arrow keys move from there to its cells.
+fn editable_row(row_index: usize, row: &Row, annotations: &Annotations<'_>, editing: &Editing) -> Html {
     let onkeydown = editing.on_focusing(|editor, event: KeyboardEvent| {
-        let is_used = !(event.ctrl_key() || event.alt_key() || event.meta_key()) && editor.press(&event.key());
-        is_used.then(|| event.prevent_default()).map(|()| Focus::Selection)
+        let has_modifier = event.ctrl_key() || event.alt_key() || event.meta_key();
+        if has_modifier || !editor.press(&event.key()) {
+            return None;
+        }
+        event.prevent_default();
+        Some(Focus::Selection)
     });
     let button = |column: Option<usize>, class: Classes, label: String, content: Html| {
-        let (spot, adds) = (Spot { row: place, column }, column == Some(row.squares.len()));
-        let is_selected = editing.shown.spot() == Some(spot);
+        let spot = Spot { row: row_index, column };
+        let is_append_button = column == Some(row.squares.len());
+        let is_selected = editing.snapshot.spot() == Some(spot);
         let onfocus = editing.on(move |editor, _: FocusEvent| {
             if editor.spot() != Some(spot) {
                 editor.select(Some(spot));
             }
         });
         let onclick = editing.on_focusing(move |editor, event: MouseEvent| {
-            let is_key = event.detail() == 0;
+            let by_keyboard = event.detail() == 0;
             editor.select(Some(spot));
-            if adds {
+            if is_append_button {
                 editor.edit(&Edit::Append);
-                // The keyboard stays on the button that adds, and a pointer goes on to the new entry's term.
-                editor.select(Some(Spot { column: column.map(|column| column + usize::from(is_key)), ..spot }));
+                // Keyboard users stay on the append button, which has moved right. A click selects the new entry.
+                editor.select(Some(Spot { column: column.map(|column| column + usize::from(by_keyboard)), ..spot }));
             }
-            Some(if is_key && !adds { Focus::Choices } else { Focus::Selection })
+            Some(if by_keyboard && !is_append_button { Focus::Choices } else { Focus::Selection })
         });
         html! {
-            <button type="button" id={editing::id(spot)} {class} aria-label={label} aria-current={is_selected.then_some("true")}
+            <button type="button" id={editing::button_id(spot)} {class} aria-label={label}
+                aria-current={is_selected.then_some("true")}
                 aria-describedby={column.is_none().then_some("position-hint")} translate="no"
-                tabindex={(column.is_some() && !is_selected).then_some("-1")} {onfocus} {onclick} onkeydown={onkeydown.clone()}>
+                tabindex={(column.is_some() && !is_selected).then_some("-1")} {onfocus} {onclick}
+                onkeydown={onkeydown.clone()}>
                 { content }
             </button>
         }
     };
     let square = |(column, square): (usize, &Square)| {
-        let cell = Cell { row: place, column };
-        let label = format!("{}, {}", row.name, marks.label(cell, square));
-        button(Some(column), marks.classes(cell, square), label, content(square))
+        let cell = Cell { row: row_index, column };
+        let label = format!("{}, {}", row.name, annotations.label(cell, square));
+        button(Some(column), annotations.classes(cell, square), label, content(square))
     };
-    let adder = || button(Some(row.squares.len()), classes!("square", "adds"), words::add_entry(&row.name), "+".into());
+    let append_button =
+        || button(Some(row.squares.len()), classes!("square", "adds"), words::add_entry(&row.name), "+".into());
     html! {
         <>
             { button(None, classes!("holder"), row.name.clone(), html! { &row.name }) }
-            <span class="squares">{ for row.squares.iter().enumerate().map(square).chain(row.has_room.then(adder)) }</span>
+            <span class="squares">
+                { for row.squares.iter().enumerate().map(square).chain(row.has_room.then(append_button)) }
+            </span>
         </>
     }
 }
 
-/// Returns the buttons below the board: those for the selection, and those for the whole board.
-fn tools(editing: &Editing, legend: Option<Html>) -> Html {
-    let editor = &editing.shown;
+/// Renders the buttons below the board: those for the selection, and those for the whole board.
+fn toolbar(editing: &Editing, legend: Option<Html>) -> Html {
+    let editor = &editing.snapshot;
     let groups =
         editor.current().zip(editor.spot()).map(|(position, spot)| choices(position, spot)).unwrap_or_default();
     let choice = |Choice { label, is_set, edit }: Choice| {
@@ -189,7 +214,7 @@ fn tools(editing: &Editing, legend: Option<Html>) -> Html {
     };
     let onkeydown =
         editing.on_focusing(|_, event: KeyboardEvent| (event.key() == "Escape").then_some(Focus::Selection));
-    let for_all = |label: &'static str, edit: Edit, disabled: bool| {
+    let board_button = |label: &'static str, edit: Edit, disabled: bool| {
         let onclick = editing.on_focusing(move |editor, _: MouseEvent| {
             editor.edit(&edit);
             Some(Focus::Selection)
@@ -199,18 +224,21 @@ fn tools(editing: &Editing, legend: Option<Html>) -> Html {
     let is_full = editor.current().is_none_or(|position| position.names().len() == MAX_NODES);
     html! {
         <>
-            <div class={classes!("position-choices", editor.spot().map(|_| "open"))} role="group" aria-label={words::CHOICES} {onkeydown}>
+            <div class={classes!("position-choices", editor.spot().map(|_| "open"))} role="group"
+                aria-label={words::CHOICES} {onkeydown}>
                 <p class="soft" id="position-hint" hidden={!groups.is_empty()}>{ words::hint(editor.kind()) }</p>
                 { for groups.into_iter().map(group) }
-                if let Some(sentence) = editor.refusal() {
-                    <p class="alarm" role="alert">{ sentence }</p>
+                if let Some(error) = editor.refusal() {
+                    <p class="alarm" role="alert">{ error }</p>
                 }
             </div>
             <p class="aids position-rows">
-                { for_all(words::ADD_NODE, Edit::AddNode, is_full) }
-                { for_all(words::CLEAR, Edit::Clear, editor.current().is_none()) }
+                { board_button(words::ADD_NODE, Edit::AddNode, is_full) }
+                { board_button(words::CLEAR, Edit::Clear, editor.current().is_none()) }
                 if editor.can_undo() {
-                    <button type="button" class="link" onclick={editing.on(|editor, _| editor.undo())}>{ words::UNDO }</button>
+                    <button type="button" class="link" onclick={editing.on(|editor, _| editor.undo())}>
+                        { words::UNDO }
+                    </button>
                 }
                 { legend }
             </p>

@@ -1,4 +1,5 @@
-//! The dialogs that make a figure of a position, and a question for students.
+//! The dialogs that export a *position* (a cluster state that the user typed) as a figure or as a question for
+//! students.
 
 use crate::components::dialog::Dialog;
 use crate::components::link::Link;
@@ -14,76 +15,84 @@ use consensus_presentation::internal::position::words;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the dialog of this screen that is open, if any.
+/// Renders the dialog that `overlay` names, or nothing if it is not a position dialog.
 pub fn dialog(overlay: &Overlay, position: &Position, answer: Answer, text: &str) -> Html {
-    let (position, answer) = (position.clone(), Rc::new(answer));
+    let position = position.clone();
+    let answer = Rc::new(answer);
     match overlay {
-        Overlay::PositionFigure => html! { <Figure {position} {answer} /> },
+        Overlay::PositionFigure => html! { <FigureDialog {position} {answer} /> },
         Overlay::PositionQuestion => {
             let route = Route::from(Page::Position { text: Some(text.to_owned()), asks: true });
-            html! { <Question {position} {answer} {route} /> }
+            html! { <QuestionDialog {position} {answer} {route} /> }
         }
         _ => html! {},
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct FigureProps {
+struct FigureDialogProps {
     position: Position,
     answer: Rc<Answer>,
 }
 
+/// Lets the user choose, preview and save a figure.
 #[component]
-fn Figure(FigureProps { position, answer }: &FigureProps) -> Html {
-    let (chosen, slide) = (use_state(|| 0), use_state(|| false));
-    let all = [(Shows::Answer, words::FIGURE_OF_ANSWER), (Shows::Storyboard, figure_words::STORYBOARD)];
-    let offered = Vec::from_iter(all.into_iter().filter(|(shows, _)| shows.is_offered(answer)));
+fn FigureDialog(FigureDialogProps { position, answer }: &FigureDialogProps) -> Html {
+    let chosen = use_state(|| 0);
+    let as_slide = use_state(|| false);
+    let figure_kinds = [(Shows::Answer, words::FIGURE_OF_ANSWER), (Shows::Storyboard, figure_words::STORYBOARD)];
+    let offered = Vec::from_iter(figure_kinds.into_iter().filter(|(shows, _)| shows.is_offered(answer)));
     html! {
         <Dialog title={figure_words::TITLE}>
             <div class="figure-choices">
                 <label>
                     <span class="soft">{ figure_words::KIND }</span>
                     <select onchange={dom::bind(&chosen, dom::chosen)}>
-                        for (place, (_, label)) in offered.iter().enumerate() {
-                            <option selected={place == *chosen}>{ *label }</option>
+                        for (index, (_, label)) in offered.iter().enumerate() {
+                            <option selected={index == *chosen}>{ *label }</option>
                         }
                     </select>
                 </label>
-                { check(figure_words::AS_SLIDE, &slide) }
+                { checkbox(figure_words::AS_SLIDE, &as_slide) }
             </div>
-            <Preview position={position.clone()} answer={answer.clone()} shows={offered[*chosen].0} slide={*slide} />
+            <Preview position={position.clone()} answer={answer.clone()} shows={offered[*chosen].0}
+                as_slide={*as_slide} />
         </Dialog>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct QuestionProps {
+struct QuestionDialogProps {
     position: Position,
     answer: Rc<Answer>,
-    /// The address that asks the question.
+    /// The route that opens the position with its answer hidden.
     route: Route,
 }
 
-/// The question as a link, as a slide and on paper. While it is open, the browser prints its sheets in place of the screen.
+/// Offers the question as a link, a slide and a printout. While the dialog is open, the browser prints the question's
+/// sheets instead of the screen.
 #[component]
-fn Question(QuestionProps { position, answer, route }: &QuestionProps) -> Html {
-    let (slide, prints_answer) = (use_state(|| true), use_state(|| false));
+fn QuestionDialog(QuestionDialogProps { position, answer, route }: &QuestionDialogProps) -> Html {
+    let as_slide = use_state(|| true);
+    let prints_answer = use_state(|| false);
     let page =
         |shows| html! { <div>{ Html::from_html_unchecked(sheet(position, answer, shows, false).svg().into()) }</div> };
-    let printed = [Shows::Question, Shows::Answer, Shows::Storyboard];
-    let printed =
-        printed.into_iter().filter(|shows| *shows == Shows::Question || *prints_answer && shows.is_offered(answer));
+    let is_printed = |shows: &Shows| *shows == Shows::Question || (*prints_answer && shows.is_offered(answer));
+    let printed = [Shows::Question, Shows::Answer, Shows::Storyboard].into_iter().filter(is_printed);
     html! {
         <>
             <Dialog title={words::ASK}>
                 { share::link_field(words::ASK_LINK, route) }
                 <div class="figure-choices">
                     <Link class="link" to={route.clone()}>{ words::ASK_HERE }</Link>
-                    { check(figure_words::AS_SLIDE, &slide) }
+                    { checkbox(figure_words::AS_SLIDE, &as_slide) }
                 </div>
-                <Preview position={position.clone()} answer={answer.clone()} shows={Shows::Question} slide={*slide}>
-                    <button type="button" class="button second" onclick={|_| _ = gloo::utils::window().print()}>{ words::PRINT }</button>
-                    { check(words::PRINT_ANSWER, &prints_answer) }
+                <Preview position={position.clone()} answer={answer.clone()} shows={Shows::Question}
+                    as_slide={*as_slide}>
+                    <button type="button" class="button second" onclick={|_| _ = gloo::utils::window().print()}>
+                        { words::PRINT }
+                    </button>
+                    { checkbox(words::PRINT_ANSWER, &prints_answer) }
                 </Preview>
             </Dialog>
             <div class="position-paper">{ for printed.map(page) }</div>
@@ -91,8 +100,12 @@ fn Question(QuestionProps { position, answer, route }: &QuestionProps) -> Html {
     }
 }
 
-fn check(label: &'static str, state: &UseStateHandle<bool>) -> Html {
-    html! { <label class="check"><input type="checkbox" checked={**state} onchange={dom::bind(state, dom::checked)} />{ label }</label> }
+fn checkbox(label: &'static str, state: &UseStateHandle<bool>) -> Html {
+    html! {
+        <label class="check">
+            <input type="checkbox" checked={**state} onchange={dom::bind(state, dom::checked)} />{ label }
+        </label>
+    }
 }
 
 #[derive(PartialEq, Properties)]
@@ -100,33 +113,37 @@ struct PreviewProps {
     position: Position,
     answer: Rc<Answer>,
     shows: Shows,
-    slide: bool,
-    /// Further controls, behind the buttons that save.
+    as_slide: bool,
+    /// Additional controls, shown after the save buttons.
     #[prop_or_default]
     children: Html,
 }
 
-/// A figure, and the buttons that save it.
+/// Renders a figure with buttons that save it as SVG or PNG.
 #[component]
-fn Preview(PreviewProps { position, answer, shows, slide, children }: &PreviewProps) -> Html {
-    let (preview, is_refused) = (use_node_ref(), use_state(|| false));
-    let sheet = sheet(position, answer, *shows, *slide);
-    let (svg, name) = (sheet.svg(), format!("{:?}-{shows:?}", position.kind()).to_lowercase());
+fn Preview(PreviewProps { position, answer, shows, as_slide, children }: &PreviewProps) -> Html {
+    let preview = use_node_ref();
+    let png_failed = use_state(|| false);
+    let sheet = sheet(position, answer, *shows, *as_slide);
+    let svg = sheet.svg();
+    let name = format!("{:?}-{shows:?}", position.kind()).to_lowercase();
     let save_svg = {
-        let (name, svg) = (format!("{name}.svg"), svg.clone());
+        let name = format!("{name}.svg");
+        let svg = svg.clone();
         move |_| download::save(&name, &svg)
     };
     let save_png = {
-        let (preview, is_refused) = (preview.clone(), is_refused.setter());
-        move |_| is_refused.set(png::save(&format!("{name}.png"), &preview).is_none())
+        let (preview, png_failed) = (preview.clone(), png_failed.setter());
+        move |_| png_failed.set(png::save(&format!("{name}.png"), &preview).is_none())
     };
     html! {
         <>
-            <div class={classes!("figure-preview", (!slide).then_some("long"))} role="group" aria-label={figure_words::PREVIEW} tabindex="0">
+            <div class={classes!("figure-preview", (!as_slide).then_some("long"))} role="group"
+                aria-label={figure_words::PREVIEW} tabindex="0">
                 <img ref={preview} alt={sheet.alt().to_owned()} src={image(&svg)} />
             </div>
             <p class="soft figure-advice" role="status">{ sheet.advice().join(" ") }</p>
-            if *is_refused {
+            if *png_failed {
                 <p class="refused" role="alert">{ upper(figure_words::NO_PNG) }{ "." }</p>
             }
             <div class="foot">

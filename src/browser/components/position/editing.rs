@@ -1,4 +1,5 @@
-//! The editor's place in the page: it outlives the screen, and its text goes into the address.
+//! Connects the editor for *positions* (cluster states that the user types) to Yew. The editor's state survives
+//! navigating to another screen, and its text is mirrored in the URL.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
@@ -11,11 +12,11 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The pause in editing after which the text goes into the address, ms. Browsers limit how often that may change.
-const REST_MS: u32 = 300;
+/// How long editing must pause before the URL is updated. Browsers limit the rate of such updates.
+const URL_DEBOUNCE_MS: u32 = 300;
 
 thread_local! {
-    /// All that the visitor has typed. Events change it at once, so a fast typist need not wait for a render.
+    /// The editor's state. Input events change it directly, so fast typing does not have to wait for a render.
     static EDITOR: RefCell<Editor> = RefCell::default();
 }
 
@@ -27,12 +28,12 @@ pub enum Focus {
     Text,
 }
 
-/// The editor as it is rendered, and the means to change it.
+/// A handle with a snapshot of the editor for rendering, and methods that change the live editor.
 #[derive(Clone)]
 pub struct Editing {
-    pub shown: Rc<Editor>,
+    pub snapshot: Rc<Editor>,
     actions: Actions,
-    render: UseForceUpdateHandle,
+    rerender: UseForceUpdateHandle,
     focus: Rc<RefCell<Option<Focus>>>,
 }
 
@@ -42,8 +43,8 @@ impl Editing {
         if let Some(focus) = EDITOR.with_borrow_mut(change) {
             self.focus.replace(Some(focus));
         }
-        publish(&self.actions);
-        self.render.force_update();
+        sync_app_state(&self.actions);
+        self.rerender.force_update();
     }
 
     /// Returns a listener that changes the editor, and leaves the focus alone.
@@ -61,41 +62,49 @@ impl Editing {
     }
 }
 
-/// Returns the id of a spot's button.
-pub fn id(spot: Spot) -> String {
+/// Returns the DOM ID of the button for a node or a cell.
+pub fn button_id(spot: Spot) -> String {
     format!("spot-{}-{}", spot.row, spot.column.map_or(0, |column| column + 1))
 }
 
-/// Puts the editor's text into the page's state, from which the address is made.
-fn publish(actions: &Actions) {
-    let (typed, is_read) = EDITOR.with_borrow(|editor| (editor.text_for_address(), editor.current().is_some()));
+/// Copies the editor's text to the application state, from which the URL is built.
+fn sync_app_state(actions: &Actions) {
+    let (typed, is_valid) = EDITOR.with_borrow(|editor| (editor.text_for_address(), editor.current().is_some()));
     actions.update(|state| {
         if let Screen::Page(Page::Position { text, asks }) = &mut state.screen {
-            // A question with a mistake opens in the editor, which must stay once the mistake is corrected.
-            (*text, *asks) = (Some(typed), *asks && is_read);
+            *text = Some(typed);
+            // A question that does not parse opens in the editor. Leave question mode, so that the editor does not
+            // disappear when the error is fixed.
+            *asks &= is_valid;
         }
     });
 }
 
-/// Returns the editor, which opens with `text`, or else as the visitor has left it.
+/// Returns a handle to the editor. The first render loads `text`, if given; otherwise the previous contents remain.
 #[hook]
 pub fn use_editing(text: Option<&str>) -> Editing {
-    let (actions, render, focus) = (use_actions(), use_force_update(), use_mut_ref(|| None));
-    use_memo((), |()| EDITOR.with_borrow_mut(|editor| text.into_iter().for_each(|text| editor.open(text))));
+    let actions = use_actions();
+    let rerender = use_force_update();
+    let focus = use_mut_ref(|| None);
+    use_memo((), |()| {
+        if let Some(text) = text {
+            EDITOR.with_borrow_mut(|editor| editor.open(text));
+        }
+    });
     let editing =
-        Editing { shown: Rc::new(EDITOR.with_borrow(Editor::clone)), actions: actions.clone(), render, focus };
+        Editing { snapshot: Rc::new(EDITOR.with_borrow(Editor::clone)), actions: actions.clone(), rerender, focus };
     use_effect_with(actions.clone(), |actions| {
-        publish(actions);
+        sync_app_state(actions);
         actions.remember();
     });
-    use_effect_with(editing.shown.draft().text.clone(), |_| {
-        let timer = Timeout::new(REST_MS, move || actions.remember());
+    use_effect_with(editing.snapshot.draft().text.clone(), |_| {
+        let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.remember());
         move || drop(timer)
     });
     let focus = editing.focus.clone();
     use_effect(move || {
         let selector = match (focus.take(), EDITOR.with_borrow(Editor::spot)) {
-            (Some(Focus::Selection), Some(spot)) => format!("#{}", id(spot)),
+            (Some(Focus::Selection), Some(spot)) => format!("#{}", button_id(spot)),
             (Some(Focus::Choices), _) => ".position-choices button".to_owned(),
             (Some(Focus::Text), _) => "#position-text".to_owned(),
             _ => return,

@@ -1,4 +1,7 @@
-//! The screen of positions: a board and a text that stay in step, and the answer, which follows each edit.
+//! The screen that analyses a *position*: a cluster state that the user enters, such as the logs from an exam.
+//!
+//! The user edits it as a grid (the *board*) or as text, and the two stay in sync. The answer, which says whether the
+//! state is reachable, is recomputed after each edit. In question mode, it is hidden until the user reveals it.
 
 mod answer;
 mod board;
@@ -14,7 +17,7 @@ use crate::places::words::EDIT_STATE;
 use crate::route::Page;
 use crate::state::{Overlay, State};
 use answer::{Findings, use_answer};
-use board::Marks;
+use board::Annotations;
 use consensus_position::internal::{Answer, Cell, Position};
 use consensus_presentation::figure::words::OPEN as MAKE_FIGURE;
 use consensus_presentation::internal::position::editor::KINDS;
@@ -23,13 +26,14 @@ use editing::{Editing, use_editing};
 use gloo::timers::callback::Timeout;
 use yew::prelude::*;
 
-/// The pause in editing after which a screen reader hears the verdict, ms.
-const ANNOUNCE_MS: u32 = 700;
+/// How long editing must pause before the verdict is announced to screen readers.
+const ANNOUNCE_DEBOUNCE_MS: u32 = 700;
 
-/// Returns the screen. It reads the text once in each visit, and from then on writes it.
-pub fn screen(state: &State, text: Option<&str>, asks: bool) -> Html {
-    let screen =
-        html! { <Screen key={state.visit} text={text.map(str::to_owned)} {asks} overlay={state.overlay.clone()} /> };
+/// Renders the screen. `text` initialises the editor once per navigation; after that, the editor updates it.
+pub fn screen(state: &State, text: Option<&str>, is_question: bool) -> Html {
+    let screen = html! {
+        <Screen key={state.visit} text={text.map(str::to_owned)} {is_question} overlay={state.overlay.clone()} />
+    };
     html! { <div>{ for [screen] }</div> }
 }
 
@@ -37,26 +41,30 @@ pub fn screen(state: &State, text: Option<&str>, asks: bool) -> Html {
 struct ScreenProps {
     text: Option<String>,
     /// Whether the position is a question for students.
-    asks: bool,
+    is_question: bool,
     overlay: Option<Overlay>,
 }
 
 #[component]
-fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
-    let (actions, editing) = (use_actions(), use_editing(text.as_deref()));
-    let (editor, draft) = (&editing.shown, editing.shown.draft());
+fn Screen(ScreenProps { text, is_question, overlay }: &ScreenProps) -> Html {
+    let actions = use_actions();
+    let editing = use_editing(text.as_deref());
+    let editor = &editing.snapshot;
+    let draft = editing.snapshot.draft();
     let (answer, is_searching) = use_answer(draft.position.as_ref());
-    let (lit, revealed) = (use_state_eq(Vec::<Cell>::new), use_state(|| false));
-    // A finding that disappears under the pointer reports no leaving.
+    let highlighted = use_state_eq(Vec::<Cell>::new);
+    let revealed = use_state(|| false);
+    // Clear the highlight after an edit, because a finding that is removed under the pointer fires no `pointerleave`.
     use_effect_with(draft.position.clone(), {
-        let lit = lit.setter();
-        move |_| lit.set(Vec::new())
+        let highlighted = highlighted.setter();
+        move |_| highlighted.set(Vec::new())
     });
 
-    let question = editor.current().filter(|_| *asks);
-    let answer = answer.filter(|_| question.is_none() || *revealed);
+    let question = if *is_question { editor.current() } else { None };
+    let is_answer_hidden = question.is_some() && !*revealed;
+    let answer = if is_answer_hidden { None } else { answer };
     let title = match (&answer, question) {
-        // The verdict on an earlier text must not pass for the verdict on this one.
+        // If the text does not parse, the answer belongs to an earlier text and would mislead as a title.
         _ if !draft.readings().is_empty() => words::AMBIGUOUS.to_owned(),
         _ if draft.mistake.is_some() => words::UNREAD.to_owned(),
         (Some(_), _) if is_searching => words::SEARCHING.to_owned(),
@@ -67,33 +75,34 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
     let announced = use_announcement(draft.mistake.as_ref().map_or_else(|| title.clone(), words::mistake));
     let heading = use_growing_height(editor.kind() as usize);
 
-    let findings = Findings { actions: actions.clone(), light: lit.setter() };
-    let answer = answer.filter(|_| !is_searching);
-    let marks = Marks {
+    let findings = Findings { actions: actions.clone(), highlight: highlighted.setter() };
+    let answer = if is_searching { None } else { answer };
+    let annotations = Annotations {
         at_fault: answer.as_ref().map_or(&[], |answer| &answer.at_fault),
         at_risk: answer.as_ref().map_or(&[], |answer| &answer.at_risk),
-        lit: &lit,
+        highlighted: &highlighted,
         remarks: answer
             .iter()
             .flat_map(|answer| &answer.remarks)
-            .map(|it| (&*it.text, findings.sentence(it)))
+            .map(|remark| (&*remark.text, findings.render_finding(remark)))
             .collect(),
         leader: None,
     };
     let picture = match &draft.position {
         Some(Position::Broadcast(diagram)) => html! {
-            <diagram::Drawn diagram={diagram.clone()} answer={answer.clone()} lit={(*lit).clone()} />
+            <diagram::BroadcastDiagram diagram={diagram.clone()} answer={answer.clone()}
+                highlighted={(*highlighted).clone()} />
         },
-        Some(position) => board::board(position, &marks, question.is_none().then_some(&editing)),
+        Some(position) => board::board(position, &annotations, question.is_none().then_some(&editing)),
         None => html! {},
     };
     let is_outdated = draft.mistake.is_some() && draft.position.is_some();
-    let reading = draft.assumptions.join(" ");
+    let assumed = draft.assumptions.join(" ");
     let answered = draft.position.as_ref().zip(answer.as_ref());
     html! {
         <section class={classes!("position", question.map(|_| "asked"), is_outdated.then_some("outdated"))}>
             if question.is_none() {
-                { kinds(&editing) }
+                { kind_switcher(&editing) }
             }
             <h1 ref={heading} aria-busy={is_searching.then_some("true")}>{ title }</h1>
             <p class="hidden" role="status">{ announced }</p>
@@ -103,14 +112,14 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
                     { text::field(&editing) }
                 }
                 <div class="position-answer">
-                    if !reading.is_empty() && answer.is_some() {
-                        <p class="position-assumed">{ &reading }</p>
+                    if !assumed.is_empty() && answer.is_some() {
+                        <p class="position-assumed">{ &assumed }</p>
                     }
                     if let Some(position) = question {
                         { questions(position, &revealed, &draft.text) }
                     }
                     if let Some(answer) = &answer {
-                        { findings.all(answer) }
+                        { findings.render_all(answer) }
                     }
                 </div>
                 if let Some(answer) = &answer {
@@ -120,18 +129,23 @@ fn Screen(ScreenProps { text, asks, overlay }: &ScreenProps) -> Html {
             if let Some((position, answer)) = answered {
                 <answer::Storyboard position={position.clone()} answer={answer.clone()} />
                 if let Some(overlay) = overlay {
-                    { dialogs::dialog(overlay, position, answer.with_reading(&reading), &editor.text_for_address()) }
+                    { dialogs::dialog(overlay, position, answer.with_reading(&assumed), &editor.text_for_address()) }
                 }
             }
         </section>
     }
 }
 
-/// Returns the switch between the kinds of position.
-fn kinds(editing: &Editing) -> Html {
+/// Renders the switch between the kinds of position.
+fn kind_switcher(editing: &Editing) -> Html {
     let kind = |kind| {
-        let (pressed, onclick) = (editing.shown.kind() == kind, editing.on(move |editor, _| editor.switch(kind)));
-        html! { <button type="button" class="tool" aria-pressed={pressed.to_string()} {onclick}>{ words::kind(kind) }</button> }
+        let pressed = editing.snapshot.kind() == kind;
+        let onclick = editing.on(move |editor, _| editor.switch(kind));
+        html! {
+            <button type="button" class="tool" aria-pressed={pressed.to_string()} {onclick}>
+                { words::kind(kind) }
+            </button>
+        }
     };
     html! {
         <div class="position-kinds">
@@ -141,9 +155,10 @@ fn kinds(editing: &Editing) -> Html {
     }
 }
 
-/// Returns what the students are asked, and the button that reveals the answer.
+/// Renders what the students are asked, and the button that reveals the answer.
 fn questions(position: &Position, revealed: &UseStateHandle<bool>, text: &str) -> Html {
-    let (is_revealed, setter) = (**revealed, revealed.setter());
+    let is_revealed = **revealed;
+    let setter = revealed.setter();
     html! {
         <>
             <div hidden={is_revealed}>
@@ -155,7 +170,8 @@ fn questions(position: &Position, revealed: &UseStateHandle<bool>, text: &str) -
                 <p class="soft">{ figure::words::assumptions(position) }</p>
             </div>
             <p class="aids">
-                <button type="button" class={classes!("button", is_revealed.then_some("second"))} onclick={move |_| setter.set(!is_revealed)}>
+                <button type="button" class={classes!("button", is_revealed.then_some("second"))}
+                    onclick={move |_| setter.set(!is_revealed)}>
                     { if is_revealed { words::HIDE } else { words::REVEAL } }
                 </button>
                 if is_revealed {
@@ -166,22 +182,26 @@ fn questions(position: &Position, revealed: &UseStateHandle<bool>, text: &str) -
     }
 }
 
-/// Returns what can be done with an answer, and its assumptions.
+/// Renders the buttons that play or export an answer, and the answer's assumptions.
 fn buttons(actions: &Actions, answer: &Answer, is_editor: bool, disabled: bool) -> Html {
-    let opener = |label: &'static str, overlay: Overlay| {
-        html! { <button type="button" class="button second" {disabled} onclick={actions.on_with(overlay, Actions::open)}>{ label }</button> }
+    let dialog_button = |label: &'static str, overlay: Overlay| {
+        html! {
+            <button type="button" class="button second" {disabled} onclick={actions.on_with(overlay, Actions::open)}>
+                { label }
+            </button>
+        }
     };
     html! {
         <div class="position-buttons">
             if let Some(run) = &answer.witness {
                 <button type="button" class="button" {disabled}
-                    onclick={actions.on_with(run.scenario.clone(), |actions, scenario| actions.open_evidence(&scenario, false))}>
+                    onclick={actions.on_with(run.scenario.clone(), |actions, run| actions.open_evidence(&run, false))}>
                     { words::PLAY_ON }
                 </button>
             }
             if is_editor {
-                { opener(MAKE_FIGURE, Overlay::PositionFigure) }
-                { opener(words::ASK, Overlay::PositionQuestion) }
+                { dialog_button(MAKE_FIGURE, Overlay::PositionFigure) }
+                { dialog_button(words::ASK, Overlay::PositionQuestion) }
             }
             <p class="soft">{ &answer.assumptions }</p>
         </div>
@@ -195,23 +215,24 @@ fn use_announcement(text: String) -> String {
     let setter = announced.setter();
     use_effect_with(text, |text| {
         let text = text.clone();
-        let timer = Timeout::new(ANNOUNCE_MS, move || setter.set(text));
+        let timer = Timeout::new(ANNOUNCE_DEBOUNCE_MS, move || setter.set(text));
         move || drop(timer)
     });
     (*announced).clone()
 }
 
-/// Returns the reference for an element that keeps its greatest height until `content` or its width changes. The board
-/// below it then stays under the pointer.
+/// Returns a ref for an element that can grow but does not shrink until `reset_key` or its width changes. This keeps
+/// the board below it from jumping under the pointer.
 #[hook]
-fn use_growing_height(content: usize) -> NodeRef {
+fn use_growing_height(reset_key: usize) -> NodeRef {
     let node = use_node_ref();
-    let content = (content, dom::use_size(&node).0);
-    let last = use_mut_ref(|| content);
+    let (width, _) = dom::use_size(&node);
+    let layout_key = (reset_key, width);
+    let previous_key = use_mut_ref(|| layout_key);
     let element = node.clone();
     use_effect(move || {
         if let Some(element) = element.cast::<web_sys::Element>() {
-            if last.replace(content) != content {
+            if previous_key.replace(layout_key) != layout_key {
                 dom::set_style(&element, "min-height", "0");
             }
             dom::set_style(&element, "min-height", &format!("{}px", dom::pixels(&element, "height")));

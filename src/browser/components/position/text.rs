@@ -1,4 +1,4 @@
-//! The text of a position, with its mistake.
+//! The text area in which the user types a *position* (a cluster state), with help for any parse error.
 
 use super::editing::{Editing, Focus};
 use crate::components::link;
@@ -7,13 +7,14 @@ use consensus_position::internal::Reading;
 use consensus_presentation::internal::position::words;
 use yew::prelude::*;
 
-/// Returns the field. An invisible copy of the text lies behind it: that gives it its height, and marks the mistake.
+/// Renders the text area. An invisible copy of the text underneath sets its height and highlights the error.
 pub fn field(editing: &Editing) -> Html {
-    let (draft, editor) = (editing.shown.draft(), &editing.shown);
-    let [before, wrong, after] = draft.around_mistake();
+    let draft = editing.snapshot.draft();
+    let editor = &editing.snapshot;
+    let [before, invalid_text, after] = draft.around_mistake();
     let oninput = editing.on(|editor, event: InputEvent| editor.type_text(dom::value(&event)));
     let onfocus = editing.on(|editor, _: FocusEvent| editor.select(None));
-    let is_wrong = draft.mistake.is_some();
+    let has_error = draft.mistake.is_some();
     html! {
         <div class="position-text">
             <p class="head">
@@ -21,9 +22,9 @@ pub fn field(editing: &Editing) -> Html {
                 { link::manual("positions.html", "positions", "link", words::NOTATION.into()) }
             </p>
             <div translate="no">
-                <pre aria-hidden="true">{ before }if is_wrong { <mark>{ wrong }</mark> }{ after }{ " " }</pre>
-                <textarea id="position-text" value={draft.text.clone()} aria-invalid={is_wrong.then_some("true")}
-                    aria-describedby={is_wrong.then_some("position-mistake position-advice")}
+                <pre aria-hidden="true">{ before }if has_error { <mark>{ invalid_text }</mark> }{ after }{ " " }</pre>
+                <textarea id="position-text" value={draft.text.clone()} aria-invalid={has_error.then_some("true")}
+                    aria-describedby={has_error.then_some("position-mistake position-advice")}
                     autocapitalize="none" autocomplete="off" autocorrect="off" spellcheck="false" {oninput} {onfocus} />
             </div>
             if let Some(mistake) = &draft.mistake {
@@ -45,7 +46,7 @@ pub fn field(editing: &Editing) -> Html {
     }
 }
 
-/// Returns a button that replaces an ambiguous text by one of its readings.
+/// Renders a button that replaces ambiguous text with one of its possible interpretations.
 fn reading_button(editing: &Editing, reading: &Reading) -> Html {
     let chosen = reading.clone();
     let onclick = editing.on_focusing(move |editor, _: MouseEvent| {

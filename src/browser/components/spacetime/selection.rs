@@ -1,4 +1,4 @@
-//! The event that the visitor has selected in the space–time diagram, and its explanation.
+//! Tracks the selected event of the space–time diagram, computes its explanation and scrolls it into view.
 
 use crate::actions::use_actions;
 use crate::canvas::{STEP, Viewport};
@@ -11,90 +11,100 @@ use consensus_presentation::spacetime::Confirmation;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The most events that are in sight when the space–time diagram opens to explain one.
-const OPENING_EVENTS: u64 = 400;
+/// A shorter commit round is padded to this duration when the diagram zooms to it.
+const MIN_ROUND_US: u64 = 10_000;
+/// The empty steps after the last event.
+const MARGIN_STEPS: u64 = 2;
+/// The maximum number of visible events when the diagram opens to explain one.
+const MAX_INITIAL_EVENTS: u64 = 400;
 
-/// The event that is explained, and how a command was committed in it.
+/// The explanation of the selected event.
 #[derive(Clone, PartialEq)]
-pub struct Explained {
+pub struct Explanation {
     pub detail: EventDetail,
+    /// The round of messages that led to the commit, if the event committed a command.
     pub confirmation: Option<Confirmation>,
-    /// The missing rule, if it is a cause of the violation in this event.
-    pub missing: Option<&'static str>,
+    /// The rule that a broken protocol variant omits, if that caused a violation in this event.
+    pub missing_rule: Option<&'static str>,
 }
 
-/// Selects events. The painter reads the selection from the viewport.
+/// A handle for changing the selection. It writes to the viewport, which the canvas painter reads.
 #[derive(Clone)]
 pub struct Selection {
     playback: Playback,
     viewport: Rc<Viewport>,
-    explained: UseStateSetter<Option<Explained>>,
+    explanation: UseStateSetter<Option<Explanation>>,
 }
 
 impl Selection {
     /// Selects an event, or clears the selection.
     pub fn select(&self, event: Option<u32>) {
         let Selection { playback, viewport, .. } = self;
-        // The clocks replace the explanation.
-        let explained = if viewport.clocks.get().is_none() { event } else { None };
-        let found = explained.and_then(|event| playback.read(|session, _| explain(session, event)));
+        // Logical clocks are shown instead of the explanation.
+        let event_to_explain = if viewport.clocks.get().is_none() { event } else { None };
+        let explanation = event_to_explain.and_then(|event| playback.read(|session, _| explain(session, event)));
         viewport.selected.set(event);
-        let quorum = found.as_ref().and_then(|found| found.detail.quorum.clone());
+        let quorum = explanation.as_ref().and_then(|explanation| explanation.detail.quorum.clone());
         viewport.quorum_events.replace(quorum.map(|(_, events)| events).unwrap_or_default());
-        let confirmation = found.as_ref().and_then(|found| found.confirmation.as_ref());
-        let confirmation = confirmation.filter(|_| !viewport.rounds());
-        viewport.round.set(confirmation.map(|found| found.round));
-        if let Some(found) = confirmation {
-            // The round takes half of the width.
-            let length = (found.to - found.from).max(10_000);
-            viewport.axis.set(Axis::Time);
-            viewport.width.set(length * 2);
-            viewport.fixed.set(Some(found.from.saturating_sub(length / 2)));
+        match &explanation {
+            Some(Explanation { confirmation: Some(confirmation), .. }) if !viewport.rounds() => {
+                self.zoom_to_round(confirmation)
+            }
+            _ => viewport.round.set(None),
         }
-        self.explained.set(found);
+        self.explanation.set(explanation);
         playback.repaint();
     }
 
-    /// Selects an event, and moves it into sight.
+    /// Centres a commit's round of messages, so that it fills half of the width.
+    fn zoom_to_round(&self, confirmation: &Confirmation) {
+        let duration_us = (confirmation.to - confirmation.from).max(MIN_ROUND_US);
+        self.viewport.round.set(Some(confirmation.round));
+        self.viewport.axis.set(Axis::Time);
+        self.viewport.width.set(duration_us * 2);
+        self.viewport.fixed.set(Some(confirmation.from.saturating_sub(duration_us / 2)));
+    }
+
+    /// Selects an event and scrolls it into view.
     pub fn reveal(&self, event: u32) {
-        let at =
+        let time_us =
             self.playback.read(|session, _| session.head().trace().events.get(event as usize).map(|event| event.at));
-        if let Some(at) = at {
-            self.viewport.reveal(event, at);
+        if let Some(time_us) = time_us {
+            self.viewport.reveal(event, time_us);
         }
         self.select(Some(event));
     }
 
-    /// Selects the last event before the present.
+    /// Selects the most recent event at the current playback time.
     pub fn select_last(&self) {
         self.select(self.playback.read(|session, _| session.world().events().checked_sub(1)));
     }
 
-    /// Clears the selection if it explains a round, because the explanation needs that round in sight.
-    pub fn leave_round(&self) {
+    /// Clears the selection if it explains a round. Call this before moving the viewport away from that round.
+    pub fn clear_round_selection(&self) {
         if self.viewport.round.get().is_some() {
             self.select(None);
         }
     }
 
     /// Returns a callback that calls one of these methods.
-    pub fn callback<E: 'static>(&self, act: fn(&Selection, E)) -> Callback<E> {
+    pub fn callback<E: 'static>(&self, method: fn(&Selection, E)) -> Callback<E> {
         let selection = self.clone();
-        Callback::from(move |value| act(&selection, value))
+        Callback::from(move |value| method(&selection, value))
     }
 
     /// Selects an event that another screen wants explained, and chooses an axis that shows its causes.
     fn open_at(&self, event: u32) {
         let viewport = &self.viewport;
-        // The event may lie before the last rounds.
+        // The rounds axis shows only the latest rounds, which may not include the event.
         viewport.axis.set(Axis::Time);
         self.select(Some(event));
         if viewport.round.get().is_none() {
-            // Its causes may lie far back, so each event is one step.
-            let events = self.playback.read(|session, _| u64::from(session.head().events()));
+            // The causes may be much earlier, so space the events evenly instead of by time.
+            let steps = self.playback.read(|session, _| u64::from(session.head().events())) + MARGIN_STEPS;
             viewport.axis.set(Axis::Events);
-            viewport.width.set((events + 2).min(OPENING_EVENTS) * STEP);
-            viewport.fixed.set(Some((events + 2).saturating_sub(OPENING_EVENTS) * STEP));
+            viewport.width.set(steps.min(MAX_INITIAL_EVENTS) * STEP);
+            viewport.fixed.set(Some(steps.saturating_sub(MAX_INITIAL_EVENTS) * STEP));
         }
     }
 }
@@ -104,19 +114,24 @@ impl Selection {
 pub fn use_selection(
     viewport: &Rc<Viewport>,
     requested: Option<u32>,
-) -> (Selection, UseStateHandle<Option<Explained>>) {
-    let (playback, explained) = (use_actions().playback, use_state(|| None));
-    let selection = Selection { playback, viewport: viewport.clone(), explained: explained.setter() };
+) -> (Selection, UseStateHandle<Option<Explanation>>) {
+    let playback = use_actions().playback;
+    let explanation = use_state(|| None);
+    let selection = Selection { playback, viewport: viewport.clone(), explanation: explanation.setter() };
     use_effect_with(requested, {
         let selection = selection.clone();
-        move |requested| requested.iter().for_each(|event| selection.open_at(*event))
+        move |requested| {
+            if let Some(event) = *requested {
+                selection.open_at(event);
+            }
+        }
     });
-    (selection, explained)
+    (selection, explanation)
 }
 
-fn explain(session: &Session, event: u32) -> Option<Explained> {
+fn explain(session: &Session, event: u32) -> Option<Explanation> {
     let detail = EventDetail::of(session, event)?;
     let confirmation = Confirmation::of(session, &detail);
-    let missing = Culprit::rule_behind(session.world(), event);
-    Some(Explained { detail, confirmation, missing })
+    let missing_rule = Culprit::rule_behind(session.world(), event);
+    Some(Explanation { detail, confirmation, missing_rule })
 }

@@ -1,6 +1,6 @@
-//! The buttons above the space–time diagram.
+//! The toolbar above the space–time diagram, for choosing the axis, zooming, and explaining or exporting the view.
 
-use super::viewport::Change;
+use super::viewport::ViewportChange;
 use crate::actions::use_actions;
 use crate::components::figure::Opener;
 use crate::components::headline::notice_line;
@@ -17,39 +17,44 @@ use yew::prelude::*;
 #[derive(PartialEq, Properties)]
 pub struct ToolbarProps {
     pub axis: Axis,
-    /// Whether so much time is visible that leaders are shown as blocks.
-    pub far: bool,
-    /// Whether the diagram follows the present.
+    /// Whether the diagram is zoomed out so far that it shows each leader's time in office as a block.
+    pub is_overview: bool,
+    /// Whether the diagram scrolls along with playback.
     pub follows: bool,
     /// The selected event.
     pub selected: Option<u32>,
     pub clocks: Option<ClockKind>,
     pub notice: Option<Notice>,
-    /// Returns the figure of what is visible.
+    /// Describes the visible range as a figure to export.
     pub figure: Callback<(), Request>,
-    pub on_change: Callback<Change>,
+    pub on_change: Callback<ViewportChange>,
     pub on_select_last: Callback<MouseEvent>,
 }
 
-/// The buttons, the notice, and the menu of logical clocks.
+/// Renders the buttons, the current notice and the menu of logical clocks.
 #[component]
 pub fn Toolbar(props: &ToolbarProps) -> Html {
-    let ToolbarProps { far, follows, selected, clocks, notice, figure, on_change, on_select_last, .. } = props;
+    let ToolbarProps { is_overview, follows, selected, clocks, notice, figure, on_change, on_select_last, .. } = props;
     let actions = use_actions();
-    let click = |change: Change| on_change.reform(move |_: MouseEvent| change);
+    let click = |change: ViewportChange| on_change.reform(move |_: MouseEvent| change);
     let axis_button = |axis: Axis| {
-        // The clocks need each event.
+        // Logical clocks label individual events, which the rounds axis does not show.
         let disabled = axis == Axis::Rounds && clocks.is_some();
         html! {
-            <button type="button" aria-pressed={(props.axis == axis).to_string()} {disabled} onclick={click(Change::Axis(axis))}>
+            <button type="button" aria-pressed={(props.axis == axis).to_string()} {disabled}
+                onclick={click(ViewportChange::Axis(axis))}>
                 { axis.name() }
             </button>
         }
     };
-    let icon = |label: &'static str, symbol: &'static str, change: Change| {
-        html! { <button type="button" class="icon" aria-label={label} title={label} onclick={click(change)}>{ symbol }</button> }
+    let icon_button = |label: &'static str, symbol: &'static str, change: ViewportChange| {
+        html! {
+            <button type="button" class="icon" aria-label={label} title={label} onclick={click(change)}>
+                { symbol }
+            </button>
+        }
     };
-    let go = selected.map(|event| {
+    let seek_button = selected.map(|event| {
         let playback = actions.playback.clone();
         html! {
             <button type="button" class="link" aria-label={details::words::jump_to(words::GO, event)}
@@ -64,28 +69,30 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
                 <button type="button" class="button" id="back-to-now"
                     onclick={actions.on(|actions| actions.show(Pane::Stage))}>{ words::BACK }</button>
                 <span class="axes" role="group" aria-label={axis::LABEL}>{ for Axis::ALL.map(axis_button) }</span>
-                <button type="button" class="link" id="far" onclick={click(Change::ToggleFar)}>
-                    { if *far { words::NEAR } else { words::FAR } }
+                <button type="button" class="link" id="far" onclick={click(ViewportChange::ToggleOverview)}>
+                    { if *is_overview { words::NEAR } else { words::FAR } }
                 </button>
-                if !follows && !far {
-                    <button type="button" class="link" id="follow" onclick={click(Change::Follow)}>
+                if !follows && !is_overview {
+                    <button type="button" class="link" id="follow" onclick={click(ViewportChange::Follow)}>
                         { words::FOLLOW }
                     </button>
                 }
-                { for go }
-                if *far {
+                { for seek_button }
+                if *is_overview {
                     <span class="soft">{ words::BLOCK }</span>
                 } else {
-                    <button type="button" class="link" id="what-led-here" onclick={on_select_last}>{ words::WHY }</button>
+                    <button type="button" class="link" id="what-led-here" onclick={on_select_last}>
+                        { words::WHY }
+                    </button>
                 }
                 <Opener request={figure.clone()} />
                 <span class="zoom">
                     if props.axis == Axis::Rounds {
-                        { icon(axis::EARLIER, "‹", Change::Earlier) }
-                        { icon(axis::LATER, "›", Change::Later) }
+                        { icon_button(axis::EARLIER, "‹", ViewportChange::Earlier) }
+                        { icon_button(axis::LATER, "›", ViewportChange::Later) }
                     } else {
-                        { icon(words::ZOOM_OUT, "−", Change::ZoomOut) }
-                        { icon(words::ZOOM_IN, "+", Change::ZoomIn) }
+                        { icon_button(words::ZOOM_OUT, "−", ViewportChange::ZoomOut) }
+                        { icon_button(words::ZOOM_IN, "+", ViewportChange::ZoomIn) }
                     }
                 </span>
                 { for notice }

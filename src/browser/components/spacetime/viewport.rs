@@ -1,4 +1,5 @@
-//! The visible part of the space–time diagram: its painter, the changes that the buttons make to it, and its figure.
+//! Manages the viewport (the visible range) of the space–time diagram: attaches the canvas painter, applies the
+//! toolbar's changes, and describes the range for export as a figure.
 
 use super::selection::Selection;
 use crate::actions::use_actions;
@@ -14,15 +15,17 @@ use std::rc::Rc;
 use web_sys::{Element, HtmlCanvasElement};
 use yew::prelude::*;
 
-/// The width at first if each event is one step.
-const OPENING_STEPS: u64 = 60 * STEP;
-/// The length of a step that leaves room for a Lamport clock, and for a vector clock, pixels.
-const LAMPORT_STEP: i32 = 24;
-const VECTOR_STEP: i32 = 52;
-/// The smallest width that shows the time of each leader, µs.
-const FAR_US: u64 = 6_000_000;
+/// The initial width of the events axis, on which each event takes one `STEP`.
+const INITIAL_EVENTS_WIDTH: u64 = 60 * STEP;
+/// The width that an event needs for its Lamport timestamp.
+const LAMPORT_STEP_PX: i32 = 24;
+/// The width that an event needs for its vector timestamp.
+const VECTOR_STEP_PX: i32 = 52;
+const MIN_VISIBLE_EVENTS: i32 = 5;
+/// The minimum width of the overview, which shows who was leader when.
+const MIN_OVERVIEW_US: u64 = 6_000_000;
 
-/// Returns the viewport, and paints it on `canvas` for as long as the component is there.
+/// Creates the viewport, and paints it on `canvas` while the component is mounted.
 #[hook]
 pub fn use_viewport(canvas: &NodeRef) -> Rc<Viewport> {
     let playback = use_actions().playback;
@@ -34,11 +37,15 @@ pub fn use_viewport(canvas: &NodeRef) -> Rc<Viewport> {
             let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
             let painter = surface.zip(stage).map(|(surface, stage)| SpaceTime::new(surface, stage, viewport));
             let id = painter.map(|painter| playback.attach(Box::new(painter)));
-            let repaint = playback.clone();
-            let resize = EventListener::new(&window(), "resize", move |_| repaint.repaint());
+            let resize = EventListener::new(&window(), "resize", {
+                let playback = playback.clone();
+                move |_| playback.repaint()
+            });
             move || {
                 drop(resize);
-                id.into_iter().for_each(|id| playback.detach(id));
+                if let Some(id) = id {
+                    playback.detach(id);
+                }
             }
         }
     });
@@ -54,30 +61,31 @@ pub fn use_clocks(viewport: &Rc<Viewport>, canvas: &NodeRef, selection: &Selecti
             return;
         }
         if let Some(kind) = kind {
-            make_space(&viewport, kind, canvas.cast::<Element>().map_or(0, |canvas| canvas.client_width()));
+            zoom_to_fit_clocks(&viewport, kind, canvas.cast::<Element>().map_or(0, |canvas| canvas.client_width()));
         }
-        selection.select(kind.and(viewport.selected.get()));
+        // Turning the clocks off clears the selection.
+        selection.select(if kind.is_some() { viewport.selected.get() } else { None });
     });
 }
 
-/// Gives each event a step that is long enough for its clock, on a canvas that is `pixels` wide.
-fn make_space(viewport: &Viewport, kind: ClockKind, pixels: i32) {
-    let step = if kind == ClockKind::Lamport { LAMPORT_STEP } else { VECTOR_STEP };
-    let width = (pixels / step).max(5) as u64 * STEP;
-    let browsed =
+/// Switches to the events axis, zoomed so that each event has space for its timestamp. `canvas_width` is in pixels.
+fn zoom_to_fit_clocks(viewport: &Viewport, kind: ClockKind, canvas_width: i32) {
+    let step = if kind == ClockKind::Lamport { LAMPORT_STEP_PX } else { VECTOR_STEP_PX };
+    let width = (canvas_width / step).max(MIN_VISIBLE_EVENTS) as u64 * STEP;
+    let panned_centre =
         if viewport.steps() { viewport.fixed.get().map(|from| from + viewport.width.get() / 2) } else { None };
-    let middle = viewport.selected.get().map(|event| u64::from(event) * STEP).or(browsed);
+    let centre = viewport.selected.get().map(|event| u64::from(event) * STEP).or(panned_centre);
     viewport.axis.set(Axis::Events);
     viewport.width.set(width);
-    viewport.fixed.set(middle.map(|middle| middle.saturating_sub(width / 2)));
+    viewport.fixed.set(centre.map(|centre| centre.saturating_sub(width / 2)));
 }
 
 /// What a button does to the viewport.
 #[derive(Clone, Copy)]
-pub enum Change {
+pub enum ViewportChange {
     Axis(Axis),
     /// Switches between the whole run and the last few rounds.
-    ToggleFar,
+    ToggleOverview,
     Follow,
     Earlier,
     Later,
@@ -85,45 +93,52 @@ pub enum Change {
     ZoomIn,
 }
 
-impl Change {
+impl ViewportChange {
     pub fn apply(self, pan_zoom: &PanZoom) {
         let viewport = &pan_zoom.viewport;
         match self {
-            Change::Axis(axis) => {
+            ViewportChange::Axis(axis) => {
                 viewport.axis.set(axis);
-                viewport.width.set(if axis == Axis::Events { OPENING_STEPS } else { OPENING_US });
+                viewport.width.set(if axis == Axis::Events { INITIAL_EVENTS_WIDTH } else { OPENING_US });
                 pan_zoom.follow();
             }
-            Change::ToggleFar => {
-                let (far, whole) = (viewport.far(), pan_zoom.now().max(FAR_US) / 20 * 21);
+            ViewportChange::ToggleOverview => {
+                if viewport.far() {
+                    viewport.width.set(OPENING_US);
+                    viewport.fixed.set(None);
+                } else {
+                    // Show the whole run with a margin of 5%.
+                    viewport.width.set(pan_zoom.simulated_until().max(MIN_OVERVIEW_US) / 20 * 21);
+                    viewport.fixed.set(Some(0));
+                }
                 viewport.axis.set(Axis::Time);
-                viewport.width.set(if far { OPENING_US } else { whole });
-                viewport.fixed.set((!far).then_some(0));
                 pan_zoom.repaint();
             }
-            Change::Follow => pan_zoom.follow(),
-            Change::Earlier => pan_zoom.earlier(),
-            Change::Later => pan_zoom.later(),
-            Change::ZoomOut => pan_zoom.zoom_out(),
-            Change::ZoomIn => pan_zoom.zoom_in(),
+            ViewportChange::Follow => pan_zoom.follow(),
+            ViewportChange::Earlier => pan_zoom.earlier(),
+            ViewportChange::Later => pan_zoom.later(),
+            ViewportChange::ZoomOut => pan_zoom.zoom_out(),
+            ViewportChange::ZoomIn => pan_zoom.zoom_in(),
         }
     }
 }
 
-/// Returns the figure of the part of the run that is visible, as far as it has happened.
-pub fn visible_stretch(viewport: &Viewport, session: &Session, shown: u64) -> Request {
+/// Returns a request for a figure of the visible range, clipped to what has been simulated.
+pub fn visible_figure(viewport: &Viewport, session: &Session, shown_us: u64) -> Request {
     if viewport.rounds() {
         let to = Some(Moment::Event(session.world().events()));
         return Request { kind: Some(Kind::Spacetime), to, ..Request::default() };
     }
-    let (steps, from) = (viewport.steps(), viewport.from.get());
-    let (to, head) = (from + viewport.width.get(), session.head());
-    let (from, to) = if steps {
+    let by_events = viewport.steps();
+    let from = viewport.from.get();
+    let to = from + viewport.width.get();
+    let head = session.head();
+    let (from, to) = if by_events {
         let end = (to / STEP).min(head.events().into()) as u32;
         (Moment::Event(((from / STEP) as u32).min(end).saturating_sub(1)), Moment::Event(end))
     } else {
-        let end = to.min(head.now().max(shown));
+        let end = to.min(head.now().max(shown_us));
         (Moment::Time(from.min(end)), Moment::Time(end))
     };
-    Request { from: Some(from), to: Some(to), steps: steps.then_some(true), ..Request::default() }
+    Request { from: Some(from), to: Some(to), steps: by_events.then_some(true), ..Request::default() }
 }

@@ -1,4 +1,4 @@
-//! The facts about the nodes at the moment that the page shows.
+//! Collects the *evidence*: the facts shown beside each node, such as its term, timer and lease.
 
 use crate::actions::Actions;
 use crate::state::State;
@@ -7,13 +7,17 @@ use consensus_presentation::learning::course::Activity;
 use consensus_presentation::stage::evidence::Evidence;
 use std::rc::Rc;
 
-/// Returns the facts, with all that the words of the open slide, step or challenge need.
+/// Returns the facts at the current playback time. Each text of the open slide, lesson step or challenge is passed to
+/// `Evidence::support`, which shows every node's term if the text mentions terms.
 pub fn evidence(actions: &Actions, state: &State) -> Rc<Evidence> {
     let mut evidence = actions.playback.query(|player| {
         let mut evidence = Evidence::of(player.session().world(), &state.view.cluster, player.shown());
         if let Some(slide) = player.narration() {
-            let stops = slide.stops.iter().map(|stop| &stop.text);
-            [&slide.caption, &slide.text].into_iter().chain(stops).for_each(|text| evidence.support(text));
+            evidence.support(&slide.caption);
+            evidence.support(&slide.text);
+            for stop in &slide.stops {
+                evidence.support(&stop.text);
+            }
         }
         evidence
     });

@@ -1,6 +1,7 @@
-//! The messages that wait for a node: cards in its row, and the list that opens below it.
+//! Renders a node's inbox. Pending messages appear as cards in the node's row, and can be expanded into a full list,
+//! the *tray*, below the row.
 
-use super::place::use_place;
+use super::place::use_area;
 use super::row::focus_node;
 use crate::actions::{Actions, use_actions};
 use crate::components::focus::use_first_focus;
@@ -17,8 +18,8 @@ use consensus_presentation::stage::signs::{Glyph, Sign};
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
-/// Closes the open inbox when its last message has left, so that it `is_shown` no longer. It also closes when the run has
-/// `solved` a challenge, because the result needs all rows in sight.
+/// Closes the open inbox once it is empty and therefore no longer shown. Also closes it when a challenge is solved, so
+/// that all rows are visible with the result.
 #[hook]
 pub fn use_auto_close(opened: &UseStateHandle<Option<NodeId>>, is_shown: bool, solved: bool) {
     let setter = opened.setter();
@@ -35,16 +36,17 @@ pub fn use_auto_close(opened: &UseStateHandle<Option<NodeId>>, is_shown: bool, s
     });
 }
 
-/// Returns the sign of a message.
-pub fn sign(sign: &Sign) -> Html {
-    let own = colour_class(sign.colour);
+/// Renders the icon for a message.
+pub fn message_icon(sign: &Sign) -> Html {
+    let colour = colour_class(sign.colour);
     match (sign.glyph, &sign.name) {
         (Glyph::Command, Some(name)) => {
-            html! { <span class={classes!("carried", own)}><span>{ name.to_string() }</span></span> }
+            html! { <span class={classes!("carried", colour)}><span>{ name.to_string() }</span></span> }
         }
         (Glyph::Command, None) => html! { <span class="carried begins"></span> },
         (Glyph::Commit, _) => {
-            html! { <span class={classes!("commit", sign.colour.map_or("sample".to_owned(), |_| own))}></span> }
+            let class = if sign.colour.is_some() { colour } else { "sample".to_owned() };
+            html! { <span class={classes!("commit", class)}></span> }
         }
         (Glyph::Ask, _) => mark(Mark::Ask),
         (Glyph::Yes, _) => mark(Mark::Yes),
@@ -54,17 +56,18 @@ pub fn sign(sign: &Sign) -> Html {
     }
 }
 
-/// Converts an area of the board to the coordinates of the row that begins at the height `top`.
-fn within(area: Rect, top: f64) -> Rect {
-    Rect::new(area.x, area.y - top, area.width, area.height)
+/// Converts `area` to the coordinates of the row whose top edge is at `row_top`.
+fn relative_to_row(area: Rect, row_top: f64) -> Rect {
+    Rect::new(area.x, area.y - row_top, area.width, area.height)
 }
 
-/// Returns the name of a message's button, and what it does: it delivers the message where the visitor may do that, and opens
-/// its details elsewhere.
+/// Returns the accessible name and the click handler of a message's button. A click delivers the message if the user
+/// may do so, and otherwise opens its details.
 fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (String, Callback<MouseEvent>) {
-    let (actions, id) = (actions.clone(), message.id);
+    let actions = actions.clone();
+    let id = message.id;
     let delivers = by_hand && actions.playback.query(|player| player.allows(&Action::DeliverMessage { id }));
-    let click = Callback::from(move |_: MouseEvent| {
+    let onclick = Callback::from(move |_: MouseEvent| {
         if delivers {
             actions.intervene(Action::DeliverMessage { id });
         } else {
@@ -72,30 +75,32 @@ fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (Strin
             actions.details(Some(Details::Message(id)));
         }
     });
-    (words::card(message, delivers), click)
+    (words::card(message, delivers), onclick)
 }
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct InboxProps {
     pub inbox: layout::Inbox,
-    /// At least one.
+    /// The pending messages. Must not be empty.
     pub messages: Vec<Waiting>,
-    /// Whether the visitor delivers the messages.
+    /// Whether the user delivers the messages manually.
     pub by_hand: bool,
-    /// The height at which the row begins.
-    pub top: f64,
-    /// Whether the list is open.
+    /// The y coordinate of the row's top edge.
+    pub row_top: f64,
+    /// Whether the tray is open.
     pub open: bool,
     pub on_open: UseStateSetter<Option<NodeId>>,
 }
 
-/// The cards, and the arrow from them to their node. If the visitor delivers the messages, the arrow opens the list.
+/// Renders the cards and an arrow from them to the node. With manual delivery, clicking the arrow opens the tray.
 #[component]
-pub fn Inbox(InboxProps { inbox, messages, by_hand, top, open, on_open }: &InboxProps) -> Html {
-    let (actions, node) = (use_actions(), messages[0].to);
-    let arrow = use_place(within(inbox.arrow.unwrap_or_default(), *top));
+pub fn Inbox(InboxProps { inbox, messages, by_hand, row_top, open, on_open }: &InboxProps) -> Html {
+    let actions = use_actions();
+    let node = messages[0].to;
+    let arrow = use_area(relative_to_row(inbox.arrow.unwrap_or_default(), *row_top));
     let toggle = {
-        let (playback, on_open, open, by_hand) = (actions.playback.clone(), on_open.clone(), *open, *by_hand);
+        let (playback, on_open) = (actions.playback.clone(), on_open.clone());
+        let (open, by_hand) = (*open, *by_hand);
         Callback::from(move |_: MouseEvent| {
             if !open && !by_hand {
                 playback.pause();
@@ -104,12 +109,15 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, top, open, on_open }: &Inbox
         })
     };
     let card = |card: &layout::Card| {
-        let single = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
-        let (key, (name, onclick)) = match single {
+        let single_message = messages.iter().find(|message| card.face.sign.is_some() && card.messages == [message.id]);
+        let (key, (name, onclick)) = match single_message {
             Some(message) => (message.id.to_string(), message_button(&actions, message, *by_hand)),
             None => ("count".to_owned(), (words::open_inbox(node), toggle.clone())),
         };
-        html! { <Card {key} card={card.clone()} top={*top} {name} {onclick} expanded={single.is_none().then_some(*open)} /> }
+        html! {
+            <Card {key} card={card.clone()} row_top={*row_top} {name} {onclick}
+                expanded={single_message.is_none().then_some(*open)} />
+        }
     };
     html! {
         <>
@@ -127,38 +135,40 @@ pub fn Inbox(InboxProps { inbox, messages, by_hand, top, open, on_open }: &Inbox
 #[derive(Clone, PartialEq, Properties)]
 struct CardProps {
     card: layout::Card,
-    top: f64,
+    row_top: f64,
     name: String,
     onclick: Callback<MouseEvent>,
-    /// For a card with a count: whether the list is open.
+    /// Whether the tray is open, for a card that shows a message count. `None` for a single message.
     expanded: Option<bool>,
 }
 
 #[component]
-fn Card(CardProps { card, top, name, onclick, expanded }: &CardProps) -> Html {
-    let (place, face) = (use_place(within(card.area, *top)), &card.face);
+fn Card(CardProps { card, row_top, name, onclick, expanded }: &CardProps) -> Html {
+    let element = use_area(relative_to_row(card.area, *row_top));
+    let content = &card.face;
     let class = classes!(
         if expanded.is_some() { "letters" } else { "letter" },
         card.late.then_some("overdue"),
         card.idle.then_some("idle"),
         card.two_lines.then_some("two-lines")
     );
-    let label = if expanded.is_some() { format!("{} {}: {name}", face.title, face.sender) } else { name.clone() };
+    let label = if expanded.is_some() { format!("{} {}: {name}", content.title, content.sender) } else { name.clone() };
     html! {
-        <li class="placed" ref={place}>
-            <button type="button" {class} title={name.clone()} aria-expanded={expanded.map(|expanded| expanded.to_string())} {onclick}>
+        <li class="placed" ref={element}>
+            <button type="button" {class} title={name.clone()}
+                aria-expanded={expanded.map(|expanded| expanded.to_string())} {onclick}>
                 <span class="hidden">{ label }</span>
                 <span class="what" aria-hidden="true">
-                    { face.sign.as_ref().map(sign) }
-                    if !face.title.is_empty() {
-                        <span>{ &face.title }</span>
+                    { content.sign.as_ref().map(message_icon) }
+                    if !content.title.is_empty() {
+                        <span>{ &content.title }</span>
                     }
                 </span>
-                if !face.kinds.is_empty() {
-                    <span aria-hidden="true">{ &face.kinds }</span>
+                if !content.kinds.is_empty() {
+                    <span aria-hidden="true">{ &content.kinds }</span>
                 }
-                if !face.sender.is_empty() {
-                    <span class="sender" aria-hidden="true">{ &face.sender }</span>
+                if !content.sender.is_empty() {
+                    <span class="sender" aria-hidden="true">{ &content.sender }</span>
                 }
             </button>
         </li>
@@ -168,40 +178,42 @@ fn Card(CardProps { card, top, name, onclick, expanded }: &CardProps) -> Html {
 #[derive(Clone, PartialEq, Properties)]
 pub struct TrayProps {
     pub area: Rect,
-    /// At least one.
+    /// The pending messages. Must not be empty.
     pub messages: Vec<Waiting>,
     pub by_hand: bool,
-    pub top: f64,
+    pub row_top: f64,
     pub on_open: UseStateSetter<Option<NodeId>>,
 }
 
-/// All messages that wait for a node, each with what it says and what can be done to it.
+/// Lists all of a node's pending messages, each with a description and action buttons.
 #[component]
-pub fn Tray(TrayProps { area, messages, by_hand, top, on_open }: &TrayProps) -> Html {
-    let (actions, place) = (use_actions(), use_place(within(*area, *top)));
-    use_first_focus(&place);
+pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps) -> Html {
+    let actions = use_actions();
+    let element = use_area(relative_to_row(*area, *row_top));
+    use_first_focus(&element);
     let ids: Vec<u32> = messages.iter().map(|message| message.id).collect();
     let lines = actions.playback.read(|session, shown| Messages::among(session.world(), shown, &ids));
-    let line = |line: &MessageLine| {
+    let list_item = |line: &MessageLine| {
         let message = messages.iter().find(|message| message.id == line.id)?;
         let (name, onclick) = message_button(&actions, message, *by_hand);
-        let (opener, id) = (actions.clone(), line.id);
+        let show_details = actions.on_with(Some(Details::Message(line.id)), Actions::details);
         Some(html! {
             <li key={line.id}>
                 <button type="button" class="letter" title={name.clone()} {onclick}>
                     <span class="hidden">{ name }{ ": " }</span>
-                    <span aria-hidden="true">{ sign(&message.sign) }</span><span>{ &line.sentence }</span>
+                    <span aria-hidden="true">{ message_icon(&message.sign) }</span><span>{ &line.sentence }</span>
                 </button>
                 <p class="action-list">
                     { other_actions(&actions, line, *by_hand) }
                     if *by_hand {
-                        <button type="button" onclick={move |_| opener.details(Some(Details::Message(id)))}>{ details::words::LABEL }</button>
+                        <button type="button" onclick={show_details}>{ details::words::LABEL }</button>
                     }
                 </p>
             </li>
         })
     };
-    let (on_open, node) = (on_open.clone(), messages[0].to);
+    let on_open = on_open.clone();
+    let node = messages[0].to;
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Escape" {
             focus_node(node);
@@ -209,6 +221,8 @@ pub fn Tray(TrayProps { area, messages, by_hand, top, on_open }: &TrayProps) -> 
         }
     };
     html! {
-        <ul class="placed tray" aria-label={words::inbox(node)} ref={place} {onkeydown}>{ for lines.iter().filter_map(line) }</ul>
+        <ul class="placed tray" aria-label={words::inbox(node)} ref={element} {onkeydown}>
+            { for lines.iter().filter_map(list_item) }
+        </ul>
     }
 }

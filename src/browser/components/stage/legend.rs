@@ -1,6 +1,6 @@
-//! The legend below the rows.
+//! The legend below the nodes' rows, which explains the styles of log entries and the message icons in view.
 
-use super::inbox::sign;
+use super::inbox::message_icon;
 use super::place::Placed;
 use crate::dom;
 use consensus_presentation::internal::EntryKey;
@@ -9,22 +9,23 @@ use consensus_presentation::stage::signs::Sign;
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
-/// For how long an entry outlasts what it explains while time passes, ms. The legend would flicker otherwise.
-const LINGERS_MS: f64 = 8000.0;
+/// How long an entry stays in the legend after its symbol has disappeared. This prevents flicker during playback.
+const LINGER_MS: f64 = 8000.0;
 
-/// The entries that the legend has needed, each with the time at which it last did.
+/// The recently needed legend entries, each with the wall-clock time when it was last needed, in milliseconds.
 #[derive(Default)]
-pub struct Earlier(Vec<(Entry, f64)>);
+pub struct RecentEntries(Vec<(Entry, f64)>);
 
-impl Earlier {
-    /// Returns the entries that were needed a moment ago. A run that stands still has none.
+impl RecentEntries {
+    /// Drops the expired entries and returns the rest. Pausing playback expires them all.
     pub fn entries(&mut self, playing: bool) -> Vec<Entry> {
         let now = dom::now();
-        self.0.retain(|(_, at)| playing && now - at < LINGERS_MS);
+        self.0.retain(|(_, last_needed)| playing && now - last_needed < LINGER_MS);
         self.0.iter().map(|(entry, _)| entry.clone()).collect()
     }
 
-    pub fn note(&mut self, legend: &Legend) {
+    /// Records the entries that `legend` needs now.
+    pub fn record(&mut self, legend: &Legend) {
         let now = dom::now();
         self.0.retain(|(entry, _)| !legend.needed.contains(entry));
         self.0.extend(legend.needed.iter().map(|entry| (entry.clone(), now)));
@@ -32,23 +33,23 @@ impl Earlier {
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct KeyProps {
+pub struct LegendViewProps {
     pub legend: Legend,
 }
 
-/// The legend.
+/// Renders each entry at the coordinates that the layout computed.
 #[component]
-pub fn Key(KeyProps { legend }: &KeyProps) -> Html {
+pub fn LegendView(LegendViewProps { legend }: &LegendViewProps) -> Html {
     html! {
         <footer class="key">
-            for (area, item) in &legend.entries {
-                <Placed key={item.words.as_str()} area={*area}>{ entry(item) }</Placed>
+            for (area, entry) in &legend.entries {
+                <Placed key={entry.words.as_str()} area={*area}>{ render_entry(entry) }</Placed>
             }
         </footer>
     }
 }
 
-fn entry(Entry { sample, words, .. }: &Entry) -> Html {
+fn render_entry(Entry { sample, words, .. }: &Entry) -> Html {
     let cell = |class: &'static str| html! { <span class={classes!("cell", class)}></span> };
     let condition = EntryKey::condition(words);
     let (sample, title) = match *sample {
@@ -62,7 +63,7 @@ fn entry(Entry { sample, words, .. }: &Entry) -> Html {
         Sample::NoOp => (cell("begins"), Some(words::NO_COMMAND)),
         Sample::Again => (cell("sample again"), None),
         Sample::Lost => (cell("lost"), None),
-        Sample::Sign(glyph) => (sign(&Sign::bare(glyph)), None),
+        Sample::Sign(glyph) => (message_icon(&Sign::bare(glyph)), None),
         _ => (html! {}, None),
     };
     html! { <>{ sample }<span {title}>{ words }</span></> }

@@ -1,4 +1,5 @@
-//! What stands between and across the rows: walls, commit lines, notes, and the broken guarantee.
+//! Renders the annotations between and across the nodes' rows: partition boundaries (*walls*), commit lines, text notes
+//! and the violated property.
 
 use super::place::Placed;
 use crate::components::symbols::count_of;
@@ -8,8 +9,9 @@ use consensus_presentation::stage::violation::BrokenGuarantee;
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
-/// Returns the frames, the walls, the commit lines and the notes.
-pub fn all(board: &Board) -> Html {
+/// Renders the annotations of a layout. An *audience* is a frame around one twin of a Byzantine node and the nodes that
+/// receive its messages.
+pub fn render(board: &Board) -> Html {
     html! {
         <>
             <>for frame in &board.audiences {
@@ -40,12 +42,12 @@ fn note(note: &Note) -> Html {
         NoteKind::Said => "said",
         _ => "reaches",
     };
-    // These notes mean something only by their place. Each entry tells a screen reader the same.
-    let by_place = matches!(note.kind, NoteKind::Committed | NoteKind::Waits(_) | NoteKind::Index);
+    // These notes make sense only next to the log entries they label. Screen readers get the facts from the entries.
+    let is_visual_only = matches!(note.kind, NoteKind::Committed | NoteKind::Waits(_) | NoteKind::Index);
     html! {
         <Placed class={classes!("remark", class)} area={note.area}>
             for (bold, regular) in &note.lines {
-                <p aria-hidden={by_place.then_some("true")}>
+                <p aria-hidden={is_visual_only.then_some("true")}>
                     if let NoteKind::Side(Some((have, need))) = note.kind {
                         { count_of(have, need) }
                     }
@@ -56,14 +58,14 @@ fn note(note: &Note) -> Html {
     }
 }
 
-/// Returns the broken guarantee: its name, what it says, and where that is written.
+/// Renders the name, statement and citation of the violated property.
 pub fn broken_guarantee(guarantee: &BrokenGuarantee, faces: Option<&Faces>) -> Html {
-    let [title, says, source] = words::broken(guarantee, faces);
+    let [title, statement, citation] = words::broken(guarantee, faces);
     html! {
         <aside class="broken-guarantee" aria-label={words::BROKEN}>
             <h2>{ title }</h2>
-            <p>{ says }</p>
-            <p class="soft">{ source }</p>
+            <p>{ statement }</p>
+            <p class="soft">{ citation }</p>
         </aside>
     }
 }

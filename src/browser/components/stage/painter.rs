@@ -1,4 +1,5 @@
-//! Connects the stage to the painter of its canvas, which runs in each frame, outside Yew.
+//! Hooks that connect the *stage* (the view of the nodes) to the painter that animates messages on its canvas. The
+//! painter runs on every frame, outside Yew.
 
 use crate::actions::use_actions;
 use crate::canvas::{Flights, Report, Shared, Surface};
@@ -7,26 +8,34 @@ use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
 use yew::prelude::*;
 
-/// Paints what moves for as long as the canvas is there. Returns the painter's last report.
+/// Attaches the painter while the component is mounted. Returns its latest report, which includes the inboxes.
 #[hook]
 pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Report> {
-    let (playback, canvas, shared) = (use_actions().playback, canvas.clone(), shared.clone());
+    let playback = use_actions().playback;
+    let canvas = canvas.clone();
+    let shared = shared.clone();
     let report = use_state_eq(Report::default);
     let setter = report.setter();
     use_effect_with((), move |()| {
         let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
-        let painter =
-            surface.map(|surface| Flights::new(surface, shared, Callback::from(move |report| setter.set(report))));
+        let on_report = Callback::from(move |report| setter.set(report));
+        let painter = surface.map(|surface| Flights::new(surface, shared, on_report));
         let id = painter.map(|painter| playback.attach(Box::new(painter)));
-        move || id.into_iter().for_each(|id| playback.detach(id))
+        move || {
+            if let Some(id) = id {
+                playback.detach(id);
+            }
+        }
     });
     report
 }
 
-/// Passes the gutter to the painter whenever it changes. Once the stage `is_measured`, the player gets its number of columns.
+/// Keeps the painter informed of the *gutter*, the area in which messages travel. Once the stage has been measured,
+/// also tells the player how many log columns fit.
 #[hook]
 pub fn use_gutter(shared: &Rc<Shared>, board: &Board, is_measured: bool) {
-    let (playback, shared) = (use_actions().playback, shared.clone());
+    let playback = use_actions().playback;
+    let shared = shared.clone();
     use_effect_with((board.gutter.clone(), is_measured.then_some(board.sizes.columns)), move |(gutter, columns)| {
         shared.gutter.replace(gutter.clone());
         playback.set_options(|options| options.columns = columns.unwrap_or(options.columns));

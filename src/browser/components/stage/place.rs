@@ -1,5 +1,5 @@
-//! Measures the space of the rows, and gives elements the places and sizes of the layout. The content-security policy refuses
-//! `style` attributes in markup, so the program sets them on the elements.
+//! Hooks that measure the available space and apply the computed layout to DOM elements. The Content Security Policy
+//! forbids `style` attributes in markup, so the styles are set through the DOM API.
 
 use crate::dom;
 use consensus_presentation::geometry::Rect;
@@ -8,25 +8,27 @@ use gloo::timers::callback::Timeout;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The smallest font for which the stage is laid out, px.
-const SMALLEST_FONT: f64 = 10.0;
+/// The smallest font size that the layout supports, in pixels.
+const MIN_FONT_SIZE: f64 = 10.0;
 
-/// Returns the size of an element and of its font, and renders the component again when they change. A frame that is not
-/// displayed has no size.
+/// Returns an element's size and font size, and re-renders when they change. Returns `None` until the element has a
+/// width, which it lacks in a hidden iframe.
 #[hook]
-pub fn use_space(node: &NodeRef) -> Option<Room> {
+pub fn use_available_space(node: &NodeRef) -> Option<Room> {
     let space = use_state_eq(|| None);
     let (setter, node) = (space.setter(), node.clone());
     use_effect_with((), move |()| {
         let measure = |element: &Element| {
             let (width, height) = (element.client_width().into(), element.client_height().into());
-            (width > 0.0).then(|| Room::new(width, height, dom::font_size(element).max(SMALLEST_FONT)))
+            (width > 0.0).then(|| Room::new(width, height, dom::font_size(element).max(MIN_FONT_SIZE)))
         };
         setter.set(node.cast().as_ref().and_then(measure));
-        // A new layout may change the element's height, which an observer must not do while it reports. So the layout waits,
-        // but the measurement does not: a size that comes and goes between two frames is never reported.
+        // A new layout may change the element's height, which is not allowed inside a `ResizeObserver` callback, so
+        // defer the update. Measure right away, though: a later measurement could see a temporary size, and the
+        // observer never reports a change that is reverted between two frames.
         dom::on_resize(&node, move |element| {
-            if let (Some(space), setter) = (measure(element), setter.clone()) {
+            if let Some(space) = measure(element) {
+                let setter = setter.clone();
                 Timeout::new(0, move || setter.set(Some(space))).forget();
             }
         })
@@ -34,11 +36,12 @@ pub fn use_space(node: &NodeRef) -> Option<Room> {
     *space
 }
 
-/// Sets lengths of an element's style, px, whenever one of them changes. On a busy machine the browser paints between a
-/// rendering and its effects, so an element that exists already gets its lengths together with its content.
+/// Sets CSS properties to lengths in pixels whenever one changes. A busy browser may paint between a render and its
+/// effects, so an existing element is updated during the render. The effect handles a newly created element.
 #[hook]
 fn use_lengths(node: &NodeRef, lengths: Vec<(&'static str, f64)>) {
-    let (node, applied) = (node.clone(), use_mut_ref(Vec::new));
+    let node = node.clone();
+    let applied = use_mut_ref(Vec::new);
     let apply = move || {
         let Some(element) = node.cast::<Element>() else { return };
         if *applied.borrow() == lengths {
@@ -53,10 +56,11 @@ fn use_lengths(node: &NodeRef, lengths: Vec<(&'static str, f64)>) {
     use_effect(apply);
 }
 
-/// Passes the sizes that all rows share to the style sheet.
+/// Exposes the sizes that all rows share as CSS custom properties.
 #[hook]
 pub fn use_sizes(stage: &NodeRef, board: &Board) {
-    let (sizes, [least, usual, most]) = (board.sizes, board.heights);
+    let sizes = board.sizes;
+    let [min_height, preferred_height, max_height] = board.heights;
     let lengths = vec![
         ("--past", sizes.gutter),
         ("--slot", sizes.slot),
@@ -72,17 +76,17 @@ pub fn use_sizes(stage: &NodeRef, board: &Board) {
         ("--name-size", sizes.name),
         ("--work-size", sizes.work_font),
         ("--card-size", sizes.card),
-        ("--least-height", least),
-        ("--usual-height", usual),
-        ("--most-height", most),
+        ("--least-height", min_height),
+        ("--usual-height", preferred_height),
+        ("--most-height", max_height),
         ("--legend-height", board.legend.height),
     ];
     use_lengths(stage, lengths);
 }
 
-/// Returns the reference for an element that is to stand in `area` of its containing block.
+/// Returns a ref that positions its element at `area` within the containing block.
 #[hook]
-pub fn use_place(area: Rect) -> NodeRef {
+pub fn use_area(area: Rect) -> NodeRef {
     let node = use_node_ref();
     use_lengths(&node, vec![("left", area.x), ("top", area.y), ("width", area.width), ("height", area.height)]);
     node
@@ -97,9 +101,9 @@ pub struct PlacedProps {
     pub children: Html,
 }
 
-/// A box in its place.
+/// Renders a `div` positioned at `area`.
 #[component]
 pub fn Placed(PlacedProps { area, class, children }: &PlacedProps) -> Html {
-    let node = use_place(*area);
+    let node = use_area(*area);
     html! { <div class={classes!("placed", class.clone())} ref={node}>{ children.clone() }</div> }
 }

@@ -1,4 +1,5 @@
-//! What the pointer does on the stage. The moving messages are on a canvas, so the stage finds them by their positions.
+//! Handles clicks and hovering on the *stage*, the view of the nodes. Messages in flight are drawn on a canvas, so they
+//! are found by hit testing.
 
 use crate::actions::Actions;
 use crate::canvas::Shared;
@@ -11,54 +12,55 @@ use yew::prelude::*;
 
 /// The handlers of the stage's pointer events.
 #[derive(Clone)]
-pub struct Pointer {
+pub struct PointerHandlers {
     pub actions: Actions,
     pub shared: Rc<Shared>,
-    /// The element to which the positions of the layout refer.
+    /// The element that layout coordinates are relative to.
     pub rows: NodeRef,
 }
 
-impl Pointer {
-    /// Explains the command or opens the message that is clicked. While the visitor `chooses_node`, messages ignore clicks.
-    pub fn on_click(&self, chooses_node: bool) -> Callback<MouseEvent> {
-        let pointer = self.clone();
+impl PointerHandlers {
+    /// Returns a handler that explains the clicked log entry or opens the clicked message. Messages do not open while
+    /// the user is picking a node.
+    pub fn on_click(&self, is_picking_node: bool) -> Callback<MouseEvent> {
+        let handlers = self.clone();
         Callback::from(move |event: MouseEvent| {
-            let Pointer { actions, shared, .. } = &pointer;
+            let PointerHandlers { actions, shared, .. } = &handlers;
             let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
             let closest = |selector: &str| target.as_ref().and_then(|target| target.closest(selector).ok()?);
-            if let Some(position) = closest(".cell").and_then(|cell| cell.get_attribute("data-position")?.parse().ok())
-            {
-                return actions.explain_command(position);
+            let log_index = closest(".cell").and_then(|cell| cell.get_attribute("data-position")?.parse().ok());
+            if let Some(log_index) = log_index {
+                return actions.explain_command(log_index);
             }
-            if let Some(id) = pointer.position(&event).and_then(|at| shared.hit(at))
-                && !chooses_node
+            if let Some(id) = handlers.position(&event).and_then(|point| shared.hit(point))
+                && !is_picking_node
                 && closest("button, .tray").is_none()
             {
                 actions.playback.pause();
                 return actions.details(Some(Details::Message(id)));
             }
-            // A finger cannot point, so a tap shows the fields of a message that has no details any more.
-            pointer.point_at(pointer.position(&event));
+            // Touch screens cannot hover, so a tap shows the fields of a message whose details are no longer available.
+            handlers.hover(handlers.position(&event));
         })
     }
 
     pub fn on_move(&self) -> Callback<PointerEvent> {
-        let pointer = self.clone();
-        Callback::from(move |event: PointerEvent| pointer.point_at(pointer.position(&event)))
+        let handlers = self.clone();
+        Callback::from(move |event: PointerEvent| handlers.hover(handlers.position(&event)))
     }
 
     pub fn on_leave(&self) -> Callback<PointerEvent> {
-        let pointer = self.clone();
-        Callback::from(move |_| pointer.point_at(None))
+        let handlers = self.clone();
+        Callback::from(move |_| handlers.hover(None))
     }
 
-    fn point_at(&self, at: Option<Point>) {
-        self.shared.point_at(at);
+    fn hover(&self, point: Option<Point>) {
+        self.shared.point_at(point);
         self.actions.playback.repaint();
     }
 
     fn position(&self, event: &MouseEvent) -> Option<Point> {
-        let edge = self.rows.cast::<Element>()?.get_bounding_client_rect();
-        Some(Point { x: f64::from(event.client_x()) - edge.x(), y: f64::from(event.client_y()) - edge.y() })
+        let bounds = self.rows.cast::<Element>()?.get_bounding_client_rect();
+        Some(Point { x: f64::from(event.client_x()) - bounds.x(), y: f64::from(event.client_y()) - bounds.y() })
     }
 }

@@ -1,6 +1,8 @@
-//! The row of a node.
+//! Renders one node's row: its button, its role, its inbox and its log.
+//!
+//! A Byzantine node is simulated by two *twins* that talk to different peers. The second twin gets an extra row.
 
-use super::place::use_place;
+use super::place::use_area;
 use crate::actions::use_actions;
 use crate::dom;
 use crate::state::Tool;
@@ -18,47 +20,49 @@ pub struct RowProps {
     pub area: Rect,
     pub role: Vec<RoleLine>,
     pub inbox: Html,
-    /// The node in words, for screen readers.
+    /// The node's description for screen readers.
     pub name: String,
+    /// The tool that a click applies to the node. Without one, a click toggles the node's details.
     pub tool: Option<Tool>,
-    pub focusable: bool,
-    pub on_focusable: UseStateSetter<NodeId>,
-    pub nodes: usize,
-    /// Whether the state of the node is open beside the stage.
-    pub open: bool,
-    /// Whether the learner bets on the node.
-    pub bet: bool,
-    /// Whether it is the right answer to a question.
-    pub right: bool,
-    /// Whether it has committed another command than another node.
+    /// Whether the Tab key stops at this node. The arrow keys reach the others.
+    pub is_tab_stop: bool,
+    pub set_tab_stop: UseStateSetter<NodeId>,
+    pub node_count: usize,
+    /// Whether the node's details panel is open.
+    pub is_inspected: bool,
+    /// Whether the learner picked this node as a prediction.
+    pub is_predicted: bool,
+    /// Whether this node is the correct answer to a question.
+    pub is_correct: bool,
+    /// Whether this node and another have committed conflicting commands.
     pub disagrees: bool,
-    /// What the node has to do with the liars, for screen readers.
-    pub hears: Option<String>,
+    /// Tells screen readers which twin this node receives messages from.
+    pub twin_description: Option<String>,
     pub children: Html,
 }
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct FaceProps {
+pub struct TwinRowProps {
     pub node: Node,
     pub area: Rect,
     pub role: Vec<RoleLine>,
     pub children: Html,
 }
 
-/// The row of a liar's second face. The node's button is in the row above.
+/// Renders the row of a Byzantine node's second twin. The node's button is in the row above.
 #[component]
-pub fn SecondFace(FaceProps { node, area, role, children }: &FaceProps) -> Html {
-    let place = use_place(*area);
+pub fn TwinRow(TwinRowProps { node, area, role, children }: &TwinRowProps) -> Html {
+    let element = use_area(*area);
     html! {
-        <li class={classes!("lane", "second-face", look(node.status))} ref={place}>
+        <li class={classes!("lane", "second-face", status_class(node.status))} ref={element}>
             <span class="node" aria-hidden="true">{ node.id.to_string() }</span>
-            <span class="role">{ for role.iter().map(line) }</span>
+            <span class="role">{ for role.iter().map(role_line) }</span>
             { children.clone() }
         </li>
     }
 }
 
-fn look(status: Status) -> &'static str {
+fn status_class(status: Status) -> &'static str {
     match status {
         Status::Leads => "leads",
         Status::Asks | Status::Recovers => "asks",
@@ -69,7 +73,7 @@ fn look(status: Status) -> &'static str {
     }
 }
 
-fn line(line: &RoleLine) -> Html {
+fn role_line(line: &RoleLine) -> Html {
     match line.kind {
         RoleKind::Status => html! { <b>{ &line.text }</b> },
         kind => html! { <small class={(kind == RoleKind::Bet).then_some("own-bet")}>{ &line.text }</small> },
@@ -81,45 +85,59 @@ pub fn focus_node(node: NodeId) {
     dom::focus(dom::find(&format!("#node-{}", node.0)));
 }
 
-/// The row.
+/// Renders a node's row, with the children as its log.
 #[component]
-pub fn Row(properties: &RowProps) -> Html {
-    let (actions, place) = (use_actions(), use_place(properties.area));
-    let RowProps { node, name, tool, nodes, .. } = properties;
-    let (id, tool, nodes) = (node.id, *tool, *nodes);
+pub fn Row(props: &RowProps) -> Html {
+    let actions = use_actions();
+    let element = use_area(props.area);
+    let RowProps { node, name, tool, node_count, .. } = props;
+    let id = node.id;
+    let tool = *tool;
+    let node_count = *node_count;
     let onclick = {
-        let (on_focusable, open) = (properties.on_focusable.clone(), properties.open);
+        let set_tab_stop = props.set_tab_stop.clone();
+        let is_inspected = props.is_inspected;
         move |_: MouseEvent| {
-            on_focusable.set(id);
+            set_tab_stop.set(id);
             match tool {
                 Some(tool) => actions.use_tool(tool, id),
-                None => actions.details((!open).then_some(Details::Node(id))),
+                None => actions.details((!is_inspected).then_some(Details::Node(id))),
             }
         }
     };
     let onkeydown = {
-        let on_focusable = properties.on_focusable.clone();
+        let set_tab_stop = props.set_tab_stop.clone();
         move |event: KeyboardEvent| {
             let next = match event.key().as_str() {
-                "ArrowDown" => (id.index() + 1) % nodes,
-                "ArrowUp" => (id.index() + nodes - 1) % nodes,
+                "ArrowDown" => (id.index() + 1) % node_count,
+                "ArrowUp" => (id.index() + node_count - 1) % node_count,
                 _ => return,
             };
             event.prevent_default();
-            on_focusable.set(NodeId(next as u8));
+            set_tab_stop.set(NodeId(next as u8));
             focus_node(NodeId(next as u8));
         }
     };
-    let label = [Some(name.clone()), properties.hears.clone()].into_iter().flatten().collect::<Vec<_>>().join(", ");
-    let reaches = node.reaches.map(words::reaches);
+    let label = match &props.twin_description {
+        Some(twin) => format!("{name}, {twin}"),
+        None => name.clone(),
+    };
+    let class = classes!(
+        "lane",
+        status_class(node.status),
+        props.is_predicted.then_some("bet"),
+        props.is_correct.then_some("right-node"),
+        props.disagrees.then_some("disagrees")
+    );
+    let tooltip = node.reaches.map(words::reaches);
     html! {
-        <li class={classes!("lane", look(node.status), properties.bet.then_some("bet"), properties.right.then_some("right-node"), properties.disagrees.then_some("disagrees"))} ref={place}>
-            <button type="button" class="node" id={format!("node-{}", id.0)} aria-label={label} title={reaches}
-                tabindex={if properties.focusable { "0" } else { "-1" }} aria-expanded={properties.open.to_string()}
+        <li {class} ref={element}>
+            <button type="button" class="node" id={format!("node-{}", id.0)} aria-label={label} title={tooltip}
+                tabindex={if props.is_tab_stop { "0" } else { "-1" }} aria-expanded={props.is_inspected.to_string()}
                 {onclick} {onkeydown}>{ id.to_string() }</button>
-            <span class="role" aria-hidden="true">{ for properties.role.iter().map(line) }</span>
-            { properties.inbox.clone() }
-            { properties.children.clone() }
+            <span class="role" aria-hidden="true">{ for props.role.iter().map(role_line) }</span>
+            { props.inbox.clone() }
+            { props.children.clone() }
         </li>
     }
 }

@@ -1,7 +1,8 @@
-//! The rows of all nodes, each with its inbox and its list.
+//! Renders the rows of all nodes, each with its inbox and its log. A Byzantine node is simulated by two twins
+//! (`Faces`), and has a row for each.
 
 use super::inbox::{Inbox, Tray};
-use super::row::{Row, SecondFace};
+use super::row::{Row, TwinRow};
 use crate::components::logs::List;
 use crate::state::Tool;
 use consensus_engine::protocol::NodeId;
@@ -24,13 +25,13 @@ pub struct RowsProps {
     pub faces: Option<Faces>,
     pub evidence: Option<Rc<Evidence>>,
     pub inboxes: Inboxes,
-    /// Each node's part of the protocol's picture, by its number; `None` if the rows show lists.
+    /// Protocol-specific content for each row, indexed by node. `None` if the rows show logs.
     pub pictures: Option<Vec<Html>>,
-    pub marked: Marked,
+    pub highlights: Highlights,
     pub tool: Option<Tool>,
     /// Whether each entry shows its term.
-    pub terms: bool,
-    /// Whether time passes.
+    pub shows_terms: bool,
+    /// Whether playback is running.
     pub playing: bool,
     /// Whether new entries are animated.
     pub animates: bool,
@@ -40,80 +41,97 @@ pub struct RowsProps {
     pub on_open: UseStateSetter<Option<NodeId>>,
 }
 
-/// The nodes whose rows stand out.
+/// The nodes whose rows are highlighted.
 #[derive(PartialEq)]
-pub struct Marked {
-    /// The node whose state is open beside the stage.
+pub struct Highlights {
+    /// The node whose details panel is open.
     pub inspected: Option<NodeId>,
-    /// The nodes that the learner bets on, and those that are the right answer.
+    /// The nodes that the learner picked as a prediction.
     pub bets: Vec<NodeId>,
-    pub right: Vec<NodeId>,
+    /// The nodes that are the correct answer to a question.
+    pub correct: Vec<NodeId>,
     /// The nodes that have committed different commands.
     pub disagreeing: Vec<NodeId>,
 }
 
-/// The rows. The tab key stops at one node, and the arrow keys move to the others.
+/// Renders the rows. The Tab key stops at one node, and the arrow keys move to the others.
 #[component]
 pub fn Rows(props: &RowsProps) -> Html {
-    let RowsProps { board, cluster, logs, faces, pictures, marked, tool, terms, playing, asks_for_command, .. } = props;
-    let focusable = use_state_eq(|| NodeId(0));
-    // The pictures number the epochs themselves.
+    let RowsProps {
+        board,
+        cluster,
+        logs,
+        faces,
+        pictures,
+        highlights,
+        tool,
+        shows_terms,
+        playing,
+        asks_for_command,
+        ..
+    } = props;
+    let tab_stop = use_state_eq(|| NodeId(0));
+    // The protocol's word for an epoch, such as "term". Protocol-specific content labels its own epochs.
     let epoch_word = if pictures.is_none() { cluster.epoch_word } else { "" };
-    let terms = terms.then_some(epoch_word);
+    let terms = shows_terms.then_some(epoch_word);
     let columns: Rc<[u64]> = logs.columns.as_slice().into();
     let entry_key = EntryKey::of(cluster);
     let committed_columns = logs.lines.iter().map(|line| line.after).max().unwrap_or(0);
-    let first_face = |row: &layout::Row| {
-        let (id, node) = (row.node, &cluster.nodes[row.node.index()]);
-        // A screen reader would read the name of the focused node again with each millisecond.
+    let node_row = |row: &layout::Row| {
+        let id = row.node;
+        let node = &cluster.nodes[row.node.index()];
+        // Omit countdowns during playback, or a screen reader would announce the focused node again on every tick.
         let name = match &props.evidence {
             Some(evidence) => evidence.describe(node, |fact| !(*playing && fact.counts_down())),
             None => words::node(node, epoch_word),
         };
         html! {
             <Row key={id.0} node={node.clone()} area={row.area} role={row.role.clone()} inbox={inbox(props, row)}
-                {name} tool={*tool} nodes={cluster.nodes.len()}
-                focusable={*focusable == id} on_focusable={focusable.setter()}
-                hears={faces.as_ref().map(|faces| words::hears(faces.heard_by(id), false))}
-                open={marked.inspected == Some(id)} disagrees={marked.disagreeing.contains(&id)}
-                bet={marked.bets.contains(&id)} right={marked.right.contains(&id)}>
+                {name} tool={*tool} node_count={cluster.nodes.len()}
+                is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
+                twin_description={faces.as_ref().map(|faces| words::hears(faces.heard_by(id), false))}
+                is_inspected={highlights.inspected == Some(id)} disagrees={highlights.disagreeing.contains(&id)}
+                is_predicted={highlights.bets.contains(&id)} is_correct={highlights.correct.contains(&id)}>
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
-                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} animates={props.animates}
+                    <List list={logs.lists[id.index()].clone()} columns={columns.clone()} {terms} {entry_key}
+                        {committed_columns} animates={props.animates}
                         holders={logs.holders.iter().find(|holders| holders.leader == id).copied()}
                         asked={*asks_for_command && node.status != Status::Crashed} />
                 }
             </Row>
         }
     };
-    let second_face = |id: NodeId| {
+    let twin_row = |id: NodeId| {
         let row = board.second_faces.iter().find(|row| row.node == id)?;
-        let face = faces.as_ref()?.second_of(id)?;
+        let twin = faces.as_ref()?.second_of(id)?;
         Some(html! {
-            <SecondFace key={format!("second-{id}")} node={face.node.clone()} area={row.area} role={row.role.clone()}>
-                <List list={face.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns} animates={props.animates}
+            <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} role={row.role.clone()}>
+                <List list={twin.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns}
+                    animates={props.animates}
                     holders={None} second_face=true />
-            </SecondFace>
+            </TwinRow>
         })
     };
-    let rows = board.rows.iter().flat_map(|row| std::iter::once(first_face(row)).chain(second_face(row.node)));
+    let rows = board.rows.iter().flat_map(|row| std::iter::once(node_row(row)).chain(twin_row(row.node)));
     html! { <ol class="rows">{ for rows }</ol> }
 }
 
-/// Returns the cards of the messages that wait in a row, and their list if it is open.
+/// Renders a row's pending messages as cards and, if the inbox is open, as a full list (the tray).
 fn inbox(RowsProps { board, inboxes, on_open, .. }: &RowsProps, row: &layout::Row) -> Html {
     let messages = || inboxes.of(row.node).cloned().collect::<Vec<_>>();
     let tray = board.tray.filter(|(node, _)| *node == row.node).map(|(_, area)| area);
-    let (by_hand, top) = (inboxes.by_hand, row.area.y);
+    let by_hand = inboxes.by_hand;
+    let row_top = row.area.y;
     html! {
         <>
             if !row.inbox.cards.is_empty() {
-                <Inbox inbox={row.inbox.clone()} messages={messages()} {by_hand} {top} open={tray.is_some()}
+                <Inbox inbox={row.inbox.clone()} messages={messages()} {by_hand} {row_top} open={tray.is_some()}
                     on_open={on_open.clone()} />
             }
             if let Some(area) = tray {
-                <Tray {area} messages={messages()} {by_hand} {top} on_open={on_open.clone()} />
+                <Tray {area} messages={messages()} {by_hand} {row_top} on_open={on_open.clone()} />
             }
         </>
     }

@@ -1,7 +1,8 @@
-//! The two lines above the rows that name the messages in flight.
+//! Renders the two caption lines above the nodes' rows that name the messages in flight. A *wave* is a group of related
+//! messages that share one caption.
 
-use super::inbox::sign;
-use super::place::use_space;
+use super::inbox::message_icon;
+use super::place::use_available_space;
 use consensus_presentation::internal::waves::{FittedLine, KindLabel, WaveLabels, WaveLine};
 use consensus_presentation::stage::signs::{Glyph, Sign};
 use yew::prelude::*;
@@ -11,17 +12,17 @@ pub struct WavesProps {
     pub labels: WaveLabels,
 }
 
-/// The lines. They change too often to be announced; a screen reader finds them at the start of the stage.
+/// Renders both lines. They change too often for a live region, so screen readers find them before the rows instead.
 #[component]
 pub fn Waves(WavesProps { labels }: &WavesProps) -> Html {
-    let second = use_node_ref();
-    // The first line grows for the message under the pointer, so the second one is measured.
-    let room = use_space(&second);
-    let [first_line, second_line] = room.map(|room| labels.fitted(room.width, room.font)).unwrap_or_default();
+    let second_line_ref = use_node_ref();
+    // Measure the second line, because the first one grows when the user hovers over a message.
+    let space = use_available_space(&second_line_ref);
+    let [first_line, second_line] = space.map(|space| labels.fitted(space.width, space.font)).unwrap_or_default();
     html! {
         <div class="waves" translate="no">
             <div>{ line(&first_line) }</div>
-            <div ref={second}>{ line(&second_line) }</div>
+            <div ref={second_line_ref}>{ line(&second_line) }</div>
         </div>
     }
 }
@@ -41,14 +42,20 @@ fn wave(line: &WaveLine) -> Html {
 
 fn other_kind(kind: &KindLabel) -> Html {
     html! {
-        <p class={classes!("wave", "other-kind", kind.is_past.then_some("past"))}>{ icon(&kind.sign) }<b>{ kind.name }</b></p>
+        <p class={classes!("wave", "other-kind", kind.is_past.then_some("past"))}>
+            { icon(&kind.sign) }<b>{ kind.name }</b>
+        </p>
     }
 }
 
-/// Returns a sign without the name of its command, which has no room on it.
-fn icon(full: &Sign) -> Html {
-    let mut icon = full.clone();
-    icon.name = icon.name.map(|_| "".into());
-    let is_open = icon.glyph == Glyph::Command && !icon.committed;
-    html! { <span class={classes!("wave-sign", is_open.then_some("open"))} aria-hidden="true">{ sign(&icon) }</span> }
+/// Renders a message's icon without the command's name, which would not fit.
+fn icon(sign: &Sign) -> Html {
+    let mut unnamed = sign.clone();
+    unnamed.name = unnamed.name.map(|_| "".into());
+    let is_uncommitted = unnamed.glyph == Glyph::Command && !unnamed.committed;
+    html! {
+        <span class={classes!("wave-sign", is_uncommitted.then_some("open"))} aria-hidden="true">
+            { message_icon(&unnamed) }
+        </span>
+    }
 }

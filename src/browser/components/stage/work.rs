@@ -1,4 +1,5 @@
-//! The open work of the nodes, beside their lists.
+//! Renders each node's *open work*: what it is still processing and has not delivered yet. A *chip* is a small badge
+//! for one pending item, and a *tally* shows the votes collected towards a quorum.
 
 use super::place::Placed;
 use consensus_presentation::geometry::Rect;
@@ -8,38 +9,42 @@ use consensus_presentation::stage::layout::{Board, PlacedTally, WorkArea};
 use consensus_presentation::stage::words;
 use yew::prelude::*;
 
-/// Returns the work of all nodes. A screen reader gets all of it, and not only what fits.
-pub fn all(board: &Board, work: &OpenWork) -> Html {
-    let of_node = |placed: &WorkArea| {
-        let said = work.of_face(placed.node, placed.face).map(Work::words).unwrap_or_default();
-        let face = if placed.face > 0 { format!(", {}", words::face(placed.face)) } else { String::new() };
+/// Renders the open work of all nodes. Screen readers get a full description, including what does not fit on screen.
+pub fn render(board: &Board, work: &OpenWork) -> Html {
+    let node_work = |layout: &WorkArea| {
+        let description = work.of_face(layout.node, layout.face).map(Work::words).unwrap_or_default();
+        // A Byzantine node is simulated by two twins (faces), each with its own work.
+        let twin_suffix = if layout.face > 0 { format!(", {}", words::face(layout.face)) } else { String::new() };
         html! {
             <>
-                <Placed class={if work.has_chips { "work" } else { "votes-of" }} area={placed.area}>
-                    if !said.is_empty() {
-                        <span class="hidden">{ format!("{}{face}, {}: {said}.", placed.node, work.title) }</span>
+                <Placed class={if work.has_chips { "work" } else { "votes-of" }} area={layout.area}>
+                    if !description.is_empty() {
+                        <span class="hidden">
+                            { format!("{}{twin_suffix}, {}: {description}.", layout.node, work.title) }
+                        </span>
                     }
                 </Placed>
-                <>{ for placed.chips.iter().map(chip) }</>
-                <>{ for placed.tallies.iter().map(tally) }</>
-                if let Some((area, note)) = &placed.note {
+                <>{ for layout.chips.iter().map(chip) }</>
+                <>{ for layout.tallies.iter().map(tally) }</>
+                if let Some((area, note)) = &layout.note {
                     <Placed class="work-note" area={*area}><span aria-hidden="true">{ note }</span></Placed>
                 }
             </>
         }
     };
-    board.work.iter().map(of_node).collect()
+    board.work.iter().map(node_work).collect()
 }
 
+/// Renders a vote count, or else one marker per node that shows whether its vote has arrived.
 fn tally(tally: &PlacedTally) -> Html {
-    let seat = |(node, heard): (usize, &bool)| html! { <i class={heard.then_some("heard")}>{ node }</i> };
+    let voter = |(node, has_voted): (usize, &bool)| html! { <i class={has_voted.then_some("heard")}>{ node }</i> };
     let class = classes!("work-tally", (tally.have >= tally.need).then_some("reached"), tally.tight.then_some("tight"));
     html! {
         <Placed {class} area={tally.area}>
             if let Some(count) = &tally.count {
                 <b aria-hidden="true">{ count }</b>
             } else {
-                <span class="seats" aria-hidden="true">{ for tally.seats.iter().enumerate().map(seat) }</span>
+                <span class="seats" aria-hidden="true">{ for tally.seats.iter().enumerate().map(voter) }</span>
             }
             <span aria-hidden="true">{ &tally.label }</span>
         </Placed>
@@ -47,7 +52,7 @@ fn tally(tally: &PlacedTally) -> Html {
 }
 
 fn chip((area, chip): &(Rect, Chip)) -> Html {
-    let look = match chip.look {
+    let style = match chip.look {
         Look::Replaced => "out",
         Look::Waiting => "open",
         Look::Unheard => "plain",
@@ -55,7 +60,7 @@ fn chip((area, chip): &(Rect, Chip)) -> Html {
     };
     let coin = chip.is_tossed.then(|| html! { <i class="tossed"></i> });
     html! {
-        <Placed class={classes!("work-chip", look, chip.colour.map(|colour| format!("own-{colour}")))} area={*area}>
+        <Placed class={classes!("work-chip", style, chip.colour.map(|colour| format!("own-{colour}")))} area={*area}>
             <span aria-hidden="true"><b>{ &chip.name }</b>{ " " }{ coin }{ &chip.detail }</span>
         </Placed>
     }

@@ -1,8 +1,9 @@
-//! Adds a step or a slide from the run on the stage.
+//! The buttons and dialogs with which a lecturer turns the current run into a lesson step or a slide. Steps and slides
+//! are both called *parts* of a draft.
 
 use super::super::dialog::Dialog;
 use super::lesson::StepForm;
-use super::list::Parts;
+use super::list::PartKind;
 use super::slides::SlideForm;
 use crate::actions::{Actions, use_actions};
 use crate::dom;
@@ -15,17 +16,23 @@ use serde_json::Value;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-/// Returns the buttons in the lecturer's bar.
+/// Renders the authoring toolbar's buttons for adding a question and a slide.
 pub fn buttons(actions: &Actions) -> Html {
     html! {
         <>
-            <button type="button" class="tool" id="ask-here" aria-haspopup="dialog" onclick={actions.on(Actions::ask_here)}>{ words::ASK_HERE }</button>
-            <button type="button" class="tool" id="add-slide" aria-haspopup="dialog" onclick={actions.on(Actions::add_slide)}>{ words::ADD_SLIDE }</button>
+            <button type="button" class="tool" id="ask-here" aria-haspopup="dialog"
+                onclick={actions.on(Actions::ask_here)}>
+                { words::ASK_HERE }
+            </button>
+            <button type="button" class="tool" id="add-slide" aria-haspopup="dialog"
+                onclick={actions.on(Actions::add_slide)}>
+                { words::ADD_SLIDE }
+            </button>
         </>
     }
 }
 
-/// Returns the dialog in which the lecturer picks a question.
+/// Renders the dialog in which the lecturer picks a question.
 pub fn ask(actions: &Actions, offer: &Offer) -> Html {
     let card = |step: &Value, content: Html| {
         let onclick = actions
@@ -35,6 +42,7 @@ pub fn ask(actions: &Actions, offer: &Offer) -> Html {
     let question = |Proposal { ask, right, reply, step, .. }: &Proposal| {
         card(step, html! { <><b>{ ask }</b>{ words::right_answer(right) }<span>{ reply }</span></> })
     };
+    let text_only_label = html! { <><b>{ words::TEXT_ALONE }</b><span>{ words::TEXT_ALONE_NOTE }</span></> };
     let dialog = html! {
         <Dialog key="ask" title={words::ASK_HERE}>
             <p>{ if offer.questions.is_empty() { words::NO_QUESTION } else { words::PICK } }</p>
@@ -46,62 +54,73 @@ pub fn ask(actions: &Actions, offer: &Offer) -> Html {
             }
             <ul class="proposals">
                 { for offer.questions.iter().map(question) }
-                { card(&offer.text_alone, html! { <><b>{ words::TEXT_ALONE }</b><span>{ words::TEXT_ALONE_NOTE }</span></> }) }
+                { card(&offer.text_alone, text_only_label) }
             </ul>
         </Dialog>
     };
     html! { <>{ for [dialog] }</> }
 }
 
-/// Returns the dialog with the words of a step or a slide that has just been added.
-pub fn added(key: Key, place: usize) -> Html {
-    drafts::read(key).map(|draft| html! { <Added key={key} draft_key={key} {place} {draft} /> }).into_iter().collect()
+/// Renders the dialog for editing the part that was just added at `index`.
+pub fn added(key: Key, index: usize) -> Html {
+    drafts::read(key)
+        .map(|draft| html! { <AddedDialog key={key} draft_key={key} {index} {draft} /> })
+        .into_iter()
+        .collect()
 }
 
 #[derive(PartialEq, Properties)]
-struct AddedProps {
+struct AddedDialogProps {
     draft_key: Key,
-    place: usize,
+    index: usize,
     draft: Draft,
 }
 
 #[component]
-fn Added(AddedProps { draft_key: key, place, draft }: &AddedProps) -> Html {
-    let (actions, key, place, parts) = (use_actions(), *key, *place, Parts::of(draft.kind));
-    // Typing replaces the first text.
+fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogProps) -> Html {
+    let actions = use_actions();
+    let key = *key;
+    let index = *index;
+    let part_kind = PartKind::of(draft.kind);
+    // Select the first field's text, so that typing replaces it.
     use_effect_with((), |()| {
         if let Some(first) = dom::find::<HtmlTextAreaElement>("dialog textarea") {
             let _ = first.focus();
             first.select();
         }
     });
-    let all = (parts.all)(&draft.file);
-    let others: Vec<usize> = (0..all.len()).filter(|other| *other != place).collect();
-    let separate = all.get(place).map(|part| {
-        let (actions, others, kind, part) = (actions.clone(), others.clone(), draft.kind, part.clone());
+    let parts = (part_kind.parts_of)(&draft.file);
+    let other_indices: Vec<usize> = (0..parts.len()).filter(|other| *other != index).collect();
+    let move_to_new_draft = parts.get(index).map(|part| {
+        let (actions, other_indices, part) = (actions.clone(), other_indices.clone(), part.clone());
+        let kind = draft.kind;
         move |_| {
-            actions.report(actions.arrange_parts(key, &others).map(|()| actions.add_part(kind, None, part.clone())))
+            let result = actions.arrange_parts(key, &other_indices);
+            if result.is_ok() {
+                actions.add_part(kind, None, part.clone());
+            }
+            actions.report(result)
         }
     });
-    let discard = actions.on_with((key, others), |actions, (key, others)| {
-        actions.report(actions.arrange_parts(key, &others));
+    let discard = actions.on_with((key, other_indices), |actions, (key, other_indices)| {
+        actions.report(actions.arrange_parts(key, &other_indices));
         actions.close();
     });
-    let open = actions.on_with(Page::Draft(key.to_string()), Actions::go);
+    let open_editor = actions.on_with(Page::Draft(key.to_string()), Actions::go);
     let file = draft.file.clone();
     html! {
-        <Dialog title={words::added(parts.name, place, draft.title())}>
+        <Dialog title={words::added(part_kind.name, index, draft.title())}>
             if draft.kind == Kind::Lesson {
-                <StepForm draft={key} {file} {place} />
+                <StepForm draft={key} {file} {index} />
             } else {
-                <SlideForm draft={key} {file} {place} />
+                <SlideForm draft={key} {file} {index} />
             }
-            <p class="alarm step-mistake" role="status">{ (parts.mistake)(&draft.file) }</p>
+            <p class="alarm step-mistake" role="status">{ (part_kind.find_error)(&draft.file) }</p>
             <p class="foot">
                 <button type="button" class="button" onclick={actions.on(Actions::close)}>{ words::DONE }</button>
-                <button type="button" onclick={open}>{ parts.open }</button>
-                if let Some(onclick) = separate && all.len() > 1 {
-                    <button type="button" {onclick}>{ parts.separate }</button>
+                <button type="button" onclick={open_editor}>{ part_kind.open_label }</button>
+                if let Some(onclick) = move_to_new_draft && parts.len() > 1 {
+                    <button type="button" {onclick}>{ part_kind.new_draft_label }</button>
                 }
                 <button type="button" onclick={discard}>{ words::DISCARD }</button>
             </p>

@@ -1,4 +1,5 @@
-//! The steps of a lesson or the slides of a deck in their editor: opens, shows, moves and removes them.
+//! The list of a draft's *parts* (a lesson's steps or a deck's slides), with buttons to edit, preview, reorder and
+//! remove them.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
@@ -8,94 +9,111 @@ use consensus_presentation::authoring::steps::{lesson, slide, texts, words};
 use serde_json::Value;
 use yew::prelude::*;
 
-/// What differs between steps and slides.
-pub struct Parts {
-    pub all: fn(&Value) -> &[Value],
-    pub mistake: fn(&Value) -> Option<String>,
-    /// The kind of one, and the words by which a lecturer knows it.
+/// The accessors and labels that differ between steps and slides.
+pub struct PartKind {
+    pub parts_of: fn(&Value) -> &[Value],
+    pub find_error: fn(&Value) -> Option<String>,
+    /// Returns a part's type and title, for its row in the list.
     summary: fn(&Value) -> (String, String),
     pub name: &'static str,
     heading: &'static str,
-    more: &'static str,
-    show: &'static str,
-    pub open: &'static str,
-    pub separate: &'static str,
+    add_label: &'static str,
+    preview_label: &'static str,
+    pub open_label: &'static str,
+    pub new_draft_label: &'static str,
 }
 
-impl Parts {
-    pub fn of(kind: Kind) -> Parts {
+impl PartKind {
+    pub fn of(kind: Kind) -> PartKind {
         match kind {
-            Kind::Lesson => Parts {
-                all: lesson::steps,
-                mistake: texts::lesson_mistake,
+            Kind::Lesson => PartKind {
+                parts_of: lesson::steps,
+                find_error: texts::lesson_mistake,
                 summary: words::step_summary,
                 name: words::STEP,
                 heading: words::STEPS,
-                more: words::MORE_STEPS,
-                show: words::SHOW_LESSON,
-                open: words::OPEN_LESSON,
-                separate: words::NEW_LESSON,
+                add_label: words::MORE_STEPS,
+                preview_label: words::SHOW_LESSON,
+                open_label: words::OPEN_LESSON,
+                new_draft_label: words::NEW_LESSON,
             },
-            _ => Parts {
-                all: slide::slides,
-                mistake: texts::deck_mistake,
+            _ => PartKind {
+                parts_of: slide::slides,
+                find_error: texts::deck_mistake,
                 summary: |entry| (words::slide_summary(entry), slide::title(entry)),
                 name: words::SLIDE,
                 heading: words::SLIDES,
-                more: words::MORE_SLIDES,
-                show: words::SHOW_DECK,
-                open: words::OPEN_DECK,
-                separate: words::NEW_DECK,
+                add_label: words::MORE_SLIDES,
+                preview_label: words::SHOW_DECK,
+                open_label: words::OPEN_DECK,
+                new_draft_label: words::NEW_DECK,
             },
         }
     }
 }
 
 #[derive(PartialEq, Properties)]
-pub struct ListProps {
+pub struct PartListProps {
     pub draft: Key,
     pub kind: Kind,
     pub file: Value,
-    /// Returns the form of the step or slide at a place of the file.
+    /// Renders the form for a part, given the draft's JSON and the part's index.
     pub form: Callback<(Value, usize), Html>,
-    /// What follows the list.
+    /// Content to show after the list.
     #[prop_or_default]
     pub children: Html,
 }
 
-/// What the buttons of the list act upon.
+/// The state that the list's buttons share.
 #[derive(Clone)]
 struct Controls {
     actions: Actions,
     key: Key,
     name: &'static str,
     count: usize,
-    /// The place whose form is open.
-    open: UseStateHandle<Option<usize>>,
-    /// The outcome of the last button, and the file of which it is true.
+    /// The index of the part whose form is open.
+    expanded_index: UseStateHandle<Option<usize>>,
+    /// The last action's status message, and the draft's JSON at that time. A later edit hides the message.
     status: UseStateHandle<Option<(String, Value)>>,
 }
 
-fn button_id(label: &str, place: usize) -> String {
-    format!("part-{}-{place}", label.to_lowercase())
+fn button_id(label: &str, index: usize) -> String {
+    format!("part-{}-{index}", label.to_lowercase())
 }
 
 impl Controls {
-    fn say(&self, sentence: String) {
-        self.status.set(crate::drafts::read(self.key).map(|draft| (sentence, draft.file)));
+    fn set_status(&self, message: String) {
+        self.status.set(crate::drafts::read(self.key).map(|draft| (message, draft.file)));
     }
 
-    /// Keeps the parts at these places, and puts the focus on a button. The rows stay where they are, so it exists already.
-    fn arrange(&self, order: Vec<usize>, done: String, focus: String) {
-        if let Err(sentence) = self.actions.arrange_parts(self.key, &order) {
-            return self.say(sentence);
+    /// Keeps only the parts at the indices in `order`, in that order, and focuses the button `focus_id`. Rows are keyed
+    /// by index, so that button exists even before the next render.
+    fn arrange(&self, order: Vec<usize>, success_message: String, focus_id: String) {
+        if let Err(message) = self.actions.arrange_parts(self.key, &order) {
+            return self.set_status(message);
         }
-        self.open.set(order.iter().position(|place| Some(*place) == *self.open));
-        self.say(done);
-        dom::focus(dom::find(&format!("#{focus}")));
+        self.expanded_index.set(order.iter().position(|index| Some(*index) == *self.expanded_index));
+        self.set_status(success_message);
+        dom::focus(dom::find(&format!("#{focus_id}")));
     }
 
-    fn shift(&self, from: usize, to: usize, label: &str) {
+    fn toggle_form(&self, index: usize) {
+        let is_open = *self.expanded_index == Some(index);
+        self.expanded_index.set(if is_open { None } else { Some(index) });
+    }
+
+    fn move_up(&self, index: usize) {
+        if index > 0 {
+            self.swap_parts(index, index - 1, words::UP);
+        }
+    }
+
+    fn move_down(&self, index: usize) {
+        self.swap_parts(index, index + 1, words::DOWN);
+    }
+
+    /// Swaps two parts, unless `to` is out of range. The focus follows the moved part's button `label`.
+    fn swap_parts(&self, from: usize, to: usize, label: &str) {
         if to < self.count {
             let mut order: Vec<_> = (0..self.count).collect();
             order.swap(from, to);
@@ -103,71 +121,93 @@ impl Controls {
         }
     }
 
-    fn remove(&self, place: usize) {
-        let order: Vec<_> = (0..self.count).filter(|other| *other != place).collect();
-        let next =
-            order.len().checked_sub(1).map_or("add-part".to_owned(), |last| button_id(words::EDIT, place.min(last)));
-        self.arrange(order, words::removed(self.name, place), next);
+    fn remove(&self, index: usize) {
+        let order: Vec<_> = (0..self.count).filter(|other| *other != index).collect();
+        let next_focus_id =
+            order.len().checked_sub(1).map_or("add-part".to_owned(), |last| button_id(words::EDIT, index.min(last)));
+        self.arrange(order, words::removed(self.name, index), next_focus_id);
     }
 
-    fn show(&self, place: usize) {
+    fn preview(&self, index: usize) {
         let controls = self.clone();
         yew::platform::spawn_local(async move {
-            controls.actions.show_part(controls.key, place).await.unwrap_or_else(|sentence| controls.say(sentence));
+            if let Err(error) = controls.actions.show_part(controls.key, index).await {
+                controls.set_status(error);
+            }
         });
     }
 
-    fn button(&self, label: &'static str, place: usize, enabled: bool, click: fn(&Controls, usize)) -> Html {
+    fn button(&self, label: &'static str, index: usize, enabled: bool, click: fn(&Controls, usize)) -> Html {
         let controls = self.clone();
-        let expanded = (label == words::EDIT).then(|| (*self.open == Some(place)).to_string());
+        let expanded = (label == words::EDIT).then(|| (*self.expanded_index == Some(index)).to_string());
         html! {
-            <button type="button" class="tool" id={button_id(label, place)} aria-label={words::button(label, self.name, place)}
-                aria-expanded={expanded} aria-disabled={(!enabled).then_some("true")} onclick={move |_| click(&controls, place)}>{ label }</button>
+            <button type="button" class="tool" id={button_id(label, index)}
+                aria-label={words::button(label, self.name, index)}
+                aria-expanded={expanded} aria-disabled={(!enabled).then_some("true")}
+                onclick={move |_| click(&controls, index)}>
+                { label }
+            </button>
         }
     }
 }
 
 #[component]
-pub fn List(ListProps { draft, kind, file, form, children }: &ListProps) -> Html {
-    let (actions, parts) = (use_actions(), Parts::of(*kind));
-    let all = (parts.all)(file);
-    let (open, status) = (use_state(|| None), use_state(|| None));
-    let controls = Controls { actions: actions.clone(), key: *draft, name: parts.name, count: all.len(), open, status };
-    let row = |(place, part): (usize, &Value)| {
-        let (kind, title) = (parts.summary)(part);
+pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListProps) -> Html {
+    let actions = use_actions();
+    let part_kind = PartKind::of(*kind);
+    let parts = (part_kind.parts_of)(file);
+    let expanded_index = use_state(|| None);
+    let status = use_state(|| None);
+    let controls = Controls {
+        actions: actions.clone(),
+        key: *draft,
+        name: part_kind.name,
+        count: parts.len(),
+        expanded_index,
+        status,
+    };
+    let row = |(index, part): (usize, &Value)| {
+        let (kind, title) = (part_kind.summary)(part);
         html! {
-            <li key={place}>
+            <li key={index}>
                 <div class="part-line">
-                    <h3><small>{ words::numbered(parts.name, place) }{ " · " }{ kind }</small>{ " " }{ title }</h3>
+                    <h3><small>{ words::numbered(part_kind.name, index) }{ " · " }{ kind }</small>{ " " }{ title }</h3>
                     <p class="draft-tools">
-                        { controls.button(words::EDIT, place, true, |list, place| list.open.set((*list.open != Some(place)).then_some(place))) }
-                        { controls.button(words::SHOW, place, true, Controls::show) }
-                        { controls.button(words::UP, place, place > 0, |list, place| list.shift(place, place.wrapping_sub(1), words::UP)) }
-                        { controls.button(words::DOWN, place, place + 1 < all.len(), |list, place| list.shift(place, place + 1, words::DOWN)) }
-                        { controls.button(words::REMOVE, place, true, Controls::remove) }
+                        { controls.button(words::EDIT, index, true, Controls::toggle_form) }
+                        { controls.button(words::SHOW, index, true, Controls::preview) }
+                        { controls.button(words::UP, index, index > 0, Controls::move_up) }
+                        { controls.button(words::DOWN, index, index + 1 < parts.len(), Controls::move_down) }
+                        { controls.button(words::REMOVE, index, true, Controls::remove) }
                     </p>
                 </div>
-                if *controls.open == Some(place) {
-                    { form.emit((file.clone(), place)) }
+                if *controls.expanded_index == Some(index) {
+                    { form.emit((file.clone(), index)) }
                 }
             </li>
         }
     };
-    let show = actions.on_with(controls.clone(), |_, controls| controls.show(0));
-    let mistake = (parts.mistake)(file);
-    let status = controls.status.as_ref().filter(|(said, of)| of == file && Some(said) != mistake.as_ref());
+    let preview = actions.on_with(controls.clone(), |_, controls| controls.preview(0));
+    let error = (part_kind.find_error)(file);
+    let status = controls
+        .status
+        .as_ref()
+        .filter(|(message, status_file)| status_file == file && Some(message) != error.as_ref());
     html! {
         <>
-            <h2>{ parts.heading }</h2>
-            <ol class="step-list">{ for all.iter().enumerate().map(row) }</ol>
+            <h2>{ part_kind.heading }</h2>
+            <ol class="step-list">{ for parts.iter().enumerate().map(row) }</ol>
             <p class="onward">
-                <button type="button" class="button" id="show-parts" onclick={show}>{ parts.show }</button>
-                <button type="button" class="button second" id="add-part" onclick={actions.on(Actions::begin_making)}>{ parts.more }</button>
+                <button type="button" class="button" id="show-parts" onclick={preview}>
+                    { part_kind.preview_label }
+                </button>
+                <button type="button" class="button second" id="add-part" onclick={actions.on(Actions::begin_making)}>
+                    { part_kind.add_label }
+                </button>
             </p>
             { children.clone() }
             <div class="step-status" role="status">
-                { for status.map(|(sentence, _)| html! { <p>{ sentence }</p> }) }
-                { for mistake.map(|sentence| html! { <p class="alarm">{ sentence }</p> }) }
+                { for status.map(|(message, _)| html! { <p>{ message }</p> }) }
+                { for error.map(|message| html! { <p class="alarm">{ message }</p> }) }
             </div>
         </>
     }

@@ -1,4 +1,4 @@
-//! Making lessons and slides: the dialogs that add a step or a slide from the run, and the two editors.
+//! Authoring of lessons and slide decks: an editor for each, and dialogs that add a step or slide from the current run.
 
 mod adding;
 mod lesson;

@@ -1,6 +1,9 @@
-//! The editor of a deck.
+//! The editor in which a lecturer changes a draft slide deck.
+//!
+//! A slide either plays part of a run or is *plain*, with only text and a table. A run is narrated in steps called
+//! *beats*, and a *stop* is a beat at which the presentation pauses.
 
-use super::list::List;
+use super::list::PartList;
 use crate::actions::{Actions, use_actions};
 use crate::components::draft_field::{Choice, field, fields};
 use crate::drafts::Key;
@@ -13,17 +16,19 @@ use serde_json::Value;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the editor.
+/// Renders the editor for the draft stored under `key`, whose JSON is `file`.
 pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
-    let form = Callback::from(move |(file, place)| html! { <SlideForm draft={key} {file} {place} /> });
+    let form = Callback::from(move |(file, index)| html! { <SlideForm draft={key} {file} {index} /> });
     let add_plain = actions.on_with(key, |actions, key| actions.add_part(Kind::Slides, Some(key), new_plain_slide()));
     html! {
         <>
             { fields(actions, key, file, &texts::of_deck()) }
             <div class="step-editor">
-                <List {key} draft={key} kind={Kind::Slides} file={file.clone()} {form}>
-                    <p class="aids"><button type="button" class="link" onclick={add_plain}>{ ADD_PLAIN_SLIDE }</button></p>
-                </List>
+                <PartList {key} draft={key} kind={Kind::Slides} file={file.clone()} {form}>
+                    <p class="aids">
+                        <button type="button" class="link" onclick={add_plain}>{ ADD_PLAIN_SLIDE }</button>
+                    </p>
+                </PartList>
             </div>
         </>
     }
@@ -33,24 +38,29 @@ pub fn editor(actions: &Actions, key: Key, file: &Value) -> Html {
 pub struct SlideFormProps {
     pub draft: Key,
     pub file: Value,
-    pub place: usize,
+    pub index: usize,
 }
 
-/// The caption of a slide with its beginning and its stops, or with its definitions and its table.
+/// Renders the form for the slide at `index`: its caption, and either its range and stops or its plain content.
 #[component]
-pub fn SlideForm(SlideFormProps { draft, file, place }: &SlideFormProps) -> Html {
-    let (actions, key, entry) = (use_actions(), *draft, slide::slides(file).get(*place).unwrap_or(&Value::Null));
+pub fn SlideForm(SlideFormProps { draft, file, index }: &SlideFormProps) -> Html {
+    let actions = use_actions();
+    let key = *draft;
+    let entry = slide::slides(file).get(*index).unwrap_or(&Value::Null);
     let link = SlideFile::read(entry).link;
     let outline = use_memo(link.clone(), |_| Outline::of(entry).map(Rc::new));
-    let refusal = use_state(|| None);
+    let edit_error = use_state(|| None);
     let replace = Callback::from({
-        let (actions, pointer, refusal) = (actions.clone(), format!("/scenarios/{place}"), refusal.clone());
+        let actions = actions.clone();
+        let json_pointer = format!("/scenarios/{index}");
+        let edit_error = edit_error.clone();
         move |changed: Result<Value, String>| {
-            refusal.set(changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&pointer, slide))).err());
+            let result = changed.map(|slide| actions.edit_draft(key, None, |draft| draft.set(&json_pointer, slide)));
+            edit_error.set(result.err());
         }
     });
     if PlainSlide::resembles(entry) {
-        return plain_form(&actions, key, file, *place, &replace);
+        return plain_form(&actions, key, file, *index, &replace);
     }
     let content = match &*outline {
         _ if link.is_none() => {
@@ -58,63 +68,65 @@ pub fn SlideForm(SlideFormProps { draft, file, place }: &SlideFormProps) -> Html
             let onclick = replace.reform(move |_| slide::with_caption(&entry));
             html! { <button type="button" class="tool" {onclick}>{ words::GIVE_CAPTION }</button> }
         }
-        Err(sentence) => html! { <p class="alarm">{ sentence }</p> },
+        Err(error) => html! { <p class="alarm">{ error }</p> },
         Ok(outline) => html! {
             <>
-                { extent(outline, entry, &replace) }
-                { stops(outline, entry, &replace) }
-                { own_words(&actions, key, file, *place, outline) }
+                { range_menus(outline, entry, &replace) }
+                { stop_checkboxes(outline, entry, &replace) }
+                { narration_fields(&actions, key, file, *index, outline) }
             </>
         },
     };
     html! {
         <div class="step-form">
-            { fields(&actions, key, file, &texts::of_slide(file, *place)) }
+            { fields(&actions, key, file, &texts::of_slide(file, *index)) }
             { content }
-            if let Some(sentence) = &*refusal {
-                <p class="alarm" role="alert">{ sentence }</p>
+            if let Some(error) = &*edit_error {
+                <p class="alarm" role="alert">{ error }</p>
             }
         </div>
     }
 }
 
-/// Takes the changed slide, or the reason why it cannot be changed.
-type Replace = Callback<Result<Value, String>>;
+/// A callback that receives the edited slide, or the reason why the edit failed.
+type ReplaceSlide = Callback<Result<Value, String>>;
 
-/// Returns the form of a slide without a run.
-fn plain_form(actions: &Actions, key: Key, file: &Value, place: usize, replace: &Replace) -> Html {
-    let slide = &slide::slides(file)[place];
-    let choice = |extent: Extent| {
-        let numbers = extent.choices();
-        let options: Vec<String> = numbers.iter().map(usize::to_string).collect();
-        let chosen = numbers.partition_point(|number| *number < extent.of(slide));
+/// Renders the form of a slide without a run.
+fn plain_form(actions: &Actions, key: Key, file: &Value, index: usize, replace: &ReplaceSlide) -> Html {
+    let slide = &slide::slides(file)[index];
+    let size_menu = |extent: Extent| {
+        let sizes = extent.choices();
+        let options: Vec<String> = sizes.iter().map(usize::to_string).collect();
+        let chosen = sizes.partition_point(|size| *size < extent.of(slide));
         let slide = slide.clone();
-        let choose = replace.reform(move |place: usize| Ok(extent.resized(&slide, numbers[place])));
+        let choose = replace.reform(move |index: usize| Ok(extent.resized(&slide, sizes[index])));
         html! { <Choice label={extent.label()} {options} {chosen} {choose} /> }
     };
-    let (all, columns) = (texts::of_slide(file, place), Extent::Columns.of(slide));
-    let (heading, rest) = all.split_at(2);
+    let all_fields = texts::of_slide(file, index);
+    let columns = Extent::Columns.of(slide);
+    // The order is: the caption and the text, then two fields per definition, then the table's cells.
+    let (heading, rest) = all_fields.split_at(2);
     let (definitions, cells) = rest.split_at(2 * Extent::Definitions.of(slide));
     html! {
         <div class="step-form">
             { fields(actions, key, file, heading) }
-            { choice(Extent::Definitions) }
+            { size_menu(Extent::Definitions) }
             <div class="slide-fields">{ fields(actions, key, file, definitions) }</div>
-            { choice(Extent::Rows) }
+            { size_menu(Extent::Rows) }
             if columns > 0 {
-                { choice(Extent::Columns) }
+                { size_menu(Extent::Columns) }
                 <div class="slide-fields" data-columns={columns.to_string()}>{ fields(actions, key, file, cells) }</div>
             }
         </div>
     }
 }
 
-/// Returns the choices of the beginning and of the end.
-fn extent(outline: &Rc<Outline>, slide: &Value, replace: &Replace) -> Html {
+/// Renders the menus that select where in the run the slide begins and ends.
+fn range_menus(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
     let labels = |points: &[Point]| points.iter().map(|point| point.label.clone()).collect::<Vec<_>>();
     let begin = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());
-        move |place: usize| slide::beginning_at(&slide, outline.beginnings[place].event)
+        move |index: usize| slide::beginning_at(&slide, outline.beginnings[index].event)
     });
     let end = replace.reform({
         let (outline, slide) = (outline.clone(), slide.clone());
@@ -130,40 +142,44 @@ fn extent(outline: &Rc<Outline>, slide: &Value, replace: &Replace) -> Html {
     }
 }
 
-/// Returns a box for each beat up to the end. The end is always a stop.
-fn stops(outline: &Rc<Outline>, slide: &Value, replace: &Replace) -> Html {
+/// Renders a checkbox for each beat that makes it a stop. The last beat is always a stop.
+fn stop_checkboxes(outline: &Rc<Outline>, slide: &Value, replace: &ReplaceSlide) -> Html {
     let stops = outline.stops(slide);
-    let beat = |(place, stop): (usize, &Option<usize>)| {
-        let (own, slide) = (outline.clone(), slide.clone());
-        let onchange = replace.reform(move |_: Event| Ok(own.toggled(&slide, place)));
+    let beat = |(index, stop): (usize, &Option<usize>)| {
+        let onchange = replace.reform({
+            let (outline, slide) = (outline.clone(), slide.clone());
+            move |_: Event| Ok(outline.toggled(&slide, index))
+        });
         html! {
             <label>
-                <input type="checkbox" checked={stop.is_some()} disabled={place + 1 == stops.len()} {onchange} />
-                { &outline.beats[place].label }
+                <input type="checkbox" checked={stop.is_some()} disabled={index + 1 == stops.len()} {onchange} />
+                { &outline.beats[index].label }
             </label>
         }
     };
     html! {
         if !stops.is_empty() {
-            <fieldset class="slide-stops"><legend>{ words::STOPS }</legend>{ for stops.iter().enumerate().map(beat) }</fieldset>
+            <fieldset class="slide-stops">
+                <legend>{ words::STOPS }</legend>{ for stops.iter().enumerate().map(beat) }
+            </fieldset>
         }
     }
 }
 
-/// Returns a field for each stop, under what the page says there by itself.
-fn own_words(actions: &Actions, key: Key, file: &Value, place: usize, outline: &Outline) -> Html {
-    let stops = outline.stops(&slide::slides(file)[place]);
-    let one = |(point, stop): (&Point, &Option<usize>)| {
-        let mut words = texts::of_stop(place, (*stop)?);
-        words.label = format!("{} ({})", words.label, point.label);
-        Some(html! { <>{ field(actions, key, file, &words) }<small class="soft">{ &point.explanation }</small></> })
+/// Renders a field for the lecturer's own narration at each stop, together with the generated narration.
+fn narration_fields(actions: &Actions, key: Key, file: &Value, index: usize, outline: &Outline) -> Html {
+    let stops = outline.stops(&slide::slides(file)[index]);
+    let stop_field = |(point, stop): (&Point, &Option<usize>)| {
+        let mut narration = texts::of_stop(index, (*stop)?);
+        narration.label = format!("{} ({})", narration.label, point.label);
+        Some(html! { <>{ field(actions, key, file, &narration) }<small class="soft">{ &point.explanation }</small></> })
     };
     html! {
         if !stops.is_empty() {
             <details class="step-details">
                 <summary>{ words::OWN_WORDS }</summary>
                 <p class="soft">{ words::OWN_WORDS_NOTE }</p>
-                { for outline.beats.iter().zip(&stops).filter_map(one) }
+                { for outline.beats.iter().zip(&stops).filter_map(stop_field) }
             </details>
         }
     }

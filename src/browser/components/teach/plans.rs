@@ -1,4 +1,4 @@
-//! The ready plans in `www/courses/`: their list, and the page of one plan.
+//! Loads and shows the ready-made lecture plans in `www/courses/`: their list, a single plan, or its printable handout.
 
 use crate::actions::{Actions, use_actions};
 use crate::components::download::Download;
@@ -26,31 +26,33 @@ pub struct PlansProps {
 pub fn Plans(PlansProps { page }: &PlansProps) -> Html {
     let actions = use_actions();
     let loaded = use_state(|| None::<(Page, Html)>);
-    let show = loaded.setter();
+    let setter = loaded.setter();
     use_effect_with(page.clone(), |page| {
         let page = page.clone();
         yew::platform::spawn_local(async move {
-            let content = content(&actions, &page).await;
-            let refusal = |sentence| html! { <section class="lessons"><h1 role="alert">{ sentence }</h1></section> };
-            show.set(Some((page, content.unwrap_or_else(refusal))));
+            let content = load_page(&actions, &page).await;
+            let error_page = |error| html! { <section class="lessons"><h1 role="alert">{ error }</h1></section> };
+            setter.set(Some((page, content.unwrap_or_else(error_page))));
         });
     });
     match &*loaded {
-        Some((own, content)) if own == page => content.clone(),
+        Some((loaded_page, content)) if loaded_page == page => content.clone(),
         _ => html! { <h1>{ LOADING }</h1> },
     }
 }
 
-async fn content(actions: &Actions, page: &Page) -> Result<Html, String> {
+async fn load_page(actions: &Actions, page: &Page) -> Result<Html, String> {
     let (Page::Plan(name) | Page::Print(name)) = page else {
-        return Ok(list(&json::parse(courses::fetch(&courses::plan("index")).await?.as_bytes())?));
+        let index = courses::fetch(&courses::plan("index")).await?;
+        return Ok(plan_list(&json::parse(index.as_bytes())?));
     };
+    // An empty name refers to the current course.
     let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;
-    Ok(if matches!(page, Page::Print(_)) { paper::page(&course) } else { plan(actions, name, &course) })
+    Ok(if matches!(page, Page::Print(_)) { paper::page(&course) } else { plan_page(actions, name, &course) })
 }
 
-fn list(index: &Value) -> Html {
-    let plan = |plan: &Value| {
+fn plan_list(index: &Value) -> Html {
+    let plan_card = |plan: &Value| {
         let text = |field: &str| plan[field].as_str().unwrap_or_default();
         let about = format!("{} · {}", words::minutes(plan["minutes"].as_u64().unwrap_or_default()), text("about"));
         card(Page::Plan(text("file").trim_end_matches(".json").to_owned()).into(), text("title"), &about)
@@ -59,7 +61,7 @@ fn list(index: &Value) -> Html {
         <section class="lessons">
             <h1>{ words::TEACH }</h1>
             <p class="lead">{ words::TEACH_NOTE }</p>
-            <ul class="ways plans">{ for index.as_array().into_iter().flatten().map(plan) }</ul>
+            <ul class="ways plans">{ for index.as_array().into_iter().flatten().map(plan_card) }</ul>
             <p class="foot soft">{ words::UNDER_SHARE }</p>
             if !crate::address::on_disk() {
                 <Download />
@@ -68,23 +70,32 @@ fn list(index: &Value) -> Html {
     }
 }
 
-fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
+fn plan_page(actions: &Actions, name: &str, course: &Course) -> Html {
     let address = courses::plan(name);
     let hand_out = actions.on_with(address.clone(), |actions, address| {
         actions.spawn(async move |actions| actions.hand_out_homework(&address).await)
     });
-    let copy = actions
-        .on_with(address.clone(), |actions, address| actions.spawn(async move |own| own.edit_copy(&address).await));
-    let line = |to: Destination, title: &str, about: &str| {
+    let copy = actions.on_with(address.clone(), |actions, address| {
+        actions.spawn(async move |actions| actions.edit_copy(&address).await)
+    });
+    let link_item = |to: Destination, title: &str, about: &str| {
         html! { <li><Link {to}>{ title }</Link>{ " " }<span class="soft">{ about }</span></li> }
     };
-    let mut slides = 0;
-    let part = |deck: &Rc<Deck>| {
-        let to = Destination::Deck(address.clone(), slides);
-        slides += deck.slides.len();
-        line(to, &deck.title, &outline::words::slides(deck.slides.len()))
+    // Slides are numbered consecutively across the plan's decks.
+    let mut first_slide = 0;
+    let deck_item = |deck: &Rc<Deck>| {
+        let to = Destination::Deck(address.clone(), first_slide);
+        first_slide += deck.slides.len();
+        link_item(to, &deck.title, &outline::words::slides(deck.slides.len()))
     };
-    let parts: Html = course.decks.iter().map(part).collect();
+    let deck_items: Html = course.decks.iter().map(deck_item).collect();
+    let challenge_items = course.listed_challenges().map(|challenge| {
+        link_item(Destination::Challenge(challenge.id.clone()), &challenge.title, challenge.scenario.protocol.title)
+    });
+    let exercise_items = course
+        .exercises
+        .iter()
+        .map(|exercise| link_item(Destination::Workbench(exercise.key.clone()), &exercise.title, &exercise.summary));
     html! {
         <section class="lessons plan">
             <h1>{ &course.title }</h1>
@@ -95,13 +106,13 @@ fn plan(actions: &Actions, name: &str, course: &Course) -> Html {
                 <button type="button" class="link" onclick={copy}>{ authoring::challenge::words::COPY }</button>
             </p>
             <h2>{ words::TIMETABLE }</h2>
-            <ol>{ parts }</ol>
+            <ol>{ deck_items }</ol>
             <h2>{ homework::words::HOMEWORK }</h2>
             <p>{ for course.practice.iter().map(|set| words::homework(set.questions.len())) }</p>
             <h2>{ words::FURTHER_TASKS }</h2>
             <ul>
-                { for course.listed_challenges().map(|own| line(Destination::Challenge(own.id.clone()), &own.title, own.scenario.protocol.title)) }
-                { for course.exercises.iter().map(|own| line(Destination::Workbench(own.key.clone()), &own.title, &own.summary)) }
+                { for challenge_items }
+                { for exercise_items }
             </ul>
         </section>
     }

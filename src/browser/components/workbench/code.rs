@@ -1,4 +1,5 @@
-//! The column with the code: the task and its hints, and the visitor's draft or the program of a link.
+//! The code column of the *workbench*, where users write a protocol in JavaScript. It shows the exercise's task and
+//! hints above the editor. The editor holds either the user's draft or a read-only *guest* program from a link or file.
 
 use crate::actions::use_actions;
 use crate::components::link::Link;
@@ -11,84 +12,103 @@ use consensus_workbench::Exercise;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The workbench as it was rendered. Each change makes another one.
-pub struct Shown(pub Rc<Workbench>);
+/// The tab that shows the task. Tab `n` after it shows the `n`th hint.
+const TASK_TAB: usize = 0;
 
-impl PartialEq for Shown {
-    fn eq(&self, other: &Shown) -> bool {
+/// A snapshot of the workbench. Every change creates a new one, so comparing pointers is enough.
+pub struct SharedWorkbench(pub Rc<Workbench>);
+
+impl PartialEq for SharedWorkbench {
+    fn eq(&self, other: &SharedWorkbench) -> bool {
         Rc::ptr_eq(&self.0, &other.0)
     }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct CodeProps {
-    pub bench: Shown,
+    pub bench: SharedWorkbench,
 }
 
 #[component]
-pub fn Code(CodeProps { bench: Shown(bench) }: &CodeProps) -> Html {
+pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
     let actions = use_actions();
     let editor = use_memo((), |()| Html::VRef(bench.editor.element()));
-    // The key of the exercise, and which of its texts is open. One is open at a time, so that the code keeps its room.
-    let open = use_state(|| None::<(String, usize)>);
-    let (key, exercise) = (&bench.task.key, bench.task.exercise.as_ref());
-    let replace = |label: &'static str, code: &str| {
-        html! { <button type="button" class="link" onclick={actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, false))}>{ label }</button> }
+    // The exercise's key and its open tab. Only one tab is open at a time, to leave space for the code.
+    let open_tab = use_state(|| None::<(String, usize)>);
+    let key = &bench.task.key;
+    let exercise = bench.task.exercise.as_ref();
+    let replace_button = |label: &'static str, code: &str| {
+        let onclick = actions.on_with(code.to_owned(), |actions, code| actions.replace_draft(&code, false));
+        html! { <button type="button" class="link" {onclick}>{ label }</button> }
     };
     let download = {
-        let (name, code) = (format!("{}.js", exercise.map_or("protocol", |exercise| &exercise.id)), bench.code.clone());
+        let name = format!("{}.js", exercise.map_or("protocol", |exercise| &exercise.id));
+        let code = bench.code.clone();
         move |_| save(&name, &code)
     };
-    let lost = bench.guest.is_none() && !drafts::lasts(key);
+    let is_unsaved = bench.guest.is_none() && !drafts::lasts(key);
     let note = match &bench.note {
         Some(Note::Text(text)) => html! { text },
-        Some(Note::Replaced(before)) => html! { <>{ words::REPLACED }{ " " }{ replace(words::RESTORE, before) }</> },
+        Some(Note::Replaced(previous_code)) => {
+            html! { <>{ words::REPLACED }{ " " }{ replace_button(words::RESTORE, previous_code) }</> }
+        }
         None if bench.guest.is_some() => html! { words::READ_ONLY },
-        None => html! { if !lost { { words::KEPT } } },
+        None => html! { if !is_unsaved { { words::KEPT } } },
     };
-    let shown = open.as_ref().filter(|(own, _)| own == key).map(|(_, place)| *place);
-    let toggle = |place: usize| {
-        let (open, next) = (open.setter(), (shown != Some(place)).then(|| (key.clone(), place)));
+    let current_tab = open_tab.as_ref().filter(|(open_key, _)| open_key == key).map(|(_, tab)| *tab);
+    let tab_button = |tab: usize| {
+        let is_open = current_tab == Some(tab);
+        let next = if is_open { None } else { Some((key.clone(), tab)) };
+        let open_tab = open_tab.setter();
         html! {
-            <button type="button" aria-expanded={(shown == Some(place)).to_string()} onclick={move |_| open.set(next.clone())}>
-                { if place == 0 { words::TASK.to_owned() } else { words::hint(place) } }
+            <button type="button" aria-expanded={is_open.to_string()} onclick={move |_| open_tab.set(next.clone())}>
+                { if tab == TASK_TAB { words::TASK.to_owned() } else { words::hint(tab) } }
             </button>
         }
     };
+    let title =
+        if bench.guest.is_some() { words::THEIRS } else { exercise.map_or(words::YOURS, |exercise| &exercise.title) };
     html! {
         <section class="bench-code" aria-label={words::CODE}>
             <div class="head">
-                <h2>{ if bench.guest.is_some() { words::THEIRS } else { exercise.map_or(words::YOURS, |exercise| &exercise.title) } }</h2>
+                <h2>{ title }</h2>
                 <div class="links">
                     if bench.guest.is_some() {
-                        { replace(words::COPY, &bench.code) }
+                        { replace_button(words::COPY, &bench.code) }
                         <Link class="link" to={Destination::Workbench(key.clone())}>{ words::MY_DRAFT }</Link>
                     } else {
                         <Link class="link" to={Page::Exercises}>{ words::EXERCISES }</Link>
-                        <button type="button" class="link" onclick={actions.on(|actions| actions.open(Overlay::Templates))}>{ words::TEMPLATES }</button>
+                        <button type="button" class="link"
+                            onclick={actions.on(|actions| actions.open(Overlay::Templates))}>
+                            { words::TEMPLATES }
+                        </button>
                         <button type="button" class="link" onclick={download}>{ words::SAVE }</button>
                     }
                 </div>
             </div>
             if let Some(exercise) = exercise && bench.guest.is_none() {
                 <div class="task">
-                    <div class="toggles">{ for (0..=exercise.hints.len()).map(toggle) }</div>
-                    { for shown.map(|place| text(exercise, place, bench.summary.introduces)) }
+                    <div class="toggles">{ for (0..=exercise.hints.len()).map(tab_button) }</div>
+                    { for current_tab.map(|tab| tab_content(exercise, tab, bench.summary.introduces)) }
                 </div>
             }
             { (*editor).clone() }
             <div class="below">
-                <p class="note" role="status">{ note }if lost { { " " }{ words::NOT_KEPT } }</p>
+                <p class="note" role="status">{ note }if is_unsaved { { " " }{ words::NOT_KEPT } }</p>
                 <p class="leave">{ words::LEAVE }</p>
             </div>
         </section>
     }
 }
 
-/// Returns the task, or a hint. `introduced`: whether the head shows the first paragraph of the task.
-fn text(exercise: &Exercise, place: usize, introduced: bool) -> Html {
-    let text = place.checked_sub(1).and_then(|hint| exercise.hints.get(hint)).unwrap_or(&exercise.task);
+/// Renders the task or a hint. Omits the first of the task's paragraphs if the header already shows it.
+fn tab_content(exercise: &Exercise, tab: usize, intro_in_header: bool) -> Html {
+    let text = tab.checked_sub(1).and_then(|hint| exercise.hints.get(hint)).unwrap_or(&exercise.task);
     let paragraphs: Vec<&str> = text.lines().filter(|line| !line.is_empty()).collect();
-    let skipped = usize::from(place == 0 && introduced && paragraphs.len() > 1);
-    html! { <div class="text" tabindex="0" key={place}>{ for paragraphs[skipped..].iter().map(|paragraph| html! { <p>{ *paragraph }</p> }) }</div> }
+    let skipped = usize::from(tab == TASK_TAB && intro_in_header && paragraphs.len() > 1);
+    html! {
+        <div class="text" tabindex="0" key={tab}>
+            { for paragraphs[skipped..].iter().map(|paragraph| html! { <p>{ *paragraph }</p> }) }
+        </div>
+    }
 }

@@ -1,4 +1,4 @@
-//! The list of the programming exercises.
+//! The page that lists the exercises in which users implement a protocol in JavaScript.
 
 use crate::actions::Actions;
 use crate::components::file::OpenBytes;
@@ -13,26 +13,29 @@ use consensus_presentation::internal::message_log;
 use consensus_presentation::workbench::words::{ABOUT, WRITE};
 use yew::prelude::*;
 
-/// Returns the page.
+/// Renders a card for each exercise, cards for free coding and for auditing a log, and a button to open an exercise
+/// file.
 pub fn page(actions: &Actions) -> Html {
-    let exercise = |(number, Listed { id, title, summary, .. }): (usize, &Listed)| {
-        let passed = if Work::of(id).pass.is_some() { words::PASSED } else { "" };
-        card(Destination::Workbench(id.clone()).into(), &format!("{number}. {title}{passed}"), summary)
+    let exercise_card = |(number, Listed { id, title, summary, .. }): (usize, &Listed)| {
+        let passed_suffix = if Work::of(id).pass.is_some() { words::PASSED } else { "" };
+        card(Destination::Workbench(id.clone()).into(), &format!("{number}. {title}{passed_suffix}"), summary)
     };
     let open = actions.handler(|actions, bytes: Vec<u8>| {
         actions.report(Task::store(&bytes).map(|key| actions.go(Destination::Workbench(key))));
     });
+    let (free_coding_title, free_coding_summary) = words::NO_EXERCISE;
     html! {
         <section class="lessons">
             <h1>{ WRITE }</h1>
             <p class="lead">{ ABOUT }</p>
             <ul class="ways">
-                { for (1..).zip(&CATALOGUE.exercises).map(exercise) }
-                { card(Destination::Workbench(String::new()).into(), words::NO_EXERCISE.0, words::NO_EXERCISE.1) }
+                { for (1..).zip(&CATALOGUE.exercises).map(exercise_card) }
+                { card(Destination::Workbench(String::new()).into(), free_coding_title, free_coding_summary) }
                 { card(Page::Logs.into(), message_log::words::OWN_RAFT, message_log::words::ABOUT) }
             </ul>
             <p class="foot">
-                <OpenBytes label={words::OPEN_EXERCISE} accept=".json,application/json" most={bounds::FILE_BYTES} {open} />
+                <OpenBytes label={words::OPEN_EXERCISE} accept=".json,application/json" most={bounds::FILE_BYTES}
+                    {open} />
             </p>
         </section>
     }

@@ -1,4 +1,5 @@
-//! The workbench: the verdict and the tests above, the code on the left, and the stage with its steps on the right.
+//! The *workbench* screen, where users write a protocol in JavaScript and test it. The verdict and the test buttons are
+//! at the top, the code is on the left, and the running cluster (the *stage*) and its steps are on the right.
 
 mod code;
 pub mod exercises;
@@ -18,35 +19,46 @@ use consensus_workbench::Scope;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the screen. `by_hand`: a person delivers the messages, and there are some.
+/// Renders the screen. `by_hand` is true if messages are waiting for the user to deliver them manually.
 pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> Html {
     let notice = state.notice.as_ref().map(|notice| notice_line(actions, notice));
     let Some(bench) = state.workbench.as_ref().filter(|bench| !bench.summary.title.is_empty()) else {
         return html! { <><h1>{ run_words::LOADING }</h1>{ notice }</> };
     };
-    let (headline, clock) = (&state.view.headline, &state.view.clock);
+    let headline = &state.view.headline;
+    let clock = &state.view.clock;
     let lead = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
     let suggestion = headline.suggestion.clone().map(|suggestion| {
-        let (actions, what) = (actions.clone(), suggestion.what);
-        html! { <button type="button" class="link" onclick={move |_| actions.follow(&what)}>{ suggestion.label }</button> }
+        let actions = actions.clone();
+        let action = suggestion.what;
+        html! {
+            <button type="button" class="link" onclick={move |_| actions.follow(&action)}>{ suggestion.label }</button>
+        }
     });
-    let told = |sentence: Option<String>| sentence.is_some_and(|sentence| bench.summary.lead.contains(&sentence));
-    let told = actions.playback.read(|session, _| match session.world() {
-        world if told(world.failure().map(|failure| failure.sentence)) => Some("told-error"),
-        world => (bench.summary.about.is_some() && told(run::violation(world))).then_some("told-violation"),
+    // Tell the style sheet if the header already reports the run's error or violation.
+    let is_in_header = |text: Option<String>| text.is_some_and(|text| bench.summary.lead.contains(&text));
+    let duplicate_class = actions.playback.read(|session, _| {
+        let world = session.world();
+        if is_in_header(world.failure().map(|failure| failure.sentence)) {
+            Some("told-error")
+        } else if bench.summary.about.is_some() && is_in_header(run::violation(world)) {
+            Some("told-violation")
+        } else {
+            None
+        }
     });
     html! {
         <>
             <div class="bench">
-                { head(actions, bench) }
-                <code::Code bench={code::Shown(bench.clone())} />
+                { header(actions, bench) }
+                <code::Code bench={code::SharedWorkbench(bench.clone())} />
             </div>
             if state.bench == Bench::Running {
                 <section class="bench-run" aria-label={run_words::RUN}>
                     <h2><Explained text={headline.title.clone()} /></h2>
                     <div class="aids">
                         if !lead.is_empty() {
-                            <p class={classes!("soft", told)}>{ lead }</p>
+                            <p class={classes!("soft", duplicate_class)}>{ lead }</p>
                         }
                         { suggestion }
                         { settle(actions, by_hand && headline.broken.is_none()) }
@@ -56,7 +68,8 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
                         { notice }
                     </div>
                     { stage }
-                    <steps::StepList hash={state.view.hash.clone()} playing={clock.playing} run={Rc::as_ptr(&state.scenario) as usize} />
+                    <steps::StepList hash={state.view.hash.clone()} playing={clock.playing}
+                        run={Rc::as_ptr(&state.scenario) as usize} />
                 </section>
             } else {
                 <div class="bench-run">{ notice }</div>
@@ -65,21 +78,24 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
     }
 }
 
-/// Returns the task or the verdict, and the buttons that put the code to the test.
-fn head(actions: &Actions, bench: &Workbench) -> Html {
+/// Renders the task or the verdict, the suggested next actions (offers), and the buttons that run and test the code.
+fn header(actions: &Actions, bench: &Workbench) -> Html {
     let summary = &bench.summary;
-    let earlier = summary.about.as_ref().filter(|(code, _)| !bench.shows(code));
-    let title = earlier.map_or(&summary.title, |(_, title)| title);
-    let offer = |(place, offer): (usize, &Offer)| {
-        let (actions, label, offer) = (actions.clone(), offer.label(), offer.clone());
+    // A verdict gets a different title once the code that it judged has been edited.
+    let outdated_verdict = summary.about.as_ref().filter(|(code, _)| !bench.shows(code));
+    let title = outdated_verdict.map_or(&summary.title, |(_, title)| title);
+    let offer_button = |(index, offer): (usize, &Offer)| {
+        let actions = actions.clone();
+        let label = offer.label();
+        let offer = offer.clone();
         html! {
-            // The focus must not stay on a button that now does something else.
-            <button type="button" key={label.clone()} class={if place == 0 { "button" } else { "link" }}
+            // Keyed by label, so that the focus does not stay on a button whose action has changed.
+            <button type="button" key={label.clone()} class={if index == 0 { "button" } else { "link" }}
                 onclick={move |_| actions.take_offer(&offer)}>{ &label }</button>
         }
     };
-    let pass = summary.introduces.then(|| Work::of(&bench.task.key).pass).flatten();
-    let run = classes!("button", (!summary.offers.is_empty()).then_some("second"));
+    let pass = if summary.introduces { Work::of(&bench.task.key).pass } else { None };
+    let run_class = classes!("button", (!summary.offers.is_empty()).then_some("second"));
     html! {
         <section class={classes!("headline", summary.introduces.then_some("introduces"))}>
             <h1>{ title }</h1>
@@ -93,7 +109,7 @@ fn head(actions: &Actions, bench: &Workbench) -> Html {
             <div class="buttons">
                 if !summary.offers.is_empty() {
                     <div class="offers">
-                        <>{ for summary.offers.iter().enumerate().map(offer) }</>
+                        <>{ for summary.offers.iter().enumerate().map(offer_button) }</>
                         if summary.working() {
                             <progress aria-label={words::WORKING} />
                         }
@@ -101,14 +117,24 @@ fn head(actions: &Actions, bench: &Workbench) -> Html {
                 }
                 if bench.permitted {
                     <div class="tests">
-                        <button type="button" id="run-code" class={run} title={words::RUN_KEY} onclick={actions.on(Actions::run_code)}>{ words::RUN }</button>
-                        <button type="button" class="button second" onclick={actions.on(|actions| actions.test_code(Scope::Faults))}>{ words::FAULTS }</button>
-                        <button type="button" class="button second" onclick={actions.on(Actions::check_code)}>{ words::CHECK }</button>
+                        <button type="button" id="run-code" class={run_class} title={words::RUN_KEY}
+                            onclick={actions.on(Actions::run_code)}>
+                            { words::RUN }
+                        </button>
+                        <button type="button" class="button second"
+                            onclick={actions.on(|actions| actions.test_code(Scope::Faults))}>
+                            { words::FAULTS }
+                        </button>
+                        <button type="button" class="button second" onclick={actions.on(Actions::check_code)}>
+                            { words::CHECK }
+                        </button>
                     </div>
                 }
             </div>
-            // Screen readers are not interrupted with the progress.
-            <p class="hidden" role="status">{ if summary.working() { title.clone() } else { format!("{title} {}", summary.lead) } }</p>
+            // While tests run, announce only the title, so that progress updates do not interrupt screen readers.
+            <p class="hidden" role="status">
+                { if summary.working() { title.clone() } else { format!("{title} {}", summary.lead) } }
+            </p>
         </section>
     }
 }

@@ -1,4 +1,5 @@
-//! The steps of a program's run, beside its code.
+//! Lists the steps that the user's JavaScript protocol executed, like a debugger's trace. The current step also shows
+//! the node's variables, and clicking a step seeks to it.
 
 use crate::actions::use_actions;
 use crate::components::symbols::value;
@@ -7,22 +8,24 @@ use consensus_presentation::details::words::CHANGED;
 use consensus_presentation::workbench::steps::{Step, StepDetail, Steps};
 use consensus_presentation::workbench::words;
 use std::rc::Rc;
+use wasm_bindgen::JsCast;
 use web_sys::{Element, HtmlElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct StepListProps {
-    /// The hash of the trace up to the cursor.
+    /// The hash of the trace up to the current step. It serves only to trigger a render.
     pub hash: String,
     pub playing: bool,
-    /// Tells runs apart. Two programs can have the same trace.
+    /// Identifies the run, because two different programs can have the same trace hash.
     pub run: usize,
 }
 
-/// The steps around the cursor. The editor is told which handler ran last.
+/// Renders the steps around the current one, and tells the code editor which handler ran last.
 #[component]
-pub fn StepList(properties: &StepListProps) -> Html {
-    let (actions, list) = (use_actions(), use_node_ref());
+pub fn StepList(props: &StepListProps) -> Html {
+    let actions = use_actions();
+    let list = use_node_ref();
     let playback = actions.playback.clone();
     let (steps, details) = playback.read(|session, _| Steps::with_details(session));
     let steps = Rc::new(steps);
@@ -30,18 +33,33 @@ pub fn StepList(properties: &StepListProps) -> Html {
         let (list, steps) = (list.clone(), steps.clone());
         move || {
             actions.follow_stage(&steps);
-            list.cast().iter().for_each(scroll_to_present);
+            if let Some(list) = list.cast::<Element>() {
+                scroll_to_current(&list);
+            }
         }
     });
-    let row = |(place, (step, detail)): (usize, (&Step, &StepDetail))| {
-        let (playback, event, present) = (playback.clone(), step.event, steps.present == Some(place));
-        let to_come = steps.present.is_none_or(|present| place > present);
+    let row = |(index, (step, detail)): (usize, (&Step, &StepDetail))| {
+        let playback = playback.clone();
+        let event = step.event;
+        let is_current = steps.present == Some(index);
+        let is_future = steps.present.is_none_or(|current| index > current);
+        let class = classes!(
+            step.fails.then_some("fails"),
+            is_future.then_some("to-come"),
+            step.number.is_none().then_some("part")
+        );
+        let log_lines = step
+            .logs
+            .iter()
+            .map(|line| html! { <p class="logged" translate="no"><i>{ words::LOGGED }</i>{ line }</p> });
         html! {
-            <li key={event} class={classes!(step.fails.then_some("fails"), to_come.then_some("to-come"), step.number.is_none().then_some("part"))}>
-                <button type="button" aria-current={present.then_some("step")} onclick={move |_| playback.seek(event + 1)}>
+            <li key={event} {class}>
+                <button type="button" aria-current={is_current.then_some("step")}
+                    onclick={move |_| playback.seek(event + 1)}>
                     <span class="number">{ step.number }</span>
                     <span>
-                        { &step.text }{ for step.commands.iter().map(|label| html! { <>{ " " }{ value(label, "confirmed") }</> }) }
+                        { &step.text }
+                        { for step.commands.iter().map(|label| html! { <>{ " " }{ value(label, "confirmed") }</> }) }
                         if step.fails {
                             <span class="hidden">{ words::WENT_WRONG }</span>
                         }
@@ -55,19 +73,27 @@ pub fn StepList(properties: &StepListProps) -> Html {
                 if let Some(changes) = &detail.changes {
                     <p class="changes">{ changes }</p>
                 }
-                { for step.logs.iter().map(|line| html! { <p class="logged" translate="no"><i>{ words::LOGGED }</i>{ line }</p> }) }
-                if present && !properties.playing {
+                { for log_lines }
+                if is_current && !props.playing {
                     { variables(words::MEMORY, &steps.memory) }
                     { variables(words::DISK, &steps.disk) }
                 }
             </li>
         }
     };
-    html! { <ol class="bench-steps" aria-label={words::STEPS} ref={list}>{ for steps.rows.iter().zip(&details).enumerate().map(row) }</ol> }
+    html! {
+        <ol class="bench-steps" aria-label={words::STEPS} ref={list}>
+            { for steps.rows.iter().zip(&details).enumerate().map(row) }
+        </ol>
+    }
 }
 
 fn variables(title: &'static str, variables: &[Variable]) -> Html {
-    html! { if !variables.is_empty() { <p class="state" translate="no"><i>{ title }</i>{ for variables.iter().map(variable) }</p> } }
+    html! {
+        if !variables.is_empty() {
+            <p class="state" translate="no"><i>{ title }</i>{ for variables.iter().map(variable) }</p>
+        }
+    }
 }
 
 fn variable(variable: &Variable) -> Html {
@@ -81,11 +107,12 @@ fn variable(variable: &Variable) -> Html {
     }
 }
 
-/// Scrolls the list, and never the page, to the present step.
-fn scroll_to_present(list: &Element) {
+/// Scrolls the list just enough to show the current step, without scrolling the page.
+fn scroll_to_current(list: &Element) {
     let current = list.query_selector("[aria-current]").ok().flatten();
     let row = current.and_then(|current| current.closest("li").ok().flatten());
-    let Some(row) = row.and_then(|row| wasm_bindgen::JsCast::dyn_into::<HtmlElement>(row).ok()) else { return };
-    let bottom = row.offset_top() + row.offset_height() - list.client_height();
-    list.set_scroll_top(list.scroll_top().max(bottom).min(row.offset_top()));
+    let Some(row) = row.and_then(|row| row.dyn_into::<HtmlElement>().ok()) else { return };
+    let min_scroll = row.offset_top() + row.offset_height() - list.client_height();
+    let max_scroll = row.offset_top();
+    list.set_scroll_top(list.scroll_top().max(min_scroll).min(max_scroll));
 }

@@ -1,4 +1,4 @@
-//! The dialog with other code to start from: templates, earlier versions, and a file.
+//! The dialog that replaces the code in the protocol editor with a template, an earlier version or a file.
 
 use crate::actions::Actions;
 use crate::components::dialog::Dialog;
@@ -11,28 +11,36 @@ use consensus_engine::scenario::bounds;
 use consensus_workbench::submission;
 use yew::prelude::*;
 
-/// Replaces the draft, or says below the editor why there is no code. `runs`: whether the code may run unasked.
-fn choose(actions: &Actions, code: Result<String, String>, runs: bool) {
+/// Closes the dialog and replaces the draft with `code`, or shows the error below the editor. With `auto_run`, the code
+/// may run without the user asking for it.
+fn load_code(actions: &Actions, code: Result<String, String>, auto_run: bool) {
     actions.close();
-    code.map_or_else(|sentence| actions.say(Some(&sentence)), |code| actions.replace_draft(&code, runs));
+    match code {
+        Ok(code) => actions.replace_draft(&code, auto_run),
+        Err(error) => actions.say(Some(&error)),
+    }
 }
 
-fn card(title: &str, about: &str, onclick: Callback<MouseEvent>) -> Html {
-    html! { <button type="button" class="card" {onclick}><b>{ title }</b><span>{ about }</span></button> }
+fn card(title: &str, description: &str, onclick: Callback<MouseEvent>) -> Html {
+    html! { <button type="button" class="card" {onclick}><b>{ title }</b><span>{ description }</span></button> }
 }
 
-/// Returns the dialog.
+/// Renders a card for the exercise's starter code, for each template and for each saved version.
 pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
-    let (task, Work { earlier, pass, .. }) = (&bench.task, Work::of(&bench.task.key));
-    let take = |code, runs| actions.on_with((code, runs), |actions, (code, runs)| choose(actions, Ok(code), runs));
-    let template = |template: &'static Listed| {
+    let task = &bench.task;
+    let Work { earlier, pass, .. } = Work::of(&bench.task.key);
+    let load_on_click = |code, auto_run| {
+        actions.on_with((code, auto_run), |actions, (code, auto_run)| load_code(actions, Ok(code), auto_run))
+    };
+    let template_card = |template: &'static Listed| {
         let actions = actions.clone();
         let onclick = move |_| {
             let (actions, visit) = (actions.clone(), actions.state().visit);
             yew::platform::spawn_local(async move {
                 let code = template.load().await;
+                // Ignore the result if the user navigated away during the download.
                 if actions.state().visit == visit {
-                    choose(&actions, code, true);
+                    load_code(&actions, code, true);
                 }
             });
         };
@@ -42,22 +50,24 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     let versions =
         passed.into_iter().chain(earlier.into_iter().map(|version| (words::version(version.at), version.code)));
     let versions: Vec<Html> =
-        versions.map(|(title, code)| card(&title, &words::outline(&code), take(code, false))).collect();
-    let open = actions.handler(|actions, bytes: Vec<u8>| choose(actions, submission::code(&bytes), false));
+        versions.map(|(title, code)| card(&title, &words::outline(&code), load_on_click(code, false))).collect();
+    let open = actions.handler(|actions, bytes: Vec<u8>| load_code(actions, submission::code(&bytes), false));
     html! {
         <Dialog key="templates" title={words::START_FROM}>
             <div class="templates">
                 <div class="cards">
                     if task.exercise.is_some() {
-                        { card(words::STARTER.0, words::STARTER.1, take(task.starter.clone(), task.ours)) }
+                        { card(words::STARTER.0, words::STARTER.1, load_on_click(task.starter.clone(), task.ours)) }
                     }
-                    { for CATALOGUE.templates.iter().map(template) }
+                    { for CATALOGUE.templates.iter().map(template_card) }
                 </div>
                 if !versions.is_empty() {
                     <h3>{ words::EARLIER }</h3>
                     <div class="cards">{ for versions }</div>
                 }
-                <p><OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json" most={bounds::FILE_BYTES} {open} /></p>
+                <p>
+                    <OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json" most={bounds::FILE_BYTES} {open} />
+                </p>
             </div>
         </Dialog>
     }
