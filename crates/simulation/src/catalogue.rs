@@ -1,11 +1,24 @@
-//! The catalogue of all protocols as JSON: variants, properties, messages, timers and settings.
+//! Writes the catalogue of protocols as JSON: each protocol's variants, properties, messages, timers and settings.
 
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::{Problem, SettingKind, TimingModel};
+use consensus_protocols::protocol::{Problem, Setting, SettingKind, TimingModel};
 use consensus_protocols::protocols::registry;
 use serde_json::{Value, json};
 
-fn entry(info: &AnyProtocol) -> Value {
+fn setting_to_json(setting: &Setting) -> Value {
+    let Setting { name, about, .. } = setting;
+    match setting.kind {
+        SettingKind::Flag { default } => json!({ "name": name, "type": "flag", "default": default, "about": about }),
+        SettingKind::Integer { default, min, max } => {
+            json!({ "name": name, "type": "integer", "default": default, "min": min, "max": max, "about": about })
+        }
+        SettingKind::Timeout { default: (low, high), min, max } => {
+            json!({ "name": name, "type": "range", "default": [low, high], "min": min, "max": max, "about": about })
+        }
+    }
+}
+
+fn protocol_to_json(info: &AnyProtocol) -> Value {
     let problem = match info.problem {
         Problem::Consensus => "one value",
         Problem::Broadcast => "broadcast",
@@ -23,22 +36,7 @@ fn entry(info: &AnyProtocol) -> Value {
             "source": variant.source, "breaks": variant.breaks
         })
     });
-    let settings = info.settings.iter().map(|setting| {
-        let mut entry = json!({ "name": setting.name });
-        let bounds = match setting.kind {
-            SettingKind::Flag { default } => json!({ "type": "flag", "default": default }),
-            SettingKind::Integer { default, min, max } => {
-                json!({ "type": "integer", "default": default, "min": min, "max": max })
-            }
-            SettingKind::Timeout { default: (low, high), min, max } => {
-                json!({ "type": "range", "default": [low, high], "min": min, "max": max })
-            }
-        };
-        let fields = entry.as_object_mut().expect("an object");
-        fields.extend(bounds.as_object().expect("an object").clone());
-        fields.insert("about".to_owned(), json!(setting.about));
-        entry
-    });
+    let settings = info.settings.iter().map(setting_to_json);
     json!({
         "id": info.id,
         "title": info.title,
@@ -46,7 +44,11 @@ fn entry(info: &AnyProtocol) -> Value {
         "problem": problem,
         "timing": timing,
         "values": info.values,
-        "words": { "epoch": info.epoch_word.unwrap_or_default(), "position": info.position_word, "leader": info.leader_word.unwrap_or_default() },
+        "words": {
+            "epoch": info.epoch_word.unwrap_or_default(),
+            "position": info.position_word,
+            "leader": info.leader_word.unwrap_or_default(),
+        },
         "variants": std::iter::once(correct).chain(variants).collect::<Vec<_>>(),
         "properties": info.promises,
         "messages": info.message_kinds().iter().map(|kind| kind.name).collect::<Vec<_>>(),
@@ -55,8 +57,8 @@ fn entry(info: &AnyProtocol) -> Value {
     })
 }
 
-/// The catalogue as JSON, with a line for each field.
+/// Returns the catalogue as pretty-printed JSON.
 pub fn json() -> String {
-    let protocols: Vec<Value> = registry::ALL.iter().map(|protocol| entry(protocol)).collect();
+    let protocols: Vec<Value> = registry::ALL.iter().map(|protocol| protocol_to_json(protocol)).collect();
     format!("{:#}", json!({ "protocols": protocols }))
 }

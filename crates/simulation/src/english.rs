@@ -1,4 +1,4 @@
-//! Lists and numbers in sentences.
+//! Helpers for generating English text: lists, spelled-out numbers, plurals and capitalisation.
 
 /// Joins items as in "n0, n1 and n3".
 pub fn and(items: impl IntoIterator<Item = impl ToString>) -> String {
@@ -21,17 +21,18 @@ pub fn number(n: usize) -> String {
     WORDS.get(n).map_or_else(|| n.to_string(), |word| (*word).to_owned())
 }
 
-/// Returns the form of a word or a phrase that suits `n` things.
-pub fn form<'a>(n: usize, one: &'a str, many: &'a str) -> &'a str {
-    if n == 1 { one } else { many }
+/// Returns `singular` if `n` is 1, and `plural` otherwise.
+pub fn form<'a>(n: usize, singular: &'a str, plural: &'a str) -> &'a str {
+    if n == 1 { singular } else { plural }
 }
 
 /// Returns a number with its noun, as in "two votes" or "no votes".
-pub fn count(n: usize, one: &str, many: &str) -> String {
-    format!("{} {}", number(n), form(n, one, many))
+pub fn count(n: usize, singular: &str, plural: &str) -> String {
+    format!("{} {}", number(n), form(n, singular, plural))
 }
 
-/// Converts the first character to upper case. The text must not begin with the name of a node or a value.
+/// Converts the first character to upper case. The text must not begin with a node name or a value, because those are
+/// case-sensitive.
 pub fn capitalized(text: &str) -> String {
     let mut characters = text.chars();
     characters.next().into_iter().flat_map(char::to_uppercase).chain(characters).collect()

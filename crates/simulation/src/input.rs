@@ -1,14 +1,14 @@
-//! Turns the bytes of a file into text. Every reader of files starts here, on the page and on the command line.
+//! Decodes the bytes of a file into text. Both the web page and the command line read all files through this module.
 //!
-//! Files arrive as editors, spreadsheets and shells save them: in UTF-8, UTF-16 or Windows-1252, with or without a byte
-//! order mark, and with the line ends of any system. The text that comes out has no such mark, and its lines end in `\n`.
+//! A file may be in UTF-8, UTF-16 or Windows-1252, with or without a byte order mark, and with any line endings. The
+//! decoded text has no byte order mark, and its lines end in `\n`.
 
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
 use std::fmt::{self, Display};
 use std::io::Read;
 
-/// Why input is not accepted. Each case holds one sentence for the person who wrote the input.
+/// Why input was rejected. Each variant holds a one-sentence message for the user.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum InputError {
@@ -20,8 +20,8 @@ pub enum InputError {
 
 impl Display for InputError {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (InputError::Unreadable(sentence) | InputError::Refused(sentence)) = self;
-        f.write_str(sentence)
+        let (InputError::Unreadable(message) | InputError::Refused(message)) = self;
+        f.write_str(message)
     }
 }
 
@@ -45,11 +45,19 @@ pub enum Encoding {
     Windows1252,
 }
 
+/// The first bytes of a gzip file.
 #[doc(hidden)]
 pub const GZIP: &[u8] = b"\x1F\x8B";
 
-/// The first bytes of files that people mistake for text, each with the sentence that refuses it.
-const NOT_TEXT: &[(&[u8], &str)] = &[
+/// A tar archive has this signature at [`TAR_SIGNATURE_OFFSET`].
+const TAR_SIGNATURE: &[u8] = b"ustar";
+const TAR_SIGNATURE_OFFSET: usize = 257;
+
+/// How many bytes at the start of a file are inspected to detect UTF-16.
+const UTF_16_SAMPLE_BYTES: usize = 512;
+
+/// The first bytes of file formats that users mistake for text, each with its error message.
+const NON_TEXT_SIGNATURES: &[(&[u8], &str)] = &[
     (b"PK\x03\x04", "the file is a workbook, a document or a ZIP archive; save it as CSV or plain text, or unpack it"),
     (b"\xD0\xCF\x11\xE0", "the file is an Excel workbook or a Word document; save it as CSV or plain text"),
     (b"%PDF-", "the file is a PDF document; save it as CSV or plain text"),
@@ -57,8 +65,8 @@ const NOT_TEXT: &[(&[u8], &str)] = &[
     (GZIP, "the file is compressed with gzip; unpack it first"),
 ];
 
-/// The characters of the bytes 0x80 to 0x9F in Windows-1252. Every other byte is its own code point. A library of
-/// encodings would add the tables of all scripts to the page's download.
+/// The characters for the bytes 0x80 to 0x9F in Windows-1252. Every other byte equals its code point. An encoding
+/// library would add the tables of every other encoding to the web page's download.
 const WINDOWS_1252: [char; 32] = [
     '€', '\u{81}', '‚', 'ƒ', '„', '…', '†', '‡', 'ˆ', '‰', 'Š', '‹', 'Œ', '\u{8d}', 'Ž', '\u{8f}', '\u{90}', '‘', '’',
     '“', '”', '•', '–', '—', '˜', '™', 'š', '›', 'œ', '\u{9d}', 'ž', 'Ÿ',
@@ -69,64 +77,75 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 /// MS-DOS ends a file with this character, and `copy` on Windows still adds it.
 const END_OF_FILE: char = '\u{1a}';
 
-/// Refuses a file of more than `most` bytes. Call it before the file is read, where its size is known.
-pub fn check_size(bytes: u64, most: usize) -> Result<(), String> {
-    if bytes > most as u64 { Err(format!("the file has {bytes} bytes; at most {most} are read")) } else { Ok(()) }
+/// Rejects a file larger than `max_bytes`. If the size is known in advance, call this before reading the file.
+pub fn check_size(bytes: u64, max_bytes: usize) -> Result<(), String> {
+    if bytes > max_bytes as u64 {
+        Err(format!("the file has {bytes} bytes; at most {max_bytes} are read"))
+    } else {
+        Ok(())
+    }
 }
 
-/// Unpacks a file that is compressed with gzip, up to `most` bytes, and returns any other as it is.
-pub fn unpacked(bytes: Vec<u8>, most: usize) -> Result<Vec<u8>, InputError> {
+/// Decompresses a gzip file, and fails if the result exceeds `max_bytes`. Returns any other file unchanged.
+pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, InputError> {
     if !bytes.starts_with(GZIP) {
         return Ok(bytes);
     }
     let mut content = Vec::new();
-    Err(InputError::Unreadable(match MultiGzDecoder::new(&bytes[..]).take(most as u64 + 1).read_to_end(&mut content) {
-        Err(_) => "the file is compressed with gzip, but damaged or incomplete".to_owned(),
-        Ok(size) if size > most => format!("the file has more than {most} bytes once it is unpacked"),
-        Ok(_) if content.get(257..262) == Some(b"ustar") => "the file is a tar archive; unpack it first".to_owned(),
-        Ok(_) => return Ok(content),
-    }))
+    let unreadable = |message: &str| InputError::Unreadable(message.to_owned());
+    let size = MultiGzDecoder::new(&bytes[..])
+        .take(max_bytes as u64 + 1)
+        .read_to_end(&mut content)
+        .map_err(|_| unreadable("the file is compressed with gzip, but damaged or incomplete"))?;
+    if size > max_bytes {
+        return Err(unreadable(&format!("the file has more than {max_bytes} bytes once it is unpacked")));
+    }
+    if content.get(TAR_SIGNATURE_OFFSET..).is_some_and(|rest| rest.starts_with(TAR_SIGNATURE)) {
+        return Err(unreadable("the file is a tar archive; unpack it first"));
+    }
+    Ok(content)
 }
 
-/// Returns the text of a file. An error is one sentence that says what the file is instead.
+/// Decodes a file. If it is not text, the error says what it is instead.
 ///
-/// Plain UTF-8 is not copied, and the text of a file decodes to itself.
+/// UTF-8 that needs no normalisation is borrowed. Decoding the result again does not change it.
 pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
     decode(bytes).map(|(text, _)| text)
 }
 
 /// Returns the text of a file, as [`text`] does, and its encoding.
 pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), String> {
-    let (text, encoding) = match (utf_16_order(bytes), std::str::from_utf8(bytes)) {
-        (Some(unit), _) => (utf_16(bytes, unit)?.into(), Encoding::Utf16),
+    let (text, encoding) = match (detect_utf_16(bytes), std::str::from_utf8(bytes)) {
+        (Some(read_unit), _) => (decode_utf_16(bytes, read_unit)?.into(), Encoding::Utf16),
         (None, Ok(text)) => (text.into(), Encoding::Utf8),
         (None, Err(_)) => {
-            refuse_other_formats(bytes)?;
-            (windows_1252(bytes).into(), Encoding::Windows1252)
+            reject_non_text(bytes)?;
+            (decode_windows_1252(bytes).into(), Encoding::Windows1252)
         }
     };
-    let text = with_plain_lines(text);
-    refuse_other_formats(text.as_bytes())?;
+    let text = normalize_lines(text);
+    reject_non_text(text.as_bytes())?;
     Ok((text, encoding))
 }
 
 /// Returns whether a file that begins with `bytes` can be split into lines before it is decoded.
 #[doc(hidden)]
 pub fn has_plain_lines(bytes: &[u8]) -> bool {
-    utf_16_order(bytes).is_none() && !NOT_TEXT.iter().any(|(start, _)| bytes.starts_with(start))
+    detect_utf_16(bytes).is_none() && !NON_TEXT_SIGNATURES.iter().any(|(signature, _)| bytes.starts_with(signature))
 }
 
-fn refuse_other_formats(bytes: &[u8]) -> Result<(), &'static str> {
-    match NOT_TEXT.iter().find(|(start, _)| bytes.starts_with(start)) {
-        Some((_, sentence)) => Err(sentence),
+fn reject_non_text(bytes: &[u8]) -> Result<(), &'static str> {
+    match NON_TEXT_SIGNATURES.iter().find(|(signature, _)| bytes.starts_with(signature)) {
+        Some((_, message)) => Err(message),
         None if bytes.contains(&0) => Err("the file is not text; save it as plain text in UTF-8"),
         None => Ok(()),
     }
 }
 
-/// Returns the reader of a code unit if the bytes are UTF-16. Without a mark, the zeros beside ASCII letters show the order.
-fn utf_16_order(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
-    let (units, _) = bytes[..bytes.len().min(512)].as_chunks::<2>();
+/// Returns the function that reads a code unit in the file's byte order, or `None` if the file is not UTF-16. Without a
+/// byte order mark, the order is inferred from the zero bytes of ASCII characters.
+fn detect_utf_16(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
+    let (units, _) = bytes[..bytes.len().min(UTF_16_SAMPLE_BYTES)].as_chunks::<2>();
     let mostly = |ascii: fn(&&[u8; 2]) -> bool| units.iter().filter(ascii).count() * 2 > units.len();
     match units.first()? {
         [0xFF, 0xFE] => Some(u16::from_le_bytes),
@@ -137,33 +156,41 @@ fn utf_16_order(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
     }
 }
 
-fn utf_16(bytes: &[u8], unit: fn([u8; 2]) -> u16) -> Result<String, &'static str> {
+fn decode_utf_16(bytes: &[u8], read_unit: fn([u8; 2]) -> u16) -> Result<String, &'static str> {
     let (units, rest) = bytes.as_chunks::<2>();
-    let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(unit)).collect();
-    if rest.is_empty() { text.ok() } else { None }.ok_or("the file is damaged UTF-16 text; save it again, in UTF-8")
+    let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(read_unit)).collect();
+    match text {
+        Ok(text) if rest.is_empty() => Ok(text),
+        _ => Err("the file is damaged UTF-16 text; save it again, in UTF-8"),
+    }
 }
 
-/// Reads the lines that are not UTF-8 as Windows-1252. A file that was joined from two others can have both kinds.
-fn windows_1252(bytes: &[u8]) -> String {
-    let letter = |&byte: &u8| if let 0x80..=0x9F = byte { WINDOWS_1252[usize::from(byte - 0x80)] } else { byte.into() };
+/// Decodes each line as UTF-8 if it is valid, and otherwise as Windows-1252. Concatenated files can mix the two.
+fn decode_windows_1252(bytes: &[u8]) -> String {
+    let decode_byte = |&byte: &u8| match byte {
+        0x80..=0x9F => WINDOWS_1252[usize::from(byte - 0x80)],
+        _ => char::from(byte),
+    };
     let mut text = String::with_capacity(bytes.len());
     let bytes = bytes.strip_prefix(b"\xEF\xBB\xBF").unwrap_or(bytes);
     for line in bytes.split_inclusive(|byte| matches!(byte, b'\n' | b'\r')) {
         match std::str::from_utf8(line) {
             Ok(line) => text.push_str(line),
-            Err(_) => text.extend(line.iter().map(letter)),
+            Err(_) => text.extend(line.iter().map(decode_byte)),
         }
     }
     text
 }
 
-/// Ends every line in `\n`, and removes the byte order mark of the file and of each file that was appended to it.
-fn with_plain_lines(text: Cow<'_, str>) -> Cow<'_, str> {
+/// Converts line endings to `\n`, and removes the MS-DOS end-of-file marker and byte order marks. In concatenated
+/// files, any line can start with such a mark.
+fn normalize_lines(text: Cow<'_, str>) -> Cow<'_, str> {
     if !text.contains('\r') && !text.contains(BYTE_ORDER_MARK) && !text.ends_with(END_OF_FILE) {
         return text;
     }
     let text = text.replace("\r\n", "\n").replace('\r', "\n");
-    let mut plain: String = text.split_inclusive('\n').map(|line| line.trim_start_matches(BYTE_ORDER_MARK)).collect();
-    plain.truncate(plain.trim_end_matches(END_OF_FILE).len());
-    plain.into()
+    let mut normalized: String =
+        text.split_inclusive('\n').map(|line| line.trim_start_matches(BYTE_ORDER_MARK)).collect();
+    normalized.truncate(normalized.trim_end_matches(END_OF_FILE).len());
+    normalized.into()
 }

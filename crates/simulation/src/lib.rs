@@ -7,9 +7,10 @@
 //! 3. [`properties`] checks safety and liveness while the run goes on.
 //! 4. [`diagnosis`] explains a stall, and [`report`] summarises a run.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
+//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable
+//! items.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native, so it compiles to nothing there.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 // One recording must give one trace on every machine.
 #![deny(clippy::float_arithmetic)]

@@ -1,4 +1,7 @@
-//! The report of a run, which `consensus run` prints. `docs/file-formats.md` describes its fields.
+//! The JSON report of a run, which `consensus run` prints. `docs/file-formats.md` describes its fields.
+//!
+//! An *epoch* is the protocol-independent name for a term, ballot or view. A property is *promised* if the protocol
+//! claims to guarantee it.
 
 mod brief;
 mod cost;
@@ -22,7 +25,7 @@ use consensus_protocols::protocol::NodeId;
 use serde::{Serialize, Serializer};
 use serde_json::{Map, Value};
 
-/// The report. Its fields are printed in this order.
+/// The outcome of a run: its final state, its faults and the status of each property. Fields are printed in this order.
 #[derive(Clone, Debug, Serialize)]
 pub struct Report {
     /// The title of the scenario.
@@ -35,28 +38,28 @@ pub struct Report {
     pub settings: Map<String, Value>,
     /// The version of the engine.
     pub engine: u32,
-    /// The end of the run.
+    /// When and why the run ended.
     pub ended: EndReport,
     /// The number of events.
     pub events: u32,
-    /// The interventions of a person, as in a recording.
+    /// The user's actions during the run, in the format of a recording.
     pub interventions: Value,
-    /// The faults, and their ends.
+    /// The injected faults and their repairs, such as crashes and restarts.
     pub faults: Vec<FaultReport>,
-    /// All nodes.
+    /// The final state of each node.
     pub nodes: Vec<NodeReport>,
-    /// All intervals in which a node believed that it leads.
+    /// All intervals in which a node considered itself the leader.
     pub leaders: Vec<LeaderReport>,
     /// The message counts, by kind.
     #[serde(serialize_with = "as_object")]
     pub messages: Vec<(&'static str, MessageCounts)>,
-    /// The messages in flight, the oldest first.
+    /// The messages in flight, oldest first.
     pub in_flight: Vec<MessageReport>,
-    /// The full lengths of four lists, which a shortened report may cut.
+    /// The full lengths of the lists that a shortened report may truncate.
     pub totals: Totals,
-    /// All properties.
+    /// The status of each safety and liveness property.
     pub properties: Vec<PropertyReport>,
-    /// All broken assumptions.
+    /// The assumptions of the protocol or the network model that the run broke.
     pub assumptions: Vec<AssumptionReport>,
     /// The reason why the run makes no progress, if there is one.
     pub stalled: Option<StallReport>,
@@ -64,7 +67,7 @@ pub struct Report {
     pub trace_hash: String,
 }
 
-/// The full lengths of the report's lists with these names.
+/// The lengths of the report's lists of the same names, before truncation.
 #[derive(Clone, Debug, Serialize)]
 pub struct Totals {
     pub interventions: usize,
@@ -73,16 +76,16 @@ pub struct Totals {
     pub in_flight: usize,
 }
 
-/// The end of a run.
+/// When and why a run ended.
 #[derive(Clone, Debug, Serialize)]
 pub struct EndReport {
-    /// The virtual time, ms.
+    /// The virtual time, in ms.
     pub at_ms: u64,
     /// "time", "events", "quiescent", "idle", "error", "expectation" or "running".
     pub because: &'static str,
 }
 
-/// A node.
+/// The state of a node at the end of a run.
 #[derive(Clone, Debug, Serialize)]
 pub struct NodeReport {
     /// The number of the node.
@@ -93,17 +96,17 @@ pub struct NodeReport {
     pub role: &'static str,
     /// The ballot, term, epoch or view.
     pub epoch: u64,
-    /// The last position that it knows to be committed.
+    /// The highest log index that the node knows to be committed.
     pub committed: u64,
     /// The armed timers.
     pub timers: Vec<TimerReport>,
-    /// The variables by their names in the paper, votes among them.
+    /// The protocol's state variables, including votes, named as in its paper.
     pub variables: Map<String, Value>,
     /// The number of values that its state machine has applied.
     pub applied: u64,
-    /// These values.
+    /// The applied values, in order.
     pub delivered: Vec<String>,
-    /// The log.
+    /// The log entries; empty if the node is down.
     pub log: Vec<EntryReport>,
     /// The state of its state machine.
     pub state: String,
@@ -112,50 +115,50 @@ pub struct NodeReport {
 /// An entry of a log.
 #[derive(Clone, Debug, Serialize)]
 pub struct EntryReport {
-    /// The position, from 1.
+    /// The log index, starting at 1.
     pub position: u64,
     /// The epoch in which it was proposed.
     pub epoch: u64,
-    /// The value.
+    /// The command, as text.
     pub value: String,
     /// Whether the node knows it to be committed.
     pub committed: bool,
 }
 
-/// A leadership.
+/// An interval in which a node considered itself the leader.
 #[derive(Clone, Debug, Serialize)]
 pub struct LeaderReport {
-    /// The node.
+    /// The leader's id.
     pub node: u8,
-    /// The epoch.
+    /// The epoch that it led.
     pub epoch: u64,
-    /// The start, ms.
+    /// The start, in ms.
     pub from_ms: u64,
-    /// The end, ms; `null` while it lasts.
+    /// The end, in ms; `null` while it lasts.
     pub to_ms: Option<u64>,
 }
 
-/// A property.
+/// The verdict on one safety or liveness property.
 #[derive(Clone, Debug, Serialize)]
 pub struct PropertyReport {
-    /// The name.
+    /// The property's display name.
     pub name: &'static str,
     /// "holds", "violated", "pending", "stalled", "inconclusive" or "not promised".
     pub status: &'static str,
     /// The event that decided the status.
     pub event: Option<u32>,
-    /// The reason, in a sentence or a few.
+    /// An explanation of the status.
     pub why: Option<String>,
 }
 
 /// A broken assumption.
 #[derive(Clone, Debug, Serialize)]
 pub struct AssumptionReport {
-    /// The assumption.
+    /// The assumption, stated as a sentence.
     pub broken: &'static str,
-    /// The time at which it first failed, ms.
+    /// The time at which it first failed, in ms.
     pub at_ms: u64,
-    /// The cause.
+    /// The fault or setting that broke it.
     pub by: String,
 }
 
@@ -171,18 +174,19 @@ pub struct StallReport {
 }
 
 impl Report {
-    /// Returns the report of `world`, with whole lists. [`StreamedReport`] writes a long one in less memory.
+    /// Builds the full report of `world`. For a long run, [`StreamedReport`] needs less memory.
     pub fn of(world: &World) -> Report {
-        Report::with_lists_of(world, usize::MAX)
+        Report::truncated(world, usize::MAX)
     }
 
-    /// Returns the report with at most `most` elements in each list that grows with the run.
-    fn with_lists_of(world: &World, most: usize) -> Report {
+    /// Returns the report with at most `max_len` elements in each list that grows with the run.
+    fn truncated(world: &World, max_len: usize) -> Report {
         let stalled = diagnose(world);
         let properties = world.properties(stalled.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
         let kinds = world.scenario().protocol.message_kinds().iter();
         let properties = properties.into_iter().map(|property| {
-            let (name, (status, event, why)) = (property.name, verdict(property));
+            let name = property.name;
+            let (status, event, why) = verdict(property);
             PropertyReport { name, status, event, why }
         });
         Report {
@@ -196,14 +200,14 @@ impl Report {
                 because: world.ended().map_or("running", |ended| ended.word()),
             },
             events: world.events(),
-            interventions: lists::interventions(world, most),
-            faults: lists::faults(world, most).collect(),
+            interventions: lists::interventions(world, max_len),
+            faults: lists::faults(world, max_len).collect(),
             nodes: NodeId::all(usize::from(world.scenario().nodes))
-                .map(|node| NodeReport::of(world, node, most))
+                .map(|node| NodeReport::of(world, node, max_len))
                 .collect(),
-            leaders: lists::leaders(world, most).collect(),
+            leaders: lists::leaders(world, max_len).collect(),
             messages: kinds.map(|kind| kind.name).zip(world.message_counts().iter().copied()).collect(),
-            in_flight: lists::in_flight(world, most).collect(),
+            in_flight: lists::in_flight(world, max_len).collect(),
             totals: Totals {
                 interventions: world.interventions().len(),
                 faults: present::fault_events(world).len(),
@@ -221,28 +225,28 @@ impl Report {
         }
     }
 
-    /// Whether a promised property is violated.
+    /// Returns whether a promised property is violated.
     pub fn violated(&self) -> bool {
         self.properties.iter().any(|property| property.status == VIOLATED)
     }
 
-    /// Whether a search has given up on a promised property.
+    /// Returns whether the check of a promised property gave up without a verdict.
     pub fn inconclusive(&self) -> bool {
         self.properties.iter().any(|property| property.status == INCONCLUSIVE)
     }
 
-    /// The counts of the messages of one kind; zeros if there is no such kind.
+    /// Returns the counts of the messages of one kind; zeros if there is no such kind.
     pub fn messages(&self, kind: &str) -> MessageCounts {
-        self.messages.iter().find(|(name, _)| *name == kind).map_or(MessageCounts::default(), |(_, tally)| *tally)
+        self.messages.iter().find(|(name, _)| *name == kind).map_or(MessageCounts::default(), |(_, counts)| *counts)
     }
 
-    /// The report as JSON, with a line for each field.
+    /// Returns the report as pretty-printed JSON.
     pub fn json(&self) -> String {
         json::report(self)
     }
 }
 
-/// Returns the broken assumptions in the order of time. Those about timeouts and disks are broken from the start.
+/// Returns the broken assumptions in chronological order. Those about timeouts and disk speed are broken at time 0.
 fn assumptions(world: &World) -> Vec<AssumptionReport> {
     let timing = world.timing_breaches().into_iter().map(|breach| AssumptionReport {
         broken: breach.assumption.sentence(),
@@ -254,13 +258,13 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         at_ms: broken.at_us / 1000,
         by: broken.by.clone(),
     });
-    // The ledger learns of a late message when it arrives.
+    // The ledger records a late message only when it arrives, so also check the messages still in flight.
     let overdue = world.in_flight().filter_map(|(_, flight)| world.overdue(flight)).min();
     let late = overdue.filter(|(assumption, _)| !world.ledger().is_broken(*assumption)).map(|(assumption, due)| {
         let by = "a message that is in flight for longer than Δ".to_owned();
         AssumptionReport { broken: assumption.sentence(), at_ms: due / 1000, by }
     });
-    let liars = world.too_many_liars().map(|excess| AssumptionReport {
+    let byzantine = world.too_many_liars().map(|excess| AssumptionReport {
         broken: excess.in_report,
         at_ms: excess.at_us / 1000,
         by: excess.by,
@@ -270,7 +274,7 @@ fn assumptions(world: &World) -> Vec<AssumptionReport> {
         at_ms: shortfall.at_us / 1000,
         by: shortfall.by.clone(),
     });
-    let mut all: Vec<_> = timing.chain(liars).chain(quorum).chain(faults).chain(late).collect();
+    let mut all: Vec<_> = timing.chain(byzantine).chain(quorum).chain(faults).chain(late).collect();
     all.sort_by_key(|assumption| assumption.at_ms);
     all
 }
@@ -290,46 +294,47 @@ fn as_object<S: Serializer>(messages: &[(&str, MessageCounts)], serializer: S) -
 }
 
 impl NodeReport {
-    fn of(world: &World, node: NodeId, most: usize) -> NodeReport {
-        let view = world.cluster().summary(node);
+    fn of(world: &World, node: NodeId, max_len: usize) -> NodeReport {
+        let summary = world.cluster().summary(node);
         let values = world.values();
         let application = world.application(node);
         let show = |value| values.show(value);
-        let variables = if view.is_some() { world.cluster().variables(node, &show) } else { Vec::new() };
+        let variables = if summary.is_some() { world.cluster().variables(node, &show) } else { Vec::new() };
         NodeReport {
             id: node.0,
-            up: view.is_some(),
-            log: lists::log(world, node, most).collect(),
-            role: view.as_ref().map_or("down", |view| view.role),
-            epoch: view.as_ref().map_or(0, |view| view.epoch),
-            committed: view.as_ref().map_or(0, |view| view.committed),
+            up: summary.is_some(),
+            log: lists::log(world, node, max_len).collect(),
+            role: summary.as_ref().map_or("down", |summary| summary.role),
+            epoch: summary.as_ref().map_or(0, |summary| summary.epoch),
+            committed: summary.as_ref().map_or(0, |summary| summary.committed),
             timers: present::timers(world, node),
             variables: variables
                 .into_iter()
                 .map(|variable| (variable.name.to_owned(), variable.value.into()))
                 .collect(),
             applied: application.applied,
-            delivered: lists::delivered(world, node, most).collect(),
+            delivered: lists::delivered(world, node, max_len).collect(),
             state: application.state(values),
         }
     }
 }
 
-/// The status of a safety property on which a search has given up.
+/// The status of a safety property whose check gave up without a verdict.
 pub const INCONCLUSIVE: &str = "inconclusive";
 
 /// The status of a property that is violated.
 #[doc(hidden)]
 pub const VIOLATED: &str = "violated";
 
-/// Returns the status of a property by its name in the report, with its event and reason.
+/// Returns a property's status label, the event that decided it, and the explanation.
 pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>) {
     let is_inconclusive = property.is_inconclusive();
     let (status, event, why) = words(property.status);
     (if is_inconclusive { INCONCLUSIVE } else { status }, event, why)
 }
 
-/// The status by its name in the report, with its event and reason. Only [`verdict`] tells "inconclusive" from "pending".
+/// Returns the label, deciding event and explanation of `status`. Unlike [`verdict`], it reports an inconclusive check
+/// as "pending".
 pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
     match status {
         Status::Holds => ("holds", None, None),

@@ -1,8 +1,11 @@
-//! The report in about 25 lines, for people: one line for each node, and numbers in place of lists.
+//! The brief form of a run's report, for human readers: one line for each node, and counts in place of long lists.
 
 use super::{NodeReport, Report};
 use crate::scenario::json;
 use serde_json::{Map, Value, json};
+
+/// The text of a node's state is truncated to this many characters.
+const MAX_STATE_CHARS: usize = 40;
 
 impl Report {
     /// Returns the report in about 25 lines.
@@ -17,7 +20,7 @@ impl Report {
         put("events", json!(self.events));
         put("interventions", json!(self.totals.interventions));
         put("faults", json!(self.totals.faults));
-        put("nodes", self.nodes.iter().map(node).collect());
+        put("nodes", self.nodes.iter().map(node_summary).collect());
         put("leaders", json!({ "count": self.totals.leaders, "last": self.leaders.last() }));
         put("messages", json!(self.messages.iter().copied().collect::<std::collections::BTreeMap<_, _>>()));
         put("in_flight", json!(self.totals.in_flight));
@@ -32,7 +35,7 @@ impl Report {
     }
 }
 
-fn node(node: &NodeReport) -> Value {
+fn node_summary(node: &NodeReport) -> Value {
     json!({
         "id": node.id,
         "role": node.role,
@@ -40,6 +43,6 @@ fn node(node: &NodeReport) -> Value {
         "applied": node.applied,
         "committed": node.committed,
         "log": node.log.last().map_or(0, |entry| entry.position),
-        "state": node.state.chars().take(40).collect::<String>(),
+        "state": node.state.chars().take(MAX_STATE_CHARS).collect::<String>(),
     })
 }

@@ -1,10 +1,10 @@
-//! Events and milestones in words.
+//! One-line English descriptions of a run's events and milestones (elections, first deliveries, faults and violations).
 
 use crate::scenario::Model;
 use crate::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_protocols::protocol::NodeId;
 
-/// Describes an event in words.
+/// Describes an event, as in "n1 crashes". [`EventKind`] documents what `aux` and `data` mean for each kind.
 pub fn describe(world: &World, event: &Event) -> String {
     let Event { node, peer, aux, data, .. } = *event;
     let kind = || world.scenario().protocol.message_kinds().get(usize::from(aux)).map_or("message", |kind| kind.name);
@@ -48,13 +48,13 @@ pub fn describe(world: &World, event: &Event) -> String {
     }
 }
 
-/// Describes a milestone in words.
+/// Describes a milestone in the protocol's own terms, as in "n0 becomes leader of term 2".
 pub fn describe_milestone(world: &World, node: NodeId, kind: MilestoneKind) -> String {
     let info = world.scenario().protocol;
     match kind {
         MilestoneKind::Elected { epoch } => {
-            let of = info.epoch_word.map_or(String::new(), |word| format!(" of {word} {epoch}"));
-            format!("{node} becomes {}{of}", info.leader_word())
+            let epoch_suffix = info.epoch_word.map_or(String::new(), |word| format!(" of {word} {epoch}"));
+            format!("{node} becomes {}{epoch_suffix}", info.leader_word())
         }
         MilestoneKind::Delivered { position } => format!("{node} delivers {} {position}", info.position_word),
         MilestoneKind::Fault => "fault".to_owned(),

@@ -1,4 +1,4 @@
-//! The lists of a report that grow with the run. Each function returns at most `most` elements.
+//! Builds the lists in a run's report that grow with the run. Each function returns at most `max_len` elements.
 
 use super::{EntryReport, FaultReport, LeaderReport, MessageReport, present};
 use crate::scenario::{Names, interventions_to_json};
@@ -6,23 +6,23 @@ use crate::simulation::World;
 use consensus_protocols::protocol::NodeId;
 use serde_json::Value;
 
-/// Returns the last interventions, as in a recording.
-pub fn interventions(world: &World, most: usize) -> Value {
+/// Returns the user's most recent actions, in the format of a recording.
+pub fn interventions(world: &World, max_len: usize) -> Value {
     let all = world.interventions();
-    interventions_to_json(&all[all.len().saturating_sub(most)..], &Names::of(world.scenario().protocol))
+    interventions_to_json(&all[all.len().saturating_sub(max_len)..], &Names::of(world.scenario().protocol))
 }
 
-/// Returns the last faults.
-pub fn faults(world: &World, most: usize) -> impl Iterator<Item = FaultReport> {
+/// Returns the most recent faults.
+pub fn faults(world: &World, max_len: usize) -> impl Iterator<Item = FaultReport> {
     let events = present::fault_events(world);
-    let skipped = events.len().saturating_sub(most);
+    let skipped = events.len().saturating_sub(max_len);
     events.into_iter().skip(skipped).map(|event| present::fault(world, event as u32))
 }
 
-/// Returns the last leaderships.
-pub fn leaders(world: &World, most: usize) -> impl Iterator<Item = LeaderReport> {
+/// Returns the most recent intervals in which a node was leader.
+pub fn leaders(world: &World, max_len: usize) -> impl Iterator<Item = LeaderReport> {
     let all = world.leaderships();
-    (all.len().saturating_sub(most)..all.len()).map(|number| &all[number]).map(|leadership| LeaderReport {
+    (all.len().saturating_sub(max_len)..all.len()).map(|index| &all[index]).map(|leadership| LeaderReport {
         node: leadership.node.0,
         epoch: leadership.epoch,
         from_ms: leadership.from / 1000,
@@ -31,9 +31,9 @@ pub fn leaders(world: &World, most: usize) -> impl Iterator<Item = LeaderReport>
 }
 
 /// Returns the oldest messages in flight between nodes.
-pub fn in_flight(world: &World, most: usize) -> impl Iterator<Item = MessageReport> {
+pub fn in_flight(world: &World, max_len: usize) -> impl Iterator<Item = MessageReport> {
     let kinds = world.scenario().protocol.message_kinds();
-    world.oldest_first(|message| message.from != message.to).take(most).map(|(_, message)| MessageReport {
+    world.oldest_first(|message| message.from != message.to).take(max_len).map(|(_, message)| MessageReport {
         id: message.id,
         kind: kinds[usize::from(message.kind)].name,
         from: message.from.0,
@@ -44,16 +44,16 @@ pub fn in_flight(world: &World, most: usize) -> impl Iterator<Item = MessageRepo
 }
 
 /// Returns the last values that the state machine of `node` has applied.
-pub fn delivered(world: &World, node: NodeId, most: usize) -> impl Iterator<Item = String> {
+pub fn delivered(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = String> {
     let application = world.application(node);
-    let skipped = application.values().count().saturating_sub(most);
+    let skipped = application.values().count().saturating_sub(max_len);
     application.values().skip(skipped).map(|value| world.values().show(value))
 }
 
 /// Returns the last entries in the log of `node`. A crashed node shows none.
-pub fn log(world: &World, node: NodeId, most: usize) -> impl Iterator<Item = EntryReport> {
+pub fn log(world: &World, node: NodeId, max_len: usize) -> impl Iterator<Item = EntryReport> {
     world.cluster().summary(node).into_iter().flat_map(move |summary| {
-        let first = summary.first.max((summary.last + 1).saturating_sub(most as u64));
+        let first = summary.first.max((summary.last + 1).saturating_sub(max_len as u64));
         (first..=summary.last).filter_map(move |position| {
             let entry = world.cluster().log_entry(node, position)?;
             Some(EntryReport {

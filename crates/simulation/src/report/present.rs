@@ -1,16 +1,16 @@
-//! What a report says of faults, and of the state at the end of the run: armed timers and messages in flight.
+//! The parts of a run's report that describe faults, armed timers and messages in flight.
 
 use super::describe;
 use crate::simulation::{EventKind, World};
 use consensus_protocols::protocol::NodeId;
 use serde::Serialize;
 
-/// A fault.
+/// An injected fault or its repair, such as a crash or a restart.
 #[derive(Clone, Debug, Serialize)]
 pub struct FaultReport {
-    /// The event.
+    /// The number of the event in the trace.
     pub event: u32,
-    /// The time, ms.
+    /// The time, in ms.
     pub at_ms: u64,
     /// What happened.
     pub what: String,
@@ -19,9 +19,9 @@ pub struct FaultReport {
 /// An armed timer.
 #[derive(Clone, Debug, Serialize)]
 pub struct TimerReport {
-    /// The name.
+    /// The protocol's name for the timer.
     pub timer: &'static str,
-    /// The time at which it fires, ms; `null` under a manual scheduler.
+    /// The time at which it fires, in ms; `null` if timers are fired manually.
     pub at_ms: Option<u64>,
 }
 
@@ -30,22 +30,23 @@ pub struct TimerReport {
 pub struct MessageReport {
     /// The number of the message.
     pub id: u32,
-    /// The kind.
+    /// The name of the message type.
     pub kind: &'static str,
     /// The sender.
     pub from: u8,
     /// The receiver.
     pub to: u8,
-    /// The time at which it was sent, ms.
+    /// The time at which it was sent, in ms.
     pub sent_ms: u64,
-    /// The time at which it arrives, ms; `null` if it waits for a person or the script.
+    /// The time at which it arrives, in ms; `null` if it waits for the user or the script.
     pub arrives_ms: Option<u64>,
 }
 
-/// Returns the events in which the script or a person did something to nodes, links, clocks or messages.
+/// Returns the numbers of the events in which the script or the user injected or repaired a fault.
 pub fn fault_events(world: &World) -> Vec<usize> {
     let events = &world.trace().events;
     let is_fault = |event: &usize| match events[*event].kind {
+        // An `aux` of 1 marks a restart.
         EventKind::Start => events[*event].aux == 1,
         EventKind::Arrive | EventKind::Lose | EventKind::Fire | EventKind::Ask | EventKind::Write => false,
         _ => true,
@@ -55,12 +56,14 @@ pub fn fault_events(world: &World) -> Vec<usize> {
 
 /// Describes the fault in the event `number`.
 pub fn fault(world: &World, number: u32) -> FaultReport {
-    let (event, details) = (&world.trace().events[number as usize], &world.trace().details);
+    let trace = world.trace();
+    let event = &trace.events[number as usize];
     let mut what = describe(world, event);
-    if let Some((of, words)) = details.get(details.partition_point(|(of, _)| *of < number))
-        && *of == number
+    let index = trace.details.partition_point(|(detail_event, _)| *detail_event < number);
+    if let Some((detail_event, detail)) = trace.details.get(index)
+        && *detail_event == number
     {
-        what = format!("{what} {words}");
+        what = format!("{what} {detail}");
     }
     FaultReport { event: number, at_ms: event.at / 1000, what }
 }
@@ -68,8 +71,12 @@ pub fn fault(world: &World, number: u32) -> FaultReport {
 /// Returns the armed timers of `node`.
 pub fn timers(world: &World, node: NodeId) -> Vec<TimerReport> {
     let names = world.scenario().protocol.timers();
-    let fires = |at: u64| (!world.network().manual()).then_some(at / 1000);
-    let timers =
-        world.timers(node).map(|(timer, _, at)| TimerReport { timer: names[usize::from(timer)], at_ms: fires(at) });
-    timers.collect()
+    let is_manual = world.network().manual();
+    world
+        .timers(node)
+        .map(|(timer, _, fires_at)| TimerReport {
+            timer: names[usize::from(timer)],
+            at_ms: if is_manual { None } else { Some(fires_at / 1000) },
+        })
+        .collect()
 }

@@ -1,4 +1,7 @@
-//! The report of a run, written without building its long lists in memory.
+//! Serializes the report of a run without building its long lists in memory.
+//!
+//! An *outline* of the report, with those lists truncated to one element, supplies the field order and all short
+//! fields. The long lists are generated from the world as they are written.
 
 use super::{NodeReport, Report, lists};
 use crate::simulation::World;
@@ -10,17 +13,18 @@ use serde_json::{Value, json};
 /// A report that is computed while it is serialized. Unless it is shortened, it gives the same JSON as [`Report`].
 pub struct StreamedReport<'a> {
     world: &'a World,
-    /// The greatest length of a list that grows with the run.
-    most: usize,
+    /// The maximum length of each list that grows with the run.
+    max_len: usize,
     /// The report with one element of each such list, which is all that the brief report reads.
     outline: Report,
 }
 
 impl<'a> StreamedReport<'a> {
-    /// Returns the report of `world`. With `most`, each list that grows with the run has at most that many elements: the
-    /// oldest messages in flight, and the end of every other list. The field `shortened` then names the lists that were cut.
-    pub fn of(world: &'a World, most: Option<usize>) -> Self {
-        StreamedReport { world, most: most.unwrap_or(usize::MAX), outline: Report::with_lists_of(world, 1) }
+    /// Creates the report of `world`. If `max_len` is given, long lists are truncated to that length, and the JSON
+    /// field `shortened` names them. The list of messages in flight keeps its oldest elements, and the others keep
+    /// their newest.
+    pub fn of(world: &'a World, max_len: Option<usize>) -> Self {
+        StreamedReport { world, max_len: max_len.unwrap_or(usize::MAX), outline: Report::truncated(world, 1) }
     }
 
     /// Returns whether a promised property is violated.
@@ -28,7 +32,7 @@ impl<'a> StreamedReport<'a> {
         self.outline.violated()
     }
 
-    /// Returns whether a search has given up on a promised property.
+    /// Returns whether the check of a promised property gave up without a verdict.
     pub fn inconclusive(&self) -> bool {
         self.outline.inconclusive()
     }
@@ -38,7 +42,7 @@ impl<'a> StreamedReport<'a> {
         self.outline.brief_json()
     }
 
-    /// Returns the brief report with the first broken assumption that `is_blamed` accepts. It is given the sentence.
+    /// Returns the brief report, showing the first broken assumption whose text satisfies `is_blamed`.
     #[doc(hidden)]
     pub fn brief_json_blaming(&self, is_blamed: impl Fn(&str) -> bool) -> String {
         let mut outline = self.outline.clone();
@@ -46,7 +50,7 @@ impl<'a> StreamedReport<'a> {
         outline.brief_json()
     }
 
-    /// Returns the lists that are cut, each with its full length.
+    /// Returns the name and full length of each truncated list.
     fn shortened(&self) -> serde_json::Map<String, Value> {
         let totals = &self.outline.totals;
         let mut lengths = vec![
@@ -59,29 +63,29 @@ impl<'a> StreamedReport<'a> {
             lengths.push((format!("nodes[{}].delivered", node.0), self.world.application(node).values().count()));
             lengths.push((format!("nodes[{}].log", node.0), lists::log(self.world, node, usize::MAX).count()));
         }
-        let cut = lengths.into_iter().filter(|(_, length)| *length > self.most);
-        cut.map(|(name, length)| (name, json!(length))).collect()
+        let truncated = lengths.into_iter().filter(|(_, length)| *length > self.max_len);
+        truncated.map(|(name, length)| (name, json!(length))).collect()
     }
 }
 
 impl Serialize for StreamedReport<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let StreamedReport { world, most, ref outline } = *self;
+        let StreamedReport { world, max_len, ref outline } = *self;
         let mut map = serializer.serialize_map(None)?;
         for (name, value) in fields::<S>(outline)? {
             match name.as_str() {
-                "interventions" => map.serialize_entry(&name, &lists::interventions(world, most)),
-                "faults" => map.serialize_entry(&name, &Lazy(|| lists::faults(world, most))),
-                "leaders" => map.serialize_entry(&name, &Lazy(|| lists::leaders(world, most))),
-                "in_flight" => map.serialize_entry(&name, &Lazy(|| lists::in_flight(world, most))),
+                "interventions" => map.serialize_entry(&name, &lists::interventions(world, max_len)),
+                "faults" => map.serialize_entry(&name, &LazyList(|| lists::faults(world, max_len))),
+                "leaders" => map.serialize_entry(&name, &LazyList(|| lists::leaders(world, max_len))),
+                "in_flight" => map.serialize_entry(&name, &LazyList(|| lists::in_flight(world, max_len))),
                 "nodes" => {
-                    let nodes = || outline.nodes.iter().map(|outline| StreamedNode { world, most, outline });
-                    map.serialize_entry(&name, &Lazy(nodes))
+                    let nodes = || outline.nodes.iter().map(|outline| StreamedNode { world, max_len, outline });
+                    map.serialize_entry(&name, &LazyList(nodes))
                 }
                 _ => map.serialize_entry(&name, &value),
             }?;
         }
-        if most != usize::MAX {
+        if max_len != usize::MAX {
             let shortened = self.shortened();
             if !shortened.is_empty() {
                 map.serialize_entry("shortened", &shortened)?;
@@ -93,19 +97,19 @@ impl Serialize for StreamedReport<'_> {
 
 struct StreamedNode<'a> {
     world: &'a World,
-    most: usize,
+    max_len: usize,
     outline: &'a NodeReport,
 }
 
 impl Serialize for StreamedNode<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let StreamedNode { world, most, outline } = *self;
+        let StreamedNode { world, max_len, outline } = *self;
         let node = NodeId(outline.id);
         let mut map = serializer.serialize_map(None)?;
         for (name, value) in fields::<S>(outline)? {
             match name.as_str() {
-                "delivered" => map.serialize_entry(&name, &Lazy(|| lists::delivered(world, node, most))),
-                "log" => map.serialize_entry(&name, &Lazy(|| lists::log(world, node, most))),
+                "delivered" => map.serialize_entry(&name, &LazyList(|| lists::delivered(world, node, max_len))),
+                "log" => map.serialize_entry(&name, &LazyList(|| lists::log(world, node, max_len))),
                 _ => map.serialize_entry(&name, &value),
             }?;
         }
@@ -122,9 +126,9 @@ fn fields<S: Serializer>(outline: &impl Serialize) -> Result<serde_json::Map<Str
 }
 
 /// A list whose elements are computed one at a time.
-struct Lazy<F>(F);
+struct LazyList<F>(F);
 
-impl<F: Fn() -> I, I: Iterator<Item: Serialize>> Serialize for Lazy<F> {
+impl<F: Fn() -> I, I: Iterator<Item: Serialize>> Serialize for LazyList<F> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.collect_seq(self.0())
     }

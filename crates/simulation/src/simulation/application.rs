@@ -1,5 +1,5 @@
-//! The application on one node. It takes the commands that the protocol delivers, applies each one once, and answers
-//! clients.
+//! The replicated state machine on each node. It applies the commands that the protocol delivers (commits), skips
+//! duplicates, and computes the replies to clients.
 
 use super::values::Values;
 use crate::properties::{Action, Operation, Reply};
@@ -15,9 +15,9 @@ use std::ops::{Index, IndexMut};
 pub struct Delivery {
     /// The event during which it was delivered.
     pub event: u32,
-    /// The position of the command in the order.
+    /// The index of the command in the delivery order.
     pub position: u64,
-    /// The command.
+    /// The delivered command, which may be a no-op.
     pub command: Command,
     /// Whether the state machine applied it. It applies neither no-ops nor repeated commands.
     pub applied: bool,
@@ -31,51 +31,54 @@ pub struct Application {
     pub delivered: PersistentVec<Delivery>,
     /// How many commands the state machine has applied.
     pub applied: u64,
-    /// The last delivered position.
+    /// The last delivered log index.
     pub position: u64,
     machine: StateMachine,
     /// The value of each key. A register has no key.
-    cells: PersistentMap<Option<Value>, Value>,
-    /// By client of the workload: the serial number of its last command, and the reply.
+    store: PersistentMap<Option<Value>, Value>,
+    /// For each workload client, the serial number of its last command and the reply to it.
     sessions: PersistentVec<(u32, Reply)>,
-    /// One bit for each client of a `propose` step: whether its command was applied.
-    seen: PersistentVec<u64>,
+    /// A bit set of the one-shot clients whose command was applied.
+    one_shot_applied: PersistentVec<u64>,
 }
 
-/// The number of the first client that sends one command only. Each `propose` step has such a client.
+const BITS_PER_WORD: u32 = u64::BITS;
+
+/// The lowest id of a one-shot client, which sends the single command of a script's `propose` step. Lower ids belong to
+/// workload clients, which send a series of commands.
 pub const FIRST_ONE_SHOT: u32 = 1 << 16;
 
 impl Application {
-    /// An application without deliveries.
+    /// Creates a state machine in its initial state.
     pub fn new(machine: StateMachine) -> Self {
         Application {
             delivered: PersistentVec::default(),
             applied: 0,
             position: 0,
             machine,
-            cells: PersistentMap::default(),
+            store: PersistentMap::default(),
             sessions: PersistentVec::default(),
-            seen: PersistentVec::default(),
+            one_shot_applied: PersistentVec::default(),
         }
     }
 
-    /// Delivers `command`, and applies it unless it is a repeat (`known`). Returns the reply and whether the command
-    /// was a repeat. A repeat gets the reply of the first delivery.
+    /// Records the delivery of `command`, and applies it unless it is a no-op or `already_delivered`. Returns the reply
+    /// and whether the command was a duplicate. A duplicate gets the reply of the first delivery.
     #[inline]
     pub fn deliver(
         &mut self,
         event: u32,
         position: u64,
         command: Command,
-        known: bool,
+        already_delivered: bool,
         values: &Values,
     ) -> (Reply, bool) {
-        let repeat = !command.is_noop() && known;
-        let applied = !repeat && !command.is_noop();
+        let is_duplicate = !command.is_noop() && already_delivered;
+        let applied = !is_duplicate && !command.is_noop();
         self.delivered.push(Delivery { event, position, command, applied });
         self.position = position;
-        if repeat {
-            return (self.first_reply(command), true);
+        if is_duplicate {
+            return (self.cached_reply(command), true);
         }
         if !applied {
             return (Reply::Done, false);
@@ -85,67 +88,71 @@ impl Application {
             StateMachine::Log => Reply::Length(self.applied),
             machine => self.apply(values.operation(command.value, machine)),
         };
-        self.remember(command, reply);
+        self.record_reply(command, reply);
         (reply, false)
     }
 
-    /// The reply to `command`, if the command was delivered.
+    /// Returns the reply to `command`, if the command was delivered.
     pub fn replied(&self, command: Command) -> Option<Reply> {
-        self.knows(command).then(|| self.first_reply(command))
+        self.knows(command).then(|| self.cached_reply(command))
     }
 
-    fn first_reply(&self, command: Command) -> Reply {
+    /// Returns the reply stored in the client's session, or `Reply::Done` if the session has none for `command`.
+    fn cached_reply(&self, command: Command) -> Reply {
         let session = self.sessions.get(command.client.0 as usize);
         session.filter(|(serial, _)| *serial == command.serial).map_or(Reply::Done, |(_, reply)| *reply)
     }
 
-    /// The reply to a read in the present state.
+    /// Returns the reply to a read in the current state.
     pub fn read(&self, command: Command, values: &Values) -> Reply {
         let Operation { key, .. } = values.operation(command.value, self.machine);
-        Reply::Read(self.cells.get(&key).copied())
+        Reply::Read(self.store.get(&key).copied())
     }
 
     #[inline]
     fn apply(&mut self, operation: Operation) -> Reply {
         let Operation { key, action } = operation;
         match action {
-            Action::Read => Reply::Read(self.cells.get(&key).copied()),
+            Action::Read => Reply::Read(self.store.get(&key).copied()),
             Action::Write(value) => {
-                self.cells.insert(key, value);
+                self.store.insert(key, value);
                 Reply::Done
             }
             Action::Cas(old, new) => {
-                let found = self.cells.get(&key).copied() == old;
-                if found {
-                    self.cells.insert(key, new);
+                let is_match = self.store.get(&key).copied() == old;
+                if is_match {
+                    self.store.insert(key, new);
                 }
-                Reply::Swapped(found)
+                Reply::Swapped(is_match)
             }
             Action::Append(_) => Reply::Done,
         }
     }
 
-    /// Whether `command` was delivered before.
+    /// Returns whether `command` was delivered before.
     #[inline]
     pub fn knows(&self, command: Command) -> bool {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {
             let index = client - FIRST_ONE_SHOT;
-            return self.seen.get((index / 64) as usize).is_some_and(|word| word >> (index % 64) & 1 == 1);
+            return self
+                .one_shot_applied
+                .get((index / BITS_PER_WORD) as usize)
+                .is_some_and(|word| word >> (index % BITS_PER_WORD) & 1 == 1);
         }
         self.sessions.get(client as usize).is_some_and(|(serial, _)| *serial >= command.serial)
     }
 
     #[inline]
-    fn remember(&mut self, command: Command, reply: Reply) {
+    fn record_reply(&mut self, command: Command, reply: Reply) {
         let client = command.client.0;
         if client >= FIRST_ONE_SHOT {
             let index = client - FIRST_ONE_SHOT;
-            let word = (index / 64) as usize;
-            while self.seen.len() <= word {
-                self.seen.push(0);
+            let word = (index / BITS_PER_WORD) as usize;
+            while self.one_shot_applied.len() <= word {
+                self.one_shot_applied.push(0);
             }
-            self.seen[word] |= 1 << (index % 64);
+            self.one_shot_applied[word] |= 1 << (index % BITS_PER_WORD);
             return;
         }
         while self.sessions.len() <= client as usize {
@@ -154,18 +161,18 @@ impl Application {
         self.sessions[client as usize] = (command.serial, reply);
     }
 
-    /// The applied values, in order.
+    /// Returns the applied values, in order.
     pub fn values(&self) -> impl DoubleEndedIterator<Item = Value> {
         self.delivered.iter().filter(|delivery| delivery.applied).map(|delivery| delivery.command.value)
     }
 
-    /// The state as text: the value of the register, `key=value` pairs, or the number of values in a log.
+    /// Returns the state as text: the value of the register, `key=value` pairs, or the number of values in a log.
     pub fn state(&self, values: &Values) -> String {
         if self.machine == StateMachine::Log {
             return format!("{} values", self.applied);
         }
         let pairs: Vec<String> = self
-            .cells
+            .store
             .iter()
             .map(|(key, value)| match key {
                 None => values.show(*value),
@@ -197,8 +204,8 @@ impl Applications {
 
     /// Replaces the application of `node` by a snapshot.
     pub fn install_snapshot(&mut self, node: NodeId, snapshot: SnapshotRef) {
-        let kept = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
-        let (_, application) = kept.expect("a snapshot that was taken");
+        let stored = self.snapshots.iter().rev().find(|(name, _)| *name == snapshot);
+        let (_, application) = stored.expect("a snapshot that was taken");
         self.by_node[node.index()] = application.clone();
     }
 }
@@ -228,13 +235,18 @@ mod tests {
     fn a_retry_is_applied_once_and_answered_with_the_first_reply() {
         let mut values = Values::default();
         let mut app = Application::new(StateMachine::Register);
-        let mut say = |client: u32, serial, text: &str| Command {
+        let mut new_command = |client: u32, serial, text: &str| Command {
             client: ClientId(client),
             serial,
             value: values.parse(text, StateMachine::Register, 1),
         };
-        let commands =
-            [say(0, 1, "write a"), say(0, 2, "cas a b"), say(0, 2, "cas a b"), say(1, 1, "read"), Command::NOOP];
+        let commands = [
+            new_command(0, 1, "write a"),
+            new_command(0, 2, "cas a b"),
+            new_command(0, 2, "cas a b"),
+            new_command(1, 1, "read"),
+            Command::NOOP,
+        ];
         let b = values.text("b");
         let replies: Vec<_> = (1..)
             .zip(commands)

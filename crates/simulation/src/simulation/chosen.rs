@@ -1,7 +1,9 @@
-//! The entry that is chosen at each index of a replicated log.
+//! Tracks which entry is *chosen* at each log index: accepted by a quorum in one epoch (a term, ballot or view),
+//! whether or not any node knows that yet.
 //!
-//! The present state of the nodes cannot always show this: an acceptor overwrites the ballot in which it accepted, and a crashed
-//! replica of Viewstamped Replication forgets its log. The acceptances are therefore counted when they happen.
+//! The current state of the nodes cannot always show this: an acceptor overwrites the ballot in which it accepted, and
+//! a crashed replica of Viewstamped Replication forgets its log. The acceptances are therefore counted when they
+//! happen.
 
 use consensus_protocols::erased::cluster::Cluster;
 use consensus_protocols::persistent_vec::PersistentVec;
@@ -12,7 +14,8 @@ use std::collections::BTreeMap;
 /// The chosen entries of a run, and the acceptances that may choose more.
 #[derive(Clone, Default)]
 pub(super) struct ChosenEntries {
-    /// By index, from 1. A protocol that decides each slot by itself can leave gaps.
+    /// The entry for log index `i` is at offset `i - 1`. A protocol that decides each slot independently can leave
+    /// gaps.
     entries: PersistentVec<Option<LogEntry>>,
     /// By epoch and node: the longest prefix that the node has accepted in that epoch.
     prefixes: BTreeMap<(u64, NodeId), u64>,
@@ -22,7 +25,8 @@ pub(super) struct ChosenEntries {
 
 impl ChosenEntries {
     pub fn get(&self, index: u64) -> Option<LogEntry> {
-        *self.entries.get(usize::try_from(index.checked_sub(1)?).ok()?)?
+        let offset = usize::try_from(index.checked_sub(1)?).ok()?;
+        *self.entries.get(offset)?
     }
 
     /// Returns the highest index at which an entry is chosen, or 0.
@@ -30,7 +34,8 @@ impl ChosenEntries {
         self.entries.len() as u64
     }
 
-    /// Counts what `node` has accepted after the index `delivered`.
+    /// Records the entries that `node` has accepted, and marks those with a quorum as chosen. `delivered` is the
+    /// highest index that any node has delivered.
     pub fn count_acceptances(&mut self, cluster: &dyn Cluster, node: NodeId, delivered: u64) {
         let Some(acceptances) = cluster.acceptances(node) else { return };
         let entry_at = |index| cluster.accepted_entry(node, index);
@@ -52,7 +57,8 @@ impl ChosenEntries {
         }
     }
 
-    /// Returns the index up to which the node's log is chosen by the acceptances of `epoch`; 0 if they choose nothing new.
+    /// Records the log prefix that `node` has accepted in `epoch`. Returns how much of it a quorum has accepted in that
+    /// epoch, or 0 if there is no quorum or the prefix adds nothing.
     fn count_prefix(&mut self, node: NodeId, epoch: u64, acceptances: Acceptances) -> u64 {
         let Acceptances { last, voters, need, .. } = acceptances;
         if last <= self.last() {
@@ -66,9 +72,10 @@ impl ChosenEntries {
         let of_epoch = self.prefixes.range((epoch, NodeId(0))..(epoch + 1, NodeId(0)));
         let lengths = of_epoch.filter(|((_, voter), _)| voters.contains(*voter)).map(|(_, length)| *length);
         let mut lengths = Vec::from_iter(lengths);
-        let Some(spare) = lengths.len().checked_sub(need) else { return 0 };
+        let Some(quorum_index) = lengths.len().checked_sub(need) else { return 0 };
         lengths.sort_unstable();
-        lengths.get(spare).map_or(0, |length| last.min(*length))
+        // `need` voters have a prefix at least as long as the one at `quorum_index`.
+        lengths.get(quorum_index).map_or(0, |length| last.min(*length))
     }
 
     fn count_slot(&mut self, node: NodeId, index: u64, entry: LogEntry, acceptances: Acceptances) {
@@ -79,10 +86,10 @@ impl ChosenEntries {
         }
     }
 
-    /// Records the first delivery at `index`. It decides the entry where no quorum has chosen it: in a protocol that reports no
-    /// acceptances, and in a broken variant.
+    /// Records the first delivery at `index`. The command counts as chosen even if no quorum was seen to accept it,
+    /// which happens in deliberately broken variants and in protocols that report no acceptances.
     pub fn note_delivery(&mut self, cluster: &dyn Cluster, node: NodeId, index: u64, command: Command) {
-        // A faulty program can deliver at any index, and a gap must not cost memory.
+        // A faulty user-written protocol can deliver at any index. Ignore deliveries after a gap, to bound memory use.
         if index <= self.last() + 1 && self.get(index).is_none_or(|chosen| chosen.command != command) {
             let logged = cluster.log_entry(node, index).filter(|entry| entry.command == command);
             self.set(index, Some(logged.unwrap_or(LogEntry { epoch: 0, command })));

@@ -1,5 +1,7 @@
-//! The clients. Those of the workload send one operation after the other; each `propose` step has a client of its own.
-//! After a timeout a client sends the same (client, serial) to another node, so that the command is applied once.
+//! The state of the simulated clients, and the history of their operations.
+//!
+//! A *workload* client sends a series of operations, one at a time. A *one-shot* client sends the single command of a
+//! script's `propose` step. A retry keeps its client id and serial number, so that the command is applied only once.
 
 use super::application::FIRST_ONE_SHOT;
 use super::random::Random;
@@ -9,10 +11,10 @@ use crate::scenario::{Clients as Workload, StateMachine};
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::*;
 
-/// An operation of a client.
+/// A client's request and, once it has arrived, the reply.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ClientOperation {
-    /// The command.
+    /// The command that the client sends.
     pub command: Command,
     /// The time (µs) and the event at which it was invoked.
     pub invoked: (u64, u32),
@@ -25,8 +27,9 @@ pub(super) struct Client {
     /// The index in the history of the operation that waits for a reply.
     pub(super) waiting: Option<u32>,
     /// How many operations the client has invoked.
-    pub(super) begun: u32,
-    /// The node next to it. If partitions apply to clients, it reaches the nodes that this node reaches.
+    pub(super) invocations: u32,
+    /// The node with which the client is co-located. If partitions apply to clients, it shares this node's
+    /// connectivity.
     pub(super) home: NodeId,
     /// Whether it sends an operation again if no answer comes.
     pub(super) retries: bool,
@@ -34,11 +37,11 @@ pub(super) struct Client {
     pub(super) target: NodeId,
     /// The nodes that have received this operation.
     pub(super) asked: NodeSet,
-    /// The nodes that it has tried since it last had tried all of them, whether they work or not.
+    /// The nodes tried in the current pass over the cluster, including those that did not respond.
     pub(super) tried: NodeSet,
     /// How many times it has sent this operation.
     pub(super) tries: u32,
-    /// The number of its wake-up in the queue.
+    /// The sequence number of the client's pending wake-up in the event queue.
     pub(super) seq: u64,
 }
 
@@ -49,18 +52,20 @@ pub struct Clients {
     pub(super) problem: Problem,
     pub(super) nodes: usize,
     pub(super) random: Random,
+    /// The workload clients, indexed by id.
     pub(super) regular: Vec<Client>,
+    /// The one-shot clients, indexed by their id minus [`FIRST_ONE_SHOT`].
     pub(super) one_shot: PersistentVec<Client>,
     pub(super) history: PersistentVec<ClientOperation>,
     answered: u32,
-    /// How many clients of `propose` steps wait for a reply.
+    /// How many one-shot clients are waiting for a reply.
     pub(super) one_shot_waiting: u32,
     /// The highest number of operations that have waited for a reply at once.
-    pub(super) most_outstanding: u32,
+    pub(super) max_outstanding: u32,
 }
 
-/// The timeout of a client of a `propose` step, µs.
-const TIMEOUT_US: u64 = 1_000_000;
+/// The timeout of a one-shot client, in µs.
+const ONE_SHOT_TIMEOUT_US: u64 = 1_000_000;
 
 impl Clients {
     pub(super) fn new(workload: Option<Workload>, seed: u64, problem: Problem, nodes: usize) -> Self {
@@ -76,11 +81,11 @@ impl Clients {
             history: PersistentVec::default(),
             answered: 0,
             one_shot_waiting: 0,
-            most_outstanding: 0,
+            max_outstanding: 0,
         }
     }
 
-    /// The state machine that commands operate on.
+    /// Returns the state machine that commands operate on.
     pub fn machine(&self) -> StateMachine {
         self.workload.map_or(StateMachine::Log, |workload| workload.state_machine)
     }
@@ -90,47 +95,50 @@ impl Clients {
         self.workload.map_or(0, |workload| workload.operations)
     }
 
-    /// All operations, in the order of their invocations.
+    /// Returns all operations, in the order of their invocations.
     pub fn history(&self) -> &PersistentVec<ClientOperation> {
         &self.history
     }
 
-    /// Whether all operations of the workload were invoked and answered.
+    /// Returns whether all operations of the workload were invoked and answered.
     pub fn all_answered(&self) -> bool {
         let operations = self.operations();
-        self.answered as usize == self.history.len() && self.regular.iter().all(|client| client.begun == operations)
+        self.answered as usize == self.history.len()
+            && self.regular.iter().all(|client| client.invocations == operations)
     }
 
-    /// Whether a client pauses before its next operation.
-    pub(super) fn any_thinks(&self) -> bool {
+    /// Returns whether any workload client is in its think time, the pause before its next operation.
+    pub(super) fn is_any_thinking(&self) -> bool {
         let operations = self.operations();
-        self.regular.iter().any(|client| client.waiting.is_none() && client.begun < operations)
+        self.regular.iter().any(|client| client.waiting.is_none() && client.invocations < operations)
     }
 
-    /// The longest timeout of all clients that wait for a reply, µs.
+    /// Returns the longest timeout of all clients that wait for a reply, in µs.
     pub(super) fn longest_timeout(&self) -> Option<u64> {
-        let one_shot = (self.one_shot_waiting > 0).then_some(TIMEOUT_US);
-        let regular = self.regular.iter().any(|client| client.waiting.is_some());
-        one_shot.max(self.workload.and_then(|workload| regular.then_some(workload.timeout_us)))
+        let one_shot_timeout = (self.one_shot_waiting > 0).then_some(ONE_SHOT_TIMEOUT_US);
+        let workload_is_waiting = self.regular.iter().any(|client| client.waiting.is_some());
+        let workload_timeout =
+            if workload_is_waiting { self.workload.map(|workload| workload.timeout_us) } else { None };
+        one_shot_timeout.max(workload_timeout)
     }
 
-    /// The nodes that have received an operation from a client.
+    /// Returns the nodes that have received an operation from a client.
     pub fn asked(&self) -> NodeSet {
         let clients = self.regular.iter().chain(self.one_shot.iter());
         clients.fold(NodeSet::default(), |all, client| all.union(client.asked))
     }
 
-    /// How many operations have no reply yet.
+    /// Returns how many operations have no reply yet.
     pub fn outstanding(&self) -> usize {
         self.history.len() - self.answered as usize
     }
 
-    /// The client that has waited longest for a reply, and keeps asking.
+    /// Returns the client that has waited longest for a reply, among those that retry.
     pub(crate) fn longest_waiting(&self) -> Option<ClientId> {
         Some(self.oldest_retried()?.command.client)
     }
 
-    /// Returns the time since which a client that keeps asking has waited for a reply, µs.
+    /// Returns when the oldest unanswered operation of a retrying client was invoked, in µs.
     pub(crate) fn waiting_since(&self) -> Option<u64> {
         Some(self.oldest_retried()?.invoked.0)
     }
@@ -162,17 +170,17 @@ impl Clients {
         }
     }
 
-    /// Returns the index of `command` in the history, if its client waits for the reply of `node` to it.
+    /// Returns the index of `command` in the history, if its client is waiting for `node` to answer it.
     #[inline]
     pub(super) fn awaits(&self, node: NodeId, command: Command) -> Option<u32> {
         let client = self.client(command.client.0)?;
         client.waiting.filter(|index| client.asked.contains(node) && self.history[*index as usize].command == command)
     }
 
-    /// Draws a pause between two operations, µs: the think time of the workload, varied by up to one half.
+    /// Draws a pause between two operations, in µs: the think time of the workload, varied by up to one half.
     pub(super) fn draw_think_time(&mut self) -> u64 {
-        let think = self.workload.map_or(0, |workload| workload.think_us);
-        self.random.within(think / 2, think + think / 2)
+        let think_us = self.workload.map_or(0, |workload| workload.think_us);
+        self.random.within(think_us / 2, think_us + think_us / 2)
     }
 
     /// Adds the client of a `propose` step, and returns its id.
@@ -187,13 +195,14 @@ impl Clients {
     pub(super) fn invoke(&mut self, id: u32, value: Value, now: u64, event: u32) -> Command {
         let index = self.history.len() as u32;
         let client = self.client_mut(id);
-        client.begun += 1;
+        client.invocations += 1;
         client.waiting = Some(index);
-        (client.asked, client.tried) = Default::default();
+        client.asked = NodeSet::default();
+        client.tried = NodeSet::default();
         client.tries = 0;
-        let command = Command { client: ClientId(id), serial: client.begun, value };
+        let command = Command { client: ClientId(id), serial: client.invocations, value };
         self.history.push(ClientOperation { command, invoked: (now, event), answered: None });
-        self.most_outstanding = self.most_outstanding.max(self.outstanding() as u32);
+        self.max_outstanding = self.max_outstanding.max(self.outstanding() as u32);
         command
     }
 
@@ -211,25 +220,27 @@ impl Clients {
         operation.command
     }
 
-    /// Changes the target of a client after a timeout. With `asks_all`, it skips the nodes that it has tried.
-    pub(super) fn turn_to_next_node(&mut self, id: u32) {
+    /// Points a client at the next node after a timeout. If the workload sets `asks_all`, skips the nodes already
+    /// tried.
+    pub(super) fn target_next_node(&mut self, id: u32) {
         let nodes = self.nodes as u8;
         let asks_all = self.workload.is_some_and(|workload| workload.asks_all);
         let client = self.client_mut(id);
-        let after = |step: u8| NodeId((client.target.0 + step) % nodes);
-        let step = (1..=nodes).find(|step| !asks_all || !client.tried.contains(after(*step)));
-        if step.is_none() {
+        let node_at = |offset: u8| NodeId((client.target.0 + offset) % nodes);
+        let offset = (1..=nodes).find(|offset| !asks_all || !client.tried.contains(node_at(*offset)));
+        if offset.is_none() {
             client.tried = NodeSet::default();
         }
-        client.target = after(step.unwrap_or(1));
+        client.target = node_at(offset.unwrap_or(1));
     }
 
-    /// Returns the commands of `propose` steps whose clients keep asking.
+    /// Returns the unanswered commands of the one-shot clients that retry.
     pub(super) fn retried_proposals(&self) -> impl Iterator<Item = Command> {
         let waiting = self.one_shot.iter().filter(|client| client.retries).filter_map(|client| client.waiting);
         waiting.map(|index| self.history[index as usize].command)
     }
 
+    /// Returns whether the queue entry `seq` is the client's current wake-up rather than a stale one.
     pub(super) fn expects(&self, id: u32, seq: u64) -> bool {
         self.client(id).is_some_and(|client| client.seq == seq)
     }
@@ -237,16 +248,16 @@ impl Clients {
     pub(super) fn timeout(&self, id: u32) -> u64 {
         match self.workload {
             Some(workload) if id < FIRST_ONE_SHOT => workload.timeout_us,
-            _ => TIMEOUT_US,
+            _ => ONE_SHOT_TIMEOUT_US,
         }
     }
 
-    /// The node next to a client, if partitions apply to clients.
+    /// Returns the node with which a client is co-located, or `None` if partitions do not apply to clients.
     pub(super) fn home(&self, id: u32) -> Option<NodeId> {
         if self.workload?.partitioned { Some(self.client(id)?.home) } else { None }
     }
 
-    /// Whether clients try other nodes after a timeout. They do if all nodes replicate one log.
+    /// Returns whether clients try other nodes after a timeout. They do if all nodes replicate one log.
     pub(super) fn tries_other_nodes(&self) -> bool {
         self.problem == Problem::Replication
     }
@@ -256,7 +267,7 @@ impl Client {
     pub(super) fn new(target: NodeId) -> Self {
         Client {
             waiting: None,
-            begun: 0,
+            invocations: 0,
             home: target,
             retries: true,
             target,

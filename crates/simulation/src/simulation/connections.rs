@@ -1,54 +1,61 @@
-//! Links in order: what a TCP connection between two nodes does with their messages.
+//! Models a TCP connection between each pair of nodes, for scenarios with in-order links.
 //!
 //! - The messages of one direction arrive in the order in which they were sent, each of them once.
-//! - A packet that is lost or late is sent again after twice the usual delay. The messages after it wait.
-//! - A partition or a cut stops a connection in both directions, because acknowledgements do not arrive either. If it
-//!   ends within [`TIMEOUT_US`], the messages arrive after it.
-//! - Otherwise the connection breaks. It also breaks if the packets of one message are lost for so long, and if one of
-//!   its nodes crashes. All its messages in flight are lost. The next message opens a new connection.
+//! - A lost or late packet is retransmitted after twice the usual delay. Later messages wait for it.
+//! - A partition or a cut link stalls the connection in both directions, because acknowledgements are blocked too. If
+//!   the link is repaired within [`TIMEOUT_US`], the messages then arrive.
+//! - Otherwise the connection breaks. It also breaks if every transmission of a message is lost for that long, or if
+//!   either node crashes. All its messages in flight are lost, and the next message opens a new connection.
 
-use super::network::{Network, Stopped};
+use super::network::{Network, StalledConnection};
 use consensus_protocols::protocol::NodeId;
 
-/// The time without acknowledgements after which a connection breaks, µs.
+/// The time without acknowledgements after which a connection breaks, in µs.
 pub const TIMEOUT_US: u64 = 1_000_000;
 
 impl Network {
-    /// Returns when a packet of a message that is sent now arrives, or `None` if all packets are lost.
-    pub(super) fn first_packet(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
-        let mut sent = now;
-        let mut first = u64::MAX;
-        while sent < first && sent < now + TIMEOUT_US {
-            let lossy = self.lossy(sent);
+    /// Simulates the transmission and retransmissions of a message sent at `now`. Returns the earliest arrival, or
+    /// `None` if every packet is lost.
+    pub(super) fn draw_tcp_arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> Option<u64> {
+        let mut sent_at = now;
+        let mut earliest_arrival = u64::MAX;
+        while sent_at < earliest_arrival && sent_at < now + TIMEOUT_US {
+            let lossy = self.lossy(sent_at);
             if !lossy || !self.random.chance(self.config.loss_ppm) {
-                first = first.min(self.draw_arrival(sent));
+                earliest_arrival = earliest_arrival.min(self.draw_arrival(sent_at));
             }
             if !lossy {
                 break;
             }
-            // The delays of messages that are sent before GST have a bound at GST.
-            let gst_us = if sent < self.config.gst_us { self.config.gst_us } else { u64::MAX };
-            sent = (sent + self.resend_after()).min(gst_us);
+            // Retransmit no later than the global stabilisation time (GST), so that the message meets the delay bound
+            // that holds from then on.
+            let gst_us = if sent_at < self.config.gst_us { self.config.gst_us } else { u64::MAX };
+            sent_at = (sent_at + self.retransmit_timeout()).min(gst_us);
         }
-        (first < u64::MAX).then(|| self.draw_late(now).unwrap_or(first) + self.slowness(from, to))
+        if earliest_arrival == u64::MAX {
+            return None;
+        }
+        let arrival = self.draw_late(now).unwrap_or(earliest_arrival);
+        Some(arrival + self.slowness(from, to))
     }
 
-    /// The time after which a packet without an acknowledgement is sent again, µs.
-    pub(super) fn resend_after(&self) -> u64 {
+    /// Returns the time after which a packet without an acknowledgement is sent again, in µs.
+    pub(super) fn retransmit_timeout(&self) -> u64 {
         2 * self.usual_delay()
     }
 
-    /// Updates the connections after a change of the cuts. Returns those that are no longer stopped.
-    pub(super) fn resume_connections(&mut self, now: u64, nodes: usize) -> Vec<Stopped> {
+    /// Marks newly blocked connections as stalled. Removes and returns the stalled ones that are no longer blocked.
+    pub(super) fn update_stalled(&mut self, now: u64, nodes: usize) -> Vec<StalledConnection> {
         for a in NodeId::all(nodes) {
             for b in NodeId::all(nodes).filter(|b| a < *b) {
                 if self.blocked(a, b) && self.breaks_at(a, b).is_none() {
-                    self.stopped.push(Stopped { nodes: (a, b), breaks_at: now + TIMEOUT_US });
+                    self.stalled.push(StalledConnection { nodes: (a, b), breaks_at: now + TIMEOUT_US });
                 }
             }
         }
-        let (still, resumed) = self.stopped.iter().partition(|stopped| self.blocked(stopped.nodes.0, stopped.nodes.1));
-        self.stopped = still;
+        let (still_blocked, resumed) =
+            self.stalled.iter().partition(|stalled| self.blocked(stalled.nodes.0, stalled.nodes.1));
+        self.stalled = still_blocked;
         resumed
     }
 }

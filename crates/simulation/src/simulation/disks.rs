@@ -1,11 +1,12 @@
-//! The disks: how long a write takes, and which effects wait for it. The cluster keeps what is written.
+//! Simulates disk latency. While a node's disk is writing, the later effects of its handlers, such as sending a
+//! message, wait in an outbox. The stored data itself is in the `Cluster`.
 
 use super::random::Random;
 use super::types::Stream;
 use crate::scenario::Scenario;
 use consensus_protocols::protocol::{Effect, NodeId, NodeSet};
 
-/// What the disks of all nodes share.
+/// The write latency that all disks share, and the nodes that have lost their disk.
 #[derive(Clone)]
 pub(super) struct Disks {
     min_us: u64,
@@ -16,8 +17,12 @@ pub(super) struct Disks {
 
 impl Disks {
     pub fn new(scenario: &Scenario) -> Self {
-        let (min_us, max_us) = (scenario.disk.min_us, scenario.disk.max_us);
-        Disks { min_us, max_us, random: Stream::Disks.of(scenario.seed), wiped: NodeSet::default() }
+        Disks {
+            min_us: scenario.disk.min_us,
+            max_us: scenario.disk.max_us,
+            random: Stream::Disks.of(scenario.seed),
+            wiped: NodeSet::default(),
+        }
     }
 
     /// Returns whether writes take no time.
@@ -25,7 +30,7 @@ impl Disks {
         self.max_us == 0
     }
 
-    /// Draws the duration of a write, µs.
+    /// Draws the duration of a write, in µs.
     pub fn draw_duration(&mut self) -> u64 {
         self.random.within(self.min_us, self.max_us)
     }
@@ -45,9 +50,9 @@ impl Disks {
 pub(super) struct Disk {
     /// The effects that wait for the disk, each with the event that caused it.
     pub outbox: Vec<(Effect, u32)>,
-    /// The number of the present write in the queue.
+    /// The sequence number of the event queue entry that completes the write in progress.
     write: Option<u64>,
-    /// The number of outbox entries that this write covers.
+    /// The number of outbox entries when that write started. Later requests to persist need another write.
     covered: usize,
 }
 
@@ -56,7 +61,7 @@ impl Disk {
         self.write.is_some()
     }
 
-    /// Returns whether the queue entry `seq` ends the present write.
+    /// Returns whether the queue entry `seq` ends the current write.
     pub fn expects(&self, seq: u64) -> bool {
         self.write == Some(seq)
     }
@@ -68,16 +73,17 @@ impl Disk {
 
     /// Starts a write that covers the whole outbox, and ends with the queue entry `seq`.
     pub fn start_write(&mut self, seq: u64) {
-        (self.write, self.covered) = (Some(seq), self.outbox.len());
+        self.write = Some(seq);
+        self.covered = self.outbox.len();
     }
 
-    /// Ends the present write, and returns the number of outbox entries that it covers.
+    /// Ends the current write, and returns the number of outbox entries that it covers.
     pub fn finish_write(&mut self) -> usize {
         self.write.take().expect("a write under way");
         self.covered
     }
 
-    /// Cancels the present write, and returns the effects that waited for it.
+    /// Cancels the current write, and returns the effects that waited for it.
     pub fn cancel_write(&mut self) -> impl Iterator<Item = Effect> {
         self.write = None;
         self.outbox.drain(..).map(|(effect, _)| effect)

@@ -3,8 +3,9 @@
 //! Virtual time is an integer number of microseconds. The same scenario always gives the same trace: nothing here uses
 //! a wall clock, entropy, floating-point numbers or a hash map.
 //!
-//! A [`World`] is the state of a run at one instant. It consists of parts that do not know it, such as the nodes, the disks,
-//! the [`Network`], the [`Clients`] and the script. A [`Timeline`] keeps checkpoints of a world, and so can go back.
+//! A [`World`] is the state of a run at one instant. It owns the nodes, the disks, the [`Network`], the [`Clients`] and
+//! the script, none of which refer back to it. A [`Timeline`] keeps checkpoints of a world, so that a run can be
+//! rewound.
 
 mod application;
 mod as_verb;
@@ -33,6 +34,7 @@ pub use application::{Application, Delivery, FIRST_ONE_SHOT};
 pub use clients::{ClientOperation, Clients};
 pub use network::{InFlight, Network};
 pub use random::Random;
+pub(crate) use step_notes::SendDetails;
 pub use timeline::{Branch, Timeline};
 pub use trace::{Event, EventKind, MessageRecord, MessageStatus, Milestone, MilestoneKind, Trace};
 pub use types::{EndReason, Lapse, LapseCause, LeadershipInterval, MessageCounts, Options, Period};

@@ -1,4 +1,10 @@
-//! The three network models: whether a message arrives, and when.
+//! The simulated network, which decides whether and when each message arrives. There are three timing models:
+//!
+//! - Synchronous: every message arrives within the bound Δ.
+//! - Partially synchronous: Δ holds only from the global stabilisation time (GST) on.
+//! - Asynchronous: delays have no bound.
+//!
+//! Faults add to these: a partition separates groups of nodes, and a *cut* blocks one direction of one link.
 
 use super::random::Random;
 use super::types::Stream;
@@ -16,17 +22,17 @@ pub struct InFlight {
     pub to: NodeId,
     /// The index of its kind in the protocol's message kinds.
     pub kind: u8,
-    /// Whether this slot is in use.
+    /// Whether the message is still in flight. If not, its storage slot can be reused.
     pub live: bool,
     /// Whether it waits for a manual delivery.
     pub held: bool,
-    /// The time at which it was sent, µs.
+    /// The time at which it was sent, in µs.
     pub sent_at: u64,
-    /// The time of its arrival, µs. Under a manual scheduler: the time from which it can be delivered.
+    /// The time of its arrival, in µs. Under a manual scheduler: the time from which it can be delivered.
     pub arrives_at: u64,
     /// The event in which it was sent.
     pub sent: u32,
-    /// The number of its entry in the queue. Entries with other numbers are stale.
+    /// The sequence number of its arrival in the event queue. Other queue entries for its slot are stale.
     pub seq: u64,
 }
 
@@ -41,72 +47,77 @@ pub enum Transmission {
     Lost,
 }
 
-/// The greatest power of two by which a heavy tail multiplies a delay.
-const TAIL: u32 = 10;
+/// The asynchronous model scales its delays by the minimum delay, or by this many µs if that is more.
+const MIN_TAIL_SCALE_US: u64 = 500;
+
+/// The maximum number of times that the heavy-tailed distribution doubles a delay.
+const MAX_TAIL_DOUBLINGS: u32 = 10;
 
 /// The network between the nodes.
 #[derive(Clone, Debug)]
 pub struct Network {
     pub(super) config: NetworkConfig,
     pub(super) random: Random,
-    /// By sender: the nodes behind a partition.
-    parted: [NodeSet; MAX_NODES],
+    /// By sender: the nodes from which a partition separates it.
+    partitioned_from: [NodeSet; MAX_NODES],
     /// By sender: the nodes to which its link is cut.
     cut: [NodeSet; MAX_NODES],
-    /// By node: the additional delay of its messages, µs.
+    /// By node: the additional delay of its messages, in µs.
     slow: [u64; MAX_NODES],
-    /// By link: the additional delay of its messages, µs.
+    /// By link: the additional delay of its messages, in µs.
     slow_links: Vec<(NodeId, NodeId, u64)>,
     /// By link, if links are first-in, first-out: the latest arrival so far.
     latest: Option<Vec<u64>>,
     /// By link, if links are first-in, first-out: the id of the newest message that has arrived, plus one.
     arrived: Vec<u32>,
-    /// The connections that a partition or a cut has stopped, if links are in order.
-    pub(super) stopped: Vec<Stopped>,
+    /// The connections that a partition or a cut has stalled. Only in-order links have connections.
+    pub(super) stalled: Vec<StalledConnection>,
     /// The delays that a `destabilize` step has set.
     pub(super) lateness: Option<Lateness>,
-    /// The start and the end of each unstable period, µs. The last end is GST, which can lie ahead.
+    /// The start and end of each period in which Δ does not hold, in µs. The last end is GST, which may be in the
+    /// future.
     pub(super) unstable: Vec<(u64, u64)>,
 }
 
-/// A connection that a partition or a cut has stopped.
+/// A TCP-like connection that a partition or a cut is blocking.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Stopped {
+pub(super) struct StalledConnection {
     pub nodes: (NodeId, NodeId),
-    /// The time at which it breaks, µs.
+    /// The time at which it breaks, in µs.
     pub breaks_at: u64,
 }
 
 impl Network {
-    /// The network of a scenario. With `fifo`, links are first-in, first-out even if they lose messages.
+    /// Creates the network of a scenario. If `fifo` is set, links preserve order even if they lose messages.
     pub fn new(config: NetworkConfig, seed: u64, fifo: bool) -> Self {
         let fifo = fifo || config.links == Links::InOrder;
         Network {
             config,
             random: Stream::Network.of(seed),
-            parted: Default::default(),
+            partitioned_from: Default::default(),
             cut: Default::default(),
             slow: [0; MAX_NODES],
             slow_links: Vec::new(),
             latest: fifo.then(|| vec![0; MAX_NODES * MAX_NODES]),
             arrived: if fifo { vec![0; MAX_NODES * MAX_NODES] } else { Vec::new() },
-            stopped: Vec::new(),
+            stalled: Vec::new(),
             lateness: None,
             unstable: if config.gst_us > 0 { vec![(0, config.gst_us)] } else { Vec::new() },
         }
     }
 
-    /// The configuration. Steps move its GST: [`World::stabilized_at`](super::World::stabilized_at) tells it.
+    /// Returns the configuration. Script steps can change its GST; see
+    /// [`World::stabilized_at`](super::World::stabilized_at).
     pub fn config(&self) -> &NetworkConfig {
         &self.config
     }
 
-    /// Whether messages wait for a manual delivery, by a person, a script or an adversary.
+    /// Returns whether messages wait for a manual delivery, by the user, a script or an adversary.
     pub fn manual(&self) -> bool {
         self.config.scheduler != Scheduler::Random
     }
 
-    /// Whether links deliver messages as TCP does.
+    /// Returns whether links deliver messages as TCP does.
     pub fn in_order(&self) -> bool {
         self.config.links == Links::InOrder
     }
@@ -116,24 +127,26 @@ impl Network {
         self.config.scheduler = Scheduler::Manual;
         self.config.links = Links::AnyOrder;
         self.lateness = None;
-        (self.config.loss_ppm, self.config.duplication_ppm) = (0, 0);
+        self.config.loss_ppm = 0;
+        self.config.duplication_ppm = 0;
     }
 
-    /// Whether an adversary delivers messages.
+    /// Returns whether an adversary delivers messages.
     pub fn adversarial(&self) -> bool {
         self.config.scheduler == Scheduler::Adversary
     }
 
-    /// Whether messages from `from` to `to` are lost.
+    /// Returns whether messages from `from` to `to` are lost.
     #[inline]
     pub fn blocked(&self, from: NodeId, to: NodeId) -> bool {
-        let cut = |from: NodeId, to| self.parted[from.index()].contains(to) || self.cut[from.index()].contains(to);
+        let cut =
+            |from: NodeId, to| self.partitioned_from[from.index()].contains(to) || self.cut[from.index()].contains(to);
         from != to && (cut(from, to) || self.in_order() && cut(to, from))
     }
 
-    /// Returns whether a partition separates two nodes. A cut of single links is no partition.
+    /// Returns whether a partition separates two nodes. Cuts of single links are ignored.
     pub fn is_parted(&self, one: NodeId, other: NodeId) -> bool {
-        self.parted[one.index()].contains(other)
+        self.partitioned_from[one.index()].contains(other)
     }
 
     /// Returns whether a `cut` step has cut the link from `from` to `to`.
@@ -147,24 +160,24 @@ impl Network {
     }
 
     /// Partitions the nodes. The nodes that no group names form another group.
-    pub fn partition(&mut self, groups: &[NodeSet], n: usize) {
-        let rest = groups.iter().copied().fold(NodeSet::all(n), NodeSet::difference);
+    pub fn partition(&mut self, groups: &[NodeSet], node_count: usize) {
+        let rest = groups.iter().copied().fold(NodeSet::all(node_count), NodeSet::difference);
         for group in groups.iter().copied().chain([rest]) {
             for node in group.iter() {
-                self.parted[node.index()] = NodeSet::all(n).difference(group);
+                self.partitioned_from[node.index()] = NodeSet::all(node_count).difference(group);
             }
         }
     }
 
-    /// Returns when the connection between two nodes breaks if the present cut lasts, µs.
+    /// Returns when the connection between two nodes breaks if the current cut lasts, in µs.
     pub(super) fn breaks_at(&self, from: NodeId, to: NodeId) -> Option<u64> {
         let nodes = (from.min(to), from.max(to));
-        self.stopped.iter().find(|stopped| stopped.nodes == nodes).map(|stopped| stopped.breaks_at)
+        self.stalled.iter().find(|stalled| stalled.nodes == nodes).map(|stalled| stalled.breaks_at)
     }
 
     /// Ends all partitions and cuts.
     pub fn heal(&mut self) {
-        self.parted = Default::default();
+        self.partitioned_from = Default::default();
         self.cut = Default::default();
     }
 
@@ -177,48 +190,52 @@ impl Network {
         }
     }
 
-    /// Delays all messages from and to `node` by `by` microseconds.
-    pub fn set_slow(&mut self, node: NodeId, by: u64) {
-        self.slow[node.index()] = by;
+    /// Delays all messages from and to `node` by `delay_us` microseconds.
+    pub fn set_slow(&mut self, node: NodeId, delay_us: u64) {
+        self.slow[node.index()] = delay_us;
     }
 
-    /// Delays all messages from `from` to `to` by `by` microseconds.
-    pub fn set_slow_link(&mut self, from: NodeId, to: NodeId, by: u64) {
-        self.slow_links.retain(|link| (link.0, link.1) != (from, to));
-        if by > 0 {
-            self.slow_links.push((from, to, by));
+    /// Delays all messages from `from` to `to` by `delay_us` microseconds.
+    pub fn set_slow_link(&mut self, from: NodeId, to: NodeId, delay_us: u64) {
+        self.slow_links.retain(|&(sender, receiver, _)| (sender, receiver) != (from, to));
+        if delay_us > 0 {
+            self.slow_links.push((from, to, delay_us));
         }
     }
 
-    /// The links that were slowed down: from, to, and the additional delay in microseconds.
+    /// Returns the links that were slowed down: from, to, and the additional delay in microseconds.
     pub fn slow_links(&self) -> &[(NodeId, NodeId, u64)] {
         &self.slow_links
     }
 
-    /// The additional delay of messages from `from` to `to`, µs.
+    /// Returns the additional delay of messages from `from` to `to`, in µs.
     #[inline]
     pub fn slowness(&self, from: NodeId, to: NodeId) -> u64 {
-        let link = self.slow_links.iter().find(|link| (link.0, link.1) == (from, to));
-        self.slow[from.index()] + self.slow[to.index()] + link.map_or(0, |link| link.2)
+        let link = self.slow_links.iter().find(|&&(sender, receiver, _)| (sender, receiver) == (from, to));
+        let link_delay = link.map_or(0, |&(.., delay_us)| delay_us);
+        self.slow[from.index()] + self.slow[to.index()] + link_delay
     }
 
-    /// Whether there is neither a partition nor a cut.
+    /// Returns whether there is neither a partition nor a cut.
     pub fn whole(&self) -> bool {
-        self.parted.iter().chain(&self.cut).all(|set| set.is_empty())
+        self.partitioned_from.iter().chain(&self.cut).all(|set| set.is_empty())
     }
 
-    /// Decides whether and when a message arrives that is sent now.
+    /// Decides whether and when a message sent at `now` arrives.
     pub fn transmit(&mut self, now: u64, from: NodeId, to: NodeId) -> Transmission {
         if from == to {
             return Transmission::Arrives(now);
         }
         if self.blocked(from, to) {
-            let waits = self.breaks_at(from, to).filter(|breaks_at| now < *breaks_at);
-            return waits.map_or(Transmission::Lost, Transmission::Arrives);
+            // A stalled connection keeps the message until it resumes or times out.
+            return match self.breaks_at(from, to) {
+                Some(breaks_at) if now < breaks_at => Transmission::Arrives(breaks_at),
+                _ => Transmission::Lost,
+            };
         }
         if self.in_order() {
-            let first = self.first_packet(now, from, to);
-            return first.map_or(Transmission::Lost, |at| Transmission::Arrives(self.in_turn(from, to, at)));
+            let first = self.draw_tcp_arrival(now, from, to);
+            return first.map_or(Transmission::Lost, |at| Transmission::Arrives(self.enforce_fifo(from, to, at)));
         }
         let lossy = self.lossy(now);
         if lossy && self.random.chance(self.config.loss_ppm) {
@@ -231,7 +248,7 @@ impl Network {
         Transmission::Arrives(arrival)
     }
 
-    /// Whether the model allows the loss of a message that is sent now.
+    /// Returns whether the model allows the loss of a message that is sent now.
     pub(super) fn lossy(&self, now: u64) -> bool {
         match self.config.model {
             Model::Synchronous => false,
@@ -244,7 +261,7 @@ impl Network {
     #[inline]
     pub fn arrival(&mut self, now: u64, from: NodeId, to: NodeId) -> u64 {
         let arrival = self.draw_late(now).unwrap_or_else(|| self.draw_arrival(now)) + self.slowness(from, to);
-        self.in_turn(from, to, arrival)
+        self.enforce_fifo(from, to, arrival)
     }
 
     /// Draws the time of arrival on a link that nothing has slowed down.
@@ -257,31 +274,31 @@ impl Network {
             Model::PartiallySynchronous => {
                 // Before GST delays have no bound, but a message in flight at GST arrives by GST + Δ (Dwork, Lynch and
                 // Stockmeyer 1988, §2.1).
-                let unbounded = now + min_us + self.tail(delta_us.max(1));
+                let unbounded = now + min_us + self.draw_heavy_tail(delta_us.max(1));
                 let latest = gst_us + self.random.within(min_us, delta_us);
                 unbounded.min(latest)
             }
-            Model::Asynchronous => now + min_us + self.tail(self.usual_tail()),
+            Model::Asynchronous => now + min_us + self.draw_heavy_tail(self.usual_tail()),
         }
     }
 
-    /// The usual greatest delay beyond the least one in the asynchronous model, µs.
+    /// Returns by how much a typical delay can exceed the minimum in the asynchronous model, in µs.
     pub(super) fn usual_tail(&self) -> u64 {
-        2 * self.config.min_us.max(500)
+        2 * self.config.min_us.max(MIN_TAIL_SCALE_US)
     }
 
-    /// Returns when a message arrives that could arrive at `arrival`. On a first-in, first-out link, it waits for the
-    /// messages before it.
+    /// Returns `arrival`, postponed on a FIFO link until all earlier messages have arrived, and records it as the
+    /// link's latest arrival.
     #[inline]
-    pub(super) fn in_turn(&mut self, from: NodeId, to: NodeId, arrival: u64) -> u64 {
+    pub(super) fn enforce_fifo(&mut self, from: NodeId, to: NodeId, arrival: u64) -> u64 {
         let Some(latest) = &mut self.latest else { return arrival };
         let latest = &mut latest[from.index() * MAX_NODES + to.index()];
         *latest = arrival.max(*latest);
         *latest
     }
 
-    /// Forgets the arrivals that were planned for a link.
-    pub(super) fn forget_arrivals(&mut self, from: NodeId, to: NodeId) {
+    /// Resets a link's latest arrival, so that new messages no longer wait for earlier ones.
+    pub(super) fn reset_fifo(&mut self, from: NodeId, to: NodeId) {
         if let Some(latest) = &mut self.latest {
             latest[from.index() * MAX_NODES + to.index()] = 0;
         }
@@ -289,14 +306,14 @@ impl Network {
 
     /// Records the arrival of message `id`. Returns whether a newer message of this link has arrived before it.
     pub fn overtakes(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
-        let Some(youngest) = self.arrived.get_mut(from.index() * MAX_NODES + to.index()) else { return false };
-        let late = *youngest > id;
-        *youngest = (*youngest).max(id + 1);
-        late
+        let Some(newest) = self.arrived.get_mut(from.index() * MAX_NODES + to.index()) else { return false };
+        let was_overtaken = *newest > id;
+        *newest = (*newest).max(id + 1);
+        was_overtaken
     }
 
-    fn tail(&mut self, base: u64) -> u64 {
-        let span = base * self.random.doubling(TAIL);
+    fn draw_heavy_tail(&mut self, base: u64) -> u64 {
+        let span = base * self.random.doubling(MAX_TAIL_DOUBLINGS);
         self.random.below(span)
     }
 
@@ -305,8 +322,8 @@ impl Network {
         self.lateness
     }
 
-    /// Returns the longest delay of a message that is on time, µs: Δ. The asynchronous model has no bound, and there it is
-    /// twice the usual delay.
+    /// Returns the longest delay of a message that is on time, in µs: Δ. The asynchronous model has no bound, and there
+    /// it is twice the usual delay.
     pub fn late_after(&self) -> u64 {
         match self.config.model {
             Model::Asynchronous => 2 * self.usual_delay(),
@@ -314,7 +331,7 @@ impl Network {
         }
     }
 
-    /// Returns Δ, or in the asynchronous model the delay within which most messages arrive, µs.
+    /// Returns Δ, or in the asynchronous model the delay within which most messages arrive, in µs.
     pub(super) fn usual_delay(&self) -> u64 {
         match self.config.model {
             Model::Asynchronous => self.config.min_us + self.usual_tail(),
@@ -336,7 +353,7 @@ mod tests {
 
     /// Zab requires first-in, first-out links (Junqueira, Reed and Serafini 2011, §2.2).
     #[test]
-    fn links_that_keep_order_let_nothing_overtake() {
+    fn fifo_links_never_reorder_messages() {
         let config = NetworkConfig::asynchronous(1_000, Scheduler::Random);
         let (a, b) = (NodeId(0), NodeId(24));
         let overtaken = |fifo: bool| {

@@ -1,4 +1,5 @@
-//! What the simulation knows of each node: whether it runs, its clock, timers and disk, and when it has led.
+//! The simulator's state for each node: whether it is running, its clock, timers and disk, and the epochs (terms,
+//! ballots or views) in which it was leader. The protocol's own state is in the `Cluster`.
 
 use super::clock::Clock;
 use super::disks::Disk;
@@ -9,45 +10,46 @@ use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use std::ops::{Index, IndexMut};
 
-/// Under partial synchrony, each clock starts at a random time below this one, µs.
-const CLOCK_OFFSETS_US: u64 = 1_000_000;
+/// Under partial synchrony, each clock starts with a random offset below this limit, in µs.
+const MAX_CLOCK_OFFSET_US: u64 = 1_000_000;
 
-const TIMERS: usize = 8;
+const MAX_TIMERS: usize = 8;
 
-/// An armed timer of a node.
+/// The state of one of a node's timers. All times are in µs.
 #[derive(Clone, Copy, Debug, Default)]
-pub(super) struct Armed {
-    pub on: bool,
+pub(super) struct TimerState {
+    pub is_armed: bool,
     /// The local time at which it fires. In the asynchronous model: true time.
     pub local: u64,
     /// The true time at which it fires.
     pub at: u64,
     /// The time at which it was armed.
     pub since: u64,
-    /// The number of its newest entry in the queue.
+    /// The sequence number reserved in the event queue when the timer was last armed.
     pub seq: u64,
-    /// The number and time of the entry that is in the queue; the number is 0 if there is none. If the timer is armed
-    /// again for a later time, this entry stays and is moved when it is due.
-    pub queued: u64,
+    /// The sequence number of the timer's entry in the event queue, or 0 if it has none. Re-arming the timer for a
+    /// later time leaves that entry in place; it is rescheduled when it becomes due.
+    pub queued_seq: u64,
+    /// The time at which that entry is due.
     pub queued_at: u64,
     /// The event that armed it.
     pub cause: u32,
 }
 
-/// The world's part of a node.
+/// The simulator's state for one node.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Node {
     pub up: bool,
     pub paused: bool,
     pub clock: Clock,
-    pub timers: [Armed; TIMERS],
+    pub timers: [TimerState; MAX_TIMERS],
     pub disk: Disk,
-    /// Entries that were due while the node was paused.
+    /// The event queue entries that became due while the node was paused.
     pub inbox: Vec<Entry>,
-    /// The index of its leadership, while it leads.
-    leads: Option<usize>,
-    /// The leadership that its last crash has ended.
-    led_at_crash: Option<usize>,
+    /// The index of its current interval in `Nodes::leaderships`, while it is leader.
+    leadership: Option<usize>,
+    /// The value of `leadership` when the node last crashed.
+    leadership_at_crash: Option<usize>,
 }
 
 impl Node {
@@ -56,10 +58,11 @@ impl Node {
         self.up && !self.paused
     }
 
-    /// Stops the node and its timers. It keeps its clock, and the role that it had.
+    /// Stops the node and its timers, and remembers whether it was leader. Its clock keeps running.
     pub fn crash(&mut self) {
-        (self.up, self.paused) = (false, false);
-        self.led_at_crash = self.leads;
+        self.up = false;
+        self.paused = false;
+        self.leadership_at_crash = self.leadership;
         self.timers = Default::default();
     }
 }
@@ -76,10 +79,11 @@ impl Nodes {
     pub fn new(scenario: &Scenario) -> Self {
         let mut nodes = vec![Node::default(); usize::from(scenario.nodes)];
         if scenario.network.model == Model::PartiallySynchronous {
-            let (mut random, drift) = (Stream::Clocks.of(scenario.seed), u64::from(scenario.network.drift_ppm));
+            let mut random = Stream::Clocks.of(scenario.seed);
+            let drift = u64::from(scenario.network.drift_ppm);
             for node in &mut nodes {
                 let ppm = random.within(0, 2 * drift) as i64 - drift as i64;
-                node.clock = Clock::new(random.below(CLOCK_OFFSETS_US), ppm as i32);
+                node.clock = Clock::new(random.below(MAX_CLOCK_OFFSET_US), ppm as i32);
             }
         }
         Nodes { nodes, leaderships: PersistentVec::default() }
@@ -108,33 +112,33 @@ impl Nodes {
         self.iter().any(|node| node.disk.is_writing() && !node.paused)
     }
 
-    /// Returns all intervals in which a node believed that it leads.
+    /// Returns all intervals in which a node considered itself the leader.
     pub fn leaderships(&self) -> &PersistentVec<LeadershipInterval> {
         &self.leaderships
     }
 
-    /// Returns the present leadership of `node`.
+    /// Returns the current leadership of `node`.
     pub fn leadership(&self, node: NodeId) -> Option<&LeadershipInterval> {
-        self[node].leads.and_then(|index| self.leaderships.get(index))
+        self[node].leadership.and_then(|index| self.leaderships.get(index))
     }
 
     /// Returns the epoch that `node` leads. For a crashed node, returns the epoch that it led when it crashed.
     pub fn led_epoch(&self, node: NodeId) -> Option<u64> {
         let node = &self[node];
-        let leadership = if node.up { node.leads } else { node.led_at_crash };
+        let leadership = if node.up { node.leadership } else { node.leadership_at_crash };
         leadership.map(|index| self.leaderships[index].epoch)
     }
 
     /// Records that `node` leads `epoch` from `now` on.
     pub fn begin_leadership(&mut self, node: NodeId, epoch: u64, now: u64) {
         self.end_leadership(node, now);
-        self[node].leads = Some(self.leaderships.len());
+        self[node].leadership = Some(self.leaderships.len());
         self.leaderships.push(LeadershipInterval { node, epoch, from: now, to: None });
     }
 
     /// Ends the leadership of `node`, if it leads.
     pub fn end_leadership(&mut self, node: NodeId, now: u64) {
-        if let Some(index) = self[node].leads.take() {
+        if let Some(index) = self[node].leadership.take() {
             self.leaderships[index].to = Some(now);
         }
     }

@@ -1,53 +1,57 @@
-//! When a run last made progress, and when it was last disturbed. Liveness and quiescence are judged by both.
+//! Tracks when a run last made progress and when a fault last disturbed it. These times decide whether the protocol has
+//! missed its liveness deadline, and whether an inactive run can end.
 
-/// How far a run has come. All times are in µs.
+/// The latest deliveries, elections and epochs (terms, ballots or views) of a run. All times are in µs.
 #[derive(Clone, Default)]
 pub(super) struct ProgressTracker {
     /// The time of the last delivery or election.
-    pub last_at: u64,
-    /// The time of the last new command: the first delivery of a command in a log, and any delivery elsewhere.
+    pub last_progress_at: u64,
+    /// The time at which a new command was last delivered. For a replicated log, only a command's first delivery
+    /// counts; for other protocols, every delivery does.
     pub advanced_at: u64,
-    /// The highest position that any node has delivered.
+    /// The highest log index that any node has delivered.
     pub frontier: u64,
-    /// The highest epoch, and the time at which it began.
+    /// The highest epoch that any node has entered.
     pub highest_epoch: u64,
+    /// The time at which `highest_epoch` began.
     pub epoch_at: u64,
-    /// How many epochs have become the highest since the last delivery.
+    /// How many times `highest_epoch` has increased since the last delivery.
     pub epochs_without_delivery: u64,
 }
 
 impl ProgressTracker {
-    /// Records a delivery at `position`. `advances` says whether it counts as a new command.
-    pub fn note_delivery(&mut self, now: u64, position: u64, advances: bool) {
-        if advances {
+    /// Records a delivery at the log index `position`.
+    pub fn note_delivery(&mut self, now: u64, position: u64, is_new_command: bool) {
+        if is_new_command {
             self.advanced_at = now;
         }
         self.frontier = self.frontier.max(position);
-        self.last_at = now;
+        self.last_progress_at = now;
         self.epochs_without_delivery = 0;
     }
 
     pub fn note_election(&mut self, now: u64) {
-        self.last_at = now;
+        self.last_progress_at = now;
     }
 
     /// Records that a node has entered `epoch`.
     pub fn note_epoch(&mut self, now: u64, epoch: u64) {
         if epoch > self.highest_epoch {
-            (self.highest_epoch, self.epoch_at) = (epoch, now);
+            self.highest_epoch = epoch;
+            self.epoch_at = now;
             self.epochs_without_delivery += 1;
         }
     }
 }
 
-/// What has disturbed a run. All times are in µs.
+/// The times of the latest faults and other external inputs, in µs.
 #[derive(Clone, Default)]
 pub(super) struct Disturbances {
-    /// The time of the last disturbance. Progress is owed from then on.
+    /// The time of the last disturbance. The deadline for progress is measured from here.
     pub stable_since: u64,
     /// The time of the last fault, intervention or client operation.
     pub last_input_at: u64,
-    /// The last three times at which a fault has happened or ended, the oldest first; 0 where there were fewer.
+    /// The last three distinct times at which a fault began or ended, oldest first, padded with leading zeros.
     pub last_faults: [u64; 3],
     /// The time until which timers are late because clocks were set back.
     set_back_until: u64,
@@ -58,10 +62,9 @@ impl Disturbances {
     pub fn note_fault(&mut self, now: u64) {
         self.stable_since = now;
         self.last_input_at = now;
-        if let [_, second, last] = self.last_faults
-            && last < now
-        {
-            self.last_faults = [second, last, now];
+        let [_, previous, latest] = self.last_faults;
+        if latest < now {
+            self.last_faults = [previous, latest, now];
         }
     }
 
@@ -73,18 +76,18 @@ impl Disturbances {
         self.set_back_until = self.set_back_until.max(now) + by_us;
     }
 
-    /// Records that the run passes GST.
+    /// Records that the run has reached the global stabilisation time (GST).
     pub fn note_gst(&mut self, gst_us: u64) {
         self.stable_since = self.stable_since.max(gst_us);
     }
 
-    /// Makes the time that is allowed for progress start again at `now`, although no fault has happened.
+    /// Restarts the deadline for progress at `now`, without recording a fault.
     pub fn restart_deadline(&mut self, now: u64) {
         self.stable_since = now;
     }
 
-    /// Returns the time from which no disturbance delays the nodes.
-    pub fn over_at(&self) -> u64 {
+    /// Returns the time at which the last disturbance stops delaying the nodes.
+    pub fn settled_at(&self) -> u64 {
         self.stable_since.max(self.set_back_until)
     }
 }

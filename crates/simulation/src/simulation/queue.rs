@@ -1,4 +1,4 @@
-//! The event queue, ordered by time and, within one instant, by the order of scheduling.
+//! The simulator's event queue. Entries are ordered by time, and ties by the order in which they were scheduled.
 
 use std::cmp::Reverse;
 use std::collections::{BinaryHeap, VecDeque};
@@ -19,9 +19,9 @@ pub enum Due {
 /// An entry of the queue. `seq` makes the order total and identifies stale entries.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Entry {
-    /// The time, µs.
+    /// The time, in µs.
     pub at: u64,
-    /// The number of the entry.
+    /// The sequence number, which increases with every scheduled entry.
     pub seq: u64,
     /// What happens.
     pub due: Due,
@@ -35,27 +35,28 @@ impl Entry {
 }
 
 /// The width of a bucket in bits: 2¹⁰ µs are about a millisecond.
-const WIDTH_BITS: u32 = 10;
+const BUCKET_WIDTH_BITS: u32 = 10;
 /// The number of buckets: they cover about a quarter of a second. Only timeouts are further away.
 const BUCKETS: u64 = 256;
 
-/// The queue. The entries of the present millisecond are sorted, the entries of the next quarter of a second are in a
-/// bucket for each millisecond, and all others are in a heap. Most entries are messages that arrive within tens of
-/// milliseconds, so only few entries have to be sorted at a time.
+/// A calendar queue with three tiers: a sorted list for the current millisecond, one unsorted bucket for each
+/// millisecond of the next quarter second, and a heap for the rest. Most entries are messages that arrive within tens
+/// of milliseconds, so only a few have to be sorted at a time.
 ///
-/// Stale entries are not removed. The reader of an entry compares its `seq`.
+/// Cancelled entries stay in the queue. The caller detects them by comparing `seq` with the one that it expects.
 #[derive(Clone, Debug)]
 pub struct Queue {
-    /// All entries up to the present bucket, sorted.
+    /// All entries up to the current bucket, sorted.
     near: VecDeque<Entry>,
-    /// The number of the present bucket.
-    present: u64,
+    /// The number of the current bucket.
+    current_bucket: u64,
     /// The next buckets; bucket b has the index b mod [`BUCKETS`].
     soon: Vec<Vec<Entry>>,
     /// The number of entries in `soon`.
-    waiting: usize,
+    soon_len: usize,
     /// The entries that were further away when they were added.
     far: BinaryHeap<Reverse<Entry>>,
+    /// The last sequence number that was issued.
     seq: u64,
 }
 
@@ -63,9 +64,9 @@ impl Default for Queue {
     fn default() -> Self {
         Queue {
             near: VecDeque::new(),
-            present: 0,
+            current_bucket: 0,
             soon: vec![Vec::new(); BUCKETS as usize],
-            waiting: 0,
+            soon_len: 0,
             far: BinaryHeap::new(),
             seq: 0,
         }
@@ -73,28 +74,28 @@ impl Default for Queue {
 }
 
 impl Queue {
-    /// Returns a number for an entry that is pushed now or later.
-    pub fn number(&mut self) -> u64 {
+    /// Reserves a sequence number for an entry that is pushed now or later.
+    pub fn reserve_seq(&mut self) -> u64 {
         self.seq += 1;
         self.seq
     }
 
-    /// Adds an entry with a number from [`Queue::number`].
+    /// Adds an entry with a sequence number from [`Queue::reserve_seq`].
     #[inline]
     pub fn push(&mut self, at: u64, seq: u64, due: Due) {
         let entry = Entry { at, seq, due };
-        let bucket = at >> WIDTH_BITS;
-        if bucket <= self.present {
+        let bucket = at >> BUCKET_WIDTH_BITS;
+        if bucket <= self.current_bucket {
             self.insert(entry);
-        } else if bucket - self.present < BUCKETS {
+        } else if bucket - self.current_bucket < BUCKETS {
             self.soon[(bucket % BUCKETS) as usize].push(entry);
-            self.waiting += 1;
+            self.soon_len += 1;
         } else {
             self.far.push(Reverse(entry));
         }
     }
 
-    /// Inserts an entry of the present millisecond. Nearly always it is the last one.
+    /// Inserts an entry into the sorted list. It nearly always belongs at the end.
     fn insert(&mut self, entry: Entry) {
         if self.near.back().is_none_or(|last| last.is_before(&entry)) {
             self.near.push_back(entry);
@@ -104,15 +105,15 @@ impl Queue {
         }
     }
 
-    /// Adds an entry and returns its number.
+    /// Adds an entry and returns its sequence number.
     #[inline]
     pub fn add(&mut self, at: u64, due: Due) -> u64 {
-        let seq = self.number();
+        let seq = self.reserve_seq();
         self.push(at, seq, due);
         seq
     }
 
-    /// The next entry.
+    /// Returns the next entry.
     #[inline]
     pub fn peek(&mut self) -> Option<Entry> {
         if self.near.is_empty() {
@@ -129,24 +130,31 @@ impl Queue {
         Some(entry)
     }
 
-    /// Advances to the next bucket with an entry.
+    /// Returns the number of the first non-empty bucket in `soon`.
+    fn next_filled_bucket(&self) -> Option<u64> {
+        if self.soon_len == 0 {
+            return None;
+        }
+        let ahead =
+            (1..BUCKETS).find(|ahead| !self.soon[((self.current_bucket + ahead) % BUCKETS) as usize].is_empty());
+        Some(self.current_bucket + ahead.expect("a bucket that is not empty"))
+    }
+
+    /// Advances to the next bucket that has entries, and moves them into `near`.
     fn advance(&mut self) {
-        let far = self.far.peek().map(|Reverse(entry)| entry.at >> WIDTH_BITS);
-        let soon = (self.waiting > 0).then(|| {
-            let ahead = (1..BUCKETS).find(|ahead| !self.soon[((self.present + ahead) % BUCKETS) as usize].is_empty());
-            self.present + ahead.expect("a bucket that is not empty")
-        });
+        let far = self.far.peek().map(|Reverse(entry)| entry.at >> BUCKET_WIDTH_BITS);
+        let soon = self.next_filled_bucket();
         let Some(next) = soon.into_iter().chain(far).min() else { return };
-        self.present = next;
+        self.current_bucket = next;
         if soon == Some(next) {
             let bucket = &mut self.soon[(next % BUCKETS) as usize];
-            self.waiting -= bucket.len();
+            self.soon_len -= bucket.len();
             bucket.sort_unstable_by_key(|entry| (entry.at, entry.seq));
             bucket.iter().for_each(|entry| self.near.push_back(*entry));
             bucket.clear();
         }
         while let Some(&Reverse(entry)) = self.far.peek()
-            && entry.at >> WIDTH_BITS <= next
+            && entry.at >> BUCKET_WIDTH_BITS <= next
         {
             self.far.pop();
             self.insert(entry);
@@ -160,7 +168,7 @@ mod tests {
     use crate::simulation::Random;
 
     #[test]
-    fn entries_come_in_the_order_of_time_and_of_asking() {
+    fn entries_are_ordered_by_time_and_then_by_insertion() {
         let mut random = Random::stream(1, 1);
         let (mut queue, mut model) = (Queue::default(), std::collections::BTreeSet::new());
         let mut now = 0;

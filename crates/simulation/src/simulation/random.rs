@@ -1,4 +1,4 @@
-//! The random number generator. Its results must never change: old links depend on them.
+//! The seeded random number generator. Its output must never change, because shared URLs replay a run from its seed.
 
 use consensus_protocols::protocol::Chooser;
 
@@ -7,14 +7,15 @@ use consensus_protocols::protocol::Chooser;
 pub struct Random(u64);
 
 impl Random {
-    /// An independent stream of `seed` for one purpose. A fault that draws from one stream does not change another.
+    /// Creates an independent generator for one `purpose`, so that extra draws for one purpose do not affect the
+    /// others.
     pub fn stream(seed: u64, purpose: u64) -> Self {
         let mut random = Random(seed ^ purpose.wrapping_mul(0xd1b5_4a32_d192_ed03));
         random.word();
         random
     }
 
-    /// The next 64 bits.
+    /// Returns the next 64 bits.
     #[inline]
     pub fn word(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9e37_79b9_7f4a_7c15);
@@ -24,8 +25,8 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A number in `0..bound` (`bound` ≥ 1), by a widening multiplication. The bias is below 2⁻³² for the bounds in
-    /// use.
+    /// Returns a number in `0..bound` (`bound` ≥ 1), by a widening multiplication. The bias is below 2⁻³² for the
+    /// bounds in use.
     #[inline]
     pub fn below(&mut self, bound: u64) -> u64 {
         debug_assert!(bound > 0);
@@ -37,7 +38,7 @@ impl Random {
         ((u128::from(word) * u128::from(bound)) >> 64) as u64
     }
 
-    /// A number in `low..=high`.
+    /// Returns a number in `low..=high`.
     #[inline]
     pub fn within(&mut self, low: u64, high: u64) -> u64 {
         debug_assert!(low <= high);
@@ -50,14 +51,15 @@ impl Random {
         items[self.below(items.len() as u64) as usize]
     }
 
-    /// True with a probability of `ppm` in a million.
+    /// Returns true with a probability of `ppm` parts per million.
     pub fn chance(&mut self, ppm: u32) -> bool {
         ppm > 0 && self.below(1_000_000) < u64::from(ppm)
     }
 
-    /// A heavy tail without floats: `2^k` with probability `2^-(k+1)`, `k` at most `most`.
-    pub fn doubling(&mut self, most: u32) -> u64 {
-        1 << self.word().trailing_zeros().min(most)
+    /// Draws from a heavy-tailed distribution without floats: `2^k` with probability `2^-(k+1)`, where `k` is capped at
+    /// `max_exponent`.
+    pub fn doubling(&mut self, max_exponent: u32) -> u64 {
+        1 << self.word().trailing_zeros().min(max_exponent)
     }
 }
 

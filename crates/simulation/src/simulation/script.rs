@@ -1,23 +1,26 @@
-//! The state of the script: the next step, its rules for messages, and the interventions of a person.
+//! Tracks the execution of a scenario's *script* (its list of steps, such as faults and proposals) and of the
+//! *interventions* (the actions that the user takes during a run).
 
 use super::network::InFlight;
 use super::step_failure::{StepError, StepFailure};
-use super::traffic::fits;
+use super::traffic::matches_pattern;
 use super::types::EndReason;
 use crate::scenario::{Intervention, Pattern, Scenario};
 use consensus_protocols::protocol::*;
 use std::collections::VecDeque;
 use std::sync::Arc;
 
-/// A fault of one message.
+/// A fault that is injected into a single message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum MessageFault {
     Drop,
     Duplicate,
+    /// Delays the message by this many µs.
     Delay(u64),
 }
 
 impl MessageFault {
+    /// Returns the name of the script step that injects this fault.
     pub(super) fn verb(self) -> &'static str {
         match self {
             MessageFault::Drop => "drop",
@@ -32,26 +35,27 @@ impl MessageFault {
 pub(super) struct Rule {
     pub(super) pattern: Pattern,
     pub(super) fault: MessageFault,
-    pub(super) left: u32,
+    /// How many more messages the rule applies to.
+    pub(super) remaining: u32,
 }
 
-/// The rest of an action that takes several events. All of them happen at the same instant.
+/// A deferred part of an action that takes several events, all at the same virtual time.
 #[derive(Clone, Copy, Debug)]
 pub(super) enum FollowUp {
     /// Apply a fault to this message.
     Fault { id: u32, slot: u32, fault: MessageFault },
-    /// Lose a message from the inbox of a crashed node.
+    /// Lose a message because its receiver crashed or its connection broke.
     Lose { id: u32, slot: u32 },
     /// Start the node again. Its disk was lost in the event `cause`.
     Boot { node: NodeId, cause: u32 },
 }
 
-/// The requests that clients have sent again under the manual scheduler since the last step or answer.
+/// Counts the client retries under the manual scheduler since the last script step or reply.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Retries {
     pub first_event: u32,
     pub count: u32,
-    /// Whether the client of a `propose` step is among them.
+    /// Whether any of the retries came from the client of a `propose` step.
     pub of_proposal: bool,
 }
 
@@ -60,18 +64,18 @@ pub(crate) struct Retries {
 pub(super) struct Script {
     /// The index of the next step.
     pub next: usize,
-    /// Queue entries below this number are ignored, except for messages and disk writes: the run was switched to the
-    /// manual scheduler.
+    /// Timers and client wake-ups with a lower sequence number are ignored, because they were queued before the run
+    /// switched to the manual scheduler.
     pub ignored_below: u64,
     /// The number of nodes that have started.
     pub started: usize,
-    /// Steps that wait for messages.
+    /// The faults to inject into messages that have not been sent yet.
     pub rules: Vec<Rule>,
-    /// The messages that the present `deliver` step has not delivered yet, by id and slot.
+    /// The messages that the current `deliver` step has not delivered yet, by id and slot.
     pub(super) delivering: VecDeque<(u32, u32)>,
-    /// Whether a `settle` step is in progress.
+    /// Whether a `settle` step, which delivers messages until none is left, is in progress.
     pub(super) settling: bool,
-    /// The rest of actions that take several events, since each step executes one event.
+    /// The deferred parts of actions. They are queued because `World::step` executes only one event.
     pub follow_ups: VecDeque<FollowUp>,
     /// The step that has ended the run.
     pub failure: Option<StepFailure>,
@@ -79,7 +83,7 @@ pub(super) struct Script {
 }
 
 impl Script {
-    /// The number of unfinished parts of steps.
+    /// Returns the number of pending deliveries, plus one if a `settle` step is in progress.
     pub fn under_way(&self) -> usize {
         self.delivering.len() + usize::from(self.settling)
     }
@@ -89,48 +93,48 @@ impl Script {
         self.follow_ups.len() + self.under_way()
     }
 
-    /// Applies the first rule that fits to a message that was just sent.
+    /// Applies the first matching rule to a message that was just sent.
     pub fn apply_rules(&mut self, slot: u32, flight: &InFlight) {
-        let fitting = |rule: &Rule| flight.from != flight.to && fits(rule.pattern, flight);
-        let Some(index) = self.rules.iter().position(fitting) else { return };
+        let applies = |rule: &Rule| flight.from != flight.to && matches_pattern(rule.pattern, flight);
+        let Some(index) = self.rules.iter().position(applies) else { return };
         let rule = &mut self.rules[index];
         if rule.pattern.skip > 0 {
             rule.pattern.skip -= 1;
             return;
         }
-        rule.left -= 1;
+        rule.remaining -= 1;
         self.follow_ups.push_back(FollowUp::Fault { id: flight.id, slot, fault: rule.fault });
-        if rule.left == 0 {
+        if rule.remaining == 0 {
             self.rules.remove(index);
         }
     }
 
-    /// Records that a step has failed, and returns the end of the run.
+    /// Records that a step has failed, and returns the reason with which the run ends.
     pub fn fail(&mut self, step: usize, reason: StepError) -> EndReason {
-        let sentence = format!("script[{step}]: {reason}");
+        let message = format!("script[{step}]: {reason}");
         let ended = match reason {
-            StepError::Impossible(_) => EndReason::Refused(sentence),
-            StepError::Unmet { .. } | StepError::NotReached { .. } => EndReason::Unmet(sentence),
+            StepError::Impossible(_) => EndReason::Refused(message),
+            StepError::Unmet { .. } | StepError::NotReached { .. } => EndReason::Unmet(message),
         };
         self.failure = Some(StepFailure { step, reason });
         ended
     }
 
     /// Skips the rest of the script.
-    pub fn skip_rest(&mut self, steps: usize) {
-        self.next = steps;
+    pub fn skip_rest(&mut self, step_count: usize) {
+        self.next = step_count;
         self.rules.clear();
         self.delivering.clear();
         self.settling = false;
     }
 
-    /// Whether the script is finished.
+    /// Returns whether the script is finished.
     pub fn done(&self, scenario: &Scenario) -> bool {
         self.next >= scenario.script.len() && self.under_way() == 0
     }
 }
 
-/// The actions of a person, of which the first ones are executed.
+/// The user's actions in order, and how many of them have been executed.
 #[derive(Clone)]
 pub(super) struct Interventions {
     all: Arc<Vec<Intervention>>,
@@ -138,12 +142,12 @@ pub(super) struct Interventions {
 }
 
 impl Interventions {
-    /// Creates interventions that are all still to come.
+    /// Creates a list in which no intervention has been executed yet.
     pub fn pending(all: Arc<Vec<Intervention>>) -> Self {
         Interventions { all, executed: 0 }
     }
 
-    /// Creates interventions that are all executed.
+    /// Creates a list in which every intervention has been executed.
     pub fn completed(all: Arc<Vec<Intervention>>) -> Self {
         Interventions { executed: all.len(), all }
     }

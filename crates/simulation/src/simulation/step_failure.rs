@@ -1,4 +1,4 @@
-//! A step of the script that has ended a run.
+//! The error that ends a run when a step of the scenario's script is impossible or its expectation is not met.
 
 use std::fmt;
 

@@ -1,4 +1,7 @@
-//! Time travel: a run with checkpoints, a cursor, and a branch for each change in the past.
+//! Moves backwards and forwards through a run by restoring a checkpoint and replaying from it.
+//!
+//! The *cursor* is the event being viewed, and the *head* is the latest state computed. An *intervention* is a user's
+//! action, such as crashing a node. Intervening in the past starts a new branch.
 
 use super::types::Options;
 use super::world::{Adversary, Judge, World};
@@ -6,20 +9,23 @@ use crate::scenario::{Action, Intervention, Scenario};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The greatest number of checkpoints of a branch, and of messages in flight in all of them. Beyond that, every other
-/// checkpoint is removed and new ones are made half as often.
-const CHECKPOINTS: usize = 96;
-const MESSAGES: usize = 2_000_000;
-/// The number of events between two checkpoints at first.
-const INTERVAL: u32 = 512;
+/// The maximum number of checkpoints in a branch. Beyond it, every other checkpoint is removed and the interval between
+/// checkpoints doubles.
+const MAX_CHECKPOINTS: usize = 96;
+/// The maximum number of message slots in all checkpoints of a branch. Exceeding it has the same effect.
+const MAX_STORED_MESSAGES: usize = 2_000_000;
+/// The initial number of events between two checkpoints.
+const INITIAL_INTERVAL: u32 = 512;
 
-/// One sequence of events.
+/// One version of a run, determined by its interventions.
 pub struct Branch {
     /// The branch from which it forked, and the event at which it did.
     pub parent: Option<(usize, u32)>,
     interventions: Arc<Vec<Intervention>>,
-    /// Checkpoints, the first one before its first event. Their interventions can be those of another branch.
+    /// Saved states, oldest first. They can be shared with other branches, so a replay must replace their
+    /// interventions.
     checkpoints: Vec<Rc<World>>,
+    /// The current number of events between two checkpoints.
     interval: u32,
     /// The newest world that was computed.
     head: World,
@@ -27,40 +33,46 @@ pub struct Branch {
 
 impl Branch {
     fn new(world: World, parent: Option<(usize, u32)>, interventions: Arc<Vec<Intervention>>) -> Self {
-        Branch { parent, interventions, checkpoints: vec![Rc::new(world.clone())], interval: INTERVAL, head: world }
+        Branch {
+            parent,
+            interventions,
+            checkpoints: vec![Rc::new(world.clone())],
+            interval: INITIAL_INTERVAL,
+            head: world,
+        }
     }
 
-    /// The number of events that were computed.
+    /// Returns the number of events that were computed.
     pub fn events(&self) -> u32 {
         self.head.events()
     }
 
-    /// The newest world that was computed.
+    /// Returns the newest world that was computed.
     pub fn head(&self) -> &World {
         &self.head
     }
 
-    /// All interventions, from the start of the run.
+    /// Returns all interventions, from the start of the run.
     pub fn interventions(&self) -> &[Intervention] {
         &self.interventions
     }
 
     /// Computes the next event. Returns false if the run has ended.
     #[inline]
-    fn grow(&mut self) -> bool {
-        let last = self.checkpoints.last().map_or(0, |world| world.events());
-        if self.head.events() >= last + self.interval {
+    fn step_head(&mut self) -> bool {
+        let last_checkpoint = self.checkpoints.last().map_or(0, |world| world.events());
+        if self.head.events() >= last_checkpoint + self.interval {
             self.add_checkpoint();
         }
         self.head.step()
     }
 
-    /// Keeps a copy of the head. Drops every second copy when there are too many.
+    /// Saves the head as a checkpoint. Drops every other checkpoint if there are too many.
     #[inline(never)]
     fn add_checkpoint(&mut self) {
         self.checkpoints.push(Rc::new(self.head.clone()));
         let messages: usize = self.checkpoints.iter().map(|world| world.traffic.slots()).sum();
-        if self.checkpoints.len() > CHECKPOINTS || messages > MESSAGES {
+        if self.checkpoints.len() > MAX_CHECKPOINTS || messages > MAX_STORED_MESSAGES {
             let mut keep = false;
             self.checkpoints.retain(|_| {
                 keep = !keep;
@@ -70,8 +82,8 @@ impl Branch {
         }
     }
 
-    /// The world after `event` events, or the head if it has fewer. The result does not know yet whether the run has
-    /// ended there.
+    /// Returns the world after `event` events, or the head if it has fewer. If the run ends right after `event` events,
+    /// the result is the state before that end is detected.
     fn world_at(&self, event: u32) -> World {
         if event >= self.head.events() && self.head.ended().is_none() {
             return self.head.clone();
@@ -79,7 +91,7 @@ impl Branch {
         self.replay(event, self.interventions.clone())
     }
 
-    /// The world after `event` events with `interventions`, which are its own or the first ones of them.
+    /// Replays up to `event` from the nearest checkpoint. `interventions` must be a prefix of this branch's.
     fn replay(&self, event: u32, interventions: Arc<Vec<Intervention>>) -> World {
         // A checkpoint precedes the interventions at its own event.
         let after = self.checkpoints.partition_point(|world| world.events() <= event);
@@ -101,8 +113,10 @@ pub struct Timeline {
 }
 
 impl Timeline {
-    /// The run of `scenario` with `interventions`, before its first event. An error is one sentence. `adversary` picks
-    /// the events if the scenario's scheduler is `adversary`, and `judge` judges the script's `expect` steps.
+    /// Creates a timeline before the first event of `scenario`. Fails if the protocol rejects its settings.
+    ///
+    /// `adversary` picks the events if the scenario uses the adversary scheduler. `judge` evaluates the script's
+    /// `expect` steps.
     pub fn new(
         scenario: Arc<Scenario>,
         interventions: Vec<Intervention>,
@@ -121,32 +135,32 @@ impl Timeline {
         Ok(Timeline { branches: vec![Branch::new(world, None, interventions)], current: 0, cursor: None })
     }
 
-    /// All branches. The first one is the original run.
+    /// Returns all branches. The first one is the original run.
     pub fn branches(&self) -> &[Branch] {
         &self.branches
     }
 
-    /// The index of the current branch.
+    /// Returns the index of the current branch.
     pub fn current(&self) -> usize {
         self.current
     }
 
-    /// The world at the cursor.
+    /// Returns the world at the cursor.
     pub fn world(&self) -> &World {
         self.cursor.as_deref().unwrap_or(&self.branches[self.current].head)
     }
 
-    /// The newest world of the current branch. Its trace can reach beyond the cursor.
+    /// Returns the newest world of the current branch. Its trace can reach beyond the cursor.
     pub fn head(&self) -> &World {
         &self.branches[self.current].head
     }
 
-    /// The world after `event` events of the current branch, or its head if it has fewer.
+    /// Returns the world after `event` events of the current branch, or its head if it has fewer.
     pub fn at(&self, event: u32) -> World {
         self.branches[self.current].world_at(event)
     }
 
-    /// The time of the next event, µs; see [`World::next_at`].
+    /// Returns the time of the next event, in µs; see [`World::next_at`].
     pub fn next_at(&mut self) -> Option<u64> {
         let head = &mut self.branches[self.current].head;
         match &self.cursor {
@@ -158,7 +172,7 @@ impl Timeline {
     /// Moves the cursor one event forward. Returns false if the run has ended.
     pub fn step(&mut self) -> bool {
         let branch = &mut self.branches[self.current];
-        let Some(world) = &mut self.cursor else { return branch.grow() };
+        let Some(world) = &mut self.cursor else { return branch.step_head() };
         let moved = world.step();
         if world.events() >= branch.head.events() {
             self.cursor = None;
@@ -170,7 +184,7 @@ impl Timeline {
     /// it stops at the end.
     pub fn seek(&mut self, event: u32) {
         let branch = &mut self.branches[self.current];
-        while branch.head.events() < event && branch.grow() {}
+        while branch.head.events() < event && branch.step_head() {}
         if event >= branch.head.events() {
             self.cursor = None;
             return;
@@ -185,25 +199,27 @@ impl Timeline {
         self.cursor = Some(Box::new(branch.world_at(event)));
     }
 
-    /// Moves the cursor to the last computed event at or before the time `at`, µs.
+    /// Moves the cursor to the last computed event at or before the time `at`, in µs.
     pub fn seek_time(&mut self, at: u64) {
         self.seek(self.head().trace().events.partition_point(|event| event.at <= at) as u32);
     }
 
-    /// Executes `action` at the cursor. Returns false if it has no effect, and then nothing has changed. At the head
-    /// the branch continues with it. In the past, or before later interventions, it starts a new branch. A run that
-    /// has reached its event limit, or whose program has failed, accepts no actions.
+    /// Executes `action` at the cursor. Returns false, and changes nothing, if the action has no effect.
+    ///
+    /// At the head, the action extends the current branch. In the past, or before later interventions, it starts a new
+    /// branch. No action is accepted once the event limit is reached or a user-written protocol has failed.
     pub fn act(&mut self, action: Action) -> bool {
-        let (event, intervened) = (self.world().events(), self.world().interventions().len());
+        let event = self.world().events();
+        let executed = self.world().interventions().len();
         if !self.world().accepts_actions() {
             return false;
         }
         let branch = &self.branches[self.current];
-        let last = self.cursor.is_none() && intervened == branch.interventions.len();
-        let mut interventions = branch.interventions[..intervened].to_vec();
+        let extends_branch = self.cursor.is_none() && executed == branch.interventions.len();
+        let mut interventions = branch.interventions[..executed].to_vec();
         interventions.push(Intervention { event: u64::from(event), action: action.clone() });
         let interventions = Arc::new(interventions);
-        if last && branch.head.ended().is_none() {
+        if extends_branch && branch.head.ended().is_none() {
             let branch = &mut self.branches[self.current];
             let has_effect = branch.head.act(&action, &interventions);
             if has_effect {
@@ -218,21 +234,23 @@ impl Timeline {
             return false;
         }
         self.cursor = None;
-        if last {
+        if extends_branch {
             let branch = &mut self.branches[self.current];
-            (branch.head, branch.interventions) = (world, interventions);
+            branch.head = world;
+            branch.interventions = interventions;
         } else {
             self.fork(before, world, event, interventions);
         }
         true
     }
 
-    /// Extends the current branch to the time `at`, µs, if it would end earlier. Past events stay the same.
+    /// Extends the current branch to the time `at`, in µs, if it would end earlier. Past events stay the same.
     pub fn prolong(&mut self, at: u64) {
         self.branches[self.current].head.prolong(at);
     }
 
-    /// Adds a branch that forks from the current one at `event`. The world was `before` there, and is `head` now.
+    /// Forks a new branch at `event` and switches to it. `before` is the state at the fork, and `head` the new branch's
+    /// latest state.
     fn fork(&mut self, before: Rc<World>, head: World, event: u32, interventions: Arc<Vec<Intervention>>) {
         let old = &self.branches[self.current];
         let shared = old.checkpoints.iter().filter(|checkpoint| checkpoint.events() < event);
@@ -261,7 +279,8 @@ impl Timeline {
     pub fn undo(&mut self) -> bool {
         let branch = &self.branches[self.current];
         let Some((last, rest)) = branch.interventions.split_last() else { return false };
-        let (event, rest) = (last.event.min(u64::from(u32::MAX)) as u32, Arc::new(rest.to_vec()));
+        let event = last.event.min(u64::from(u32::MAX)) as u32;
+        let rest = Arc::new(rest.to_vec());
         let world = branch.replay(event, rest.clone());
         self.cursor = None;
         let event = world.events();
@@ -283,7 +302,7 @@ mod tests {
         while timeline.step() {}
         let messages = |world: &Rc<World>| world.traffic.slots();
         let kept: Vec<usize> = timeline.branches[0].checkpoints.iter().map(messages).collect();
-        assert!(kept.len() > 2 && kept.iter().sum::<usize>() <= MESSAGES, "{kept:?}");
+        assert!(kept.len() > 2 && kept.iter().sum::<usize>() <= MAX_STORED_MESSAGES, "{kept:?}");
         timeline.seek(20_000);
         assert_eq!(timeline.world().events(), 20_000);
     }

@@ -1,21 +1,22 @@
-//! The trace: numbered events, each with its cause, and all messages.
+//! The compact record of a run: every event with its cause, every message with its outcome, and a hash of both that
+//! shows whether two runs are identical.
 
 use consensus_protocols::fingerprint::Digest;
 use consensus_protocols::persistent_vec::PersistentVec;
 use consensus_protocols::protocol::NodeId;
 use std::hash::Hasher;
 
-/// The kind of an event. `data` and `aux` are the fields of [`Event`].
+/// The kind of an event. Each variant documents what it stores in the `data` and `aux` fields of [`Event`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[repr(u8)]
 pub enum EventKind {
     /// A node starts. `aux`: 1 for a restart.
     Start,
-    /// A message arrives and is handled. `data`: message, `aux`: kind, `peer`: sender.
+    /// A message from `peer` arrives and is handled. `data` is its id, and `aux` its kind.
     Arrive,
-    /// A message is lost because its receiver is down or unreachable. `data`: message, `aux`: kind.
+    /// A message is lost because its receiver is down or unreachable. `data` is its id, and `aux` its kind.
     Lose,
-    /// A timer fires. `aux`: timer.
+    /// A timer fires. `aux` is its index.
     Fire,
     /// A client sends a command to `node`. `data`: client. `aux`: 1 if it has sent the command before, plus 2 if the
     /// node does not respond.
@@ -36,25 +37,25 @@ pub enum EventKind {
     Heal,
     /// The link from `node` to `peer` is cut.
     Cut,
-    /// The cut from `node` to `peer` ends.
+    /// The link from `node` to `peer` is restored.
     Join,
-    /// A message is dropped by an intervention or by the script. `data`: message.
+    /// The user or the script drops a message. `data` is its id.
     Drop,
-    /// A message is duplicated. `data`: message.
+    /// A message is duplicated. `data` is its id.
     Duplicate,
-    /// A message is delayed, held or released. `data`: message.
+    /// A message is delayed, held or released. `data` is its id.
     Delay,
-    /// The messages of a node are slowed down; only those to `peer` if that is another node. `data`: milliseconds.
+    /// The messages of `node` get an extra delay of `data` ms. If `peer` is another node, only that link is affected.
     Slow,
     /// The clock of a node jumps or changes its rate.
     Skew,
-    /// A `drop`, `duplicate` or `delay` step waits for messages that are not sent yet. `data`: their number.
+    /// A `drop`, `duplicate` or `delay` step will apply to the next `data` matching messages.
     Rule,
     /// The run switches to the manual scheduler.
     TakeOver,
-    /// Messages begin to be late. `data`: their share, in parts per million.
+    /// The network starts to delay messages. `data` is the fraction affected, in parts per million.
     Destabilize,
-    /// Messages are on time again. In the partially synchronous model this is GST.
+    /// Messages are on time again. Under partial synchrony, this is the global stabilisation time (GST).
     Stabilize,
     /// An adversary begins to withhold messages.
     StartAdversary,
@@ -63,14 +64,14 @@ pub enum EventKind {
 }
 
 impl EventKind {
-    /// Whether the event belongs to its node, so that it comes after all earlier events there.
+    /// Returns whether the event happens on a node, and is therefore ordered after that node's earlier events.
     pub fn local(self) -> bool {
         use EventKind::*;
         matches!(self, Start | Arrive | Fire | Ask | Write | Crash | Wipe | Pause | Resume | Skew)
     }
 }
 
-/// One event.
+/// One step of the simulation, in a fixed-size encoding.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Event {
     /// When, in microseconds of virtual time.
@@ -79,9 +80,9 @@ pub struct Event {
     pub cause: u32,
     /// See [`EventKind`].
     pub data: u32,
-    /// The kind.
+    /// What happened.
     pub kind: EventKind,
-    /// The node.
+    /// The node at which it happened. For a message, this is the receiver.
     pub node: NodeId,
     /// The other node, if there is one; otherwise the same node.
     pub peer: NodeId,
@@ -143,7 +144,7 @@ pub struct MessageRecord {
     pub kind: u8,
     /// Whether it is in flight, was delivered or was lost.
     pub status: MessageStatus,
-    /// See [`consensus_protocols::protocol::Message::positive`].
+    /// False if the message is a rejection; see [`consensus_protocols::protocol::Message::positive`].
     pub positive: bool,
 }
 
@@ -157,7 +158,7 @@ impl MessageRecord {
 pub enum MilestoneKind {
     /// A node becomes the leader of an epoch.
     Elected { epoch: u64 },
-    /// A node is the first to deliver a command at this position.
+    /// A node is the first to deliver a command at this log index.
     Delivered { position: u64 },
     /// A crash, a restart or a change of the network.
     Fault,
@@ -165,14 +166,14 @@ pub enum MilestoneKind {
     Violated { property: &'static str },
 }
 
-/// An event that a person may want to see: an election, a delivery, a fault or a violation.
+/// An event that the user may want to see: an election, a delivery, a fault or a violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Milestone {
     /// The number of the event.
     pub event: u32,
-    /// The node.
+    /// The node at which it happened.
     pub node: NodeId,
-    /// The reason.
+    /// What makes the event notable.
     pub kind: MilestoneKind,
 }
 
@@ -185,13 +186,14 @@ pub struct Trace {
     pub messages: PersistentVec<MessageRecord>,
     /// Milestones, in order.
     pub milestones: PersistentVec<Milestone>,
-    /// Words for faults whose details do not fit into an [`Event`], each after the number of its event.
+    /// Event numbers and descriptions of the faults whose details do not fit into an [`Event`].
     pub details: PersistentVec<(u32, String)>,
     hash: Digest,
 }
 
 impl Trace {
-    /// Returns the event to which a node reacts in `event`. It may have written to its disk first.
+    /// Returns the event that triggered `event`: for a completed disk write, the event that requested it, and otherwise
+    /// `event` itself.
     pub fn trigger(&self, mut event: u32) -> u32 {
         let is_write = |write: &&Event| write.kind == EventKind::Write;
         while let Some(write) = self.events.get(event as usize).filter(is_write)
@@ -244,7 +246,7 @@ impl Trace {
         self.hash.mix(u64::from(value));
     }
 
-    /// The hash of everything that was recorded.
+    /// Returns the hash of everything that was recorded.
     pub fn hash(&self) -> u64 {
         self.hash.finish()
     }

@@ -1,4 +1,7 @@
-//! The messages of a run: those in flight, and the counts of all.
+//! Tracks the messages in flight, and counts the sent, delivered and dropped messages of each kind.
+//!
+//! A message's *id* is unique and increases in sending order. Its *slot* is where the cluster stores its payload, and
+//! is reused afterwards. A *held* message has no scheduled arrival, and waits for the user or the script to deliver it.
 
 use super::network::InFlight;
 use super::types::MessageCounts;
@@ -52,7 +55,7 @@ impl Traffic {
     /// Puts a message in flight.
     #[inline]
     pub fn insert(&mut self, slot: u32, flight: InFlight) {
-        // Messages that wait for a disk have slots as well, and later messages can be sent before them.
+        // Slots can be filled out of order, because a message that waits for a disk write already has one.
         while self.slots.len() <= slot as usize {
             self.slots.push(InFlight { live: false, ..flight });
         }
@@ -65,11 +68,12 @@ impl Traffic {
     /// Makes the message in `slot` wait for a manual delivery.
     pub fn hold(&mut self, slot: u32) {
         let flight = &mut self.slots[slot as usize];
-        (flight.held, flight.seq) = (true, 0);
+        flight.held = true;
+        flight.seq = 0;
         self.held.insert((flight.id, slot), ());
     }
 
-    /// Holds all messages between two nodes. They can be delivered from `now` on.
+    /// Holds all messages except those that a node sent to itself. They can be delivered from `now` on.
     pub fn hold_all(&mut self, now: u64) {
         for slot in 0..self.slots.len() as u32 {
             let flight = &mut self[slot];
@@ -85,7 +89,7 @@ impl Traffic {
         (0..).zip(&self.slots).filter(|(_, flight)| flight.live)
     }
 
-    /// Returns the messages in flight that are `wanted`, with their slots, in the order in which they were sent.
+    /// Returns the messages in flight that satisfy `wanted`, with their slots, in sending order.
     pub fn oldest_first(&self, wanted: impl Fn(&InFlight) -> bool) -> impl Iterator<Item = (u32, &InFlight)> {
         let wanted = self.in_flight().filter(|(_, flight)| wanted(flight));
         let mut messages: Vec<(u32, u32)> = wanted.map(|(slot, flight)| (flight.id, slot)).collect();
@@ -101,8 +105,8 @@ impl Traffic {
 
     /// Returns the slot of message `id`, if it is in flight between two nodes.
     pub fn find(&self, id: u32) -> Option<u32> {
-        let found = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
-        self.in_flight().find(found).map(|(slot, _)| slot)
+        let is_match = |(_, flight): &(u32, &InFlight)| flight.id == id && flight.from != flight.to;
+        self.in_flight().find(is_match).map(|(slot, _)| slot)
     }
 
     /// Returns the slot of the oldest message that waits for a manual delivery.
@@ -116,30 +120,31 @@ impl Traffic {
         }
     }
 
-    /// Returns the messages in flight that match, by id and slot.
-    pub fn fitting(&self, pattern: Pattern) -> impl Iterator<Item = (u32, u32)> {
-        let fitting = self.in_flight().filter(move |(_, flight)| flight.from != flight.to && fits(pattern, flight));
-        fitting.map(|(slot, flight)| (flight.id, slot))
+    /// Returns the id and slot of each message between two nodes that matches `pattern`, ignoring `pattern.skip`.
+    pub fn all_matching(&self, pattern: Pattern) -> impl Iterator<Item = (u32, u32)> {
+        let matches =
+            self.in_flight().filter(move |(_, flight)| flight.from != flight.to && matches_pattern(pattern, flight));
+        matches.map(|(slot, flight)| (flight.id, slot))
     }
 
-    /// Returns the oldest messages that match, after the skipped ones.
-    pub fn matching(&self, pattern: Pattern, count: Count) -> Vec<(u32, u32)> {
-        let mut messages: Vec<(u32, u32)> = self.fitting(pattern).collect();
+    /// Returns the ids and slots of the `count` oldest matching messages, after skipping `pattern.skip` of them.
+    pub fn oldest_matching(&self, pattern: Pattern, count: Count) -> Vec<(u32, u32)> {
+        let mut messages: Vec<(u32, u32)> = self.all_matching(pattern).collect();
         let skip = messages.len().min(pattern.skip as usize);
-        let most = match count {
+        let end = match count {
             Count::Number(number) => skip + number as usize,
             Count::All => messages.len(),
         };
         messages.sort_unstable();
-        messages.truncate(most);
+        messages.truncate(end);
         messages.drain(..skip);
         messages
     }
 
     /// Returns the messages in flight from one node to another, by id and slot, in the order in which they were sent.
     pub fn on_link(&self, from: NodeId, to: NodeId) -> Vec<(u32, u32)> {
-        let here = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
-        here.map(|(slot, flight)| (flight.id, slot)).collect()
+        let messages = self.oldest_first(|flight| (flight.from, flight.to) == (from, to));
+        messages.map(|(slot, flight)| (flight.id, slot)).collect()
     }
 }
 
@@ -159,8 +164,8 @@ impl IndexMut<u32> for Traffic {
     }
 }
 
-/// Returns whether a message has the ends and the kind that `pattern` names.
-pub(super) fn fits(pattern: Pattern, flight: &InFlight) -> bool {
+/// Returns whether a message has the sender, receiver and kind that `pattern` specifies.
+pub(super) fn matches_pattern(pattern: Pattern, flight: &InFlight) -> bool {
     pattern.from.is_none_or(|from| from == flight.from)
         && pattern.to.is_none_or(|to| to == flight.to)
         && pattern.kind.is_none_or(|kind| kind == flight.kind)

@@ -1,4 +1,4 @@
-//! Types that belong to a world.
+//! Small data types that the simulator's modules share: options, end reasons, counters and time intervals.
 
 use super::random::Random;
 use consensus_protocols::protocol::NodeId;
@@ -7,9 +7,9 @@ use serde::Serialize;
 /// What a run records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Options {
-    /// The trace: events, messages and causes.
+    /// Whether to record events, messages and their causes.
     pub trace: bool,
-    /// Properties and broken assumptions.
+    /// Whether to check safety and liveness properties.
     pub properties: bool,
 }
 
@@ -30,15 +30,15 @@ pub enum EndReason {
     Quiescent,
     /// No event was left.
     Idle,
-    /// A step of the script was impossible, or a program has [failed](super::World::failure). The sentence names the step or
-    /// the handler.
+    /// A script step was impossible, or a user-written protocol [failed](super::World::failure). The message names the
+    /// step or the handler.
     Refused(String),
-    /// An `expect` step of the script was not met. The sentence names the step.
+    /// An `expect` step of the script was not met. The message names the step.
     Unmet(String),
 }
 
 impl EndReason {
-    /// The word in the report.
+    /// Returns the label of this reason in the JSON report.
     pub fn word(&self) -> &'static str {
         match self {
             EndReason::Time => "time",
@@ -51,20 +51,21 @@ impl EndReason {
     }
 }
 
-/// An interval in which a node believed that it leads.
+/// An interval in which a node considered itself the leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LeadershipInterval {
-    /// The node.
+    /// The leader's id.
     pub node: NodeId,
-    /// The epoch.
+    /// The term, ballot or view that it led.
     pub epoch: u64,
-    /// The start, µs.
+    /// The start, in µs.
     pub from: u64,
-    /// The end, µs; `None` while it lasts.
+    /// The end, in µs; `None` while it lasts.
     pub to: Option<u64>,
 }
 
-/// What a stream of random numbers decides. The numbers must never change: old links depend on them.
+/// The purpose of an independent stream of random numbers. The discriminants seed the streams and must never change,
+/// because shared URLs replay a run from its seed.
 pub(super) enum Stream {
     Network = 1,
     Clocks = 2,
@@ -75,7 +76,7 @@ pub(super) enum Stream {
 }
 
 impl Stream {
-    /// Returns this stream of the run with `seed`.
+    /// Creates this stream's generator for a run with `seed`.
     pub fn of(self, seed: u64) -> Random {
         Random::stream(seed, self as u64)
     }
@@ -92,16 +93,16 @@ pub struct MessageCounts {
     pub dropped: u64,
 }
 
-/// A period of a run.
+/// An interval of virtual time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
-    /// The start, µs.
+    /// The start, in µs.
     pub from: u64,
-    /// The end, µs; `None` while it lasts.
+    /// The end, in µs; `None` while it lasts.
     pub to: Option<u64>,
 }
 
-/// What suspends the bounds.
+/// The fault that causes a [`Lapse`]. Δ is the network model's bound on message delay.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum LapseCause {
@@ -121,7 +122,8 @@ pub enum LapseCause {
     SlowDisk(NodeId),
 }
 
-/// A period in which the bounds do not hold. Faults that overlap make one lapse.
+/// A period in which a fault violates the network model's bounds on delays, processing time or clock drift. Overlapping
+/// faults form one lapse.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Lapse {
@@ -129,8 +131,8 @@ pub struct Lapse {
     pub cause: LapseCause,
     /// The event of that fault; for a late or lost message, the event in which it was sent.
     pub event: u32,
-    /// The start, µs.
+    /// The start, in µs.
     pub from: u64,
-    /// The end, µs; `None` while it lasts.
+    /// The end, in µs; `None` while it lasts.
     pub to: Option<u64>,
 }

@@ -1,4 +1,5 @@
-//! The values of a run. People see strings; protocols see their numbers.
+//! Interns the values that clients propose. Protocols handle only a numeric id, a [`Value`]; this table maps each id to
+//! its string or state machine operation.
 
 use crate::properties::{Action, Operation};
 use crate::scenario::StateMachine;
@@ -22,13 +23,13 @@ pub enum Op {
     Cas(Option<Value>, Value, Value),
 }
 
-/// The name of client `n`: `a` to `z`, then `aa`, `ab` and so on.
+/// Returns the name of client `n`: `a` to `z`, then `aa`, `ab` and so on.
 pub fn letters(n: u32) -> String {
     let last = char::from(b'a' + (n % 26) as u8);
     if n < 26 { last.to_string() } else { format!("{}{last}", letters(n / 26 - 1)) }
 }
 
-/// All values of a run, by number. Equal strings have the same number.
+/// All values of a run, indexed by id. Equal strings have the same id.
 #[derive(Clone, Debug)]
 pub struct Values {
     ops: PersistentVec<Op>,
@@ -36,7 +37,7 @@ pub struct Values {
 }
 
 impl Default for Values {
-    /// Creates the values "0" and "1", which binary protocols know by number.
+    /// Creates a table in which "0" and "1" have the ids 0 and 1, as binary consensus protocols expect.
     fn default() -> Self {
         let mut values = Values { ops: PersistentVec::default(), texts: PersistentMap::default() };
         values.text("0");
@@ -46,7 +47,7 @@ impl Default for Values {
 }
 
 impl Values {
-    /// Adds an operation and returns its number.
+    /// Adds an operation and returns its id.
     pub fn add(&mut self, op: Op) -> Value {
         debug_assert!(!matches!(op, Op::Text(_)));
         self.push(op)
@@ -57,7 +58,7 @@ impl Values {
         Value((self.ops.len() - 1) as u32)
     }
 
-    /// Returns the number of a string.
+    /// Interns a string and returns its id.
     pub fn text(&mut self, text: &str) -> Value {
         let text: Arc<str> = text.into();
         if let Some(value) = self.texts.get(&text) {
@@ -68,40 +69,40 @@ impl Values {
         value
     }
 
-    /// Reads the value of a `propose` step. `docs/file-formats.md` lists the commands.
+    /// Parses and interns the command of a script's `propose` step. `docs/file-formats.md` lists the commands.
     pub fn parse(&mut self, text: &str, machine: StateMachine, nodes: usize) -> Value {
-        if let Some(change) = membership(text, nodes) {
+        if let Some(change) = parse_membership(text, nodes) {
             return change.into();
         }
         let words: Vec<&str> = text.split(' ').collect();
         let op = match (machine, &words[..]) {
             (StateMachine::Log, _) => return self.text(text),
             (_, ["read"]) => Op::Read(None),
-            (_, ["write", v]) => Op::Write(None, self.text(v)),
+            (_, ["write", written]) => Op::Write(None, self.text(written)),
             (_, ["cas", old, new]) => Op::Cas(None, self.text(old), self.text(new)),
-            (_, ["get", k]) => Op::Read(Some(self.text(k))),
-            (_, ["put", k, v]) => Op::Write(Some(self.text(k)), self.text(v)),
-            (_, ["cas", k, old, new]) => Op::Cas(Some(self.text(k)), self.text(old), self.text(new)),
+            (_, ["get", key]) => Op::Read(Some(self.text(key))),
+            (_, ["put", key, written]) => Op::Write(Some(self.text(key)), self.text(written)),
+            (_, ["cas", key, old, new]) => Op::Cas(Some(self.text(key)), self.text(old), self.text(new)),
             _ => return self.text(text),
         };
         self.push(op)
     }
 
-    /// Whether the command is a read.
+    /// Returns whether the command is a read.
     pub fn reads(&self, value: Value) -> bool {
         matches!(self.op(value), Some(Op::Read(_)))
     }
 
-    /// The meaning of a number; `None` for the no-op and for changes of the membership.
+    /// Looks up an id. Returns `None` for the no-op and for membership changes.
     pub fn op(&self, value: Value) -> Option<&Op> {
         self.ops.get(value.0 as usize)
     }
 
-    /// The operation that a command executes on the state machine.
+    /// Returns the operation that a command executes on the state machine.
     pub fn operation(&self, value: Value, machine: StateMachine) -> Operation {
         let (key, action) = match self.op(value) {
             Some(Op::Read(key)) => (*key, Action::Read),
-            Some(Op::Write(key, v)) => (*key, Action::Write(*v)),
+            Some(Op::Write(key, written)) => (*key, Action::Write(*written)),
             Some(Op::Cas(key, old, new)) => (*key, Action::Cas(Some(*old), *new)),
             _ if machine == StateMachine::Log => (None, Action::Append(value)),
             // A change of the membership does not change the state machine.
@@ -111,9 +112,9 @@ impl Values {
         Operation { key, action }
     }
 
-    /// The value as text. The no-op is "–".
+    /// Returns the value as text. The no-op is "–".
     pub fn show(&self, value: Value) -> String {
-        let key = |key: &Option<Value>| key.map_or_else(String::new, |key| format!(" {}", self.show(key)));
+        let key_suffix = |key: &Option<Value>| key.map_or_else(String::new, |key| format!(" {}", self.show(key)));
         match self.op(value) {
             None => match value.membership() {
                 Some(Membership::Add(node)) => format!("add {node}"),
@@ -123,18 +124,18 @@ impl Values {
             Some(Op::Text(text)) => text.to_string(),
             Some(Op::Numbered { client, serial }) => format!("{}{serial}", letters(*client)),
             Some(Op::Read(None)) => "read".to_owned(),
-            Some(Op::Read(Some(k))) => format!("get {}", self.show(*k)),
-            Some(Op::Write(k, v)) => {
-                let verb = if k.is_some() { "put" } else { "write" };
-                format!("{verb}{} {}", key(k), self.show(*v))
+            Some(Op::Read(Some(key))) => format!("get {}", self.show(*key)),
+            Some(Op::Write(key, written)) => {
+                let verb = if key.is_some() { "put" } else { "write" };
+                format!("{verb}{} {}", key_suffix(key), self.show(*written))
             }
-            Some(Op::Cas(k, old, new)) => format!("cas{} {} {}", key(k), self.show(*old), self.show(*new)),
+            Some(Op::Cas(key, old, new)) => format!("cas{} {} {}", key_suffix(key), self.show(*old), self.show(*new)),
         }
     }
 }
 
-/// Reads "add n3" or "remove n3".
-fn membership(text: &str, nodes: usize) -> Option<Membership> {
+/// Parses a membership change such as "add n3" or "remove n3".
+fn parse_membership(text: &str, nodes: usize) -> Option<Membership> {
     let (verb, node) = text.split_once(' ')?;
     let node = node.strip_prefix('n')?;
     let number: u8 = node.parse().ok().filter(|number| usize::from(*number) < nodes)?;

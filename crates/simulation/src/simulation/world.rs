@@ -1,6 +1,8 @@
-//! The world: the state of a run at one instant, and the step to the next event.
+//! The simulator's event loop. A [`World`] is the whole state of a run, and [`World::step`] executes its next event.
 //!
-//! Each part of the state has the methods that need only that part. The submodules have what involves several parts.
+//! Events come from the queue (arrivals, timers, disk writes and clients), from the scenario's *script* of faults and
+//! proposals, and from *interventions*, which are the user's actions. Logic that needs only one component, such as the
+//! network, is in that component's type. The submodules hold the logic that spans several.
 
 mod adversary;
 mod connections;
@@ -50,19 +52,20 @@ use consensus_protocols::erased::cluster::{Cluster, Input};
 use consensus_protocols::protocol::pseudocode::AppliedRule;
 use consensus_protocols::protocol::*;
 use lapses::Lapses;
-use lying::Lying;
+use lying::ByzantineNodes;
 use membership::Configuration;
 use quiescence::QuiescenceCheck;
 use std::sync::Arc;
 use withholding::Withholding;
 
-/// Returns whether a condition holds. Conditions also speak of the diagnosis, which this module does not know.
+/// Evaluates the condition of an `expect` step. It is a callback because conditions can refer to the diagnosis of a
+/// stall, which itself depends on this module.
 pub type Judge = fn(&Condition, &World) -> bool;
 
 /// The state of a run after some number of events. Clones share everything that grows with the run.
 #[derive(Clone)]
 pub struct World {
-    // The run and its position.
+    // The scenario and the event loop.
     pub(super) scenario: Arc<Scenario>,
     options: Options,
     now: u64,
@@ -79,10 +82,10 @@ pub struct World {
     configuration: Configuration,
     timer_random: Random,
     choose_random: Random,
-    /// Whether the protocol is a program, whose handlers can fail.
-    can_fail: bool,
+    /// Whether the protocol is a user-written program, whose handlers can fail.
+    is_program: bool,
     /// An empty list that is reused for the effects of handlers.
-    scratch: Vec<Effect>,
+    effect_buffer: Vec<Effect>,
 
     // Their environment.
     network: Network,
@@ -93,11 +96,11 @@ pub struct World {
     // The sources of faults.
     script: Script,
     interventions: Interventions,
-    lying: Lying,
+    byzantine: ByzantineNodes,
     scheduler: AdversaryScheduler,
     withholding: Withholding,
 
-    // What is recorded and judged.
+    // Recording and property checking.
     trace: Trace,
     pub(crate) notes: StepNotes,
     /// Recorded only together with the trace.
@@ -105,18 +108,21 @@ pub struct World {
     monitor: Monitor,
     /// Whether a promised property was violated.
     violated: bool,
+    /// The assumptions that the run has broken.
     ledger: AssumptionLedger,
+    /// The periods in which a fault violated the model's timing bounds.
     lapses: Lapses,
     progress: ProgressTracker,
     disturbances: Disturbances,
     quiescence_check: QuiescenceCheck,
-    /// Judges `expect` steps.
+    /// Evaluates `expect` steps.
     judge: Option<Judge>,
 }
 
 impl World {
-    fn break_assumption(&mut self, assumption: Assumption, by: &str) {
-        self.ledger.broke(assumption, self.events.saturating_sub(1), self.now, || by.to_owned());
+    /// Records that `cause` broke `assumption` in the current event.
+    fn break_assumption(&mut self, assumption: Assumption, cause: &str) {
+        self.ledger.broke(assumption, self.events.saturating_sub(1), self.now, || cause.to_owned());
     }
 
     /// Executes exactly one event. Returns false if the run has ended.
@@ -126,12 +132,13 @@ impl World {
             if self.at_event_limit() {
                 self.end(EndReason::Events);
             } else if self.interventions.is_due(self.events) {
-                let (interventions, index) = (self.interventions.all().clone(), self.interventions.advance());
+                let interventions = self.interventions.all().clone();
+                let index = self.interventions.advance();
                 self.end_settling();
                 self.intervene(&interventions[index].action);
             } else if let Some(follow_up) = self.script.follow_ups.pop_front() {
-                self.do_follow_up(follow_up);
-            } else if let Some(node) = self.to_start() {
+                self.execute_follow_up(follow_up);
+            } else if let Some(node) = self.next_node_to_start() {
                 self.boot(node, false, self.events);
             } else {
                 self.advance();
@@ -140,7 +147,8 @@ impl World {
         self.events > before
     }
 
-    /// Executes exactly one event, and returns the rules that its handler reported. Returns `None` if the run has ended.
+    /// Executes exactly one event, and returns the rules that its handler reported. Returns `None` if the run has
+    /// ended.
     pub fn step_reporting(&mut self) -> Option<Vec<AppliedRule>> {
         self.notes.start();
         let stepped = self.step();
@@ -148,25 +156,26 @@ impl World {
         if stepped { applied } else { None }
     }
 
-    /// Returns the ids and contents of the messages that were sent in the last [`World::step_reporting`], those that were
-    /// lost at once included. Copies that the network makes are left out.
+    /// Returns the ids and contents of the messages sent in the last [`World::step_reporting`]. This includes messages
+    /// that were lost immediately, but not duplicates made by the network.
     pub fn sent_contents(&self) -> &[(u32, Contents)] {
         &self.notes.sent_contents
     }
 
-    /// Whether the run has reached its event limit.
+    /// Returns whether the run has reached its event limit.
     fn at_event_limit(&self) -> bool {
         u64::from(self.events) >= self.scenario.stop.max_events()
     }
 
-    /// Whether an action can still change the run. After any other end, an action lets it go on.
+    /// Returns whether the user can still act. An action resumes an ended run, unless it reached the event limit or a
+    /// handler failed.
     #[doc(hidden)]
     pub fn accepts_actions(&self) -> bool {
         !self.at_event_limit() && self.failure().is_none()
     }
 
-    /// The next node to start. All nodes start before any other event.
-    fn to_start(&self) -> Option<NodeId> {
+    /// Returns the next node to start. All nodes start before any other event.
+    fn next_node_to_start(&self) -> Option<NodeId> {
         (self.script.started < self.nodes.len()).then_some(NodeId(self.script.started as u8))
     }
 
@@ -177,15 +186,16 @@ impl World {
         self.ended = Some(self.end_with_expectations(ended));
     }
 
-    /// Moves on to what is due next, in the script or in the queue, and executes it. That need not be an event.
+    /// Executes the script step or queue entry that is due next, or ends the run. This does not always produce an
+    /// event.
     fn advance(&mut self) {
-        let due = self.next_due();
-        let step = self.script_due(due);
-        if self.adversary_picks(step, due) && self.follow_adversary() {
+        let queue_at = self.next_due();
+        let script_at = self.script_due(queue_at);
+        if self.adversary_picks(script_at, queue_at) && self.follow_adversary() {
             return;
         }
-        let at = match (step, due) {
-            (Some(step), Some(due)) => step.min(due),
+        let at = match (script_at, queue_at) {
+            (Some(script_at), Some(queue_at)) => script_at.min(queue_at),
             (Some(at), None) | (None, Some(at)) => at,
             (None, None) if self.scenario.stop.quiescent => return self.end(EndReason::Quiescent),
             (None, None) if self.scenario.stop.at_us.is_some() => return self.end(EndReason::Time),
@@ -194,15 +204,16 @@ impl World {
         if self.scenario.stop.at_us.is_some_and(|stop| at > stop) {
             return self.end(EndReason::Time);
         }
-        if step.is_none() && self.scenario.stop.quiescent && self.quiescent(at) {
+        if script_at.is_none() && self.scenario.stop.quiescent && self.is_quiescent(at) {
             return self.end(EndReason::Quiescent);
         }
-        if self.now < self.network.config().gst_us && at >= self.network.config().gst_us {
-            self.disturbances.note_gst(self.network.config().gst_us);
+        let gst_us = self.network.config().gst_us;
+        if self.now < gst_us && at >= gst_us {
+            self.disturbances.note_gst(gst_us);
         }
         self.now = self.now.max(at);
-        let others_first = || self.step_follows_others() && due.is_some_and(|due| due <= at);
-        if step == Some(at) && !others_first() {
+        let queue_goes_first = || self.step_follows_others() && queue_at.is_some_and(|queue_at| queue_at <= at);
+        if script_at == Some(at) && !queue_goes_first() {
             self.script_step();
         } else {
             let entry = self.queue.pop().expect("the entry that was peeked at");
@@ -210,17 +221,17 @@ impl World {
         }
     }
 
-    /// Whether the adversary picks the next event. It does if nothing else is due at this instant.
-    fn adversary_picks(&self, step: Option<u64>, due: Option<u64>) -> bool {
+    /// Returns whether the adversary picks the next event. It does if nothing else is due at this instant.
+    fn adversary_picks(&self, script_at: Option<u64>, queue_at: Option<u64>) -> bool {
         if !self.scheduler.has_adversary() || !self.network.adversarial() {
             return false;
         }
         let now = self.now;
-        let free = step.is_none_or(|at| at > now) && due.is_none_or(|at| at > now) && !self.is_writing();
-        free && self.scenario.stop.at_us.is_none_or(|stop| now < stop)
+        let is_idle = script_at.is_none_or(|at| at > now) && queue_at.is_none_or(|at| at > now) && !self.is_writing();
+        is_idle && self.scenario.stop.at_us.is_none_or(|stop| now < stop)
     }
 
-    /// Removes stale entries from the front of the queue, and returns the time of the next entry, µs.
+    /// Removes stale entries from the front of the queue, and returns the time of the next entry, in µs.
     #[inline]
     fn next_due(&mut self) -> Option<u64> {
         loop {
@@ -242,52 +253,58 @@ impl World {
         }
     }
 
-    /// Whether the timer fires now. If it was armed again for a later time, moves its entry there.
+    /// Returns whether `entry` should fire its timer. If the timer was re-armed for a later time, queues it again.
     fn timer_due(&mut self, entry: Entry, node: u8, timer: u8) -> bool {
-        let armed = &mut self.nodes[NodeId(node)].timers[usize::from(timer)];
-        if armed.queued != entry.seq {
+        let timer_state = &mut self.nodes[NodeId(node)].timers[usize::from(timer)];
+        if timer_state.queued_seq != entry.seq {
             return false;
         }
         // A clock that was set back or slowed down makes the timer fire later.
-        if armed.on && armed.seq == entry.seq && armed.at <= entry.at {
+        if timer_state.is_armed && timer_state.seq == entry.seq && timer_state.at <= entry.at {
             return true;
         }
-        armed.queued = 0;
-        if armed.on {
-            self.arm(NodeId(node), timer);
+        timer_state.queued_seq = 0;
+        if timer_state.is_armed {
+            self.enqueue_timer(NodeId(node), timer);
         }
         false
     }
 
     /// Adds an entry for the timer to the queue, unless an earlier one is there.
-    fn arm(&mut self, node: NodeId, timer: u8) {
+    fn enqueue_timer(&mut self, node: NodeId, timer: u8) {
         if self.network.manual() {
             return;
         }
-        let armed = &mut self.nodes[node].timers[usize::from(timer)];
-        if armed.queued == 0 || armed.queued_at > armed.at {
-            (armed.queued, armed.queued_at) = (armed.seq, armed.at);
-            self.queue.push(armed.at, armed.seq, Due::Timer { node: node.0, timer });
+        let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
+        if timer_state.queued_seq == 0 || timer_state.queued_at > timer_state.at {
+            timer_state.queued_seq = timer_state.seq;
+            timer_state.queued_at = timer_state.at;
+            self.queue.push(timer_state.at, timer_state.seq, Due::Timer { node: node.0, timer });
         }
     }
 
-    /// The earliest possible time of the next event, µs. `None` if the run has ended or only a manual step can
-    /// continue it. The call has no visible effect.
+    /// Returns the earliest possible time of the next event, in µs. `None` if the run has ended or only a manual step
+    /// can continue it. The call has no visible effect.
     pub fn next_at(&mut self) -> Option<u64> {
         if self.ended.is_some() || self.at_event_limit() {
             return None;
         }
-        if self.interventions.is_due(self.events) || !self.script.follow_ups.is_empty() || self.to_start().is_some() {
+        if self.interventions.is_due(self.events)
+            || !self.script.follow_ups.is_empty()
+            || self.next_node_to_start().is_some()
+        {
             return Some(self.now);
         }
         let due = self.next_due();
         if self.adversary_picks(self.script_due(due), due) {
             return Some(self.now);
         }
-        let at = self.script_due(due).into_iter().chain(due).min()?.max(self.now);
+        let earliest = self.script_due(due).into_iter().chain(due).min()?;
+        let at = earliest.max(self.now);
         self.scenario.stop.at_us.is_none_or(|stop| at <= stop).then_some(at)
     }
 
+    /// Executes a queue entry, or defers it if its node is paused or its connection is stalled.
     fn process(&mut self, entry: Entry) {
         match entry.due {
             Due::Arrival { slot } => {
@@ -295,8 +312,8 @@ impl World {
                 if self.nodes[to].paused {
                     self.check_delay(slot);
                     self.nodes[to].inbox.push(entry);
-                } else if let Some(breaks_at) = self.waits_for_connection(slot) {
-                    self.schedule(slot, breaks_at);
+                } else if let Some(breaks_at) = self.stalled_until(slot) {
+                    self.schedule_arrival(slot, breaks_at);
                 } else {
                     self.arrive(slot);
                 }
@@ -305,28 +322,28 @@ impl World {
                 self.nodes[NodeId(node)].inbox.push(entry)
             }
             Due::Timer { node, timer } => self.fire(NodeId(node), timer),
-            Due::Written { node } => self.written(NodeId(node)),
-            Due::Client { client } => self.client_wakes(client),
+            Due::Written { node } => self.complete_write(NodeId(node)),
+            Due::Client { client } => self.handle_client_wakeup(client),
         }
     }
 
     /// Records an event and returns its number.
-    fn event(&mut self, what: EventKind, node: NodeId, peer: NodeId, aux: u8, data: u32, cause: u32) -> u32 {
+    fn record_event(&mut self, kind: EventKind, node: NodeId, peer: NodeId, aux: u8, data: u32, cause: u32) -> u32 {
         let number = self.events;
         self.events += 1;
         if self.options.trace {
-            self.trace.record(Event { at: self.now, cause: cause.min(number), data, kind: what, node, peer, aux });
+            self.trace.record(Event { at: self.now, cause: cause.min(number), data, kind, node, peer, aux });
         }
         number
     }
 
-    fn mark(&mut self, node: NodeId, kind: MilestoneKind) {
+    fn record_milestone(&mut self, node: NodeId, kind: MilestoneKind) {
         if self.options.trace {
             self.trace.milestones.push(Milestone { event: self.events.saturating_sub(1), node, kind });
         }
     }
 
-    /// Passes an observation to the properties, and marks the first violation.
+    /// Passes an observation to the property monitor, and records the first violation as a milestone.
     #[inline]
     fn observe(&mut self, observation: &Observation) {
         if !self.options.properties {
@@ -339,11 +356,11 @@ impl World {
         {
             self.violated = true;
             let kind = MilestoneKind::Violated { property: violation.name };
-            self.mark(NodeId(0), kind);
+            self.record_milestone(NodeId(0), kind);
         }
     }
 
-    /// Counts what `node` has accepted towards choosing entries.
+    /// Updates the chosen log entries with those that `node` has accepted.
     #[inline]
     fn count_acceptances(&mut self, node: NodeId) {
         if self.options.trace {
@@ -352,37 +369,38 @@ impl World {
     }
 
     /// Starts `node` with the state on its disk.
-    fn boot(&mut self, node: NodeId, again: bool, cause: u32) {
-        let event = self.event(EventKind::Start, node, node, u8::from(again), 0, cause);
-        if !again {
+    fn boot(&mut self, node: NodeId, is_restart: bool, cause: u32) {
+        let event = self.record_event(EventKind::Start, node, node, u8::from(is_restart), 0, cause);
+        if !is_restart {
             self.script.started += 1;
         }
         self.nodes[node].up = true;
-        self.run(node, Input::Start, event);
+        self.run_handler(node, Input::Start, event);
     }
 
     /// Runs a handler and executes its effects.
-    fn run(&mut self, node: NodeId, input: Input, event: u32) {
-        let mut effects = std::mem::take(&mut self.scratch);
-        let local = match self.network.config().model {
-            // There are no clocks: the local time only increases.
+    fn run_handler(&mut self, node: NodeId, input: Input, event: u32) {
+        let mut effects = std::mem::take(&mut self.effect_buffer);
+        let local_time = match self.network.config().model {
+            // This model has no clocks, so the event number serves as a monotonic time.
             Model::Asynchronous => u64::from(event),
             _ => self.nodes[node].clock.local(self.now),
         };
-        self.let_liars_lie();
+        self.activate_byzantine_nodes();
         let chooser = &mut self.choose_random;
         match &mut self.notes.applied {
-            None => self.cluster.run(node, input, local, chooser, &mut effects),
+            None => self.cluster.run(node, input, local_time, chooser, &mut effects),
             Some(applied) => {
-                applied.extend(self.cluster.run_reporting(node, input, local, chooser, &mut effects));
+                applied.extend(self.cluster.run_reporting(node, input, local_time, chooser, &mut effects));
                 self.notes.effects.extend(&effects);
             }
         }
-        // A liar that has just started has one face so far.
-        if matches!(input, Input::Start) && self.lying.contains(node) {
+        // A Byzantine node runs two copies of the protocol (twins), but starting it creates only one.
+        if matches!(input, Input::Start) && self.byzantine.contains(node) {
             self.cluster.begin_to_lie(node);
         }
-        // Where the log is only in memory, a node accepts in its handler. Elsewhere it accepts when its disk has written.
+        // With an in-memory log, an entry is accepted as soon as the handler has run. Otherwise it is accepted once it
+        // is durable.
         if self.scenario.protocol.liveness_condition == LivenessCondition::RecoveredMajority {
             self.count_acceptances(node);
         }
@@ -398,8 +416,8 @@ impl World {
             }
         }
         effects.clear();
-        self.scratch = effects;
-        if self.can_fail
+        self.effect_buffer = effects;
+        if self.is_program
             && let Some(failure) = self.failure()
         {
             self.ended = Some(EndReason::Refused(failure.sentence));
@@ -409,40 +427,41 @@ impl World {
         }
     }
 
-    /// Executes `action` now, as the last one of `interventions`. Returns false if it has no effect, and then nothing
-    /// has changed. Only for the timeline.
+    /// Executes `action`, which is the last of `interventions`. Returns false, and rolls the action back, if it has no
+    /// effect. Only `Timeline` calls this.
     pub(super) fn act(&mut self, action: &Action, interventions: &Arc<Vec<Intervention>>) -> bool {
         self.end_settling();
-        let before = (self.events, self.script.unfinished());
-        let unchanged = self.clone();
+        let events_before = self.events;
+        let unfinished_before = self.script.unfinished();
+        let backup = self.clone();
         self.intervene(action);
-        let began = (self.events, self.script.unfinished()) != before;
+        let has_begun = self.events != events_before || self.script.unfinished() != unfinished_before;
         self.interventions = Interventions::completed(interventions.clone());
-        let done = began && (self.events > before.0 || self.step());
-        if !done {
-            *self = unchanged;
+        let has_effect = has_begun && (self.events > events_before || self.step());
+        if !has_effect {
+            *self = backup;
         }
-        done
+        has_effect
     }
 
-    /// Whether steps of the script are still to come or under way.
+    /// Returns whether steps of the script are still to come or under way.
     pub fn scripted(&self) -> bool {
         !self.script.done(&self.scenario)
     }
 
-    /// Adds a step to the script. A run that has ended for lack of events goes on.
+    /// Appends a step to the script, and resumes the run if it had run out of events.
     #[doc(hidden)]
     pub fn append_step(&mut self, step: Step) {
         Arc::make_mut(&mut self.scenario).script.push(step);
         self.ended.take_if(|ended| *ended == EndReason::Idle);
     }
 
-    /// Replaces the interventions that are not executed yet. Only for the timeline.
+    /// Replaces the interventions that have not been executed yet. Only `Timeline` calls this.
     pub(super) fn set_interventions(&mut self, interventions: Arc<Vec<Intervention>>) {
         self.interventions.replace(interventions);
     }
 
-    /// Extends the time limit of the run to `at`, µs, if it has one. Only for the timeline.
+    /// Extends the run's time limit, if it has one, to `at` µs. Only `Timeline` calls this.
     pub(super) fn prolong(&mut self, at: u64) {
         // Scenario files hold whole milliseconds.
         let at = at.next_multiple_of(1000);

@@ -1,4 +1,4 @@
-//! The trace as JSON lines. `docs/file-formats.md` describes the format.
+//! Writes the events of a run as JSON Lines, one object per event. `docs/file-formats.md` describes the format.
 
 use super::{TraceEvent, TraceMessage, Tracer};
 use crate::scenario::Scenario;
@@ -11,20 +11,20 @@ use serde_json::{Value as Json, json};
 /// The version of the format.
 const VERSION: u32 = 1;
 
-/// Yields a line about the run, and then a line for each event.
+/// An iterator that yields a header line describing the run, and then one line for each event.
 pub struct JsonLines {
-    head: Option<Json>,
+    header: Option<Json>,
     tracer: Tracer,
     timers: Vec<&'static str>,
     end: u32,
 }
 
 impl JsonLines {
-    /// Prepares the lines of the events that follow in `world`, up to the event `end`, exclusive.
+    /// Creates an iterator over the events from the current state of `world` up to, but excluding, the event `end`.
     pub fn new(world: World, end: u32) -> JsonLines {
         let Scenario { protocol, variant, nodes, .. } = **world.scenario();
-        let head = json!({"trace": VERSION, "protocol": protocol.id, "variant": variant, "nodes": nodes});
-        JsonLines { head: Some(head), timers: protocol.timers(), tracer: Tracer::new(world), end }
+        let header = json!({"trace": VERSION, "protocol": protocol.id, "variant": variant, "nodes": nodes});
+        JsonLines { header: Some(header), timers: protocol.timers(), tracer: Tracer::new(world), end }
     }
 
     /// Returns the world after the last event.
@@ -37,56 +37,63 @@ impl Iterator for JsonLines {
     type Item = String;
 
     fn next(&mut self) -> Option<String> {
-        if let Some(head) = self.head.take() {
-            return Some(head.to_string());
+        if let Some(header) = self.header.take() {
+            return Some(header.to_string());
         }
-        let event = if self.world().events() < self.end { self.tracer.next()? } else { return None };
-        Some(Writer { world: self.world(), timers: &self.timers }.event(&event).to_string())
+        if self.world().events() >= self.end {
+            return None;
+        }
+        let event = self.tracer.next()?;
+        let writer = Writer { world: self.world(), timers: &self.timers };
+        Some(writer.event(&event).to_string())
     }
 }
 
+/// Converts events to JSON, looking up the names of values, message kinds and timers.
 struct Writer<'a> {
     world: &'a World,
     timers: &'a [&'static str],
 }
 
 impl Writer<'_> {
-    fn event(&self, step: &TraceEvent) -> Json {
-        let event = step.event;
-        let has_node = event.kind.local() || step.message.is_some() || is_about_link(event.kind);
-        let writes = step.effects.iter().filter(|effect| matches!(effect, Effect::Persist)).count();
-        let facts = step.effects.iter().filter_map(|effect| match effect {
+    fn event(&self, traced: &TraceEvent) -> Json {
+        let event = traced.event;
+        let has_node = event.kind.local() || traced.message.is_some() || is_about_link(event.kind);
+        let writes = traced.effects.iter().filter(|effect| matches!(effect, Effect::Persist)).count();
+        let facts = traced.effects.iter().filter_map(|effect| match effect {
             Effect::Observe(fact) => Some(self.fact(*fact)),
             _ => None,
         });
-        let violated = step.milestones.iter().find_map(|milestone| match milestone {
+        let violated = traced.milestones.iter().find_map(|milestone| match milestone {
             MilestoneKind::Violated { property } => Some(*property),
             _ => None,
         });
-        let delivered = step.delivered.iter();
-        let delivered =
-            delivered.map(|delivery| json!({"position": delivery.position, "command": self.command(delivery.command)}));
-        let state = step.after.as_ref().filter(|_| event.runs_handler()).map(|node| {
+        let delivered = traced
+            .delivered
+            .iter()
+            .map(|delivery| json!({"position": delivery.position, "command": self.command(delivery.command)}));
+        let state_after_handler = if event.runs_handler() { traced.after.as_ref() } else { None };
+        let state = state_after_handler.map(|node| {
             let summary = &node.summary;
             json!({"role": summary.role, "epoch": summary.epoch, "last": summary.last, "committed": summary.committed})
         });
         without_empty(json!({
-            "event": step.number,
+            "event": traced.number,
             "time_us": event.at,
-            "kind": name(&event),
+            "kind": event_name(&event),
             "node": has_node.then_some(event.node),
             "peer": (is_about_link(event.kind) && event.peer != event.node).then_some(event.peer),
-            "cause": (event.cause < step.number).then_some(event.cause),
-            "message": step.message.as_ref().map(|message| self.message(message)),
-            "timer": step.timer.and(self.timers.get(usize::from(event.aux))),
-            "request": step.request.map(|command| self.command(command)),
-            "rules": Json::from_iter(step.rules.iter().map(|rule| self.rule(rule))),
+            "cause": (event.cause < traced.number).then_some(event.cause),
+            "message": traced.message.as_ref().map(|message| self.message(message)),
+            "timer": traced.timer.and(self.timers.get(usize::from(event.aux))),
+            "request": traced.request.map(|command| self.command(command)),
+            "rules": Json::from_iter(traced.rules.iter().map(|rule| self.rule(rule))),
             "facts": Json::from_iter(facts),
             "writes": (writes > 0).then_some(writes),
-            "durable": step.durable,
-            "sent": Json::from_iter(step.sent.iter().map(|message| self.message(message))),
+            "durable": traced.durable,
+            "sent": Json::from_iter(traced.sent.iter().map(|message| self.message(message))),
             "delivered": Json::from_iter(delivered),
-            "answered": Json::from_iter(step.answered.iter().map(|command| self.command(*command))),
+            "answered": Json::from_iter(traced.answered.iter().map(|command| self.command(*command))),
             "state": state,
             "violated": violated,
         }))
@@ -103,7 +110,8 @@ impl Writer<'_> {
             "fields": self.fields(&message.fields),
             "phase": message.phase,
             "handler": message.handler,
-            "face": message.face.map(|face| face + 1),
+            // The two twins of a Byzantine sender are numbered from 1 in this format.
+            "face": message.face.map(|twin| twin + 1),
             "copy_of": (message.original != message.id).then_some(message.original),
             "lost": (record.status == MessageStatus::LostAtOnce).then_some(true),
         }))
@@ -122,7 +130,10 @@ impl Writer<'_> {
     }
 
     fn fact(&self, fact: Fact) -> Json {
-        let vote = |name, position, ballot, command| json!({"fact": name, "position": position, "ballot": ballot, "command": self.command(command)});
+        let ballot_fact = |name, position, ballot, command| {
+            let command = self.command(command);
+            json!({"fact": name, "position": position, "ballot": ballot, "command": command})
+        };
         let nodes = |nodes: NodeSet| nodes.iter().collect::<Vec<_>>();
         match fact {
             Fact::Leads { epoch } => json!({"fact": "leads", "epoch": epoch}),
@@ -138,9 +149,9 @@ impl Writer<'_> {
             Fact::Members { position, members } => {
                 json!({"fact": "members", "position": position, "members": nodes(members)})
             }
-            Fact::Proposes { position, ballot, command } => vote("proposes", position, ballot, command),
-            Fact::Accepts { position, ballot, command } => vote("accepts", position, ballot, command),
-            Fact::Learns { position, ballot, command } => vote("learns", position, ballot, command),
+            Fact::Proposes { position, ballot, command } => ballot_fact("proposes", position, ballot, command),
+            Fact::Accepts { position, ballot, command } => ballot_fact("accepts", position, ballot, command),
+            Fact::Learns { position, ballot, command } => ballot_fact("learns", position, ballot, command),
             Fact::Late => json!({"fact": "late"}),
         }
     }
@@ -158,7 +169,7 @@ fn is_about_link(kind: EventKind) -> bool {
     matches!(kind, EventKind::Cut | EventKind::Join | EventKind::Slow)
 }
 
-fn name(event: &Event) -> &'static str {
+fn event_name(event: &Event) -> &'static str {
     match event.kind {
         EventKind::Start if event.aux == 0 => "start",
         EventKind::Start => "restart",

@@ -1,7 +1,7 @@
-//! The annotated trace: all that each event of a run has done, as plain data.
+//! The annotated trace: the inputs, effects and state changes of every event in a run, as plain data.
 //!
-//! A run keeps a few bytes for each event. A [`Tracer`] plays it again and adds the rest. Beats, diagrams and step lists read
-//! that, and [`JsonLines`] writes it as JSON.
+//! A normal run stores only a few bytes per event. A [`Tracer`] replays it to recover the details. The narration, the
+//! diagrams and the step lists are built from the result, and [`JsonLines`] exports it.
 
 mod json;
 mod tracer;
@@ -14,10 +14,10 @@ use consensus_protocols::protocol::pseudocode::AppliedRule;
 use consensus_protocols::protocol::*;
 use std::rc::Rc;
 
-/// One event, with all that it has done.
+/// One event, with its inputs and all its effects.
 #[derive(Clone, Debug)]
 pub struct TraceEvent {
-    /// Its number, from 0.
+    /// The index of the event in the run, starting at 0.
     pub number: u32,
     /// Its time, kind, node and cause.
     pub event: Event,
@@ -25,21 +25,21 @@ pub struct TraceEvent {
     pub message: Option<Rc<TraceMessage>>,
     /// The command that a client sends.
     pub request: Option<Command>,
-    /// What the timer that fires is for.
+    /// The purpose of the timer that fires.
     pub timer: Option<TimerPurpose>,
-    /// The rules that the handler applies.
+    /// The rules of the protocol's pseudocode that the handler applies.
     pub rules: Vec<AppliedRule>,
-    /// The effects that the handler asks for. Those after a write take place only once that is durable.
+    /// The effects that the handler requests. Those after a disk write are executed only once the write is durable.
     pub effects: Vec<Effect>,
-    /// For each write that becomes durable, the event whose handler has asked for it.
+    /// For each write that becomes durable, the event whose handler requested it.
     pub durable: Vec<u32>,
     /// The messages that leave the node, and the copies that the network makes.
     pub sent: Vec<Rc<TraceMessage>>,
-    /// What the node delivers.
+    /// The commands that the node delivers to its state machine.
     pub delivered: Vec<Delivery>,
-    /// The commands whose clients get their answers.
+    /// The commands whose clients receive a reply.
     pub answered: Vec<Command>,
-    /// Whether it is a fault, an election, the first delivery at a position, or a violation.
+    /// What makes the event notable: a fault, an election, the first delivery at a log index, or a violation.
     pub milestones: Vec<MilestoneKind>,
     /// The node before the event; `None` while it is down.
     pub before: Option<Rc<NodeState>>,
@@ -53,58 +53,58 @@ impl TraceEvent {
         if self.event.kind == EventKind::Arrive { self.message.as_deref() } else { None }
     }
 
-    /// Returns whether a timer fires that does more than repeat messages.
+    /// Returns whether a timer other than a retransmission timer fires.
     pub fn times_out(&self) -> bool {
         self.timer.is_some_and(|purpose| purpose != TimerPurpose::Retransmit)
     }
 
-    /// Returns whether the node believed before the event that it leads.
+    /// Returns whether the node considered itself the leader before the event.
     pub fn has_led(&self) -> bool {
         self.before.as_ref().is_some_and(|node| node.summary.leads)
     }
 }
 
-/// A message.
+/// A message, with its payload and its origin.
 #[derive(Clone, Debug)]
 pub struct TraceMessage {
-    /// Its number, from 0.
+    /// The message's id. Ids count from 0 in sending order.
     pub id: u32,
-    /// Its nodes and its kind, and its fate when it was sent.
+    /// The sender, receiver and kind, and the message's status when it was sent.
     pub record: MessageRecord,
-    /// The event whose handler has sent it. That is an earlier one if the message has waited for the disk.
+    /// The event whose handler sent it. This precedes the actual sending if the message waited for a disk write.
     pub handler: u32,
-    /// The message that this handler has received, and the event in which that was sent.
+    /// The id of the message that triggered that handler, and the event in which that message was sent.
     pub cause: Option<(u32, u32)>,
-    /// What it is for and what it carries, in the words that all protocols share.
+    /// The purpose and payload, in protocol-independent terms.
     pub contents: Contents,
-    /// Its fields.
+    /// The protocol-specific fields, by name.
     pub fields: Fields,
     /// The name of its [phase](ProtocolModel::phases).
     pub phase: Option<&'static str>,
-    /// The face that has sent it, 0 or 1, if its sender had two.
+    /// If the sender is Byzantine, which of its two copies of the protocol (twins) sent the message: 0 or 1.
     pub face: Option<u8>,
-    /// The message of which it is a copy, or else its own number.
+    /// The id of the original if this is a duplicate, and otherwise `id`.
     pub original: u32,
 }
 
 impl TraceMessage {
     /// Returns the field `name`.
     pub fn field(&self, name: &str) -> Option<&FieldValue> {
-        self.fields.iter().find(|(own, _)| *own == name).map(|(_, value)| value)
+        self.fields.iter().find(|(field_name, _)| *field_name == name).map(|(_, value)| value)
     }
 }
 
-/// A node between two of its events.
+/// A snapshot of a node between two events.
 #[derive(Clone, Debug)]
 pub struct NodeState {
     /// Its epoch, its leader and the extent of its log.
     pub summary: NodeSummary,
-    /// What it does.
+    /// The node's role, in protocol-independent terms.
     pub role: NodeRole,
-    /// What it waits for.
+    /// What the node needs before it can proceed.
     pub waits: Vec<Wait>,
-    /// The last entries of its log, each with its position.
+    /// The last entries of its log, each with its index.
     pub tail: Vec<(u64, LogEntry)>,
-    /// What each of its timers would do.
+    /// The current purpose of each timer, by timer index.
     timers: Vec<TimerPurpose>,
 }

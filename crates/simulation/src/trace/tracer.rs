@@ -1,41 +1,56 @@
-//! Plays a run and annotates its events.
+//! Steps through a run and builds a [`TraceEvent`] for each event, with its messages, its effects, and the node's state
+//! before and after.
 
 use super::{NodeState, TraceEvent, TraceMessage};
-use crate::simulation::{Delivery, EventKind, MessageRecord, MessageStatus, World};
-use consensus_protocols::protocol::{Contents, Fields, NodeId};
+use crate::simulation::{Delivery, EventKind, InFlight, MessageRecord, MessageStatus, SendDetails, World};
+use consensus_protocols::protocol::{Contents, NodeId};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
 /// The number of entries in [`NodeState::tail`].
-const TAIL: u64 = 24;
+const LOG_TAIL_LENGTH: u64 = 24;
 
-/// Yields the events of a run. Besides the world, it keeps only the messages in flight and the events that wait for a disk.
+/// An iterator over the annotated events of a run. Besides the world, it retains only the messages in flight and the
+/// events whose effects wait for a disk write.
 pub struct Tracer {
     world: World,
-    timers: u8,
+    timer_count: u8,
+    /// The latest snapshot of each node; `None` while it is down.
     nodes: Vec<Option<Rc<NodeState>>>,
     in_flight: BTreeMap<u32, Rc<TraceMessage>>,
-    /// By node: the events since the first one whose effects wait for its disk.
-    waiting: Vec<Vec<Rc<TraceEvent>>>,
+    /// For each node, the events whose effects wait for its disk, oldest first.
+    awaiting_disk: Vec<Vec<Rc<TraceEvent>>>,
 }
 
 impl Tracer {
-    /// Prepares to yield the events that follow in `world`, which must keep its trace.
+    /// Creates a tracer that continues from the current state of `world`, which must have tracing enabled.
     pub fn new(world: World) -> Tracer {
-        let (nodes, timers) = (world.scenario().nodes.into(), world.scenario().protocol.timers().len() as u8);
-        let (in_flight, waiting) = (BTreeMap::new(), vec![Vec::new(); nodes]);
-        let mut tracer = Tracer { world, timers, nodes: Vec::new(), in_flight, waiting };
-        tracer.nodes = NodeId::all(nodes).map(|node| tracer.state(node)).collect();
-        let world = &tracer.world;
-        let adopted = world.in_flight().filter_map(|(slot, flight)| {
-            let record = *world.trace().messages.get(flight.id as usize)?;
-            let parts =
-                (world.trace().trigger(record.sent), world.message_data(slot), world.cluster().message_face(slot));
-            let message = tracer.message(flight.id, world.message_contents(slot), parts, None);
-            Some((flight.id, Rc::new(TraceMessage { original: tracer.original(flight.id), ..message })))
-        });
-        tracer.in_flight = adopted.collect();
+        let node_count = usize::from(world.scenario().nodes);
+        let timer_count = world.scenario().protocol.timers().len() as u8;
+        let mut tracer = Tracer {
+            world,
+            timer_count,
+            nodes: Vec::new(),
+            in_flight: BTreeMap::new(),
+            awaiting_disk: vec![Vec::new(); node_count],
+        };
+        tracer.nodes = NodeId::all(node_count).map(|node| tracer.snapshot(node)).collect();
+        let messages = tracer.world.in_flight().filter_map(|(slot, flight)| tracer.annotate_existing(slot, flight));
+        tracer.in_flight = messages.map(|message| (message.id, Rc::new(message))).collect();
         tracer
+    }
+
+    /// Annotates a message that was already in flight when tracing began.
+    fn annotate_existing(&self, slot: u32, flight: &InFlight) -> Option<TraceMessage> {
+        let world = &self.world;
+        let record = world.trace().messages.get(flight.id as usize)?;
+        let details = SendDetails {
+            handler: world.trace().trigger(record.sent),
+            fields: world.message_data(slot),
+            twin: world.cluster().message_face(slot),
+        };
+        let message = self.annotate_message(flight.id, world.message_contents(slot), details, None);
+        Some(TraceMessage { original: self.original(flight.id), ..message })
     }
 
     /// Returns the world after the last event.
@@ -43,52 +58,59 @@ impl Tracer {
         &self.world
     }
 
-    /// Returns the messages in flight, the oldest first.
+    /// Returns the messages in flight, oldest first.
     pub fn in_flight(&self) -> impl Iterator<Item = &Rc<TraceMessage>> {
         self.in_flight.values()
     }
 
-    /// Returns whether another event follows by itself.
+    /// Returns whether another event will happen without a manual step.
     pub fn goes_on(&mut self) -> bool {
         self.world.next_at().is_some()
     }
 
-    /// Returns an earlier event of `node` whose effects have waited for the disk until the last event, or still do.
+    /// Returns the event `number` of `node`, if its effects still wait for the disk or were released by the last event.
     pub fn handler(&self, node: NodeId, number: u32) -> Option<&Rc<TraceEvent>> {
-        let waiting = &self.waiting[node.index()];
-        waiting.binary_search_by_key(&number, |event| event.number).ok().map(|index| &waiting[index])
+        let events = &self.awaiting_disk[node.index()];
+        let index = events.binary_search_by_key(&number, |event| event.number).ok()?;
+        Some(&events[index])
     }
 
-    fn state(&self, node: NodeId) -> Option<Rc<NodeState>> {
+    fn snapshot(&self, node: NodeId) -> Option<Rc<NodeState>> {
         let cluster = self.world.cluster();
         let summary = cluster.summary(node)?;
-        let positions = summary.first.max(summary.last.saturating_sub(TAIL) + 1)..=summary.last;
+        let positions = summary.first.max(summary.last.saturating_sub(LOG_TAIL_LENGTH) + 1)..=summary.last;
         Some(Rc::new(NodeState {
             role: cluster.role(node)?,
             waits: cluster.waits(node),
             tail: positions.filter_map(|position| Some((position, cluster.log_entry(node, position)?))).collect(),
-            timers: (0..self.timers).map(|timer| cluster.timer_purpose(node, timer)).collect(),
+            timers: (0..self.timer_count).map(|timer| cluster.timer_purpose(node, timer)).collect(),
             summary,
         }))
     }
 
-    /// Returns the message `id`. `request` is the message that its handler has received.
-    fn message(
+    /// Annotates the message `id`. `request` is the message that triggered the sending handler; a reply without a phase
+    /// of its own inherits the request's.
+    fn annotate_message(
         &self,
         id: u32,
         contents: Contents,
-        (handler, fields, face): (u32, Fields, u8),
+        details: SendDetails,
         request: Option<&TraceMessage>,
     ) -> TraceMessage {
-        let (trace, liars, protocol) = (self.world.trace(), self.world.liars(), self.world.scenario().protocol);
-        let (record, event) = (trace.messages[id as usize], trace.events[handler as usize]);
+        let SendDetails { handler, fields, twin } = details;
+        let trace = self.world.trace();
+        let byzantine = self.world.liars();
+        let protocol = self.world.scenario().protocol;
+        let record = trace.messages[id as usize];
+        let event = trace.events[handler as usize];
         let kind = protocol.message_kinds().get(usize::from(record.kind));
         let phase = kind.and_then(|kind| match protocol.model().phase_of(kind.name) {
             None if kind.reply => request?.phase,
             listed => listed,
         });
-        // A liar that starts has one face so far.
-        let is_split = liars.nodes.contains(record.from) && event.at >= liars.from_us && event.kind != EventKind::Start;
+        // A Byzantine node splits into two copies of the protocol (twins) only after its start handler has run.
+        let has_twins =
+            byzantine.nodes.contains(record.from) && event.at >= byzantine.from_us && event.kind != EventKind::Start;
         let cause = (event.kind == EventKind::Arrive).then_some((event.data, event.cause));
         TraceMessage {
             id,
@@ -98,32 +120,36 @@ impl Tracer {
             contents,
             fields,
             phase,
-            face: is_split.then_some(face),
+            face: has_twins.then_some(twin),
             original: id,
         }
     }
 
-    /// Returns the original of a message that was sent before the first event. The network's own copy follows its original.
+    /// Returns the id of the message that `id` duplicates, or `id` itself, for a message sent before tracing began.
     fn original(&self, id: u32) -> u32 {
         let trace = self.world.trace();
-        let link = |id: u32| {
+        let send_key = |id: u32| {
             let MessageRecord { sent, to, kind, .. } = trace.messages[id as usize];
             (sent, to, kind)
         };
-        match trace.events[link(id).0 as usize] {
-            event if event.kind == EventKind::Duplicate => self.original(event.data),
-            _ => id.checked_sub(1).filter(|earlier| link(*earlier) == link(id)).unwrap_or(id),
+        let (sent, ..) = send_key(id);
+        let event = trace.events[sent as usize];
+        if event.kind == EventKind::Duplicate {
+            return self.original(event.data);
         }
+        // A random duplicate made by the network gets the id right after its original.
+        if id > 0 && send_key(id - 1) == send_key(id) { id - 1 } else { id }
     }
 
-    /// Adds the messages of the last step to its `event`. They have the ids from `first` on.
-    fn add_sent(&mut self, event: &mut TraceEvent, first: u32) {
+    /// Adds the messages sent in the last step, whose ids start at `first_id`, to `event`.
+    fn add_sent(&mut self, event: &mut TraceEvent, first_id: u32) {
         let notes = std::mem::take(&mut self.world.notes.sent);
         let mut originals = self.world.sent_contents().iter().zip(notes).peekable();
-        for id in first..self.world.trace().messages.len() as u32 {
-            let message = if let Some(((_, contents), parts)) = originals.next_if(|((own, _), _)| *own == id) {
-                let handler = self.handler(event.event.node, parts.0).map_or(&*event, Rc::as_ref);
-                self.message(id, contents.clone(), parts, handler.received())
+        for id in first_id..self.world.trace().messages.len() as u32 {
+            let message = if let Some(((_, contents), details)) = originals.next_if(|((sent_id, _), _)| *sent_id == id)
+            {
+                let handler = self.handler(event.event.node, details.handler).map_or(&*event, Rc::as_ref);
+                self.annotate_message(id, contents.clone(), details, handler.received())
             } else if let Some(copied) = event.sent.last().or(event.message.as_ref()) {
                 TraceMessage { id, record: self.world.trace().messages[id as usize], ..TraceMessage::clone(copied) }
             } else {
@@ -131,8 +157,17 @@ impl Tracer {
             };
             event.sent.push(Rc::new(message));
         }
-        let travelling = event.sent.iter().filter(|message| message.record.status == MessageStatus::InFlight);
-        self.in_flight.extend(travelling.map(|message| (message.id, message.clone())));
+        let not_lost = event.sent.iter().filter(|message| message.record.status == MessageStatus::InFlight);
+        self.in_flight.extend(not_lost.map(|message| (message.id, message.clone())));
+    }
+
+    /// Returns the commands that `node` delivered in the last event, which has the given `number`.
+    fn deliveries(&self, node: NodeId, number: u32) -> Vec<Delivery> {
+        let newest_first = self.world.application(node).delivered.iter().rev();
+        let mut deliveries: Vec<Delivery> =
+            newest_first.take_while(|delivery| delivery.event == number).copied().collect();
+        deliveries.reverse();
+        deliveries
     }
 }
 
@@ -141,20 +176,21 @@ impl Iterator for Tracer {
 
     fn next(&mut self) -> Option<Rc<TraceEvent>> {
         let trace = self.world.trace();
-        let (number, messages, milestones) = (self.world.events(), trace.messages.len(), trace.milestones.len());
+        let number = self.world.events();
+        let first_message = trace.messages.len() as u32;
+        let first_milestone = trace.milestones.len();
+        // Forget the events whose effects no longer wait for the disk.
         if let Some(node) = trace.events.last().map(|event| event.node) {
             let oldest = self.world.oldest_waiting(node).unwrap_or(number);
-            self.waiting[node.index()].retain(|event| event.number >= oldest);
+            self.awaiting_disk[node.index()].retain(|event| event.number >= oldest);
         }
         let rules = self.world.step_reporting()?;
         let event = *self.world.trace().events.get(number as usize)?;
-        let (node, after) = (event.node, self.state(event.node));
+        let node = event.node;
+        let after = self.snapshot(node);
         let before = std::mem::replace(&mut self.nodes[node.index()], after.clone());
         let purpose = || before.as_ref().and_then(|node| node.timers.get(usize::from(event.aux))).copied();
-        let all_delivered = self.world.application(node).delivered.iter().rev();
-        let mut delivered: Vec<Delivery> =
-            all_delivered.take_while(|delivery| delivery.event == number).copied().collect();
-        delivered.reverse();
+        let delivered = self.deliveries(node, number);
         let mut annotated = TraceEvent {
             number,
             event,
@@ -171,14 +207,14 @@ impl Iterator for Tracer {
             sent: Vec::new(),
             delivered,
             answered: std::mem::take(&mut self.world.notes.answered),
-            milestones: self.world.trace().milestones.from(milestones).map(|milestone| milestone.kind).collect(),
+            milestones: self.world.trace().milestones.from(first_milestone).map(|milestone| milestone.kind).collect(),
             before,
             after,
         };
-        self.add_sent(&mut annotated, messages as u32);
+        self.add_sent(&mut annotated, first_message);
         let annotated = Rc::new(annotated);
         if event.runs_handler() && self.world.writing(node) {
-            self.waiting[node.index()].push(annotated.clone());
+            self.awaiting_disk[node.index()].push(annotated.clone());
         }
         Some(annotated)
     }

@@ -1,5 +1,5 @@
-//! The adversary scheduler. The world asks an adversary for the next events; the adversary itself is part of the
-//! checker, which can look ahead.
+//! Lets an [`Adversary`] choose which message arrives or which timer fires next. The adversary is implemented in the
+//! model checker's crate, because it searches future states.
 
 use super::World;
 use consensus_protocols::protocol::NodeId;
@@ -7,7 +7,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 /// The number of plans that the world asks for before it gives up on the adversary.
-const PLANS: usize = 3;
+const MAX_PLAN_ATTEMPTS: usize = 3;
 
 /// An event that an adversary picks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -52,7 +52,7 @@ impl World {
         self.scheduler.adversary = Some(adversary);
     }
 
-    /// The adversary that was set for this run.
+    /// Returns the adversary that was set for this run.
     pub fn adversary(&self) -> Option<Rc<dyn Adversary>> {
         self.scheduler.adversary.clone()
     }
@@ -61,9 +61,9 @@ impl World {
     pub(super) fn follow_adversary(&mut self) -> bool {
         let Some(adversary) = self.scheduler.adversary.clone() else { return false };
         // A new plan may begin with picks that are impossible by now.
-        for _ in 0..PLANS {
+        for _ in 0..MAX_PLAN_ATTEMPTS {
             while let Some(pick) = self.scheduler.plan.pop_front() {
-                if self.do_pick(pick) {
+                if self.try_pick(pick) {
                     return true;
                 }
             }
@@ -72,15 +72,17 @@ impl World {
         false
     }
 
-    fn do_pick(&mut self, pick: Pick) -> bool {
+    /// Executes `pick` if it is still possible, and returns whether it was.
+    fn try_pick(&mut self, pick: Pick) -> bool {
         match pick {
-            Pick::Deliver(id) => self.traffic.find(id).is_some_and(|slot| {
+            Pick::Deliver(id) => {
+                let Some(slot) = self.traffic.find(id) else { return false };
                 self.deliver_now(slot);
                 true
-            }),
+            }
             Pick::Fire(node, timer) => {
                 let state = &self.nodes[node];
-                let fires = state.is_running() && state.timers[usize::from(timer)].on;
+                let fires = state.is_running() && state.timers[usize::from(timer)].is_armed;
                 if fires {
                     self.fire_now(node, timer);
                 }

@@ -1,33 +1,34 @@
-//! What the [connections](crate::simulation::connections) between nodes do with the messages in flight.
+//! Delays, retransmits or drops the messages in flight when a TCP-like [connection](crate::simulation::connections)
+//! stalls, resumes or breaks. Only scenarios with in-order links have connections.
 
 use super::World;
-use crate::simulation::network::{Stopped, Transmission};
+use crate::simulation::network::{StalledConnection, Transmission};
 use crate::simulation::script::FollowUp;
 use consensus_protocols::protocol::NodeId;
 
 impl World {
-    /// Stops and resumes connections after a change of the partitions and cuts.
+    /// Stalls, resumes or breaks connections after links were blocked or restored.
     pub(super) fn update_connections(&mut self) {
         if !self.network.in_order() {
             return;
         }
-        for Stopped { nodes: (a, b), breaks_at } in self.network.resume_connections(self.now, self.nodes.len()) {
+        for StalledConnection { nodes: (a, b), breaks_at } in self.network.update_stalled(self.now, self.nodes.len()) {
             if breaks_at <= self.now {
                 self.break_connection(a, b);
             } else {
-                self.send_again(a, b);
-                self.send_again(b, a);
+                self.retransmit(a, b);
+                self.retransmit(b, a);
             }
         }
     }
 
-    /// Returns until when a message that is due waits for the end of a cut, µs.
-    pub(super) fn waits_for_connection(&self, slot: u32) -> Option<u64> {
+    /// Returns when the connection of the message in `slot` will time out, in µs, if it is currently stalled.
+    pub(super) fn stalled_until(&self, slot: u32) -> Option<u64> {
         let flight = &self.traffic[slot];
         self.network.breaks_at(flight.from, flight.to).filter(|breaks_at| self.now < *breaks_at)
     }
 
-    /// Loses all messages in flight between two nodes.
+    /// Schedules the loss of all messages in flight between two nodes, if links are in-order.
     pub(super) fn break_connection(&mut self, a: NodeId, b: NodeId) {
         if self.network.in_order() {
             let mut lost = self.traffic.on_link(a, b);
@@ -37,29 +38,30 @@ impl World {
         }
     }
 
-    /// Delays a message to `at`. On a link in order, the messages after it wait for it.
+    /// Delays a message until `at`. On an in-order link, later messages are delayed too, so that they cannot overtake
+    /// it.
     pub(super) fn postpone(&mut self, slot: u32, at: u64) {
         let flight = self.traffic[slot];
-        self.schedule(slot, at);
-        if self.network.in_order() {
-            self.network.in_turn(flight.from, flight.to, at);
-            for (_, slot) in self.traffic.on_link(flight.from, flight.to).into_iter().filter(|(id, _)| *id > flight.id)
-            {
-                let later = self.traffic[slot];
-                if !later.held {
-                    self.schedule(slot, at.max(later.arrives_at));
-                }
+        self.schedule_arrival(slot, at);
+        if !self.network.in_order() {
+            return;
+        }
+        self.network.enforce_fifo(flight.from, flight.to, at);
+        for (id, other_slot) in self.traffic.on_link(flight.from, flight.to) {
+            let other = self.traffic[other_slot];
+            if id > flight.id && !other.held {
+                self.schedule_arrival(other_slot, at.max(other.arrives_at));
             }
         }
     }
 
-    /// Sends all messages in flight from one node to another again.
-    fn send_again(&mut self, from: NodeId, to: NodeId) {
-        self.network.forget_arrivals(from, to);
+    /// Retransmits all messages in flight on a link, except those held for manual delivery.
+    fn retransmit(&mut self, from: NodeId, to: NodeId) {
+        self.network.reset_fifo(from, to);
         for (_, slot) in self.traffic.on_link(from, to) {
             match self.network.transmit(self.now, from, to) {
                 _ if self.traffic[slot].held => {}
-                Transmission::Arrives(at) => self.schedule(slot, at),
+                Transmission::Arrives(at) => self.schedule_arrival(slot, at),
                 _ => return self.break_connection(from, to),
             }
         }

@@ -1,12 +1,17 @@
-//! Executes the effects of a handler in their order. A disk write holds back the effects after it.
+//! Executes the effects that a protocol's handler requests: sending messages, setting timers, writing to disk and
+//! delivering commands. Effects run in order, and those after a disk write wait until the write is durable.
+//!
+//! Messages are addressed by *slot*, the index at which the cluster stores their payload. Δ is the bound on their
+//! delay.
 
 use super::World;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Observation};
 use crate::scenario::Model;
 use crate::simulation::network::{InFlight, Transmission};
-use crate::simulation::nodes::Armed;
+use crate::simulation::nodes::TimerState;
 use crate::simulation::queue::Due;
+use crate::simulation::step_notes::SendDetails;
 use crate::simulation::trace::{EventKind, MessageRecord, MessageStatus, MilestoneKind};
 use crate::simulation::types::LapseCause;
 use consensus_protocols::erased::cluster::Input;
@@ -17,12 +22,12 @@ impl World {
         match *effect {
             Effect::Send { to, slot, kind } => self.send(node, to, slot, kind, event),
             Effect::SetTimer { timer, min, max } => self.set_timer(node, timer, min, max, event),
-            Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].on = false,
+            Effect::CancelTimer(timer) => self.nodes[node].timers[usize::from(timer)].is_armed = false,
             Effect::Persist => self.persist(node, event),
-            Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.lying.contains(node) => {}
+            Effect::Deliver { .. } | Effect::DeliverUnchecked { .. } if self.byzantine.contains(node) => {}
             Effect::Deliver { position, command } => self.deliver(node, position, command, true),
             Effect::DeliverUnchecked { position, command } => self.deliver(node, position, command, false),
-            Effect::Observe(fact) => self.fact(node, fact),
+            Effect::Observe(fact) => self.record_fact(node, fact),
             Effect::Redirect { command, to } => self.redirect(node, command, to),
             Effect::Reply(command) => {
                 if let Some(reply) = self.applications[node].replied(command) {
@@ -49,14 +54,14 @@ impl World {
         self.start_write(node);
     }
 
-    /// Completes the oldest write of `node`, which the handler of the event `handler` has asked for.
+    /// Completes the oldest pending write of `node`, which was requested in the event `handler`.
     fn make_durable(&mut self, node: NodeId, handler: u32) {
         self.cluster.written(node);
         self.count_acceptances(node);
         self.notes.note_durable(handler);
     }
 
-    /// Returns the fields of the message in `slot`, as text if its protocol has no data.
+    /// Returns the fields of the message in `slot`. Falls back to text if the protocol provides no structured values.
     pub(crate) fn message_data(&self, slot: u32) -> Fields {
         let data = self.cluster.message_data(slot);
         if !data.is_empty() {
@@ -85,17 +90,18 @@ impl World {
         self.nodes[node].disk.start_write(seq);
     }
 
-    /// The disk of `node` has finished a write: executes the effects that waited for it.
-    pub(super) fn written(&mut self, node: NodeId) {
+    /// Completes the disk write of `node`, and executes the effects that waited for it.
+    pub(super) fn complete_write(&mut self, node: NodeId) {
         let disk = &mut self.nodes[node].disk;
         let covered = disk.finish_write();
         let cause = disk.oldest_waiting().unwrap_or(0);
         let mut outbox = std::mem::take(&mut disk.outbox);
-        self.event(EventKind::Write, node, node, 0, 0, cause);
-        for (done, (effect, event)) in outbox.iter().enumerate() {
+        self.record_event(EventKind::Write, node, node, 0, 0, cause);
+        for (index, (effect, event)) in outbox.iter().enumerate() {
             match effect {
-                Effect::Persist if done >= covered => {
-                    outbox.drain(..done);
+                // This request came after the write had started, so it needs another write.
+                Effect::Persist if index >= covered => {
+                    outbox.drain(..index);
                     self.nodes[node].disk.outbox = outbox;
                     return self.start_write(node);
                 }
@@ -111,7 +117,9 @@ impl World {
         self.traffic.counts_mut(kind).sent += 1;
         if self.notes.is_active() {
             self.notes.sent_contents.push((self.traffic.next_id(), self.cluster.message_contents(from, slot)));
-            self.notes.sent.push((handler, self.message_data(slot), self.cluster.message_face(slot)));
+            let details =
+                SendDetails { handler, fields: self.message_data(slot), twin: self.cluster.message_face(slot) };
+            self.notes.sent.push(details);
         }
         match self.network.transmit(self.now, from, to) {
             Transmission::Lost => {
@@ -120,20 +128,20 @@ impl World {
                 self.cluster.discard(slot);
                 self.traffic.counts_mut(kind).dropped += 1;
                 if blocked {
-                    self.lost_by_cut();
+                    self.note_loss_on_blocked_link();
                 } else if self.network.in_order() {
-                    self.broken_links("network.loss");
+                    self.note_unreliable_links("network.loss");
                     self.break_connection(from, to);
                 }
             }
             Transmission::Arrives(at) => {
                 self.put_in_flight(from, to, slot, kind, at);
-                self.follow_rules(slot);
+                self.apply_message_rules(slot);
             }
-            Transmission::Twice(at, again) => {
-                for (slot, at) in [(slot, at), (self.cluster.duplicate(slot), again)] {
+            Transmission::Twice(at, copy_at) => {
+                for (slot, at) in [(slot, at), (self.cluster.duplicate(slot), copy_at)] {
                     self.put_in_flight(from, to, slot, kind, at);
-                    self.follow_rules(slot);
+                    self.apply_message_rules(slot);
                 }
             }
         }
@@ -146,7 +154,8 @@ impl World {
         if self.options.trace {
             let sent = self.events.saturating_sub(1);
             let ended = if status == MessageStatus::InFlight { MessageRecord::IN_FLIGHT } else { sent };
-            let (digest, positive) = (self.cluster.digest(slot), self.cluster.positive(slot));
+            let digest = self.cluster.digest(slot);
+            let positive = self.cluster.positive(slot);
             self.trace.send(MessageRecord { sent, ended, from, to, kind, status, positive }, digest);
         }
         id
@@ -171,7 +180,7 @@ impl World {
         let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
         if !self.nodes[to].up || self.network.blocked(from, to) {
             if self.nodes[to].up {
-                self.lost_by_cut();
+                self.note_loss_on_blocked_link();
             }
             self.lose(slot, EventKind::Lose);
             self.break_connection(from, to);
@@ -183,101 +192,102 @@ impl World {
             self.break_assumption(Assumption::FifoLinks, "a message that overtook another");
         }
         self.traffic.counts_mut(kind).delivered += 1;
-        let event = self.event(EventKind::Arrive, to, from, kind, id, sent);
+        let event = self.record_event(EventKind::Arrive, to, from, kind, id, sent);
         if self.options.trace {
             self.trace.end(id, event, MessageStatus::Arrived);
         }
-        self.run(to, Input::Message { from, slot }, event);
+        self.run_handler(to, Input::Message { from, slot }, event);
     }
 
-    /// Loses the message in `slot`, in an event of its own.
-    pub(super) fn lose(&mut self, slot: u32, what: EventKind) {
+    /// Discards the message in `slot`, and records the loss as an event of `event_kind`.
+    pub(super) fn lose(&mut self, slot: u32, event_kind: EventKind) {
         let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
         self.traffic[slot].live = false;
         self.cluster.discard(slot);
         self.traffic.counts_mut(kind).dropped += 1;
-        let event = self.event(what, to, from, kind, id, sent);
+        let event = self.record_event(event_kind, to, from, kind, id, sent);
         if self.options.trace {
             self.trace.end(id, event, MessageStatus::Lost);
         }
     }
 
-    fn lost_by_cut(&mut self) {
-        self.broken_links("partition or cut");
+    fn note_loss_on_blocked_link(&mut self) {
+        self.note_unreliable_links("partition or cut");
     }
 
-    /// Returns the time at which a message has reached its node, or else the present, µs. Time in the inbox of a paused node
-    /// does not count.
-    fn reached(&self, flight: &InFlight) -> u64 {
+    /// Returns when a message reached its receiver, in µs, or the current time if it has not yet. Time spent in the
+    /// inbox of a paused node does not count.
+    fn reached_at(&self, flight: &InFlight) -> u64 {
         if flight.held { self.now } else { flight.arrives_at.min(self.now) }
     }
 
-    /// Returns the assumption that a message breaks by its delay so far, and the time at which it was due, µs.
+    /// Returns the violated assumption and the missed deadline, in µs, if a message has already taken too long.
     pub(crate) fn overdue(&self, flight: &InFlight) -> Option<(Assumption, u64)> {
         let config = self.network.config();
-        let (assumption, from) = match config.model {
+        let (assumption, start) = match config.model {
             Model::Asynchronous => return None,
             Model::Synchronous => (Assumption::DelayWithinDelta, flight.sent_at),
             Model::PartiallySynchronous => (Assumption::DelayWithinDeltaAfterGst, flight.sent_at.max(config.gst_us)),
         };
-        let due = from + config.delta_us;
-        (self.reached(flight) > due && flight.from != flight.to).then_some((assumption, due))
+        let due = start + config.delta_us;
+        (self.reached_at(flight) > due && flight.from != flight.to).then_some((assumption, due))
     }
 
     /// Records a broken assumption if the message took longer than the model allows.
     pub(super) fn check_delay(&mut self, slot: u32) {
         let flight = self.traffic[slot];
         if let Some((assumption, _)) = self.overdue(&flight) {
-            let reached = self.reached(&flight);
+            let reached_at = self.reached_at(&flight);
             self.break_assumption(assumption, "a message that took longer than Δ");
             self.disturbances.restart_deadline(self.now);
-            self.note_late(&flight, reached);
+            self.note_late(&flight, reached_at);
         }
     }
 
     fn set_timer(&mut self, node: NodeId, timer: u8, min: u64, max: u64, cause: u32) {
-        let span = self.timer_random.within(min, max);
+        let duration = self.timer_random.within(min, max);
         let asynchronous = self.network.config().model == Model::Asynchronous;
-        let steady = asynchronous && self.has_steady_timers();
+        let steady = asynchronous && self.has_exact_timers();
         let state = &mut self.nodes[node];
         let (local, at) = if steady {
-            (self.now + span, self.now + span)
+            (self.now + duration, self.now + duration)
         } else if asynchronous {
             // Timeouts carry no information in the asynchronous model: the delay is between an eighth and sixteen
             // times the given one.
-            let span = (span * self.timer_random.within(1, 8) / 8).saturating_mul(self.timer_random.doubling(4));
-            (self.now + span, self.now + span)
+            let duration =
+                (duration * self.timer_random.within(1, 8) / 8).saturating_mul(self.timer_random.doubling(4));
+            (self.now + duration, self.now + duration)
         } else {
-            let local = state.clock.local(self.now) + span;
-            (local, state.clock.when(local, self.now))
+            let local = state.clock.local(self.now) + duration;
+            (local, state.clock.true_time_at(local, self.now))
         };
-        let seq = self.queue.number();
-        let armed = &mut state.timers[usize::from(timer)];
-        *armed = Armed { on: true, local, at, since: self.now, seq, cause, ..*armed };
-        self.arm(node, timer);
+        let seq = self.queue.reserve_seq();
+        let timer_state = &mut state.timers[usize::from(timer)];
+        *timer_state = TimerState { is_armed: true, local, at, since: self.now, seq, cause, ..*timer_state };
+        self.enqueue_timer(node, timer);
     }
 
     /// Fires a timer of a running node.
     pub(super) fn fire(&mut self, node: NodeId, timer: u8) {
-        let armed = &mut self.nodes[node].timers[usize::from(timer)];
-        debug_assert!(armed.on);
-        armed.on = false;
-        armed.queued = 0;
-        let cause = armed.cause;
-        let event = self.event(EventKind::Fire, node, node, timer, 0, cause);
-        self.run(node, Input::Timer(timer), event);
+        let timer_state = &mut self.nodes[node].timers[usize::from(timer)];
+        debug_assert!(timer_state.is_armed);
+        timer_state.is_armed = false;
+        timer_state.queued_seq = 0;
+        let cause = timer_state.cause;
+        let event = self.record_event(EventKind::Fire, node, node, timer, 0, cause);
+        self.run_handler(node, Input::Timer(timer), event);
     }
 
-    fn deliver(&mut self, node: NodeId, position: u64, command: Command, checked: bool) {
+    fn deliver(&mut self, node: NodeId, position: u64, command: Command, deduplicate: bool) {
         let event = self.events.saturating_sub(1);
         let application = &mut self.applications[node];
-        let known = checked && application.knows(command);
-        let (outcome, repeat) = application.deliver(event, position, command, known, &self.values);
+        let already_delivered = deduplicate && application.knows(command);
+        let (reply, repeat) = application.deliver(event, position, command, already_delivered, &self.values);
         let is_first = position > self.progress.frontier;
         let is_new = is_first && !repeat && !command.is_noop();
         self.progress.note_delivery(self.now, position, is_new || self.clients.problem != Problem::Replication);
         if is_first {
-            self.mark(node, MilestoneKind::Delivered { position });
+            self.record_milestone(node, MilestoneKind::Delivered { position });
         }
         if self.options.trace {
             self.trace.delivered(node, position, command.value.0);
@@ -286,15 +296,17 @@ impl World {
             }
         }
         self.observe(&Observation::Delivered { node, position, command, repeat });
-        self.answer(node, command, outcome);
+        self.answer(node, command, reply);
     }
 
-    fn fact(&mut self, node: NodeId, fact: Fact) {
+    /// Records a state change that the protocol reports, such as becoming leader, and passes it to the property
+    /// monitor.
+    fn record_fact(&mut self, node: NodeId, fact: Fact) {
         match fact {
             Fact::Leads { epoch } => {
                 self.nodes.begin_leadership(node, epoch, self.now);
                 self.progress.note_election(self.now);
-                self.mark(node, MilestoneKind::Elected { epoch });
+                self.record_milestone(node, MilestoneKind::Elected { epoch });
             }
             Fact::StepsDown => self.nodes.end_leadership(node, self.now),
             Fact::Late => self.break_assumption(Assumption::WithinItsRound, "a message that came too late"),

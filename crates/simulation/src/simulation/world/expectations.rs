@@ -1,4 +1,5 @@
-//! `expect` steps, and what conditions over time ask of a run.
+//! Executes `expect` steps, which are the assertions in a scenario's script, and provides the queries that their
+//! time-based conditions need.
 
 use super::{Judge, World};
 use crate::scenario::{Condition, Verb};
@@ -7,12 +8,12 @@ use crate::simulation::types::EndReason;
 use consensus_protocols::protocol::NodeId;
 
 impl World {
-    /// Sets the function that judges `expect` steps. Without one they are skipped.
+    /// Sets the function that evaluates `expect` steps. Without one they are skipped.
     pub fn judge_with(&mut self, judge: Judge) {
         self.judge = Some(judge);
     }
 
-    /// Returns the same run before its first event. Its `expect` steps are skipped.
+    /// Returns a copy of this run rewound to before its first event. The copy skips `expect` steps.
     pub fn at_start(&self) -> Result<World, String> {
         let mut world = World::new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
         if let Some(adversary) = self.adversary() {
@@ -21,27 +22,28 @@ impl World {
         Ok(world)
     }
 
-    /// Returns whether the run has ended because nothing is left to happen. Its state then stays as it is.
+    /// Returns whether the run ended because nothing more could happen, so that its state is final.
     #[doc(hidden)]
     pub fn is_at_rest(&self) -> bool {
         matches!(self.ended, Some(EndReason::Quiescent | EndReason::Idle))
     }
 
-    /// Returns whether the present state is that at the time `at`, µs, or a later one. A state lasts until the next event.
+    /// Returns whether the run has reached the time `at`, in µs. The clock stops at the last event, so this is also
+    /// true if the next event comes after `at`.
     #[doc(hidden)]
     pub fn has_reached(&self, at: u64) -> bool {
-        let is_there = |world: &World| world.now >= at || world.is_at_rest();
-        if is_there(self) || self.ended.is_some() || self.network.manual() || self.network.adversarial() {
-            return is_there(self);
+        let is_past = |world: &World| world.now >= at || world.is_at_rest();
+        if is_past(self) || self.ended.is_some() || self.network.manual() || self.network.adversarial() {
+            return is_past(self);
         }
-        // A timer that is due saves the copy of the run.
-        let fires = |node: NodeId| !self.paused(node) && self.timers(node).any(|(_, _, due)| due <= at);
-        if self.up().iter().any(fires) {
+        // Avoid cloning the world if a timer already shows that another event is due by `at`.
+        let has_timer_due = |node: NodeId| !self.paused(node) && self.timers(node).any(|(_, _, due)| due <= at);
+        if self.up().iter().any(has_timer_due) {
             return false;
         }
         let mut next = self.clone();
         next.judge = None;
-        if next.step() { next.now > at } else { is_there(&next) }
+        if next.step() { next.now > at } else { is_past(&next) }
     }
 
     /// Returns the step of the script that has ended the run, if there is one.
@@ -53,32 +55,33 @@ impl World {
     /// Executes an `expect` step: the run ends if the condition does not hold.
     pub(super) fn expect(&mut self, step: usize, condition: &Condition) {
         let fails = |condition: &Condition| self.judge.is_some_and(|judge| !judge(condition, self));
-        if fails(condition) {
-            // Of several parts, only those that do not hold are of interest.
-            let parts = match condition {
-                Condition::All(parts) => parts.iter().filter(|part| fails(part)).collect(),
-                _ => vec![condition],
-            };
-            let parts: Vec<String> = parts.into_iter().map(|part| part.in_words()).collect();
-            let reason = StepError::Unmet { at_ms: self.now / 1000, required: parts.join("; ") };
-            self.ended = Some(self.script.fail(step, reason));
+        if !fails(condition) {
+            return;
         }
+        // For a conjunction, report only the parts that fail.
+        let failed_parts = match condition {
+            Condition::All(parts) => parts.iter().filter(|part| fails(part)).collect(),
+            _ => vec![condition],
+        };
+        let descriptions: Vec<String> = failed_parts.into_iter().map(|part| part.in_words()).collect();
+        let reason = StepError::Unmet { at_ms: self.now / 1000, required: descriptions.join("; ") };
+        self.ended = Some(self.script.fail(step, reason));
     }
 
-    /// Returns the end of a run that would end for the reason `ended`. If an `expect` step is left, it is not met.
+    /// Returns `ended`, unless the script has an `expect` step that was never reached. In that case, fails that step.
     pub(super) fn end_with_expectations(&mut self, ended: EndReason) -> EndReason {
-        let steps = self.scenario.script.iter().enumerate().skip(self.script.next);
-        let left = steps.filter(|(_, step)| matches!(step.verb, Verb::Expect { .. })).map(|(number, _)| number).next();
-        match left {
-            Some(step) if self.judge.is_some() => {
-                let why = match ended {
-                    EndReason::Events => " at its limit of events",
-                    EndReason::Quiescent | EndReason::Idle => " because nothing more could happen",
-                    _ => "",
-                };
-                self.script.fail(step, StepError::NotReached { at_ms: self.now / 1000, why })
-            }
-            _ => ended,
+        if self.judge.is_none() {
+            return ended;
         }
+        let mut remaining = self.scenario.script.iter().enumerate().skip(self.script.next);
+        let Some((index, _)) = remaining.find(|(_, step)| matches!(step.verb, Verb::Expect { .. })) else {
+            return ended;
+        };
+        let why = match ended {
+            EndReason::Events => " at its limit of events",
+            EndReason::Quiescent | EndReason::Idle => " because nothing more could happen",
+            _ => "",
+        };
+        self.script.fail(index, StepError::NotReached { at_ms: self.now / 1000, why })
     }
 }

@@ -1,4 +1,5 @@
-//! Faults of nodes: crash and restart, pause, and clock skew.
+//! Injects node faults (crashes, restarts, pauses and clock skew), and records which assumptions of the protocol or the
+//! network model each one breaks.
 
 use super::World;
 use crate::properties::{Assumption, Observation};
@@ -17,7 +18,7 @@ impl World {
             return;
         }
         self.note_overdue();
-        self.fault(EventKind::Crash, node, node, 0);
+        self.record_fault(EventKind::Crash, node, node, 0);
         self.cluster.crash(node);
         for other in NodeSet::all(self.nodes.len()).without(node).iter() {
             self.break_connection(node, other);
@@ -39,46 +40,53 @@ impl World {
         }
         self.nodes.end_leadership(node, self.now);
         self.observe(&Observation::Crashed { node });
+        self.check_assumptions_after_crash(node);
+    }
+
+    /// Records the assumptions about available nodes that no longer hold now that `node` has crashed.
+    fn check_assumptions_after_crash(&mut self, node: NodeId) {
         let is_quorum = |nodes: NodeSet| nodes.intersection(self.members()).len() >= self.quorum();
         if self.scenario.protocol.liveness_condition.majority() && !is_quorum(self.recovered()) {
-            let by = if is_quorum(self.up()) { "crash while another node recovers" } else { "crash" };
-            self.break_assumption(Assumption::MajorityUp, by);
+            let cause = if is_quorum(self.up()) { "crash while another node recovers" } else { "crash" };
+            self.break_assumption(Assumption::MajorityUp, cause);
         }
-        // A node that has restarted and takes no further part is as good as down.
+        // A node that restarted but no longer participates counts as down.
         let active = self.up().iter().filter(|node| self.cluster.role(*node) != Some(NodeRole::Stopped)).count();
-        if self.faults().is_some_and(|f| self.nodes.len() - active > f) {
+        if self.faults().is_some_and(|tolerated| self.nodes.len() - active > tolerated) {
             self.break_assumption(Assumption::AtMostF, "crash");
         }
-        self.watch_honest_quorum(self.now);
+        self.check_honest_quorum(self.now);
         if self.needed_node() == Some(node) {
             self.break_assumption(Assumption::SequencerUp, "crash");
         }
     }
 
+    /// Restarts a crashed node. Losing the disk is an event of its own, so in that case the node starts in the next
+    /// event.
     pub(super) fn restart(&mut self, node: NodeId, disk_lost: bool) {
         if self.nodes[node].up || node.index() >= self.script.started {
             return;
         }
         self.disturbances.note_fault(self.now);
         if !disk_lost {
-            return self.start_again(node, false, self.events);
+            return self.reboot(node, false, self.events);
         }
         self.script.follow_ups.push_back(FollowUp::Boot { node, cause: self.events });
-        self.fault(EventKind::Wipe, node, node, 0);
+        self.record_fault(EventKind::Wipe, node, node, 0);
         self.cluster.wipe(node);
-        // Nothing is assumed of a liar.
-        if !self.lying.contains(node) {
+        // A Byzantine node is not assumed to have stable storage.
+        if !self.byzantine.contains(node) {
             self.disks.note_wiped(node);
             self.break_assumption(Assumption::StableStorage, "restart with the disk lost");
         }
     }
 
-    /// Restarts `node`, from its disk or from nothing.
-    pub(super) fn start_again(&mut self, node: NodeId, disk_lost: bool, cause: u32) {
+    /// Boots a crashed node with a fresh state machine.
+    pub(super) fn reboot(&mut self, node: NodeId, disk_lost: bool, cause: u32) {
         self.applications[node] = Application::new(self.clients.machine());
         self.observe(&Observation::Restarted { node, disk_lost });
         self.boot(node, true, cause);
-        self.mark(node, MilestoneKind::Fault);
+        self.record_milestone(node, MilestoneKind::Fault);
         if !self.scenario.protocol.restarts {
             self.break_assumption(Assumption::CrashStop, "restart");
         }
@@ -86,7 +94,7 @@ impl World {
 
     pub(super) fn pause(&mut self, node: NodeId) {
         if self.nodes[node].is_running() {
-            self.fault(EventKind::Pause, node, node, 0);
+            self.record_fault(EventKind::Pause, node, node, 0);
             self.nodes[node].paused = true;
             if self.network.config().model == Model::Synchronous {
                 self.break_assumption(Assumption::StepsWithinDelta, "pause");
@@ -94,11 +102,12 @@ impl World {
         }
     }
 
+    /// Resumes a paused node, and requeues everything that became due during the pause.
     pub(super) fn resume(&mut self, node: NodeId) {
         if !self.nodes[node].paused {
             return;
         }
-        self.fault(EventKind::Resume, node, node, 0);
+        self.record_fault(EventKind::Resume, node, node, 0);
         self.nodes[node].paused = false;
         self.observe(&Observation::Resumed { node });
         for entry in std::mem::take(&mut self.nodes[node].inbox) {
@@ -109,9 +118,10 @@ impl World {
         }
     }
 
+    /// Shifts the clock of `node` by `by_us`, sets its drift to `ppm` parts per million, and reschedules its timers.
     pub(super) fn skew(&mut self, node: NodeId, by_us: i64, ppm: i32) {
         self.trace.details.push((self.events, format!("by {} ms and {ppm} ppm", by_us / 1000)));
-        self.fault(EventKind::Skew, node, node, ppm as u32);
+        self.record_fault(EventKind::Skew, node, node, ppm as u32);
         let NetworkConfig { model, drift_ppm, .. } = *self.network.config();
         if model == Model::Synchronous {
             self.break_assumption(Assumption::PerfectClocks, "skew");
@@ -133,10 +143,10 @@ impl World {
         }
         for timer in 0..self.nodes[node].timers.len() {
             let clock = self.nodes[node].clock;
-            let armed = &mut self.nodes[node].timers[timer];
-            if armed.on && model != Model::Asynchronous {
-                armed.at = clock.when(armed.local, now);
-                self.arm(node, timer as u8);
+            let timer_state = &mut self.nodes[node].timers[timer];
+            if timer_state.is_armed && model != Model::Asynchronous {
+                timer_state.at = clock.true_time_at(timer_state.local, now);
+                self.enqueue_timer(node, timer as u8);
             }
         }
     }

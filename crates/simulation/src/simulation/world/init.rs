@@ -1,7 +1,7 @@
-//! The world before the first event of its run.
+//! Builds the initial [`World`], the state of a simulation, from a scenario.
 
 use super::World;
-use super::lying::Lying;
+use super::lying::ByzantineNodes;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Monitor};
 use crate::scenario::{Intervention, Model, Scenario};
@@ -18,21 +18,24 @@ use consensus_protocols::protocol::*;
 use std::sync::Arc;
 
 impl World {
-    /// The world of `scenario` before its first event. Each intervention takes place when its event is reached. An
-    /// error is one sentence: the protocol refuses its settings.
+    /// Creates the world of `scenario` before its first event. `interventions` are recorded user actions, each of which
+    /// is replayed at its event. Fails if the protocol rejects its settings.
     pub fn new(
         scenario: Arc<Scenario>,
         interventions: Arc<Vec<Intervention>>,
         options: Options,
     ) -> Result<Self, String> {
-        let info = scenario.protocol;
-        let n = usize::from(scenario.nodes);
-        let cluster = info.cluster(&scenario.setup())?;
-        let liars = liars::Liars::read(&scenario.setup())?;
+        let protocol = scenario.protocol;
+        let node_count = usize::from(scenario.nodes);
+        let cluster = protocol.cluster(&scenario.setup())?;
+        let byzantine = liars::Liars::read(&scenario.setup())?;
         let seed = scenario.seed;
-        let clients = Clients::new(scenario.clients, seed, info.problem, n);
-        let monitor =
-            if liars.nodes.is_empty() { Monitor::new(info, n) } else { Monitor::among_liars(info, n, liars.nodes) };
+        let clients = Clients::new(scenario.clients, seed, protocol.problem, node_count);
+        let monitor = if byzantine.nodes.is_empty() {
+            Monitor::new(protocol, node_count)
+        } else {
+            Monitor::among_liars(protocol, node_count, byzantine.nodes)
+        };
         let mut world = World {
             options,
             now: 0,
@@ -42,22 +45,22 @@ impl World {
             cluster,
             nodes: Nodes::new(&scenario),
             disks: Disks::new(&scenario),
-            applications: Applications::new(clients.machine(), n),
+            applications: Applications::new(clients.machine(), node_count),
             configuration: Configuration {
-                members: NodeSet::all(info.initial_members(n, &scenario.settings)),
+                members: NodeSet::all(protocol.initial_members(node_count, &scenario.settings)),
                 position: 0,
             },
             timer_random: Stream::Timers.of(seed),
             choose_random: World::choices(seed),
-            can_fail: info.source().is_some(),
-            scratch: Vec::new(),
-            network: Network::new(scenario.network, seed, info.fifo_channels),
-            traffic: Traffic::new(info.message_kinds().len()),
+            is_program: protocol.source().is_some(),
+            effect_buffer: Vec::new(),
+            network: Network::new(scenario.network, seed, protocol.fifo_channels),
+            traffic: Traffic::new(protocol.message_kinds().len()),
             clients,
             values: Default::default(),
             script: Default::default(),
             interventions: Interventions::pending(interventions),
-            lying: Lying::new(liars),
+            byzantine: ByzantineNodes::new(byzantine),
             scheduler: Default::default(),
             withholding: Default::default(),
             trace: Default::default(),
@@ -74,21 +77,23 @@ impl World {
             scenario,
         };
 
-        world.assume_losses();
+        world.check_network_assumptions();
         world.start_clients();
         Ok(world)
     }
 
-    /// The random choices of protocols in a run with this seed.
+    /// Returns the generator for the protocol's own random choices, such as coin tosses, in a run with `seed`.
     pub fn choices(seed: u64) -> Random {
         Stream::Choices.of(seed)
     }
 
-    fn assume_losses(&mut self) {
+    /// Records the assumptions that the network configuration breaks from the start.
+    fn check_network_assumptions(&mut self) {
         let config = *self.network.config();
         if self.scenario.protocol.timing == TimingModel::Synchronous && config.model != Model::Synchronous {
-            let by = if config.model == Model::Asynchronous { "the asynchronous model" } else { "partial synchrony" };
-            self.break_assumption(Assumption::DeltaIsTold, by);
+            let cause =
+                if config.model == Model::Asynchronous { "the asynchronous model" } else { "partial synchrony" };
+            self.break_assumption(Assumption::DeltaIsTold, cause);
         }
         if config.model == Model::Asynchronous && config.loss_ppm > 0 && !self.network.in_order() {
             self.break_assumption(Assumption::ReliableLinks, "network.loss");
@@ -98,8 +103,8 @@ impl World {
         }
         if let Some(bound) = self.lease_drift() {
             if config.model == Model::Asynchronous {
-                let by = "the asynchronous model, where no node can rely on its clock";
-                self.break_assumption(Assumption::LeaseClocks, by);
+                let cause = "the asynchronous model, where no node can rely on its clock";
+                self.break_assumption(Assumption::LeaseClocks, cause);
             } else if config.drift_ppm > bound {
                 self.break_assumption(Assumption::LeaseClocks, "network.drift_ppm");
             }

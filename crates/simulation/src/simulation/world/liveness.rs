@@ -1,17 +1,18 @@
-//! The condition under which a run must make progress.
+//! Decides whether enough nodes are healthy and connected for the protocol to be required to make progress.
 //!
-//! A node is *correct* while it is up, not paused, not recovering, and not lying. Two nodes *reach each other* while the network
-//! cuts neither direction between them.
+//! A node is *correct* while it is up, not paused, not recovering and not Byzantine. Two nodes *reach each other* while
+//! the network blocks neither direction between them.
 //!
-//! - **Progress.** After GST, a quorum of correct nodes that all reach each other is enough: a client that asks one of
-//!   them gets its answer. It does not matter what the other nodes do, nor which members of the quorum they reach.
-//!   Clients with `asks_all` find the quorum; others can keep asking an old leader and its followers.
-//! - **Delivery.** A member of this quorum delivers what other nodes have delivered if it reaches every node that can
-//!   lead: every correct node that reaches a quorum. If it does not reach the present leader, it can miss what that leader
-//!   commits with the others.
+//! - **Progress.** After the global stabilisation time, a quorum of correct nodes that all reach each other must answer
+//!   any client that asks one of them, whatever the other nodes do or reach. Clients with the option `asks_all` try
+//!   every node and so find the quorum; others may keep asking a stale leader and its followers.
+//! - **Delivery.** A member of that quorum must deliver what other nodes have delivered if it reaches every possible
+//!   leader, that is, every correct node that reaches a quorum. Otherwise it can miss what the leader commits without
+//!   it.
 //!
-//! [`LivenessCondition`] says what a quorum is for a protocol. If a flag is off that [`Setting::partial_cuts`] marks, no
-//! message may pass between the quorum and the other nodes.
+//! [`LivenessCondition`] defines each protocol's quorum. Some protocols tolerate partial connectivity only with certain
+//! options, which [`Setting::partial_cuts`] marks. If one is off, progress is required only while the quorum is
+//! completely isolated from the other nodes.
 
 use super::World;
 use crate::simulation::network::Network;
@@ -19,10 +20,13 @@ use consensus_protocols::protocol::*;
 use std::cmp::Reverse;
 
 impl World {
-    /// Returns whether the protocol must make progress: whether the nodes that it needs are correct and reach each other.
+    /// Returns whether the protocol must make progress: whether the nodes that it needs are correct and reach each
+    /// other.
     pub fn can_progress(&self) -> bool {
+        if self.too_many_liars().is_some() {
+            return false;
+        }
         match self.scenario().protocol.liveness_condition {
-            _ if self.too_many_liars().is_some() => false,
             LivenessCondition::SenderAndReceiver => true,
             LivenessCondition::Setting(_) => self.needed_node().is_none_or(|node| self.correct().contains(node)),
             _ => {
@@ -32,21 +36,23 @@ impl World {
                     self.largest_group(correct).len() >= majority(members.len())
                 };
                 group.len() >= self.quorum()
-                    && (self.tolerates_partial_cuts() || self.is_separate(group))
+                    && (self.tolerates_partial_cuts() || self.is_isolated(group))
                     && self.uncommitted_configurations().into_iter().all(has_quorum)
             }
         }
     }
 
-    /// Returns whether all flags are on that a quorum needs if other nodes reach some of its members.
+    /// Returns whether every option is enabled that the protocol needs to make progress under partial connectivity.
     fn tolerates_partial_cuts(&self) -> bool {
         let mut needed = self.scenario().protocol.settings.iter().filter(|setting| setting.partial_cuts);
-        needed.all(|setting| self.given(setting.name).is_none_or(|value| value == SettingValue::Flag(true)))
+        needed
+            .all(|setting| self.configured_setting(setting.name).is_none_or(|value| value == SettingValue::Flag(true)))
     }
 
     /// Returns whether no message passes between `group` and the other nodes.
-    fn is_separate(&self, group: NodeSet) -> bool {
-        let (network, others) = (self.network(), self.up().difference(group));
+    fn is_isolated(&self, group: NodeSet) -> bool {
+        let network = self.network();
+        let others = self.up().difference(group);
         let cut = |node| others.iter().all(|other| network.blocked(node, other) && network.blocked(other, node));
         group.iter().all(cut)
     }
@@ -61,12 +67,12 @@ impl World {
         if self.scenario().protocol.problem != Problem::Replication {
             return group;
         }
-        let can_lead = self.can_lead();
-        group.iter().filter(|node| can_lead.is_subset(self.network().neighbors(*node, up))).collect()
+        let leaders = self.possible_leaders();
+        group.iter().filter(|node| leaders.is_subset(self.network().neighbors(*node, up))).collect()
     }
 
     /// Returns the correct members that reach a quorum.
-    pub(super) fn can_lead(&self) -> NodeSet {
+    pub(super) fn possible_leaders(&self) -> NodeSet {
         let up = self.running_members();
         self.correct().iter().filter(|node| self.network().neighbors(*node, up).len() >= self.quorum()).collect()
     }
@@ -76,7 +82,7 @@ impl World {
         self.scenario().protocol.quorum(self.members().len(), &self.scenario().settings).unwrap_or(1)
     }
 
-    /// Returns the node that the protocol cannot do without (a fixed sequencer), if there is one.
+    /// Returns the protocol's single point of failure (a fixed sequencer), if it has one.
     pub fn needed_node(&self) -> Option<NodeId> {
         self.scenario().protocol.needed_node(&self.scenario().settings)
     }
@@ -91,19 +97,20 @@ impl World {
         self.nodes.running()
     }
 
-    /// Returns the running members that do not lie.
+    /// Returns the running members that are not Byzantine.
     pub(super) fn running_members(&self) -> NodeSet {
         self.honest(self.running()).intersection(self.members())
     }
 
     /// Returns the largest group of nodes in `up` with a node that reaches all of them.
     pub fn largest_neighborhood(&self, up: NodeSet) -> NodeSet {
-        // Of groups of the same size, the first one.
+        // Unlike `max_by_key`, this breaks ties in favour of the first group.
         let groups = up.iter().map(|node| self.network().neighbors(node, up));
         groups.min_by_key(|group| Reverse(group.len())).unwrap_or_default()
     }
 
-    /// Returns the largest group of nodes in `up` that all reach each other. Recovering nodes only join a group of others.
+    /// Returns the largest group of recovered nodes in `up` that all reach each other, extended by the recovering nodes
+    /// that reach the whole group.
     pub fn largest_group(&self, up: NodeSet) -> NodeSet {
         let recovered = up.intersection(self.recovered());
         let mut group = largest_clique(self.network(), recovered);
@@ -118,16 +125,18 @@ impl World {
 
 /// Returns the largest subset of `nodes` whose members all reach each other.
 fn largest_clique(network: &Network, nodes: NodeSet) -> NodeSet {
-    let apart = |node: &NodeId| nodes.difference(network.neighbors(*node, nodes));
-    // The node that fails to reach the most others either stays or goes. There are at most 25 nodes, and each step that
-    // keeps it removes several, so the search is short.
-    let Some(node) = nodes.iter().max_by_key(|node| apart(node).len()).filter(|node| !apart(node).is_empty()) else {
+    let unreachable_from = |node: NodeId| nodes.difference(network.neighbors(node, nodes));
+    // Branch on whether the clique contains the least connected node. There are at most 25 nodes, and including that
+    // one excludes several others, so the search is short.
+    let Some(pivot) = nodes.iter().max_by_key(|node| unreachable_from(*node).len()) else { return nodes };
+    let excluded = unreachable_from(pivot);
+    if excluded.is_empty() {
         return nodes;
-    };
-    let with = largest_clique(network, nodes.difference(apart(&node)));
-    if apart(&node).len() == 1 {
-        return with;
     }
-    let without = largest_clique(network, nodes.without(node));
-    if without.len() > with.len() { without } else { with }
+    let with_pivot = largest_clique(network, nodes.difference(excluded));
+    if excluded.len() == 1 {
+        return with_pivot;
+    }
+    let without_pivot = largest_clique(network, nodes.without(pivot));
+    if without_pivot.len() > with_pivot.len() { without_pivot } else { with_pivot }
 }

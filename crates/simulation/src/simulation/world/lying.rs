@@ -1,11 +1,14 @@
-//! The [liars](consensus_protocols::protocol::liars) of a run: when they begin, and what the run then promises.
+//! Activates a run's Byzantine nodes, and detects when there are more than the protocol tolerates.
+//!
+//! The public API calls these nodes [liars](consensus_protocols::protocol::liars). From a configured time on, each one
+//! equivocates by running two copies of the protocol, its *twins*.
 
 use super::World;
 use crate::scenario::Scenario;
 use consensus_protocols::protocol::liars::Liars;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
-/// The assumption about liars that a run has broken.
+/// Reports that a run has more Byzantine nodes than its protocol tolerates.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct TooManyLiars {
@@ -15,22 +18,25 @@ pub struct TooManyLiars {
     pub breach: &'static str,
     /// The cause, as in "1 Byzantine node among 3 nodes".
     pub by: String,
-    /// The time from which the liars lie, µs.
+    /// The time at which the nodes turn Byzantine, in µs.
     pub at_us: u64,
-    /// The released value of `broken` in a report, by which programs recognise the assumption.
+    /// The text of the report's field `broken`. It must not change, because other tools match on it.
     pub(crate) in_report: &'static str,
 }
 
 impl TooManyLiars {
-    /// Returns the assumption that the liars of `scenario` break once they lie, if there are more than its protocol tolerates.
+    /// Returns the broken assumption if `scenario` configures more Byzantine nodes than its protocol tolerates.
     #[doc(hidden)]
     pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
         let liars = Liars::read(&scenario.setup()).ok()?;
-        TooManyLiars::among(scenario, liars.nodes.len(), liars.from_us)
+        TooManyLiars::check(scenario, liars.nodes.len(), liars.from_us)
     }
 
-    fn among(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyLiars> {
+    fn check(scenario: &Scenario, count: usize, at_us: u64) -> Option<TooManyLiars> {
         let nodes = usize::from(scenario.nodes);
+        if count <= scenario.protocol.tolerated_liars(nodes) {
+            return None;
+        }
         let (sentence, breach, in_report) = if scenario.protocol.tolerates_liars() {
             (
                 "Fewer than a third of the nodes are Byzantine.",
@@ -40,14 +46,13 @@ impl TooManyLiars {
         } else {
             ("Nodes may crash, but none is Byzantine.", "a node is Byzantine", "A node may crash, but it never lies.")
         };
-        (count > scenario.protocol.tolerated_liars(nodes)).then(|| {
-            let by = format!("{} among {nodes} nodes", counted_liars(count));
-            TooManyLiars { sentence, breach, by, at_us, in_report }
-        })
+        let by = format!("{} among {nodes} nodes", describe_byzantine_count(count));
+        Some(TooManyLiars { sentence, breach, by, at_us, in_report })
     }
 }
 
-/// The first moment at which liars and crashes together have left too few nodes for a quorum. Only progress depends on it.
+/// The first time that Byzantine nodes and crashes together left too few honest nodes for a quorum. This affects only
+/// liveness.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NoHonestQuorum {
@@ -57,112 +62,124 @@ pub struct NoHonestQuorum {
     pub breach: &'static str,
     /// The cause, as in "1 Byzantine node and 1 crash among 4 nodes".
     pub by: String,
-    /// The time, µs.
+    /// The time, in µs.
     pub at_us: u64,
     /// The number of the event.
     pub event: u32,
 }
 
-fn counted_liars(count: usize) -> String {
+fn describe_byzantine_count(count: usize) -> String {
     format!("{count} {}", if count == 1 { "Byzantine node" } else { "Byzantine nodes" })
 }
 
-/// The liars of a run.
+/// The state of a run's Byzantine nodes.
 #[derive(Clone)]
-pub(super) struct Lying {
-    /// The liars of the scenario, and those that lie by now.
-    liars: Liars,
+pub(super) struct ByzantineNodes {
+    /// Which nodes turn Byzantine, and when.
+    config: Liars,
+    /// The nodes that are currently Byzantine: none before that time.
     nodes: NodeSet,
     no_honest_quorum: Option<NoHonestQuorum>,
 }
 
-impl Lying {
-    pub fn new(liars: Liars) -> Self {
-        Lying { liars, nodes: NodeSet::default(), no_honest_quorum: None }
+impl ByzantineNodes {
+    pub fn new(config: Liars) -> Self {
+        ByzantineNodes { config, nodes: NodeSet::default(), no_honest_quorum: None }
     }
 
-    /// Returns whether `node` lies by now.
+    /// Returns whether `node` is currently Byzantine.
     pub fn contains(&self, node: NodeId) -> bool {
         self.nodes.contains(node)
     }
 
-    /// Lets the liars begin once it is time. Returns whether they begin now.
+    /// Turns the configured nodes Byzantine if their time has come. Returns whether this call did so.
     #[inline]
     fn begin_if_due(&mut self, now: u64) -> bool {
-        let begins = self.nodes != self.liars.nodes && now >= self.liars.from_us;
+        let begins = self.nodes != self.config.nodes && now >= self.config.from_us;
         if begins {
-            self.nodes = self.liars.nodes;
+            self.nodes = self.config.nodes;
         }
         begins
     }
 }
 
 impl World {
-    /// Returns the liars of the scenario, also before they begin to lie.
+    /// Returns the scenario's configuration of Byzantine nodes, even before it takes effect.
     pub fn liars(&self) -> &Liars {
-        &self.lying.liars
+        &self.byzantine.config
     }
 
-    /// Returns the nodes that lie by now.
+    /// Returns the nodes that are currently Byzantine.
     pub fn lying(&self) -> NodeSet {
-        self.lying.nodes
+        self.byzantine.nodes
     }
 
-    /// Returns the assumption about liars that the run has broken, if there are more than the protocol tolerates.
+    /// Returns the broken assumption if more nodes are currently Byzantine than the protocol tolerates.
     pub fn too_many_liars(&self) -> Option<TooManyLiars> {
-        TooManyLiars::among(&self.scenario, self.lying.nodes.len(), self.lying.liars.from_us)
+        TooManyLiars::check(&self.scenario, self.byzantine.nodes.len(), self.byzantine.config.from_us)
     }
 
-    /// Returns the assumption that the run has broken, if the protocol tolerates its liars, but not together with its crashes.
+    /// Returns the broken assumption if the Byzantine nodes alone were tolerable, but crashes then left no honest
+    /// quorum.
     pub fn no_honest_quorum(&self) -> Option<&NoHonestQuorum> {
-        self.lying.no_honest_quorum.as_ref()
+        self.byzantine.no_honest_quorum.as_ref()
     }
 
-    /// Returns the number of honest nodes that are down, if that number and a tolerable number of liars leave no quorum.
-    fn crashes_beside_liars(&self) -> Option<usize> {
-        if self.lying.nodes.is_empty() || self.too_many_liars().is_some() {
+    /// Returns the number of crashed honest nodes if too few remain for a quorum. Returns `None` if there are no
+    /// Byzantine nodes, or if they alone are too many.
+    fn crashes_preventing_quorum(&self) -> Option<usize> {
+        if self.byzantine.nodes.is_empty() || self.too_many_liars().is_some() {
             return None;
         }
         let down = NodeId::all(self.nodes.len()).filter(|node| self.started(*node) && !self.nodes[*node].up);
         let crashes = self.honest(down.collect()).len();
-        (self.nodes.len() - self.lying.nodes.len() - crashes < self.quorum()).then_some(crashes)
+        let honest_and_up = self.nodes.len() - self.byzantine.nodes.len() - crashes;
+        (honest_and_up < self.quorum()).then_some(crashes)
     }
 
-    /// Records that too few nodes have been honest and up since `at_us`, if that happens for the first time.
-    pub(super) fn watch_honest_quorum(&mut self, at_us: u64) {
-        let (None, Some(crashes)) = (&self.lying.no_honest_quorum, self.crashes_beside_liars()) else { return };
-        let (liars, noun) = (counted_liars(self.lying.nodes.len()), if crashes == 1 { "crash" } else { "crashes" });
-        self.lying.no_honest_quorum = Some(NoHonestQuorum {
+    /// Records the first loss of an honest quorum, with the time `at_us`.
+    pub(super) fn check_honest_quorum(&mut self, at_us: u64) {
+        if self.byzantine.no_honest_quorum.is_some() {
+            return;
+        }
+        let Some(crashes) = self.crashes_preventing_quorum() else { return };
+        let byzantine = describe_byzantine_count(self.byzantine.nodes.len());
+        let noun = if crashes == 1 { "crash" } else { "crashes" };
+        self.byzantine.no_honest_quorum = Some(NoHonestQuorum {
             sentence: "A quorum is honest and up.",
             breach: "too few nodes are honest and up",
-            by: format!("{liars} and {crashes} {noun} among {} nodes", self.nodes.len()),
+            by: format!("{byzantine} and {crashes} {noun} among {} nodes", self.nodes.len()),
             at_us,
             event: self.events.saturating_sub(1),
         });
     }
 
-    /// Returns a clause that says how the liars end the promise of progress at present, if they do.
-    pub(super) fn unpromised_by_liars(&self) -> Option<String> {
+    /// Explains why progress is currently not guaranteed, if Byzantine nodes are the reason.
+    pub(super) fn byzantine_liveness_caveat(&self) -> Option<String> {
         if let Some(broken) = self.too_many_liars() {
             return Some(format!("progress is not promised with {}", broken.by));
         }
-        self.crashes_beside_liars().map(|_| {
-            let (quorum, nodes) = (self.quorum(), self.nodes.len());
+        self.crashes_preventing_quorum().map(|_| {
+            let quorum = self.quorum();
+            let nodes = self.nodes.len();
             format!("progress is not promised while fewer than {quorum} of the {nodes} nodes are honest and up")
         })
     }
 
-    /// Returns those of `nodes` that do not lie.
+    /// Returns `nodes` without the Byzantine ones.
     pub(crate) fn honest(&self, nodes: NodeSet) -> NodeSet {
-        nodes.difference(self.lying.nodes)
+        nodes.difference(self.byzantine.nodes)
     }
 
-    /// Gives each liar that is up its second face, once it is time.
+    /// Splits each Byzantine node that is up into twins, once the configured time has come.
     #[inline]
-    pub(super) fn let_liars_lie(&mut self) {
-        if self.lying.begin_if_due(self.now) {
-            self.lying.nodes.iter().for_each(|liar| self.cluster.begin_to_lie(liar));
-            self.watch_honest_quorum(self.lying.liars.from_us.max(self.disturbances.last_faults[2]));
+    pub(super) fn activate_byzantine_nodes(&mut self) {
+        if self.byzantine.begin_if_due(self.now) {
+            for node in self.byzantine.nodes.iter() {
+                self.cluster.begin_to_lie(node);
+            }
+            let [.., last_fault_at] = self.disturbances.last_faults;
+            self.check_honest_quorum(self.byzantine.config.from_us.max(last_fault_at));
         }
     }
 }

@@ -1,4 +1,7 @@
-//! The events of simulated clients: they send commands, wait for answers, and try other nodes.
+//! Drives the simulated clients: they send commands, wait for replies, follow redirects and retry at other nodes.
+//!
+//! A *workload* client sends a series of random operations. A *one-shot* client sends the single command of a script's
+//! `propose` step.
 
 use super::World;
 use crate::properties::{Observation, Reply};
@@ -11,13 +14,13 @@ use crate::simulation::values::Op;
 use consensus_protocols::erased::cluster::Input;
 use consensus_protocols::protocol::*;
 
-/// The delay after which a redirected client asks the other node, µs.
+/// The delay after which a redirected client asks the other node, in µs.
 const REDIRECT_US: u64 = 1_000;
 
-/// The delay after which a client tries the next node if this one is down or knows no leader, µs.
+/// The delay after which a client tries the next node if this one is down or knows no leader, in µs.
 const NEXT_NODE_US: u64 = 50_000;
 
-/// The number of last operations in which a compare-and-swap looks for its old value.
+/// How many recent operations are searched for the expected value of a compare-and-swap.
 const RECENT_OPERATIONS: usize = 20;
 
 /// Keys of the `kv` workload.
@@ -26,13 +29,13 @@ const KEYS: [&str; 3] = ["x", "y", "z"];
 impl World {
     pub(super) fn start_clients(&mut self) {
         for client in 0..self.clients.regular.len() as u32 {
-            let think = self.clients.draw_think_time();
-            self.wake_client(client, think);
+            let think_us = self.clients.draw_think_time();
+            self.schedule_client(client, think_us);
         }
     }
 
-    fn wake_client(&mut self, id: u32, after: u64) {
-        let seq = self.queue.add(self.now + after, Due::Client { client: id });
+    fn schedule_client(&mut self, id: u32, delay_us: u64) {
+        let seq = self.queue.add(self.now + delay_us, Due::Client { client: id });
         self.clients.client_mut(id).seq = seq;
     }
 
@@ -40,17 +43,18 @@ impl World {
     pub(super) fn propose(&mut self, node: NodeId, text: &str, retries: bool) {
         let value = self.values.parse(text, self.clients.machine(), self.clients.nodes);
         let id = self.clients.add_one_shot(node, retries);
-        self.begin(id, value);
-        self.ask(id);
+        self.invoke_operation(id, value);
+        self.send_request(id);
     }
 
-    pub(super) fn client_wakes(&mut self, id: u32) {
-        let Client { waiting, begun, tries, retries, asked, .. } = *self.clients.client(id).expect("a client");
+    /// Handles a client's wake-up: starts its next operation, or retries the pending one.
+    pub(super) fn handle_client_wakeup(&mut self, id: u32) {
+        let Client { waiting, invocations, tries, retries, asked, .. } = *self.clients.client(id).expect("a client");
         if waiting.is_none() {
-            if begun < self.clients.operations() {
-                let value = self.draw_operation(id, begun + 1);
-                self.begin(id, value);
-                self.ask(id);
+            if invocations < self.clients.operations() {
+                let value = self.draw_operation(id, invocations + 1);
+                self.invoke_operation(id, value);
+                self.send_request(id);
             }
             return;
         }
@@ -59,16 +63,16 @@ impl World {
             return;
         }
         if !retries {
-            return self.observe(&Observation::GaveUp { client: ClientId(id), serial: begun });
+            return self.observe(&Observation::GaveUp { client: ClientId(id), serial: invocations });
         }
         if self.clients.tries_other_nodes() && tries > 0 {
-            self.clients.turn_to_next_node(id);
+            self.clients.target_next_node(id);
         }
         self.note_retry(id);
-        self.ask(id);
+        self.send_request(id);
     }
 
-    fn begin(&mut self, id: u32, value: Value) {
+    fn invoke_operation(&mut self, id: u32, value: Value) {
         let command = self.clients.invoke(id, value, self.now, self.events);
         self.disturbances.note_operation(self.now);
         let operation = self.values.operation(value, self.clients.machine());
@@ -82,7 +86,7 @@ impl World {
             let text = allowed[self.clients.random.below(allowed.len() as u64) as usize];
             return self.values.text(text);
         }
-        let mine = self.values.add(Op::Numbered { client, serial });
+        let unique_value = self.values.add(Op::Numbered { client, serial });
         let random = &mut self.clients.random;
         let key = match self.clients.workload.map(|workload| workload.state_machine) {
             Some(StateMachine::Register) => None,
@@ -90,62 +94,69 @@ impl World {
                 let key = random.one_of(&KEYS);
                 Some(self.values.text(key))
             }
-            _ => return mine,
+            _ => return unique_value,
         };
+        // Reads, writes and compare-and-swaps are drawn in the ratio 2 : 2 : 1.
         let op = match self.clients.random.below(5) {
             0 | 1 => Op::Read(key),
-            2 | 3 => Op::Write(key, mine),
+            2 | 3 => Op::Write(key, unique_value),
             _ => {
-                let old = self.written_before(key).unwrap_or(mine);
-                Op::Cas(key, old, mine)
+                let old = self.recent_write(key).unwrap_or(unique_value);
+                Op::Cas(key, old, unique_value)
             }
         };
         self.values.add(op)
     }
 
-    /// The value of a recent write to `key`, so that a compare-and-swap has a chance to succeed.
-    fn written_before(&self, key: Option<Value>) -> Option<Value> {
+    /// Returns the value of a recent write to `key`, so that a compare-and-swap has a chance to succeed.
+    fn recent_write(&self, key: Option<Value>) -> Option<Value> {
         self.clients.history.iter().rev().take(RECENT_OPERATIONS).find_map(|operation| {
             match self.values.op(operation.command.value) {
-                Some(Op::Write(k, v)) if *k == key => Some(*v),
+                Some(Op::Write(written_key, value)) if *written_key == key => Some(*value),
                 _ => None,
             }
         })
     }
 
-    /// The client sends its operation to its target.
-    fn ask(&mut self, id: u32) {
+    /// Sends the client's pending operation to its target node, and schedules a retry.
+    fn send_request(&mut self, id: u32) {
         let timeout = self.clients.timeout(id);
         let client = self.clients.client_mut(id);
         let index = client.waiting.expect("something to ask");
         client.tries += 1;
         client.tried.insert(client.target);
-        let (node, again) = (client.target, client.tries > 1);
-        let works = self.nodes[node].is_running();
-        let there = works && self.clients.home(id).is_none_or(|home| !self.network.blocked(home, node));
-        if there {
+        let node = client.target;
+        let is_retry = client.tries > 1;
+        let is_running = self.nodes[node].is_running();
+        let is_reachable = is_running && self.clients.home(id).is_none_or(|home| !self.network.blocked(home, node));
+        if is_reachable {
             self.clients.client_mut(id).asked.insert(node);
         }
         let command = self.clients.history[index as usize].command;
-        let cause = self.clients.history[index as usize].invoked.1;
-        self.wake_client(id, if works { timeout } else { NEXT_NODE_US.min(timeout) });
-        let aux = if again { Event::REPEATED } else { 0 } | if there { 0 } else { Event::UNHEARD };
-        let event = self.event(EventKind::Ask, node, node, aux, id, cause);
+        let (_, cause) = self.clients.history[index as usize].invoked;
+        self.schedule_client(id, if is_running { timeout } else { NEXT_NODE_US.min(timeout) });
+        let repeated_bit = if is_retry { Event::REPEATED } else { 0 };
+        let unheard_bit = if is_reachable { 0 } else { Event::UNHEARD };
+        let event = self.record_event(EventKind::Ask, node, node, repeated_bit | unheard_bit, id, cause);
         self.notes.request = Some(command);
-        if there {
-            self.observe(&Observation::Request { node, command });
-            let query = self.values.reads(command.value);
-            self.run(node, if query { Input::Read(command) } else { Input::Request(command) }, event);
-            let decided = self.clients.problem == Problem::Consensus
-                && self.applications[node].position > 0
-                && self.reaches_client(node, id);
-            if decided && self.clients.client(id).is_some_and(|client| client.waiting == Some(index)) {
-                self.answered(id, index, Reply::Done);
-            }
+        if !is_reachable {
+            return;
+        }
+        self.observe(&Observation::Request { node, command });
+        let input = if self.values.reads(command.value) { Input::Read(command) } else { Input::Request(command) };
+        self.run_handler(node, input, event);
+        // In single-value consensus, a node that has already decided replies immediately.
+        let has_decided = self.clients.problem == Problem::Consensus && self.applications[node].position > 0;
+        if has_decided
+            && self.reaches_client(node, id)
+            && self.clients.client(id).is_some_and(|client| client.waiting == Some(index))
+        {
+            self.complete_operation(id, index, Reply::Done);
         }
     }
 
-    /// `node` redirects the client of `command` to another node.
+    /// Redirects the client of `command` from `node` to the leader `to`, or to the next node if no other leader is
+    /// known.
     pub(super) fn redirect(&mut self, node: NodeId, command: Command, to: Option<NodeId>) {
         let id = command.client.0;
         let nodes = self.clients.nodes as u8;
@@ -163,34 +174,34 @@ impl World {
         match to {
             Some(leader) if leader != node => {
                 client.target = leader;
-                self.wake_client(id, REDIRECT_US);
+                self.schedule_client(id, REDIRECT_US);
             }
             _ => {
                 client.target = NodeId((node.0 + 1) % nodes);
-                self.wake_client(id, NEXT_NODE_US);
+                self.schedule_client(id, NEXT_NODE_US);
             }
         }
     }
 
-    /// `node` has delivered `command`, and answers if the client waits for it.
+    /// Sends `reply` from `node` to the client of `command`, if that client is waiting for it and is reachable.
     pub(super) fn answer(&mut self, node: NodeId, command: Command, reply: Reply) {
         let id = command.client.0;
         if self.clients.problem == Problem::Consensus {
-            self.decided(node, reply);
+            self.announce_decision(node, reply);
         } else if let Some(index) = self.clients.awaits(node, command)
             && self.reaches_client(node, id)
         {
-            self.answered(id, index, reply);
+            self.complete_operation(id, index, reply);
         }
     }
 
-    /// Whether an answer of `node` reaches the client.
+    /// Returns whether an answer of `node` reaches the client.
     fn reaches_client(&self, node: NodeId, id: u32) -> bool {
         self.clients.home(id).is_none_or(|home| !self.network.blocked(node, home))
     }
 
-    /// All clients that proposed a value to `node` get the decision, even if another value was decided.
-    fn decided(&mut self, node: NodeId, reply: Reply) {
+    /// Replies to all clients that proposed a value to `node`, even if another value was decided.
+    fn announce_decision(&mut self, node: NodeId, reply: Reply) {
         let clients = &self.clients;
         let regular = (0..).zip(&clients.regular);
         let one_shot = (FIRST_ONE_SHOT..).zip(clients.one_shot.iter());
@@ -199,18 +210,18 @@ impl World {
             .filter(|(id, client)| client.asked.contains(node) && self.reaches_client(node, *id));
         let waiting: Vec<(u32, u32)> = asked.filter_map(|(id, client)| Some((id, client.waiting?))).collect();
         for (id, index) in waiting {
-            self.answered(id, index, reply);
+            self.complete_operation(id, index, reply);
         }
     }
 
-    fn answered(&mut self, id: u32, index: u32, reply: Reply) {
+    fn complete_operation(&mut self, id: u32, index: u32, reply: Reply) {
         let command = self.clients.complete(id, index, (self.now, self.events.saturating_sub(1), reply));
         self.notes.note_answered(command);
         self.script.retries = None;
         self.observe(&Observation::Returned { client: ClientId(id), serial: command.serial, reply });
         if id < FIRST_ONE_SHOT {
-            let think = self.clients.draw_think_time();
-            self.wake_client(id, think);
+            let think_us = self.clients.draw_think_time();
+            self.schedule_client(id, think_us);
         }
     }
 }

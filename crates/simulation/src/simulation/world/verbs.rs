@@ -1,4 +1,8 @@
-//! Executes the verbs of scripts and interventions.
+//! Executes the steps of a scenario's script and the user's actions (*interventions*). A [`Verb`] is one instruction,
+//! such as `crash`, `partition` or `deliver`.
+//!
+//! Under the *manual scheduler*, messages are held until an instruction delivers them. Messages are addressed by
+//! *slot*, the index at which the cluster stores their payload.
 
 use super::World;
 use crate::properties::Assumption;
@@ -12,24 +16,24 @@ use consensus_protocols::fingerprint::Digest;
 use consensus_protocols::protocol::*;
 
 impl World {
-    /// The time of the script's next action, µs. `next_due` is the time of the next entry in the queue.
+    /// Returns the time of the script's next action, in µs. `next_due` is the time of the next entry in the queue.
     pub(super) fn script_due(&self, next_due: Option<u64>) -> Option<u64> {
         let under_way = self.script.under_way() > 0;
         if !under_way && self.script.next >= self.scenario.script.len() {
             return None;
         }
-        let timed = if under_way { None } else { self.scenario.script[self.script.next].at_us };
-        if let Some(at) = timed {
+        let scheduled_at = if under_way { None } else { self.scenario.script[self.script.next].at_us };
+        if let Some(at) = scheduled_at {
             return Some(at.max(self.now));
         }
-        // Under a manual scheduler a step is done when the disks have written and messages from a node to itself have
-        // arrived. Only then the next step finds the messages that it names.
+        // Under a manual scheduler, wait for disk writes and for messages that nodes sent to themselves. Until those
+        // finish, the messages that the next step refers to may not have been sent.
         let unfinished = self.network.manual() && (self.is_writing() || next_due == Some(self.now));
         if unfinished { None } else { Some(self.now) }
     }
 
-    /// Whether the next step of the script comes after the other events of its instant. A step at a whole millisecond
-    /// comes before them.
+    /// Returns whether the next script step runs after the queue entries that are due at the same time. A step
+    /// scheduled at a whole millisecond runs before them.
     pub(super) fn step_follows_others(&self) -> bool {
         let next = self.scenario.script.get(self.script.next).and_then(|step| step.at_us);
         self.script.under_way() == 0 && next.is_some_and(|at| !at.is_multiple_of(1000))
@@ -58,32 +62,33 @@ impl World {
             return;
         }
         let scenario = self.scenario.clone();
-        let number = self.script.next;
+        let index = self.script.next;
         self.script.next += 1;
-        let step = &scenario.script[number];
+        let step = &scenario.script[index];
         if let Verb::Expect { condition } = &step.verb {
-            return self.expect(number, condition);
+            return self.expect(index, condition);
         }
         if self.is_overridden(&step.verb) {
             return;
         }
-        if let Err(sentence) = self.perform(&step.verb)
+        if let Err(message) = self.perform(&step.verb)
             && !step.optional
         {
-            self.ended = Some(self.script.fail(number, StepError::Impossible(sentence)));
+            self.ended = Some(self.script.fail(index, StepError::Impossible(message)));
         }
     }
 
-    /// Whether a step of the script is left out because of what a person has done.
+    /// Returns whether a script step is skipped because a user's action overrides it.
     pub(super) fn is_overridden(&self, verb: &Verb) -> bool {
         self.interventions().iter().any(|intervention| intervention.overrides(verb))
     }
 
-    pub(super) fn do_follow_up(&mut self, follow_up: FollowUp) {
+    /// Executes a deferred part of an earlier action, unless it no longer applies.
+    pub(super) fn execute_follow_up(&mut self, follow_up: FollowUp) {
         match follow_up {
             FollowUp::Fault { id, slot, fault } if self.traffic.contains(id, slot) => self.apply_fault(slot, fault),
             FollowUp::Lose { id, slot } if self.traffic.contains(id, slot) => self.lose(slot, EventKind::Lose),
-            FollowUp::Boot { node, cause } if !self.nodes[node].up => self.start_again(node, true, cause),
+            FollowUp::Boot { node, cause } if !self.nodes[node].up => self.reboot(node, true, cause),
             FollowUp::Fault { .. } | FollowUp::Lose { .. } | FollowUp::Boot { .. } => {}
         }
     }
@@ -109,7 +114,7 @@ impl World {
             Action::ReleaseMessage { id } => {
                 if let Some(slot) = self.traffic.find(id).filter(|slot| self.traffic[*slot].held) {
                     self.note_message_event(slot, EventKind::Delay);
-                    self.schedule(slot, self.now);
+                    self.schedule_arrival(slot, self.now);
                 }
             }
             Action::DelayMessage { id, by_us } => self.apply_fault_to(id, MessageFault::Delay(by_us)),
@@ -125,6 +130,7 @@ impl World {
         }
     }
 
+    /// Executes an instruction, or returns why it is impossible.
     fn perform(&mut self, verb: &Verb) -> Result<(), String> {
         if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
             return Err("deliver, fire and settle are for the manual scheduler".to_owned());
@@ -135,7 +141,7 @@ impl World {
         if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
             return Err("only the asynchronous model allows an adversary".to_owned());
         }
-        match self.with_numbers(verb)? {
+        match self.resolve_roles(verb)? {
             Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }
                 if !self.scenario.protocol.takes(value) =>
             {
@@ -148,39 +154,35 @@ impl World {
             Verb::Restart { node, disk_lost } => self.restart(node, disk_lost),
             Verb::Pause { node } => self.pause(node),
             Verb::Resume { node } => self.resume(node),
-            Verb::Partition { ref groups } => {
-                let mut digest = Digest::default();
-                groups.iter().for_each(|group| digest.mix(u64::from(group.0)));
-                let data = std::hash::Hasher::finish(&digest) as u32;
-                self.trace.details.push((self.events, groups_in_words(groups, self.nodes.len())));
-                self.fault(EventKind::Partition, NodeId(0), NodeId(0), data);
-                self.network.partition(groups, self.nodes.len());
-                self.cut_links("partition");
-            }
+            Verb::Partition { ref groups } => self.partition_network(groups),
             Verb::Heal => {
-                self.fault(EventKind::Heal, NodeId(0), NodeId(0), 0);
+                self.record_fault(EventKind::Heal, NodeId(0), NodeId(0), 0);
                 self.network.heal();
                 self.update_connections();
             }
             Verb::Cut { from, to } => {
-                self.fault(EventKind::Cut, from, to, 0);
+                self.record_fault(EventKind::Cut, from, to, 0);
                 self.network.set_cut(from, to, true);
-                self.cut_links("cut");
+                self.note_blocked_links("cut");
             }
             Verb::Join { from, to } => {
-                self.fault(EventKind::Join, from, to, 0);
+                self.record_fault(EventKind::Join, from, to, 0);
                 self.network.set_cut(from, to, false);
                 self.update_connections();
             }
-            Verb::Drop { pattern, count } => return self.rule(pattern, count, MessageFault::Drop),
-            Verb::Duplicate { pattern, count } => return self.rule(pattern, count, MessageFault::Duplicate),
-            Verb::Delay { pattern, count, by_us } => return self.rule(pattern, count, MessageFault::Delay(by_us)),
+            Verb::Drop { pattern, count } => return self.inject_message_fault(pattern, count, MessageFault::Drop),
+            Verb::Duplicate { pattern, count } => {
+                return self.inject_message_fault(pattern, count, MessageFault::Duplicate);
+            }
+            Verb::Delay { pattern, count, by_us } => {
+                return self.inject_message_fault(pattern, count, MessageFault::Delay(by_us));
+            }
             Verb::Slow { node, by_us } => {
-                self.fault(EventKind::Slow, node, node, (by_us / 1000) as u32);
+                self.record_fault(EventKind::Slow, node, node, (by_us / 1000) as u32);
                 self.network.set_slow(node, by_us);
             }
             Verb::SlowLink { from, to, by_us } => {
-                self.fault(EventKind::Slow, from, to, (by_us / 1000) as u32);
+                self.record_fault(EventKind::Slow, from, to, (by_us / 1000) as u32);
                 self.network.set_slow_link(from, to, by_us);
             }
             Verb::Skew { node, by_us, ppm } => self.skew(node, by_us, ppm),
@@ -189,15 +191,15 @@ impl World {
             Verb::StartAdversary => self.start_adversary(),
             Verb::StopAdversary => self.stop_adversary(),
             Verb::Deliver { pattern, count } => {
-                let messages = self.traffic.matching(pattern, count);
+                let messages = self.traffic.oldest_matching(pattern, count);
                 if messages.is_empty() {
-                    return Err(format!("deliver: {}", self.no_match(pattern)));
+                    return Err(format!("deliver: {}", self.describe_no_match(pattern)));
                 }
                 self.script.delivering.extend(messages);
             }
             Verb::Fire { node, timer } => {
                 let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
-                if !self.nodes[node].timers[usize::from(timer)].on {
+                if !self.nodes[node].timers[usize::from(timer)].is_armed {
                     return Err(format!("fire: the {name} timer of {node} is not armed"));
                 }
                 if self.nodes[node].paused {
@@ -206,50 +208,66 @@ impl World {
                 self.fire_now(node, timer);
             }
             Verb::Settle => self.script.settling = true,
-            // The script judges it.
+            // `script_step` evaluates expectations.
             Verb::Expect { .. } => {}
         }
-        self.review_lapse();
+        self.update_lapse();
         Ok(())
     }
 
-    fn no_match(&self, pattern: Pattern) -> String {
-        let mut words = String::from("no message in flight");
-        if let Some(kind) = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)))
-        {
-            words += &format!(" of kind {}", kind.name);
+    fn partition_network(&mut self, groups: &[NodeSet]) {
+        // The groups do not fit into an event, so it stores their hash.
+        let mut digest = Digest::default();
+        for group in groups {
+            digest.mix(u64::from(group.0));
         }
-        if let Some(from) = pattern.from {
-            words += &format!(" from {from}");
-        }
-        if let Some(to) = pattern.to {
-            words += &format!(" to {to}");
-        }
-        words
+        let groups_hash = std::hash::Hasher::finish(&digest) as u32;
+        self.trace.details.push((self.events, describe_groups(groups, self.nodes.len())));
+        self.record_fault(EventKind::Partition, NodeId(0), NodeId(0), groups_hash);
+        self.network.partition(groups, self.nodes.len());
+        self.note_blocked_links("partition");
     }
 
-    pub(super) fn fault(&mut self, what: EventKind, node: NodeId, peer: NodeId, data: u32) {
-        self.event(what, node, peer, 0, data, self.events);
-        self.mark(node, MilestoneKind::Fault);
+    fn describe_no_match(&self, pattern: Pattern) -> String {
+        let mut text = String::from("no message in flight");
+        if let Some(kind) = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)))
+        {
+            text += &format!(" of kind {}", kind.name);
+        }
+        if let Some(from) = pattern.from {
+            text += &format!(" from {from}");
+        }
+        if let Some(to) = pattern.to {
+            text += &format!(" to {to}");
+        }
+        text
+    }
+
+    /// Records a fault as an event and a milestone. Faults of the whole network pass node 0 as a placeholder.
+    pub(super) fn record_fault(&mut self, event_kind: EventKind, node: NodeId, peer: NodeId, data: u32) {
+        self.record_event(event_kind, node, peer, 0, data, self.events);
+        self.record_milestone(node, MilestoneKind::Fault);
         self.disturbances.note_fault(self.now);
     }
 
-    /// Records that a cut breaks links that were reliable. A connection has to break first.
-    fn cut_links(&mut self, by: &str) {
+    /// Updates the connections after a partition or a cut, and records that links are unreliable. TCP-like links stay
+    /// reliable until a connection times out.
+    fn note_blocked_links(&mut self, cause: &str) {
         self.update_connections();
-        // A round does not wait for a connection to come back.
+        // The rounds of a synchronous protocol do not wait for a connection to resume.
         if !self.network.in_order() || self.scenario.protocol.timing == TimingModel::Synchronous {
-            self.broken_links(by);
+            self.note_unreliable_links(cause);
         }
     }
 
-    pub(super) fn broken_links(&mut self, by: &str) {
+    pub(super) fn note_unreliable_links(&mut self, cause: &str) {
         if !self.is_before_gst() {
-            self.break_assumption(Assumption::ReliableLinks, by);
+            self.break_assumption(Assumption::ReliableLinks, cause);
         }
     }
 
-    /// Whether the model allows any delay, loss and duplication at present: before GST.
+    /// Returns whether a partially synchronous run is before its global stabilisation time (GST), so that any delay,
+    /// loss and duplication is allowed.
     pub(super) fn is_before_gst(&self) -> bool {
         let config = self.network.config();
         config.model == Model::PartiallySynchronous && self.now < config.gst_us
@@ -257,29 +275,29 @@ impl World {
 
     /// Applies a fault to matching messages in flight. If there are too few, it also applies to messages that are sent
     /// later, except under a manual scheduler.
-    fn rule(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), String> {
-        let messages = self.traffic.matching(pattern, count);
+    fn inject_message_fault(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), String> {
+        let messages = self.traffic.oldest_matching(pattern, count);
         let manual = self.network.manual();
-        let left_out = self.traffic.fitting(pattern).take(pattern.skip as usize).count() as u32;
+        let skipped = self.traffic.all_matching(pattern).take(pattern.skip as usize).count() as u32;
         if manual && messages.is_empty() {
-            return Err(format!("{}: {}", fault.verb(), self.no_match(pattern)));
+            return Err(format!("{}: {}", fault.verb(), self.describe_no_match(pattern)));
         }
-        let done = messages.len() as u32;
+        let matched = messages.len() as u32;
         self.script.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));
         if let Count::Number(number) = count
-            && number > done
+            && number > matched
             && !manual
         {
-            self.event(EventKind::Rule, NodeId(0), NodeId(0), 0, number - done, self.events);
+            self.record_event(EventKind::Rule, NodeId(0), NodeId(0), 0, number - matched, self.events);
             self.disturbances.note_fault(self.now);
-            let pattern = Pattern { skip: pattern.skip - left_out, ..pattern };
-            self.script.rules.push(Rule { pattern, fault, left: number - done });
+            let pattern = Pattern { skip: pattern.skip - skipped, ..pattern };
+            self.script.rules.push(Rule { pattern, fault, remaining: number - matched });
         }
         Ok(())
     }
 
-    /// Applies the waiting steps to a message that was just sent.
-    pub(super) fn follow_rules(&mut self, slot: u32) {
+    /// Applies the pending `drop`, `duplicate` and `delay` rules to a message that was just sent.
+    pub(super) fn apply_message_rules(&mut self, slot: u32) {
         if !self.script.rules.is_empty() {
             self.script.apply_rules(slot, &self.traffic[slot]);
         }
@@ -287,8 +305,8 @@ impl World {
 
     fn apply_fault(&mut self, slot: u32, fault: MessageFault) {
         let fault = match fault {
-            // A connection sends a lost packet again, and ignores a second copy.
-            MessageFault::Drop if self.network.in_order() => MessageFault::Delay(self.network.resend_after()),
+            // A TCP-like connection retransmits a lost packet and discards a duplicate.
+            MessageFault::Drop if self.network.in_order() => MessageFault::Delay(self.network.retransmit_timeout()),
             MessageFault::Duplicate if self.network.in_order() => return,
             fault => fault,
         };
@@ -296,7 +314,7 @@ impl World {
         self.disturbances.note_fault(self.now);
         match fault {
             MessageFault::Drop => {
-                self.broken_links("drop");
+                self.note_unreliable_links("drop");
                 self.note_dropped(&flight);
                 self.lose(slot, EventKind::Drop);
             }
@@ -310,26 +328,28 @@ impl World {
                 let at = self.network.arrival(self.now, from, to);
                 self.put_in_flight(from, to, copy, kind, at);
             }
-            MessageFault::Delay(by) => {
+            MessageFault::Delay(delay_us) => {
                 self.note_message_event(slot, EventKind::Delay);
                 if flight.held {
-                    self.traffic[slot].arrives_at += by;
+                    self.traffic[slot].arrives_at += delay_us;
                 } else {
-                    self.postpone(slot, flight.arrives_at + by);
+                    self.postpone(slot, flight.arrives_at + delay_us);
                 }
             }
         }
     }
 
-    pub(super) fn schedule(&mut self, slot: u32, at: u64) {
+    pub(super) fn schedule_arrival(&mut self, slot: u32, at: u64) {
         let seq = self.queue.add(at, Due::Arrival { slot });
         let flight = &mut self.traffic[slot];
-        (flight.arrives_at, flight.seq, flight.held) = (at, seq, false);
+        flight.arrives_at = at;
+        flight.seq = seq;
+        flight.held = false;
     }
 
-    fn note_message_event(&mut self, slot: u32, what: EventKind) {
+    fn note_message_event(&mut self, slot: u32, event_kind: EventKind) {
         let InFlight { id, from, to, kind, sent, .. } = self.traffic[slot];
-        self.event(what, to, from, kind, id, sent);
+        self.record_event(event_kind, to, from, kind, id, sent);
         self.disturbances.note_fault(self.now);
     }
 
@@ -348,15 +368,15 @@ impl World {
         }
         if self.nodes[flight.to].paused {
             // A paused node handles no messages: this one waits until the node is resumed.
-            self.schedule(slot, self.now);
+            self.schedule_arrival(slot, self.now);
             self.note_message_event(slot, EventKind::Delay);
             return;
         }
         self.arrive(slot);
     }
 
-    /// Ends a `settle` step that has nothing left to deliver. Otherwise it would also deliver the messages of the next
-    /// intervention.
+    /// Ends a `settle` step (deliver until no message is left) once it has nothing left to deliver. Otherwise it would
+    /// also deliver the messages of the next intervention.
     pub(super) fn end_settling(&mut self) {
         if self.script.settling && self.traffic.oldest_held().is_none() && !self.is_writing() {
             let due = self.next_due();
@@ -365,12 +385,12 @@ impl World {
     }
 }
 
-/// Names the groups of a partition. The nodes that it does not name are one more group.
-fn groups_in_words(groups: &[NodeSet], nodes: usize) -> String {
+/// Describes the groups of a partition. The nodes that are in none of them form one more group.
+fn describe_groups(groups: &[NodeSet], nodes: usize) -> String {
     let rest = groups.iter().copied().fold(NodeSet::all(nodes), NodeSet::difference);
-    let mut words: Vec<String> = groups.iter().map(|group| format!("{group:?}")).collect();
+    let mut labels: Vec<String> = groups.iter().map(|group| format!("{group:?}")).collect();
     if !rest.is_empty() {
-        words.push(format!("{rest:?}"));
+        labels.push(format!("{rest:?}"));
     }
-    format!("into {}", words.join(" and "))
+    format!("into {}", labels.join(" and "))
 }
