@@ -1,4 +1,5 @@
-//! The algorithm beside the run: the last step of a node, and the pseudocode with the lines that it took.
+//! The Algorithm panel. It describes the last step of a node, and shows the protocol's pseudocode with the lines that
+//! this step executed highlighted (CSS class `lit`). A click on a line runs to a step that executes it.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
@@ -15,6 +16,9 @@ use consensus_presentation::timeline;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// The deepest indentation level that has its own style.
+const MAX_INDENT: usize = 3;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct AlgorithmProps {
     /// The node whose steps are shown; `None` shows those of all nodes.
@@ -25,26 +29,31 @@ pub struct AlgorithmProps {
     pub playing: bool,
 }
 
-/// What the search for a line has to say, and the hash of the trace at that moment.
-type Note = UseStateHandle<Option<(String, String)>>;
+/// The message shown if a clicked line is not executed later in the run.
+struct SearchNote {
+    text: String,
+    /// The trace hash after the search. The message disappears when the hash changes.
+    hash: String,
+}
 
-/// The body of the panel.
+/// Renders the step controls, the last step and the pseudocode.
 #[component]
 pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps) -> Html {
-    let (actions, code) = (use_actions(), use_node_ref());
-    let note: Note = use_state(|| None);
+    let actions = use_actions();
+    let code = use_node_ref();
+    let note = use_state(|| None::<SearchNote>);
     let variant = actions.playback.read(|session, _| session.scenario().variant);
     let model =
         use_memo((*node, hash.clone(), variant), |(node, ..)| actions.playback.query(|player| player.algorithm(*node)));
     let step = model.as_ref().as_ref().and_then(|model| model.step.as_ref());
-    // While the run plays, the lines stay where they are, so that they can be read and clicked.
+    // Do not scroll during playback, so that the lines can be read and clicked.
     use_effect_with((step.map(|step| step.event), *playing), {
         let code = code.clone();
         move |(_, playing)| {
             if let Some(code) = code.cast::<Element>()
                 && !playing
             {
-                scroll_to_lit_lines(&code);
+                scroll_to_highlight(&code);
             }
         }
     });
@@ -52,13 +61,14 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
     let sections = actions.playback.read(|session, _| preamble(session.scenario()));
     let protocol = actions.playback.read(|session, _| session.scenario().protocol);
     let listing = Listing { actions: &actions, protocol, model, node: *node, note: &note };
-    let said = note.as_ref().filter(|(_, at)| at == hash).map(|(sentence, _)| sentence.clone());
+    let note_text = note.as_ref().filter(|note| note.hash == *hash).map(|note| note.text.clone());
     html! {
         <div class="algorithm">
             { controls(&actions, *node, *nodes, *playing) }
-            <section class="step" tabindex="0" aria-label={words::LAST_STEP} aria-live={if *playing { "off" } else { "polite" }}>
-                if let Some(sentence) = said {
-                    <p class="note">{ sentence }</p>
+            <section class="step" tabindex="0" aria-label={words::LAST_STEP}
+                aria-live={if *playing { "off" } else { "polite" }}>
+                if let Some(message) = note_text {
+                    <p class="note">{ message }</p>
                 }
                 { step.map_or_else(|| html! { <p class="soft">{ words::NO_STEP }</p> }, last_step) }
             </section>
@@ -83,32 +93,40 @@ pub fn Algorithm(AlgorithmProps { node, nodes, hash, playing }: &AlgorithmProps)
     }
 }
 
-/// Scrolls `code` so that as many lit lines as possible can be seen, and unfolds the details if only they have any.
-fn scroll_to_lit_lines(code: &Element) {
-    let first = |selector| code.query_selector(selector).ok().flatten();
-    let Some(lit) = first(".lit") else { return };
-    if let Ok(Some(details)) = lit.closest("details") {
+/// Scrolls `code` to show as many highlighted lines as possible. Expands the collapsed section if all are in it.
+fn scroll_to_highlight(code: &Element) {
+    let find = |selector| code.query_selector(selector).ok().flatten();
+    let Some(first_highlight) = find(".lit") else { return };
+    if let Ok(Some(details)) = first_highlight.closest("details") {
         let _ = details.set_attribute("open", "");
     }
-    let frame = code.get_bounding_client_rect();
-    let rectangle = |selector| first(selector).as_ref().unwrap_or(&lit).get_bounding_client_rect();
-    let (block, last) = (rectangle(".block.main"), rectangle(".block.main :nth-last-child(1 of .lit)"));
-    // Of a block that is too long, the last lit line matters most: it is what the node did in the end.
-    let (top, bottom) = if block.height() <= frame.height() {
+    let viewport = code.get_bounding_client_rect();
+    let bounds_of = |selector| find(selector).as_ref().unwrap_or(&first_highlight).get_bounding_client_rect();
+    let block = bounds_of(".block.main");
+    let last = bounds_of(".block.main :nth-last-child(1 of .lit)");
+    // If the block does not fit, prefer the last highlighted line, which shows the outcome of the step.
+    let (top, bottom) = if block.height() <= viewport.height() {
         (block.top(), block.bottom())
     } else {
-        (rectangle(".block.main .lit").top().max(last.bottom() - frame.height()).min(last.top()), last.bottom())
+        let first = bounds_of(".block.main .lit");
+        let top = first.top().max(last.bottom() - viewport.height()).min(last.top());
+        (top, last.bottom())
     };
-    if top < frame.top() || bottom > frame.bottom() {
-        let margin = ((frame.height() - (bottom - top)) / 2.0).max(0.0);
-        code.set_scroll_top(code.scroll_top() + (top - frame.top() - margin) as i32);
+    if top < viewport.top() || bottom > viewport.bottom() {
+        let margin = ((viewport.height() - (bottom - top)) / 2.0).max(0.0);
+        code.set_scroll_top(code.scroll_top() + (top - viewport.top() - margin) as i32);
     }
 }
 
+/// Renders the step buttons and the menu that selects which node to follow.
 fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool) -> Html {
     let button = |id: &'static str, name: &'static str, change: fn(&mut Player, Option<NodeId>)| {
         let playback = actions.playback.clone();
-        html! { <button type="button" class="link" {id} onclick={move |_| playback.change(|player| change(player, node))}>{ name }</button> }
+        html! {
+            <button type="button" class="link" {id} onclick={move |_| playback.change(|player| change(player, node))}>
+                { name }
+            </button>
+        }
     };
     let onchange = actions.handler(|actions, event: Event| {
         let node = dom::value(&event).parse().ok().map(NodeId);
@@ -121,7 +139,7 @@ fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool
         <div class="stepper">
             { button("previous-step", words::PREVIOUS, Player::previous_step_of) }
             { button("next-step", words::NEXT, Player::next_step_of) }
-            // On a phone, the panel covers the bar with the run's own button.
+            // On a phone, the panel covers the main play button, so it needs its own.
             <span class="covered">{ button("toggle-step", toggle, |player, _| player.toggle()) }</span>
             <select aria-label={words::FOLLOW} {onchange}>
                 <option value="" selected={node.is_none()}>{ words::ALL_NODES }</option>
@@ -137,7 +155,9 @@ fn declarations(protocol: &AnyProtocol, section: &Section) -> Html {
             <h3>{ section.heading }</h3>
             <dl>
                 for declaration in &section.declarations {
-                    <div><dt>{ with_identifiers(protocol, declaration.text) }</dt>{ " " }<dd>{ declaration.meaning }</dd></div>
+                    <div>
+                        <dt>{ with_identifiers(protocol, declaration.text) }</dt>{ " " }<dd>{ declaration.meaning }</dd>
+                    </div>
                 }
             </dl>
         </>
@@ -149,7 +169,12 @@ fn last_step(step: &Step) -> Html {
         html! {
             <div>
                 <dt translate="no">{ *name }</dt>
-                <dd>{ before }<span aria-hidden="true">{ " → " }</span><span class="hidden">{ " " }{ words::BECOMES }{ " " }</span><b>{ after }</b></dd>
+                <dd>
+                    { before }
+                    <span aria-hidden="true">{ " → " }</span>
+                    <span class="hidden">{ " " }{ words::BECOMES }{ " " }</span>
+                    <b>{ after }</b>
+                </dd>
             </div>
         }
     };
@@ -170,7 +195,7 @@ fn last_step(step: &Step) -> Html {
     }
 }
 
-/// Returns the node's own words, `numbered` by their lines or not.
+/// Renders the node's reason for executing each line, with the line number if `numbered`.
 fn reasons(reasons: &[Reason], numbered: bool) -> Html {
     let reason = |reason: &Reason| {
         html! {
@@ -190,13 +215,13 @@ pub struct ReasonsProps {
     pub event: u32,
 }
 
-/// Why the node of an event did what it did, for the places that describe an event without the pseudocode.
+/// Renders the reasons for a node's behaviour in an event, for views without the pseudocode.
 #[component]
 pub fn Reasons(ReasonsProps { event }: &ReasonsProps) -> Html {
     let playback = use_actions().playback;
     let branch = playback.read(|session, _| session.branch());
-    let found = use_memo((*event, branch), |(event, _)| playback.query(|player| player.reasons(*event)));
-    html! { <div class="rule">{ reasons(&found, false) }</div> }
+    let event_reasons = use_memo((*event, branch), |(event, _)| playback.query(|player| player.reasons(*event)));
+    html! { <div class="rule">{ reasons(&event_reasons, false) }</div> }
 }
 
 /// The pseudocode, and what its lines need to react to a click.
@@ -205,14 +230,14 @@ struct Listing<'a> {
     protocol: &'static AnyProtocol,
     model: &'a Model,
     node: Option<NodeId>,
-    note: &'a Note,
+    note: &'a UseStateHandle<Option<SearchNote>>,
 }
 
 impl Listing<'_> {
     fn block(&self, block: &Block) -> Html {
-        let main = self.model.main_block().is_some_and(|main| std::ptr::eq(main, block));
+        let is_main = self.model.main_block().is_some_and(|main| std::ptr::eq(main, block));
         html! {
-            <div class={classes!("block", main.then_some("main"))}>
+            <div class={classes!("block", is_main.then_some("main"))}>
                 <h3>
                     { block.heading }
                     if block.extension {
@@ -228,7 +253,7 @@ impl Listing<'_> {
     fn line(&self, line: &Line) -> Html {
         let row = |Row { depth, code, comment, .. }: Row| {
             html! {
-                <span data-depth={depth.min(3).to_string()}>
+                <span data-depth={depth.min(MAX_INDENT).to_string()}>
                     { with_identifiers(self.protocol, code) }{ " " }
                     if !comment.is_empty() {
                         <i>{ "//\u{a0}" }{ comment }{ " " }</i>
@@ -249,6 +274,10 @@ impl Listing<'_> {
             </>
         };
         let class = classes!(line.lit.then_some("lit"), line.struck.then_some("struck"));
+        let variant_buttons = line
+            .variants
+            .iter()
+            .map(|variant| self.variant_button(words::STRIKE, words::strike(line.number, variant), Some(*variant)));
         html! {
             <li key={line.id} {class} data-line={line.id}>
                 if self.model.access == Access::Concealed {
@@ -257,40 +286,44 @@ impl Listing<'_> {
                     <button type="button" class="statement" onclick={self.run_to(line)}>{ content }</button>
                 }
                 if line.struck && self.model.access == Access::Full {
-                    { self.switch(words::RESTORE, words::restore(line.number), None) }
+                    { self.variant_button(words::RESTORE, words::restore(line.number), None) }
                 }
-                { for line.variants.iter().map(|variant| self.switch(words::STRIKE, words::strike(line.number, variant), Some(*variant))) }
+                { for variant_buttons }
             </li>
         }
     }
 
+    /// Returns a click handler that moves the run to a step that executes `line`.
     fn run_to(&self, line: &Line) -> Callback<MouseEvent> {
         let (playback, note, node) = (self.actions.playback.clone(), self.note.clone(), self.node);
         let (id, number) = (line.id, line.number);
         Callback::from(move |_| {
-            let sentence = match playback.change(|player| player.run_to_line(id, node)) {
+            let message = match playback.change(|player| player.run_to_line(id, node)) {
                 LineFound::Later => None,
                 LineFound::Earlier => Some(words::earlier(number)),
                 LineFound::Nowhere => Some(words::not_reached(number, node)),
             };
-            note.set(sentence.map(|sentence| (sentence, playback.view().hash)));
+            note.set(message.map(|text| SearchNote { text, hash: playback.view().hash }));
         })
     }
 
-    /// Returns a button that opens the run in which `variant` goes wrong, or without one the same steps on the correct protocol.
-    fn switch(&self, text: &'static str, name: String, variant: Option<&'static Variant>) -> Html {
+    /// Renders a button that opens the run in which the broken `variant` fails. Without a variant, the button replays
+    /// the current steps on the correct protocol.
+    fn variant_button(&self, text: &'static str, name: String, variant: Option<&'static Variant>) -> Html {
         let (actions, note) = (self.actions.clone(), self.note.clone());
         let onclick = move |_| {
             let protocol = actions.playback.read(|session, _| session.scenario().protocol.id);
             match variant.and_then(|variant| library::bug(protocol, variant.id)).map(|bug| bug.scenario()) {
                 Some(Ok(scenario)) => actions.try_start(scenario),
-                Some(Err(sentence)) => actions.refuse(sentence),
+                Some(Err(message)) => actions.refuse(message),
                 None => actions.restore_rule(),
             }
-            // A new run closes whatever is open beside the stage.
+            // Starting a run closes this panel, so reopen it.
             actions.details(Some(Details::Algorithm(None)));
             note.set(None);
         };
-        html! { <button type="button" class="strike" title={name.clone()} aria-label={name} {onclick}>{ text }</button> }
+        html! {
+            <button type="button" class="strike" title={name.clone()} aria-label={name} {onclick}>{ text }</button>
+        }
     }
 }

@@ -1,4 +1,4 @@
-//! The live region through which a screen reader hears beats, verdicts and notices.
+//! The ARIA live region that announces beats (narrated steps of a run), verdicts and notices to screen readers.
 
 use super::help::Notes;
 use crate::actions::Actions;
@@ -7,45 +7,48 @@ use crate::state::{Activity, Notice, Screen, State};
 use consensus_presentation::player::internal::{Announcement, Announcer};
 use yew::prelude::*;
 
-/// The time for which a line stays at least, ms. A browser reports changes to a screen reader only a few times per second.
-const STAYS_MS: f64 = 1000.0;
+/// How long a line must stay in the region. Browsers report changes to a screen reader only a few times per second.
+const MIN_LINE_LIFETIME_MS: f64 = 1000.0;
 
 /// The lines of the region on one screen.
 #[derive(Default)]
 struct Region {
+    /// Identifies the current visit to a screen. The region is cleared when it changes.
     visit: Option<u32>,
     announcer: Announcer,
     /// Each line with the time at which it was added, ms.
     lines: Vec<(f64, Html)>,
-    added: usize,
+    /// The number of lines ever added, which gives each line a unique key.
+    lines_added: usize,
 }
 
-/// Returns the region. Each line is a new element in it, so one that equals the last is read, too.
+/// Renders the live region. Each line is a new element, so that a repeated text is announced again.
 #[hook]
 pub fn use_announcer(actions: &Actions, state: &State, notes: &Notes) -> Html {
     let region = use_mut_ref(Region::default);
     let region = &mut *region.borrow_mut();
-    let opens = region.visit.replace(state.visit) != Some(state.visit);
-    if opens {
+    let is_new_screen = region.visit.replace(state.visit) != Some(state.visit);
+    if is_new_screen {
         region.announcer = Announcer::new(state.activity().is_none());
         region.lines.clear();
     }
-    // An action renders the page before the view of its result is published.
-    let fresh = (state.has_run() && actions.playback.is_stale()).then(|| actions.playback.view());
-    let view = fresh.as_ref().unwrap_or(&state.view);
+    // After an action, the page renders before `state.view` is updated.
+    let fresh_view = (state.has_run() && actions.playback.is_stale()).then(|| actions.playback.view());
+    let view = fresh_view.as_ref().unwrap_or(&state.view);
     let verdicts = verdicts(state, &view.held, notes);
-    let news =
+    let announcements =
         actions.playback.query(|player| region.announcer.news(state.has_run().then_some((player, view)), verdicts));
-    // Course notes open many frames, while their reader is elsewhere.
-    if !news.is_empty() && (!opens || dom::may_take_focus()) {
+    // A host page may load many embeds at once. Only the focused one announces its initial screen.
+    if !announcements.is_empty() && (!is_new_screen || dom::may_take_focus()) {
         let now = dom::now();
-        region.lines.retain(|(added, _)| now - added < STAYS_MS);
+        region.lines.retain(|(added, _)| now - added < MIN_LINE_LIFETIME_MS);
         let part = |Announcement { text, by_author, .. }| {
-            html! { <><span lang={language(actions, state).filter(|_| by_author)}>{ text }</span>{ " " }</> }
+            let lang = if by_author { language(actions, state) } else { None };
+            html! { <><span {lang}>{ text }</span>{ " " }</> }
         };
-        // Yew inserts siblings from the last to the first, so what belongs together is one line.
-        region.added += 1;
-        region.lines.push((now, html! { <p key={region.added}>{ for news.into_iter().map(part) }</p> }));
+        // Yew inserts siblings in reverse, so put all parts into one element to have them read in order.
+        region.lines_added += 1;
+        region.lines.push((now, html! { <p key={region.lines_added}>{ for announcements.into_iter().map(part) }</p> }));
     }
     html! {
         <div class="hidden" id="announcements" role="log" aria-live="polite">
@@ -54,19 +57,20 @@ pub fn use_announcer(actions: &Actions, state: &State, notes: &Notes) -> Html {
     }
 }
 
-/// Returns what the screen says about the visitor's work. A refusal and a warning are alerts, which are read by themselves.
+/// Returns the feedback on the user's work. `held` says which of a lesson's tasks are done. Error and warning notices
+/// are omitted, because their `alert` role already announces them.
 fn verdicts(state: &State, held: &[bool], notes: &Notes) -> Vec<Announcement> {
     let of_activity =
         |activity: &Activity| activity.verdicts(held, state.right_answer.as_ref(), notes.dead_end.as_deref());
-    let mut all = Vec::from_iter(notes.refusal.iter().chain(&state.practice_verdict).map(Announcement::new));
-    all.extend(state.activity().map(of_activity).unwrap_or_default());
-    if let Some(Notice::Done(sentence)) = &state.notice {
-        all.push(Announcement::new(sentence));
+    let mut announcements = Vec::from_iter(notes.refusal.iter().chain(&state.practice_verdict).map(Announcement::new));
+    announcements.extend(state.activity().map(of_activity).unwrap_or_default());
+    if let Some(Notice::Done(message)) = &state.notice {
+        announcements.push(Announcement::new(message));
     }
-    all
+    announcements
 }
 
-/// Returns the language of the present lesson, challenge or deck, if it declares one.
+/// Returns the language of the current lesson, challenge or slide deck, if it declares one.
 fn language(actions: &Actions, state: &State) -> Option<String> {
     match &state.screen {
         Screen::Activity(Activity::Lesson(progress)) => actions.language(&progress.lesson.id),

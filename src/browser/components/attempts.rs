@@ -1,4 +1,5 @@
-//! Paxos: a column for each ballot.
+//! The table of Paxos ballots beside the nodes. Each ballot (an [`Attempt`]) has a column, which shows what each
+//! acceptor promised and accepted. A *folded* column replaces several ballots with their count.
 
 use super::symbols::{Mark, count_of, mark, value};
 use consensus_engine::protocol::NodeId;
@@ -8,26 +9,26 @@ use consensus_presentation::protocols::paxos::attempts::{Attempt, Attempts, Colu
 use consensus_presentation::protocols::paxos::words;
 use yew::prelude::*;
 
-/// Returns a row with an element for each column.
+/// Renders one row of the table, calling `ballot_cell` or `folded_cell` for each column.
 fn columns(
     attempts: &Attempts,
     class: &'static str,
-    attempt: impl Fn(&Attempt) -> Html,
-    folded: impl Fn(usize) -> Html,
+    ballot_cell: impl Fn(&Attempt) -> Html,
+    folded_cell: impl Fn(usize) -> Html,
 ) -> Html {
     let size = if attempts.detailed { "detailed" } else { "brief" };
     let column = |column: &Column| match column {
-        Column::Attempt(own) => html! { <div class="attempt" key={own.ballot}>{ attempt(own) }</div> },
-        Column::Folded(count) => html! { <div class="attempt folded" key="folded">{ folded(*count) }</div> },
+        Column::Attempt(attempt) => html! { <div class="attempt" key={attempt.ballot}>{ ballot_cell(attempt) }</div> },
+        Column::Folded(count) => html! { <div class="attempt folded" key="folded">{ folded_cell(*count) }</div> },
     };
     html! { <div class={classes!("attempts", size, class)}>{ for attempts.columns.iter().map(column) }</div> }
 }
 
-/// Who proposes what in each ballot.
+/// Renders the header row: each ballot's number, proposer and proposed value.
 pub fn headings(attempts: &Attempts) -> Html {
     let detailed = |attempt: &Attempt| {
         let proposer = attempt.proposer.to_string();
-        let says = match (&attempt.wanted, &attempt.proposes) {
+        let proposal = match (&attempt.wanted, &attempt.proposes) {
             (Some(wanted), Some(proposes)) if attempt.gave_up() => html! {
                 <>
                     { proposer }{ " " }{ words::WANTED }{ " " }<s>{ value(wanted, "confirmed") }</s>{ " " }
@@ -44,7 +45,7 @@ pub fn headings(attempts: &Attempts) -> Html {
         };
         html! {
             <>
-                <p><b>{ words::title(attempt) }</b><span>{ says }</span></p>
+                <p><b>{ words::title(attempt) }</b><span>{ proposal }</span></p>
                 <p class="parts"><span>{ words::PROMISED }</span><span>{ words::ACCEPTED }</span></p>
             </>
         }
@@ -63,7 +64,7 @@ pub fn headings(attempts: &Attempts) -> Html {
     }
 }
 
-/// What an acceptor has promised and accepted.
+/// Renders the row beside `node`: what it has promised and accepted in each ballot.
 pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
     let cell = |attempt: &Attempt| {
         let acceptor = &attempt.acceptors[node.index()];
@@ -75,31 +76,36 @@ pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
                     <span class="joined">
                         if acceptor.promised {
                             { mark(Mark::Yes) }<span class="hidden">{ words::PROMISED }{ ", " }</span>
-                            <span class={classes!("has", acceptor.had.is_some().then_some("something"))}>{ words::has(acceptor) }</span>
+                            <span class={classes!("has", acceptor.had.is_some().then_some("something"))}>
+                                { words::has(acceptor) }
+                            </span>
                         }
                     </span>
                 }
-                <span class={classes!("accept", frame)}>{ accepted(node, attempt, attempts) }</span>
+                <span class={classes!("accept", frame)}>{ acceptance_cell(node, attempt, attempts) }</span>
             </>
         }
     };
-    // The words stand in the middle row.
-    let middle = node.index() == attempts.wants.len() / 2;
+    // A folded column shows its label only once, in the middle row.
+    let is_middle_row = node.index() == attempts.wants.len() / 2;
     let folded = |count: usize| {
         let [times, again] = words::AGAIN;
-        html! { if middle { <p><b>{ english::thousands(count) }</b>{ times }<br />{ again }</p> } }
+        html! { if is_middle_row { <p><b>{ english::thousands(count) }</b>{ times }<br />{ again }</p> } }
     };
     columns(attempts, "", cell, folded)
 }
 
-fn accepted(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html {
+/// Renders the value that `node` accepted in a ballot, or the reason why it accepted none.
+fn acceptance_cell(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html {
     let acceptor = &attempt.acceptors[node.index()];
-    let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
-    let undecided = if attempt.chosen { "unheard" } else { "waiting" };
-    let look = if decided { "confirmed" } else { undecided };
+    let decided = shows_decision(acceptor, attempt, attempts);
+    let detailed = attempts.detailed;
+    // The class `unheard` marks a value that is chosen, although this node does not know that yet.
+    let undecided_style = if attempt.chosen { "unheard" } else { "waiting" };
+    let style = if decided { "confirmed" } else { undecided_style };
     match (&acceptor.accepted, &attempt.proposes) {
-        (Some(accepted), _) => value(accepted, look),
-        // It has learned the decision without having accepted the value in this ballot.
+        (Some(accepted), _) => value(accepted, style),
+        // The node learned the decision without accepting the value in this ballot.
         (None, Some(_)) if decided => html! { <span class="soft">{ words::TOLD }</span> },
         _ if acceptor.too_late && (acceptor.promised || !detailed) => html! {
             <>{ mark(Mark::No) }<span class="hidden">{ words::TOO_LATE }</span></>
@@ -110,37 +116,42 @@ fn accepted(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Html {
     }
 }
 
-/// How far each ballot has come, and what the marks mean.
+/// Renders the footer: the outcome of each ballot, and the legend.
 pub fn notes(attempts: &Attempts) -> Html {
-    let is_late = |attempt: &Attempt| attempt.acceptors.iter().any(|acceptor| acceptor.too_late && acceptor.promised);
+    let is_preempted =
+        |attempt: &Attempt| attempt.acceptors.iter().any(|acceptor| acceptor.too_late && acceptor.promised);
     let outcome = |attempt: &Attempt| {
         if !attempts.detailed {
             return html! {};
         }
         if attempt.proposes.is_none() {
-            return html! { if is_late(attempt) { <p>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
+            return html! { if is_preempted(attempt) { <p>{ mark(Mark::No) }{ words::too_late(attempt) }</p> } };
         }
-        let (title, sentence) = words::outcome(attempt, attempts);
+        let (title, description) = words::outcome(attempt, attempts);
         html! {
             <p>
                 if !title.is_empty() {
                     <b>{ title }</b>
                 }
-                { count_of(attempt.accepted, attempts.need) }{ sentence }
+                { count_of(attempt.accepted, attempts.need) }{ description }
             </p>
         }
     };
     let wanted =
         attempts.wants.iter().enumerate().filter_map(|(node, value)| value.as_ref().map(|label| (node, label)));
     let wanted = wanted.map(|(node, wanted)| {
-        html! { <span>{ NodeId(node as u8).to_string() }{ " " }{ words::WANTS }{ " " }{ value(wanted, "confirmed") }</span> }
+        html! {
+            <span>{ NodeId(node as u8).to_string() }{ " " }{ words::WANTS }{ " " }{ value(wanted, "confirmed") }</span>
+        }
     });
+    let needs_preemption_legend =
+        attempts.shown().any(|attempt| is_preempted(attempt) && (!attempts.detailed || attempt.proposes.is_some()));
     html! {
         <div class="lane notes">
             { columns(attempts, "", outcome, |_| html! {}) }
-            // On a compact stage there is no room beside the nodes.
+            // The compact layout has no space for the proposers' initial values beside the nodes.
             <p class="wanted">if !attempts.detailed { { for wanted } }</p>
-            if attempts.shown().any(|attempt| is_late(attempt) && (!attempts.detailed || attempt.proposes.is_some())) {
+            if needs_preemption_legend {
                 <p class="legend">{ mark(Mark::No) }{ words::TOO_LATE }</p>
             }
             if let Some(label) = attempts.one_accepted() && !attempts.detailed {

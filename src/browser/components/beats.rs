@@ -1,27 +1,30 @@
-//! The beats of a run on the page: the buttons that move by them, and the story so far.
+//! The controls and text for beats, the narrated steps of a run: the Back and Next buttons, the list of earlier beats
+//! and the description of the current one.
 
 use crate::actions::Actions;
 use consensus_presentation::beats::words;
 use yew::prelude::*;
 
-/// The number of beats that the trail names.
-const TRAIL: usize = 6;
+/// The maximum number of earlier beats that [`trail`] lists.
+const MAX_TRAIL_BEATS: usize = 6;
 
-/// Returns the button that goes to the previous beat.
+/// Renders the button that goes to the previous beat.
 pub fn back(actions: &Actions) -> Html {
     let onclick = actions.on(Actions::previous_beat);
     html! {
-        <button type="button" class="beat-step" id="previous-beat" aria-label={words::BACK_BEAT} title={words::BACK_BEAT} {onclick}>
+        <button type="button" class="beat-step" id="previous-beat" aria-label={words::BACK_BEAT}
+            title={words::BACK_BEAT} {onclick}>
             { arrow("M10 2 4 8l6 6") }<span>{ words::BACK }</span>
         </button>
     }
 }
 
-/// Returns the button that plays up to the next beat.
+/// Renders the button that plays up to the next beat.
 pub fn next(actions: &Actions) -> Html {
     let onclick = actions.on(Actions::next_beat);
     html! {
-        <button type="button" class="beat-step" id="next-beat" aria-label={words::NEXT_BEAT} title={words::NEXT_BEAT} {onclick}>
+        <button type="button" class="beat-step" id="next-beat" aria-label={words::NEXT_BEAT} title={words::NEXT_BEAT}
+            {onclick}>
             <span>{ words::NEXT }</span>{ arrow("M6 2l6 6-6 6") }
         </button>
     }
@@ -31,17 +34,17 @@ fn arrow(path: &'static str) -> Html {
     html! { <svg viewBox="0 0 16 16" aria-hidden="true"><path d={path} /></svg> }
 }
 
-/// Returns the names of the beats that lead to the present one. Those that follow are left out, so that a class can guess them.
+/// Renders the names of the beats before the current one. Later beats are omitted, so that students can predict them.
 pub fn trail(actions: &Actions) -> Html {
     actions.playback.query(|player| {
         let Some((_, earlier)) = player.told().split_last() else { return html! {} };
-        // The newest one comes first: the style sheet turns the line round, and cuts off its old end.
-        let names = earlier.iter().rev().take(TRAIL).map(|beat| html! { <li>{ beat.name.clone() }</li> });
+        // List the newest beat first. The style sheet reverses the order and clips the oldest ones.
+        let names = earlier.iter().rev().take(MAX_TRAIL_BEATS).map(|beat| html! { <li>{ beat.name.clone() }</li> });
         html! { <ol class="trail" reversed=true aria-label={words::TRAIL}>{ for names }</ol> }
     })
 }
 
-/// Returns the present beat, or the caption of a slide at its beginning, for a screen that has no headline.
+/// Renders the current beat for a screen without a headline. Before a slide's first beat, renders its caption.
 pub fn line(actions: &Actions) -> Html {
     let [title_lang, text_lang] = super::deck::languages(actions);
     actions.playback.query(|player| {
@@ -50,10 +53,14 @@ pub fn line(actions: &Actions) -> Html {
             (None, Some(slide)) if player.shows_caption() => (slide.caption.clone(), slide.text.clone()),
             _ => Default::default(),
         };
-        let (title, text) = super::deck::titled(actions, player, title, text);
+        let (title, text) = super::deck::with_slide_title(actions, player, title, text);
         if title.is_empty() {
             return html! {};
         }
-        html! { <p class="beat" id="beat"><b lang={title_lang}>{ title }</b>{ " " }<span lang={text_lang}>{ text }</span></p> }
+        html! {
+            <p class="beat" id="beat">
+                <b lang={title_lang}>{ title }</b>{ " " }<span lang={text_lang}>{ text }</span>
+            </p>
+        }
     })
 }

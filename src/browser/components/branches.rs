@@ -1,4 +1,5 @@
-//! The tree of branches. An intervention in the past begins a new branch, and the old one stays.
+//! The dialog for switching between the branches of a run. When the user rewinds and then intervenes, the run forks
+//! into a new branch and keeps the old one.
 
 use super::dialog::Dialog;
 use crate::actions::Actions;
@@ -6,35 +7,42 @@ use consensus_presentation::timeline::clock::{BranchLine, Clock};
 use consensus_presentation::timeline::words;
 use yew::prelude::*;
 
-/// The height of a line, and the width of the drawing.
-const LINE_HEIGHT: usize = 30;
+// The dimensions of the tree, in pixels.
+const ROW_HEIGHT: usize = 30;
 const WIDTH: u32 = 200;
+const MARGIN: u32 = 6;
+const MIN_BRANCH_LENGTH: f64 = 2.0;
 
-/// Returns the dialog: a line for each branch, drawn along the run's time from where it left its parent.
+/// Renders the dialog. Each branch is a horizontal line on the time axis, starting where it forked from its parent.
 pub fn branches(actions: &Actions, clock: &Clock) -> Html {
-    let longest = clock.branches.iter().map(|line| line.until).max().unwrap_or(0).max(1);
-    let x = |at: u64| 6.0 + f64::from(WIDTH - 12) * at as f64 / longest as f64;
-    let y = |place: usize| (LINE_HEIGHT * place + LINE_HEIGHT / 2) as f64;
-    let path = |(i, line): (usize, &BranchLine)| {
-        let from = line.left.map_or(0, |(_, at)| at);
-        let stem = line.left.map_or_else(String::new, |(parent, at)| format!("M{:.1} {}V{}", x(at), y(parent), y(i)));
-        let d = format!("{stem}M{:.1} {}H{:.1}", x(from), y(i), x(line.until).max(x(from) + 2.0));
-        html! { <path class={classes!("branch", (i == clock.branch).then_some("now"))} {d} /> }
+    let end_time = clock.branches.iter().map(|line| line.until).max().unwrap_or(0).max(1);
+    let x = |time: u64| f64::from(MARGIN) + f64::from(WIDTH - 2 * MARGIN) * time as f64 / end_time as f64;
+    let y = |row: usize| (ROW_HEIGHT * row + ROW_HEIGHT / 2) as f64;
+    let path = |(index, line): (usize, &BranchLine)| {
+        let fork = line.left;
+        let start_x = x(fork.map_or(0, |(_, time)| time));
+        let end_x = x(line.until).max(start_x + MIN_BRANCH_LENGTH);
+        let connector = match fork {
+            Some((parent, _)) => format!("M{start_x:.1} {}V{}", y(parent), y(index)),
+            None => String::new(),
+        };
+        let d = format!("{connector}M{start_x:.1} {}H{end_x:.1}", y(index));
+        html! { <path class={classes!("branch", (index == clock.branch).then_some("now"))} {d} /> }
     };
-    let label = |(i, line): (usize, &BranchLine)| {
-        let onclick = actions.on_with(i, |actions, i| {
-            actions.playback.change(|player| player.switch(i));
+    let label = |(index, line): (usize, &BranchLine)| {
+        let onclick = actions.on_with(index, |actions, index| {
+            actions.playback.change(|player| player.switch(index));
             actions.close();
         });
         html! {
             <li>
-                <button type="button" class="link" aria-current={(i == clock.branch).then_some("true")} {onclick}>
-                    { words::branch(i, line) }
+                <button type="button" class="link" aria-current={(index == clock.branch).then_some("true")} {onclick}>
+                    { words::branch(index, line) }
                 </button>
             </li>
         }
     };
-    let height = (LINE_HEIGHT * clock.branches.len()).to_string();
+    let height = (ROW_HEIGHT * clock.branches.len()).to_string();
     html! {
         <Dialog key="branches" title={words::TREE}>
             <p class="soft">{ words::TREE_NOTE }</p>

@@ -1,8 +1,11 @@
-//! The head of a challenge: the mission, what is allowed, and the verdict.
+//! The header of the challenge screen: the task, its limits, the controls and the verdict.
+//!
+//! A challenge asks the learner to steer a run to a goal, or to *claim* that the goal is impossible and give a reason.
+//! A *handout* is a challenge given as homework. It contains no solution, so the page cannot judge such a claim.
 
 use super::claim::Examination;
 use super::glossary::Explained;
-use super::headline::{deliveries, tools};
+use super::headline::{delivery_buttons, tools};
 use super::link::Link;
 use super::{help, homework};
 use crate::actions::{Actions, use_actions};
@@ -27,16 +30,16 @@ use yew::prelude::*;
 pub struct ChallengeProps {
     pub attempt: Attempt,
     pub tool: Option<Tool>,
-    /// The last event: the counters may have changed.
+    /// The current event. It only triggers a render, which updates the counters.
     pub event: u32,
-    /// Whether the run plays: the hint to play it depends on that.
+    /// Whether the run is playing. It only triggers a render, which updates the hint to press Play.
     pub playing: bool,
-    /// Whether a person delivers the messages, and there are some.
+    /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
     pub notes: help::Notes,
 }
 
-/// The head of a challenge.
+/// Renders the header for the current state of the attempt.
 #[component]
 pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &ChallengeProps) -> Html {
     let actions = use_actions();
@@ -45,63 +48,68 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
     use_effect_with((), {
         let (actions, attempt) = (actions.clone(), attempt.clone());
         move |()| {
-            // The link of somebody who has made the claim.
+            // The page was opened from a link that contains a claim, so check that claim.
             if !attempt.challenge.handout && attempt.grade.is_none() && attempt.solved.as_deref().is_some_and(claims) {
-                examine(&actions, &attempt);
+                submit_claim(&actions, &attempt);
             }
         }
     });
-    let (met, activity) = (attempt.met(), Activity::Challenge(attempt.clone()));
-    // Only a claim with its reason is examined. That a possible challenge can be done needs no search.
+    let is_solved = attempt.met();
+    let activity = Activity::Challenge(attempt.clone());
+    // An impossible challenge needs a sufficient reason first. For a solvable one, the claim fails without a search.
     let give_reason = {
         let (actions, attempt) = (actions.clone(), attempt.clone());
         Callback::from(move |why: Why| match attempt.challenge.solution {
             _ if attempt.challenge.handout => actions.claim_unjudged(&attempt),
-            Solution::Steps(_) => examine(&actions, &attempt),
-            Solution::Impossible { .. } if why.suffices() => examine(&actions, &Attempt { why, ..attempt.clone() }),
+            Solution::Steps(_) => submit_claim(&actions, &attempt),
+            Solution::Impossible { .. } if why.suffices() => {
+                submit_claim(&actions, &Attempt { why, ..attempt.clone() })
+            }
             Solution::Impossible { .. } => actions.attempt(Attempt { why, ..attempt.clone() }),
         })
     };
     let unjudged = attempt.is_unjudged();
     let claim_note = if challenge.handout { homework_words::CLAIM_NOTE } else { words::CLAIM_NOTE };
     let claim = give_reason.reform(|_: MouseEvent| Why::Owed);
-    let (written, dead_end) = (use_node_ref(), &notes.dead_end);
-    let solved_before = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
+    let reason_input = use_node_ref();
+    let dead_end = &notes.dead_end;
+    let earlier_solution_link = use_memo((challenge.clone(), attempt.solved.is_some()), |(challenge, is_solved)| {
         if *is_solved { None } else { learner::solved_link(challenge) }
     });
     if attempt.helped.watching {
         return solution(&actions, attempt);
     }
     if attempt.why != Why::NoClaim && !attempt.why.suffices() {
-        return ask_why(&actions, attempt, &give_reason, &written);
+        return reason_form(&actions, attempt, &give_reason, &reason_input);
     }
-    let counters = actions.playback.read(|session, _| challenge.counters(session.world().interventions()));
     let open_solved = |link: String| {
-        let onclick =
-            actions.on_with((challenge.clone(), link), |actions, (own, link)| actions.open_solved(own, &link));
+        let onclick = actions
+            .on_with((challenge.clone(), link), |actions, (challenge, link)| actions.open_solved(challenge, &link));
         html! { <button type="button" class="link" id="open-solved" {onclick}>{ words::OPEN_SOLVED }</button> }
     };
     let hand_in = actions.on(|actions| actions.open(Overlay::HandIn));
-    let next = if met { next(&actions, attempt) } else { None };
+    let next = if is_solved { next_challenge_button(&actions, attempt) } else { None };
     // Homework must be handed in before the student goes on.
-    let is_second = next.is_some() && !challenge.handout;
+    let is_hand_in_secondary = next.is_some() && !challenge.handout;
     let repair = |(label, verb): (String, Verb)| {
-        html! { <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button> }
+        html! {
+            <button type="button" class="link" onclick={actions.on_with(verb, Actions::perform)}>{ label }</button>
+        }
     };
-    let touched = actions.playback.read(|session, _| !session.interventions().is_empty());
-    let rescue = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
+    let has_intervened = actions.playback.read(|session, _| !session.interventions().is_empty());
+    let rewind = actions.on_with(attempt.clone(), |actions, attempt| actions.back_to_last_chance(&attempt));
     html! {
         <section class="headline lesson" aria-label={words::CHALLENGE}>
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 <span>{ challenge.scenario.protocol.title }</span>
-                if met {
+                if is_solved {
                     { task(&actions, attempt) }
                 }
                 { homework::owner(&actions, challenge) }
-                { all_challenges(&actions) }
+                { all_challenges_link(&actions) }
             </p>
-            if met {
+            if is_solved {
                 <h1 class="right">{ words::SOLVED }</h1>
                 if attempt.reveals() {
                     <p class="lead" lang={lang()}><Explained text={challenge.after.clone()} /></p>
@@ -112,7 +120,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                 if let Why::Written(reason) = &attempt.why {
                     <p class="soft">{ words::your_reason(reason) }</p>
                 }
-                { missing_rule(&actions, attempt) }
+                { missing_rule_quiz(&actions, attempt) }
             } else {
                 <h1 lang={lang()}>{ &challenge.title }</h1>
                 <p class="lead" lang={lang()}><Explained text={challenge.mission.clone()} /></p>
@@ -124,62 +132,46 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
                     }
                 </div>
                 if let Some(grade) = grade {
-                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| why(&actions, reason)) }</ul>
+                    <ul class="reasons">{ for grade.reasons.iter().map(|reason| failure_reason(&actions, reason)) }</ul>
                 }
-                <div class="standing">
-                    if dead_end.is_none() {
-                        { for actions.playback.query(|player| meters(&challenge.goal, player)).iter().map(meter) }
-                    }
-                    <p class="limits">
-                        if !by_hand {
-                            <span>{ actions.playback.query(time) }</span>
-                        }
-                        for counter in counters {
-                            <span>{ words::counter(counter.name, counter.used, counter.most) }</span>
-                        }
-                        if let Some(late) = challenge.limits.late_us {
-                            <span>{ words::late(late) }</span>
-                        }
-                        if let Some(hint) = actions.playback.query(play_hint) && dead_end.is_none() && !unjudged {
-                            <b id="play-hint">{ hint }</b>
-                        }
-                    </p>
-                </div>
-                { help::refused(notes) }
+                { progress_and_limits(&actions, attempt, *by_hand, dead_end.is_some()) }
+                { help::rejection(notes) }
                 { help::hints(&activity, lang()) }
             }
             <Examination attempt={attempt.clone()} />
             <div class="controls">
                 <div class="try">
                     if dead_end.is_some() {
-                        { help::again(&actions, &activity, true) }
-                    } else if !met {
-                        { deliveries(&actions, *by_hand) }
+                        { help::restart_button(&actions, &activity, true) }
+                    } else if !is_solved {
+                        { delivery_buttons(&actions, *by_hand) }
                         { tools(&actions, *tool, Some(&challenge.allow)) }
                     }
                     if attempt.solved.is_some() {
-                        <button type="button" class={classes!("button", is_second.then_some("second"))} id="hand-in" onclick={hand_in}>
+                        <button type="button" class={classes!("button", is_hand_in_secondary.then_some("second"))}
+                            id="hand-in" onclick={hand_in}>
                             { words::HAND_IN }
                         </button>
                     }
                     { next }
                 </div>
                 <div class="aids">
-                    { for (*solved_before).clone().map(open_solved) }
+                    { for (*earlier_solution_link).clone().map(open_solved) }
                     if dead_end.is_none() {
-                        if !met {
+                        if !is_solved {
                             { for repairs(&actions).into_iter().map(repair) }
                         }
-                        { help::again(&actions, &activity, false) }
+                        { help::restart_button(&actions, &activity, false) }
                     }
-                    if !met {
-                        if touched && attempt.open() && !challenge.handout {
-                            <button type="button" class="link" onclick={rescue}>
+                    if !is_solved {
+                        if has_intervened && attempt.open() && !challenge.handout {
+                            <button type="button" class="link" onclick={rewind}>
                                 { if dead_end.is_some() { words::GO_BACK } else { words::RESCUE } }
                             </button>
                         }
-                        { help::offer(&actions, &activity) }
-                        <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note} onclick={claim}>
+                        { help::next_help_button(&actions, &activity) }
+                        <button type="button" class="link" id="claim" disabled={*claimed} title={claim_note}
+                            onclick={claim}>
                             { if *claimed { words::EXAMINING } else { words::CLAIM } }
                         </button>
                     }
@@ -189,8 +181,35 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
     }
 }
 
-/// Returns the button to the next unsolved challenge of the course. A frame and a single handout keep to their own task.
-fn next(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
+/// Renders the progress towards the goal, the elapsed time, and how much of each limit is used.
+fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_dead_end: bool) -> Html {
+    let challenge = &attempt.challenge;
+    let counters = actions.playback.read(|session, _| challenge.counters(session.world().interventions()));
+    html! {
+        <div class="standing">
+            if !is_dead_end {
+                { for actions.playback.query(|player| meters(&challenge.goal, player)).iter().map(meter) }
+            }
+            <p class="limits">
+                if !by_hand {
+                    <span>{ actions.playback.query(time) }</span>
+                }
+                for counter in counters {
+                    <span>{ words::counter(counter.name, counter.used, counter.most) }</span>
+                }
+                if let Some(late) = challenge.limits.late_us {
+                    <span>{ words::late(late) }</span>
+                }
+                if let Some(hint) = actions.playback.query(play_hint) && !is_dead_end && !attempt.is_unjudged() {
+                    <b id="play-hint">{ hint }</b>
+                }
+            </p>
+        </div>
+    }
+}
+
+/// Renders a button that opens the course's next unsolved challenge. Embeds and stand-alone handouts have none.
+fn next_challenge_button(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
     if address::embedded() || challenge.handout && !courses::is_own() {
         return None;
     }
@@ -198,29 +217,28 @@ fn next(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> 
     let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
     let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::go);
     let class = if challenge.handout { "button second" } else { "button" };
-    Some(
-        html! { <button type="button" {class} id="next-challenge" {onclick}>{ words::internal::next_challenge(&next.title) }</button> },
-    )
+    let label = words::internal::next_challenge(&next.title);
+    Some(html! { <button type="button" {class} id="next-challenge" {onclick}>{ label }</button> })
 }
 
-/// How far a part of the goal has come. The text says all that the bar shows.
+/// Renders the progress of one part of the goal. Screen readers skip the bar, because the text repeats it.
 fn meter(Meter { text, progress, .. }: &Meter) -> Html {
     html! {
         <p class="goal-meter">
-            if let Some((done, all)) = progress {
-                <progress aria-hidden="true" value={done.to_string()} max={all.to_string()} />
+            if let Some((done, total)) = progress {
+                <progress aria-hidden="true" value={done.to_string()} max={total.to_string()} />
             }
             <span>{ text }</span>
         </p>
     }
 }
 
-/// Returns the title and the mission in one line.
+/// Renders the title and the mission in one line.
 fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
     html! { <span lang={actions.language(&challenge.id)}>{ &challenge.title }{ ": " }{ &challenge.mission }</span> }
 }
 
-fn all_challenges(actions: &Actions) -> Html {
+fn all_challenges_link(actions: &Actions) -> Html {
     html! {
         if actions.state().only_task().is_none() {
             <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::places::words::ALL_CHALLENGES }</Link>
@@ -228,7 +246,7 @@ fn all_challenges(actions: &Actions) -> Html {
     }
 }
 
-/// The head while the page shows the author's solution.
+/// Renders the header while the learner watches the author's solution.
 fn solution(actions: &Actions, attempt: &Attempt) -> Html {
     let challenge = &attempt.challenge;
     let possible = matches!(challenge.solution, Solution::Steps(_));
@@ -237,7 +255,7 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
             <p class="where">
                 <b>{ words::CHALLENGE }</b>
                 { task(actions, attempt) }
-                { all_challenges(actions) }
+                { all_challenges_link(actions) }
             </p>
             <h1>{ words::SOLUTION }</h1>
             if possible {
@@ -247,37 +265,38 @@ fn solution(actions: &Actions, attempt: &Attempt) -> Html {
                 <p class="lead"><b>{ words::IMPOSSIBLE }</b>{ " " }{ &challenge.after }</p>
             }
             <div class="controls">
-                <div class="try">{ help::again(actions, &Activity::Challenge(attempt.clone()), true) }</div>
+                <div class="try">{ help::restart_button(actions, &Activity::Challenge(attempt.clone()), true) }</div>
                 if possible {
-                    <div class="aids">{ help::skip(actions) }</div>
+                    <div class="aids">{ help::skip_button(actions) }</div>
                 }
             </div>
         </section>
     }
 }
 
-/// The head while the learner owes the reason for a claim. `written`: the field for a reason in the learner's own words.
-fn ask_why(actions: &Actions, attempt: &Attempt, give: &Callback<Why>, written: &NodeRef) -> Html {
+/// Renders the header that asks why the goal is impossible: multiple choice if the author gave reasons, or else text.
+fn reason_form(actions: &Actions, attempt: &Attempt, give_reason: &Callback<Why>, reason_input: &NodeRef) -> Html {
     let reasons = &attempt.challenge.why;
-    let reason = |number: usize| {
-        let chosen = attempt.why == Why::Chosen(number);
+    let reason = |index: usize| {
+        let chosen = attempt.why == Why::Chosen(index);
         html! {
-            <li key={number}>
-                <button type="button" class="card" aria-pressed={chosen.to_string()} onclick={give.reform(move |_| Why::Chosen(number))}>
-                    { &reasons[number].text }
+            <li key={index}>
+                <button type="button" class="card" aria-pressed={chosen.to_string()}
+                    onclick={give_reason.reform(move |_| Why::Chosen(index))}>
+                    { &reasons[index].text }
                 </button>
             </li>
         }
     };
     let onsubmit = {
-        let written = written.clone();
-        give.reform(move |event: SubmitEvent| {
+        let reason_input = reason_input.clone();
+        give_reason.reform(move |event: SubmitEvent| {
             event.prevent_default();
-            Why::Written(written.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default())
+            Why::Written(reason_input.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default())
         })
     };
     let reply = match attempt.why {
-        Why::Chosen(number) => reasons.get(number).map_or("", |reason| &reason.reveal),
+        Why::Chosen(index) => reasons.get(index).map_or("", |reason| &reason.reveal),
         Why::Written(_) => words::WHY_TOO_SHORT,
         Why::NoClaim | Why::Owed => "",
     };
@@ -291,20 +310,24 @@ fn ask_why(actions: &Actions, attempt: &Attempt, give: &Callback<Why>, written: 
             <p class="lead">{ reply }</p>
             if reasons.is_empty() {
                 <form class="reason" {onsubmit}>
-                    <label>{ words::WHY_NOTE }<input type="text" ref={written} required=true /></label>
+                    <label>{ words::WHY_NOTE }<input type="text" ref={reason_input} required=true /></label>
                     <button type="submit" class="button">{ words::SUBMIT }</button>
                 </form>
             } else {
-                <ul class="choices" lang={actions.language(&attempt.challenge.id)}>{ for attempt.shuffled(reasons.len()).map(reason) }</ul>
+                <ul class="choices" lang={actions.language(&attempt.challenge.id)}>
+                    { for attempt.shuffled(reasons.len()).map(reason) }
+                </ul>
             }
             <div class="try">
-                <button type="button" class="link" onclick={give.reform(|_| Why::NoClaim)}>{ words::WITHDRAW }</button>
+                <button type="button" class="link" onclick={give_reason.reform(|_| Why::NoClaim)}>
+                    { words::WITHDRAW }
+                </button>
             </div>
         </section>
     }
 }
 
-/// What can be repaired, as far as the challenge allows that.
+/// Returns the repairs that the challenge allows, with their labels: restarting a node, and healing the network.
 fn repairs(actions: &Actions) -> Vec<(String, Verb)> {
     let mut repairs = actions.playback.read(|session, _| {
         let world = session.world();
@@ -317,31 +340,33 @@ fn repairs(actions: &Actions) -> Vec<(String, Verb)> {
     repairs
 }
 
-/// Why a challenge is not met, with the moment that shows it.
-fn why(actions: &Actions, reason: &Reason) -> Html {
-    let see = reason.event.map(|event| {
+/// Renders one reason why the attempt failed, with a button that jumps to the relevant event.
+fn failure_reason(actions: &Actions, reason: &Reason) -> Html {
+    let seek_button = reason.event.map(|event| {
         let playback = actions.playback.clone();
         html! { <button type="button" class="link" onclick={move |_| playback.seek(event + 1)}>{ words::SEE }</button> }
     });
-    html! { <li>{ &reason.sentence }{ " " }{ for see }</li> }
+    html! { <li>{ &reason.sentence }{ " " }{ for seek_button }</li> }
 }
 
-/// After a protocol without one rule has been broken: which rule was it?
-fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
+/// Asks the learner which rule was removed from the protocol that they have just broken. Rule 0 is the right answer.
+fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
     let rules = &attempt.challenge.rules;
     if rules.is_empty() {
         return html! {};
     }
-    let rule = |place: usize| {
-        let onclick = actions.on_with(Attempt { rule: Some(place), ..attempt.clone() }, |actions, attempt| {
+    let rule = |index: usize| {
+        let onclick = actions.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |actions, attempt| {
             actions.attempt(attempt);
-            // The reply stands above the choices.
+            // The feedback appears above the choices.
             dom::scroll_to_top();
         });
-        let chosen = attempt.rule == Some(place);
+        let chosen = attempt.rule == Some(index);
         html! {
-            <li key={place}>
-                <button type="button" class="card" aria-pressed={chosen.to_string()} {onclick}>{ &rules[place] }</button>
+            <li key={index}>
+                <button type="button" class="card" aria-pressed={chosen.to_string()} {onclick}>
+                    { &rules[index] }
+                </button>
             </li>
         }
     };
@@ -361,7 +386,7 @@ fn missing_rule(actions: &Actions, attempt: &Attempt) -> Html {
     }
 }
 
-/// Makes the claim that nobody can meet the challenge. [`Examination`] then judges it.
-fn examine(actions: &Actions, attempt: &Attempt) {
+/// Records the claim that the goal is impossible. [`Examination`] then checks it.
+fn submit_claim(actions: &Actions, attempt: &Attempt) {
     actions.attempt(Attempt { claimed: true, ..attempt.clone() });
 }

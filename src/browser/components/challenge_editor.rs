@@ -1,4 +1,5 @@
-//! The editor of a challenge: its goal, the moves that it allows, its texts, and whether it is fair.
+//! The form in which a lecturer edits a challenge, a task in which students steer a run to a goal. It sets the goal,
+//! the allowed interventions (*moves*) and the texts, and checks that the challenge is solvable but not too easy.
 
 use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
@@ -14,25 +15,29 @@ use consensus_presentation::homework::words::internal::ID_FIELD;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
-/// The time for random attempts between two frames, ms.
+/// The time budget per frame for the random attempts that estimate the difficulty.
 const SLICE_MS: f64 = 30.0;
+
+/// The maximum length of the prompt for a student's ID.
+const MAX_ID_PROMPT_CHARS: usize = 60;
 
 #[derive(PartialEq, Properties)]
 pub struct EditorProps {
+    /// The key under which the draft is stored.
     pub number: Key,
     pub draft: Draft,
 }
 
-/// A draft, and the means to change it.
+/// The draft being edited, and the handles that the form's fields need to update it.
 #[derive(Clone)]
-struct Editing<'a> {
+struct EditContext<'a> {
     actions: &'a Actions,
     key: Key,
     draft: &'a Draft,
 }
 
-impl Editing<'_> {
-    /// Returns what a field does when its value changes.
+impl EditContext<'_> {
+    /// Returns a change handler that calls `edit` with the draft and the changed input.
     fn on_change(&self, edit: impl Fn(&mut Draft, HtmlInputElement) + 'static) -> Callback<Event> {
         let (actions, key) = (self.actions.clone(), self.key);
         Callback::from(move |event: Event| {
@@ -44,41 +49,44 @@ impl Editing<'_> {
 #[component]
 pub fn ChallengeEditor(EditorProps { number, draft }: &EditorProps) -> Html {
     let actions = use_actions();
-    let editing = Editing { actions: &actions, key: *number, draft };
-    let rules = challenge::without_texts(draft).to_string();
+    let context = EditContext { actions: &actions, key: *number, draft };
+    // As the key of `Outcome`, this restarts the review after any edit other than to a text.
+    let review_key = challenge::without_texts(draft).to_string();
     let file = ChallengeFile::read(&draft.file);
     let run = (file.scenario.clone(), file.solution.clone());
     let proposals = use_memo(run.clone(), |_| challenge::proposals(draft));
-    let steps_down = use_memo(run.clone(), |_| challenge::with_quorum_check(draft, &proposals).is_some());
-    let solution = use_memo((run, draft.notes.clone(), *number), |_| solution(&editing));
+    let needs_quorum_check = use_memo(run.clone(), |_| challenge::with_quorum_check(draft, &proposals).is_some());
+    let solution = use_memo((run, draft.notes.clone(), *number), |_| solution(&context));
     let Some(scenario) = challenge::scenario(draft) else { return html! {} };
     html! {
         <div class="draft-columns">
             <div>
-                { goals(&editing, &file, &scenario, &proposals) }
-                if let Some(sentence) = challenge::not_repeated(draft) {
-                    <p class="near-miss">{ sentence }</p>
+                { goals(&context, &file, &scenario, &proposals) }
+                if let Some(message) = challenge::not_repeated(draft) {
+                    <p class="near-miss">{ message }</p>
                 }
-                if *steps_down {
-                    { quorum_check(&editing) }
+                if *needs_quorum_check {
+                    { quorum_check_offer(&context) }
                 }
-                { moves(&editing, &file, &scenario) }
+                { moves(&context, &file, &scenario) }
                 { (*solution).clone() }
             </div>
             <div>
-                { texts(&editing, &file) }
-                <div>{ for [html! { <Outcome key={rules} number={*number} draft={draft.clone()} /> }] }</div>
+                { texts(&context, &file) }
+                <div>{ for [html! { <Outcome key={review_key} number={*number} draft={draft.clone()} /> }] }</div>
             </div>
         </div>
     }
 }
 
-fn goals(editing: &Editing<'_>, file: &ChallengeFile, scenario: &Scenario, proposals: &[Proposal]) -> Html {
+/// Renders a radio button for each goal that the editor proposes.
+fn goals(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario, proposals: &[Proposal]) -> Html {
     let chosen = Goal::of(&file.goal);
-    let is_chosen = |goal: &Goal| chosen.as_ref().is_some_and(|own| own.with_number(0) == goal.with_number(0));
+    // Two goals match if they differ only in their numeric parameter.
+    let is_chosen = |goal: &Goal| chosen.as_ref().is_some_and(|chosen| chosen.with_number(0) == goal.with_number(0));
     let row = |goal: &Goal, comparison: String| {
         let goal = if is_chosen(goal) { chosen.as_ref().unwrap_or(goal) } else { goal };
-        let choose = editing.on_change({
+        let choose = context.on_change({
             let goal = goal.clone();
             move |draft, _| challenge::set_goal(draft, &goal)
         });
@@ -89,17 +97,23 @@ fn goals(editing: &Editing<'_>, file: &ChallengeFile, scenario: &Scenario, propo
                     <span>{ words::goal(goal, scenario) }<small class="soft">{ comparison }</small></span>
                 </label>
                 if is_chosen(goal) {
-                    { number_field(editing, goal) }
+                    { number_field(context, goal) }
                 }
             </li>
         }
     };
     // The goal of a file may be one that the editor does not propose.
-    let own = match &chosen {
+    let custom_goal_row = match &chosen {
         Some(goal) if proposals.iter().any(|proposal| is_chosen(&proposal.goal)) => goal.number().map(|_| html! {}),
         Some(goal) => Some(row(goal, String::new())),
-        None => challenge::goal_in_words(editing.draft).map(|goal| {
-            html! { <li><label class="check"><input type="radio" name="goal" checked=true /><span>{ words::OWN_GOAL }{ goal }</span></label></li> }
+        None => challenge::goal_in_words(context.draft).map(|goal| {
+            html! {
+                <li>
+                    <label class="check">
+                        <input type="radio" name="goal" checked=true /><span>{ words::OWN_GOAL }{ goal }</span>
+                    </label>
+                </li>
+            }
         }),
     };
     html! {
@@ -108,13 +122,16 @@ fn goals(editing: &Editing<'_>, file: &ChallengeFile, scenario: &Scenario, propo
             if !proposals.is_empty() {
                 <p class="soft">{ words::GOAL_NOTE }</p>
             }
-            <ul>{ own }<>{ for proposals.iter().map(|proposal| row(&proposal.goal, proposal.comparison())) }</></ul>
+            <ul>
+                { custom_goal_row }
+                <>{ for proposals.iter().map(|proposal| row(&proposal.goal, proposal.comparison())) }</>
+            </ul>
         </fieldset>
     }
 }
 
-/// Offers the setting without which a cluster is never without a leader.
-fn quorum_check(&Editing { actions, key, .. }: &Editing<'_>) -> Html {
+/// Offers to enable the quorum check. Without it, an isolated leader never steps down, so "no leader" is unreachable.
+fn quorum_check_offer(&EditContext { actions, key, .. }: &EditContext<'_>) -> Html {
     let onclick = actions.on_with(key, |actions, key| {
         actions.edit_draft(key, None, |draft| {
             if let Some(next) = challenge::with_quorum_check(draft, &[]) {
@@ -130,50 +147,67 @@ fn quorum_check(&Editing { actions, key, .. }: &Editing<'_>) -> Html {
     }
 }
 
-fn number_field(editing: &Editing<'_>, goal: &Goal) -> Html {
+/// Renders the input for a goal's count or duration. Durations are entered in seconds and stored in milliseconds.
+fn number_field(context: &EditContext<'_>, goal: &Goal) -> Html {
     let Some(number) = goal.number() else { return html! {} };
-    let (label, least, unit) = if goal.lasts() { (words::SECONDS, "0.1", 1000.0) } else { (words::NUMBER, "1", 1.0) };
-    let own = goal.clone();
-    let onchange = editing.on_change(move |draft, field| {
-        let typed = (field.value_as_number() * unit).round();
-        if typed >= 1.0 {
-            challenge::set_goal(draft, &own.with_number(typed as u64));
+    let (label, min_value, scale) =
+        if goal.lasts() { (words::SECONDS, "0.1", 1000.0) } else { (words::NUMBER, "1", 1.0) };
+    let edited_goal = goal.clone();
+    let onchange = context.on_change(move |draft, field| {
+        let entered = (field.value_as_number() * scale).round();
+        if entered >= 1.0 {
+            challenge::set_goal(draft, &edited_goal.with_number(entered as u64));
         }
     });
     html! {
         <label class="number">
-            <input type="number" id="goal-number" min={least} step={least} value={words::typed(goal, number)} {onchange} />{ label }
+            <input type="number" id="goal-number" min={min_value} step={min_value} value={words::typed(goal, number)}
+                {onchange} />
+            { label }
         </label>
     }
 }
 
-fn moves(editing: &Editing<'_>, file: &ChallengeFile, scenario: &Scenario) -> Html {
-    let is_allowed = |group: &Group| group.is_allowed(&editing.draft.file);
+/// Renders a checkbox for each group of moves, and the limit on the number of moves.
+fn moves(context: &EditContext<'_>, file: &ChallengeFile, scenario: &Scenario) -> Html {
+    let is_allowed = |group: &Group| group.is_allowed(&context.draft.file);
     let group = |group: &'static Group| {
-        let onchange = editing.on_change(move |draft, field| challenge::allow(draft, group, field.checked()));
-        html! { <li><label class="check"><input type="checkbox" checked={is_allowed(group)} {onchange} />{ group.words }</label></li> }
+        let onchange = context.on_change(move |draft, field| challenge::allow(draft, group, field.checked()));
+        html! {
+            <li>
+                <label class="check">
+                    <input type="checkbox" checked={is_allowed(group)} {onchange} />{ group.words }
+                </label>
+            </li>
+        }
     };
-    let limit = editing.on_change(|draft, field| challenge::limit_moves(draft, field.value().parse().ok()));
-    let most = Limits::read(&file.limits).interventions.map(|most| most.to_string()).unwrap_or_default();
+    let limit = context.on_change(|draft, field| challenge::limit_moves(draft, field.value().parse().ok()));
+    let max_moves = Limits::read(&file.limits).interventions.map(|max| max.to_string()).unwrap_or_default();
     html! {
         <fieldset>
             <legend><h2>{ words::MOVES }</h2></legend>
-            <ul class="allowed">{ for GROUPS.iter().filter(|group| group.fits(scenario) || is_allowed(group)).map(group) }</ul>
-            <label class="number"><input type="number" min="1" max="1000" value={most} onchange={limit} />{ words::MOST_MOVES }</label>
+            <ul class="allowed">
+                { for GROUPS.iter().filter(|group| group.fits(scenario) || is_allowed(group)).map(group) }
+            </ul>
+            <label class="number">
+                <input type="number" min="1" max="1000" value={max_moves} onchange={limit} />{ words::MOST_MOVES }
+            </label>
         </fieldset>
     }
 }
 
-/// Returns the lecturer's moves, and the moment at which students take over.
-fn solution(&Editing { actions, key, draft }: &Editing<'_>) -> Html {
+/// Renders the steps of the lecturer's solution, and a menu for the event at which students take control of the run.
+fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
     let challenge = Challenge::from_json(&challenge::without_goal(draft).to_string());
-    let (Ok(Challenge { solution: Solution::Steps(steps), .. }), Ok((run, takeover))) =
-        (challenge, challenge::run_of(draft))
-    else {
-        return html! {};
-    };
+    let Ok(Challenge { solution: Solution::Steps(steps), .. }) = challenge else { return html! {} };
+    let Ok((run, takeover)) = challenge::run_of(draft) else { return html! {} };
     let option = |moment: challenge::Takeover| {
-        html! { <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()} selected={moment.event == takeover}>{ moment.words }</option> }
+        html! {
+            <option key={format!("{} {takeover}", moment.event)} value={moment.event.to_string()}
+                selected={moment.event == takeover}>
+                { moment.words }
+            </option>
+        }
     };
     let moments = challenge::takeovers(&run, takeover);
     let steps: Vec<String> = steps.iter().filter_map(|step| words::internal::step_in(step, &run.scenario)).collect();
@@ -190,39 +224,45 @@ fn solution(&Editing { actions, key, draft }: &Editing<'_>) -> Html {
             actions.report(outcome);
         }
     };
-    let again =
-        actions.on_with((key, draft.clone()), |actions, (key, own)| actions.report(actions.play_again(key, &own)));
+    let play_again =
+        actions.on_with((key, draft.clone()), |actions, (key, draft)| actions.report(actions.play_again(key, &draft)));
     html! {
         <>
             <h2>{ words::SOLUTION }</h2>
-            <label class="takeover">{ words::TAKEOVER }<select {onchange}>{ for moments.into_iter().map(option) }</select></label>
+            <label class="takeover">
+                { words::TAKEOVER }<select {onchange}>{ for moments.into_iter().map(option) }</select>
+            </label>
             <ol class="solution-steps">{ for steps.into_iter().map(|step| html! { <li>{ step }</li> }) }</ol>
-            <p><button type="button" class="link" onclick={again}>{ words::PLAY_AGAIN }</button></p>
+            <p><button type="button" class="link" onclick={play_again}>{ words::PLAY_AGAIN }</button></p>
         </>
     }
 }
 
-fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
-    let hints = challenge::hints(editing.draft);
-    let hint = |place: usize| {
-        let (actions, key) = (editing.actions.clone(), editing.key);
-        let typed = Callback::from(move |text: String| {
-            actions.edit_draft(key, Some(&format!("/hints/{place}")), |draft| challenge::set_hint(draft, place, text));
+/// Renders the text fields, and the checkbox that gives each student a personal variant of the challenge.
+fn texts(context: &EditContext<'_>, file: &ChallengeFile) -> Html {
+    let hints = challenge::hints(context.draft);
+    let hint = |index: usize| {
+        let (actions, key) = (context.actions.clone(), context.key);
+        let on_input = Callback::from(move |text: String| {
+            actions.edit_draft(key, Some(&format!("/hints/{index}")), |draft| challenge::set_hint(draft, index, text));
         });
-        let text = hints.get(place).cloned();
-        typed_field(&words::hint(place, text.is_some()), text.unwrap_or_default(), words::HINT.most, typed)
+        let text = hints.get(index).cloned();
+        typed_field(&words::hint(index, text.is_some()), text.unwrap_or_default(), words::HINT.most, on_input)
     };
-    let rule = |place: usize| {
-        text_field(editing.actions, editing.key, &words::rule(place), &format!("/rules/{place}"), words::HINT.most)
+    let rule = |index: usize| {
+        text_field(context.actions, context.key, &words::rule(index), &format!("/rules/{index}"), words::HINT.most)
     };
     let is_personal = !file.personal.is_null() && file.personal != false;
-    let personal = editing.on_change(|draft, field| {
+    let personal = context.on_change(|draft, field| {
         ChallengeFile::edit(&mut draft.file, |file| file.personal = field.checked().then_some(true).into())
     });
+    let text_fields = words::TEXTS
+        .iter()
+        .map(|text| text_field(context.actions, context.key, text.label, &format!("/{}", text.field), text.most));
     html! {
         <>
             <h2>{ words::WORDS }</h2>
-            { for words::TEXTS.iter().map(|text| text_field(editing.actions, editing.key, text.label, &format!("/{}", text.field), text.most)) }
+            { for text_fields }
             <div>{ for (0..=hints.len()).map(hint) }</div>
             if !file.rules.is_empty() {
                 <details open=true><summary>{ words::RULES }</summary>{ for (0..file.rules.len()).map(rule) }</details>
@@ -232,16 +272,18 @@ fn texts(editing: &Editing<'_>, file: &ChallengeFile) -> Html {
                 { words::PERSONAL }
             </label>
             if is_personal {
-                { text_field(editing.actions, editing.key, ID_FIELD, "/student_id", 60) }
+                { text_field(context.actions, context.key, ID_FIELD, "/student_id", MAX_ID_PROMPT_CHARS) }
             }
         </>
     }
 }
 
-/// Whether students can get the challenge. Its key changes with all that decides who wins.
+/// Reviews the challenge between frames, and shows whether it is valid and how often random attempts solve it.
 #[component]
 fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
-    let (actions, update, key) = (use_actions(), use_force_update(), *number);
+    let actions = use_actions();
+    let update = use_force_update();
+    let key = *number;
     let review = use_mut_ref(|| Review::begin(draft));
     let advance = {
         let review = review.clone();
@@ -249,23 +291,25 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
-    let fault = review.as_ref().err().cloned().or_else(|| challenge::text_fault(draft));
-    let try_it = actions.on_with(draft.clone(), |actions, draft| actions.report(actions.try_challenge(&draft)));
+    let error = review.as_ref().err().cloned().or_else(|| challenge::text_fault(draft));
+    let preview = actions.on_with(draft.clone(), |actions, draft| actions.report(actions.try_challenge(&draft)));
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>
             <div role="status">
-                if let Some(sentence) = &fault {
-                    <p class="alarm"><b aria-hidden="true">{ "✕ " }</b>{ sentence }</p>
+                if let Some(message) = &error {
+                    <p class="alarm"><b aria-hidden="true">{ "✕ " }</b>{ message }</p>
                 } else if let Ok(review) = &*review {
                     <p><b aria-hidden="true">{ "✓ " }</b>{ review.verdict() }</p>
                     <p class={if review.is_easy() { "easy" } else { "soft" }}>{ review.chance() }</p>
                 }
-                if drafts::handed_out(key).is_some_and(|given| challenge::marks_differ(&given, draft)) {
+                if drafts::handed_out(key).is_some_and(|handed_out| challenge::marks_differ(&handed_out, draft)) {
                     <p class="easy">{ words::CHANGED }</p>
                 }
             </div>
             <p class="onward">
-                <button type="button" class="button" id="try-draft" disabled={fault.is_some()} onclick={try_it}>{ words::TRY }</button>
+                <button type="button" class="button" id="try-draft" disabled={error.is_some()} onclick={preview}>
+                    { words::TRY }
+                </button>
             </p>
         </section>
     }

@@ -1,4 +1,4 @@
-//! The buttons that take the visitor's changes back: *Undo*, *Start again*, and *Replay the same faults* after a choice.
+//! The buttons that revert or repeat the user's changes to a run: *Undo*, *Start again* and *Replay the same faults*.
 
 use crate::actions::Actions;
 use crate::dom::unless_repeated;
@@ -8,34 +8,37 @@ use consensus_presentation::internal::changes;
 use consensus_presentation::internal::controls::words;
 use yew::prelude::*;
 
-/// Returns the buttons for the line that names the run. An unchanged run has none.
+/// Renders the buttons for the run line, which shows the run's name above the headline. An unchanged run has none.
 pub fn buttons(actions: &Actions) -> Html {
     let undo = undo(actions, "link");
     let can_replay = actions.playback.query(changes::can_replay_faults);
-    // A slide keeps its own run.
+    // The run of a slide must not be replaced.
     let can_start_again =
         actions.playback.query(changes::can_start_again) && !matches!(actions.state().screen, Screen::Slide(_));
-    let click = |act: fn(&Actions)| {
+    let click_handler = |action: fn(&Actions)| {
         let actions = actions.clone();
-        unless_repeated(move || act(&actions))
+        unless_repeated(move || action(&actions))
     };
     html! {
         if undo.is_some() || can_replay || can_start_again {
             <div class="changes">
                 { undo }
                 if can_replay {
-                    <button type="button" class="link" id="replay-faults" onclick={click(Actions::replay_faults)}>{ words::REPLAY }</button>
+                    <button type="button" class="link" id="replay-faults"
+                        onclick={click_handler(Actions::replay_faults)}>
+                        { words::REPLAY }
+                    </button>
                 }
                 if can_start_again {
                     <button type="button" class="link" id="start-again" title={words::START_AGAIN_HINT}
-                        onclick={click(Actions::start_again)}>{ words::START_AGAIN }</button>
+                        onclick={click_handler(Actions::start_again)}>{ words::START_AGAIN }</button>
                 }
             </div>
         }
     }
 }
 
-/// Returns *Undo* for a screen without the line that names the run, such as a lesson. Elsewhere that line has the button.
+/// Renders *Undo* for a screen without a run line, such as a lesson. Returns `None` where [`buttons`] renders it.
 pub fn undo_without_run_line(actions: &Actions, state: &State, class: &'static str) -> Option<Html> {
     let has_run_line = state.activity().is_none() && state.layout.pane != Pane::Clients;
     if has_run_line { None } else { undo(actions, class) }
@@ -44,6 +47,8 @@ pub fn undo_without_run_line(actions: &Actions, state: &State, class: &'static s
 fn undo(actions: &Actions, class: &'static str) -> Option<Html> {
     let label = actions.playback.query(changes::undo_label)?;
     Some(html! {
-        <button type="button" class={classes!("undo", class)} title={label.clone()} onclick={actions.on(Actions::undo)}>{ label }</button>
+        <button type="button" class={classes!("undo", class)} title={label.clone()} onclick={actions.on(Actions::undo)}>
+            { label }
+        </button>
     })
 }

@@ -1,5 +1,5 @@
-//! The dialog of the checker: it examines everything that can happen from the start of the scenario or from the present
-//! moment on, within bounds, or takes random walks where that is out of reach. A violation opens as a run.
+//! The model checker's dialog. It runs a bounded exhaustive search from the start of the scenario or from the current
+//! state, and offers random walks if the state space is too large. A counterexample can be opened as a run.
 
 use super::dialog::Dialog;
 use super::rounds;
@@ -18,27 +18,29 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The number of seeds over which rounds are counted.
+/// The number of seeds used to measure how many rounds a randomised protocol needs.
 const SEEDS: u32 = 200;
 
 /// The number of random walks for one click.
 const WALKS: u64 = 4000;
 
-/// The greatest bound on states that the dialog accepts.
-const MOST_STATES: u32 = 100_000_000;
+// The largest search bounds that the dialog accepts.
+const MAX_STATES: u32 = 100_000_000;
+const MAX_CRASHES: u32 = 9;
+const MAX_TIMEOUTS: u32 = 99;
 
 /// The largest cluster that a search can usually exhaust.
-const SEARCHED_NODES: u8 = 3;
+const MAX_EXHAUSTIVE_NODES: u8 = 3;
 
-/// What the dialog shows of a search.
+/// The progress and the result of the current search.
 #[derive(Clone, Default, PartialEq)]
 struct Results {
     progress: Option<SearchProgress>,
     /// The verdict or an error; none while the search goes on.
     verdict: Option<String>,
-    /// What a search without a counterexample has not shown.
+    /// The caveats of a search that found no counterexample.
     limits: Option<String>,
-    /// Whether it has ended without a violation and without having seen every state.
+    /// Whether the search ended without a violation before it had visited every state.
     inconclusive: bool,
     /// What went wrong in the last step of a walk.
     why: Option<String>,
@@ -49,7 +51,7 @@ struct Results {
     rounds: Option<Rounds>,
 }
 
-/// What the dialog needs of the JSON of [`Finding::Check`].
+/// The fields that the dialog reads from the JSON in [`Finding::Check`].
 #[derive(Default, Deserialize)]
 #[serde(default)]
 struct Report {
@@ -62,12 +64,13 @@ struct Report {
     steps: Vec<String>,
     link: Option<String>,
     heuristics: Vec<String>,
+    /// Present only in a report on random walks.
     walks: Option<IgnoredAny>,
 }
 
 impl Report {
-    /// Returns the verdict as a sentence. The dialog asks for no local rules, so only a property can be violated.
-    fn sentence(&self, scenario: &Scenario) -> String {
+    /// Describes the verdict. The dialog does not check per-node rules, so `violated` always names a property.
+    fn verdict_text(&self, scenario: &Scenario) -> String {
         match &self.violated {
             Some(property) => words::internal::violation(property, &Scenario { nodes: self.nodes, ..scenario.clone() }),
             None => words::internal::sentence(&self.verdict),
@@ -75,8 +78,26 @@ impl Report {
     }
 }
 
-/// What happens to a search.
-enum Change {
+impl Results {
+    /// Stores the final report of a search.
+    fn apply_report(&mut self, report: Report, scenario: &Scenario) {
+        self.verdict = Some(report.verdict_text(scenario));
+        self.limits = if report.violated.is_some() {
+            None
+        } else if report.walks.is_some() {
+            Some(words::WALKS_LIMITS.to_owned())
+        } else {
+            Some(words::limits(report.inconclusive, &report.heuristics))
+        };
+        self.why = report.why.as_deref().map(words::why);
+        self.link = report.link;
+        self.steps = report.steps;
+        self.inconclusive = report.inconclusive;
+    }
+}
+
+/// An event that updates the [`Results`].
+enum SearchEvent {
     Started,
     /// The search of this scenario has sent an update.
     Updated(Rc<Scenario>, Update),
@@ -84,24 +105,21 @@ enum Change {
 }
 
 impl Reducible for Results {
-    type Action = Change;
+    type Action = SearchEvent;
 
-    fn reduce(self: Rc<Self>, change: Change) -> Rc<Self> {
+    fn reduce(self: Rc<Self>, event: SearchEvent) -> Rc<Self> {
         let mut results = (*self).clone();
-        match change {
-            Change::Started => results = Results::default(),
-            Change::Stopped => (results.verdict, results.inconclusive) = (Some(words::STOPPED.to_owned()), true),
-            Change::Updated(scenario, Update { finding, complete }) => match finding {
+        match event {
+            SearchEvent::Started => results = Results::default(),
+            SearchEvent::Stopped => {
+                results.verdict = Some(words::STOPPED.to_owned());
+                results.inconclusive = true;
+            }
+            SearchEvent::Updated(scenario, Update { finding, complete }) => match finding {
                 Ok(Finding::Progress(progress)) => results.progress = Some(progress),
                 Ok(Finding::Check(json)) => {
                     let report = Report::read(&json.parse().expect("the checker writes JSON"));
-                    results.verdict = Some(report.sentence(&scenario));
-                    results.limits = report.violated.is_none().then(|| match report.walks {
-                        None => words::limits(report.inconclusive, &report.heuristics),
-                        Some(_) => words::WALKS_LIMITS.to_owned(),
-                    });
-                    (results.why, results.link) = (report.why.as_deref().map(words::why), report.link);
-                    (results.steps, results.inconclusive) = (report.steps, report.inconclusive);
+                    results.apply_report(report, &scenario);
                 }
                 Ok(Finding::Valence(found)) if complete => {
                     results.verdict = Some(words::valence(&found.verdict, &found.reached))
@@ -111,7 +129,10 @@ impl Reducible for Results {
                     results.rounds = Some(rounds);
                 }
                 Ok(_) => {}
-                Err(sentence) => (results.verdict, results.inconclusive) = (Some(sentence), false),
+                Err(message) => {
+                    results.verdict = Some(message);
+                    results.inconclusive = false;
+                }
             },
         }
         Rc::new(results)
@@ -123,19 +144,19 @@ pub struct CheckProps {
     pub scenario: Rc<Scenario>,
 }
 
-/// The dialog.
+/// Renders the inputs for the bounds, the results, and the buttons that start and stop a search.
 #[component]
 pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let actions = use_actions();
-    let [crashes, timeouts, states, here] = [use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref()];
+    let [crashes, timeouts, states, from_here_box] = [use_node_ref(), use_node_ref(), use_node_ref(), use_node_ref()];
     let results = use_reducer(Results::default);
     let checker = use_state(|| None::<Rc<Checker>>);
     let paused = use_state(|| false);
     // The bound on states; none while the results are those of random walks.
-    let most_states = use_state(|| Some(0));
+    let max_states = use_state(|| Some(0));
     let walk_seed = use_mut_ref(|| 0_u32);
     let running = checker.is_some() && results.verdict.is_none();
-    // Only the end of its worker returns the memory of a search to the browser.
+    // Drop the worker when the search ends. That is the only way to free its WebAssembly memory.
     use_effect_with(results.verdict.is_some(), {
         let checker = checker.setter();
         move |ended| {
@@ -149,29 +170,30 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
         let (results, checker, paused) = (results.dispatcher(), checker.setter(), paused.setter());
         let scenario = scenario.clone();
         Callback::from(move |job: Job| {
-            results.dispatch(Change::Started);
+            results.dispatch(SearchEvent::Started);
             paused.set(false);
             let results = results.clone();
             let scenario = scenario.clone();
-            let on_update = move |update| results.dispatch(Change::Updated(scenario.clone(), update));
+            let on_update = move |update| results.dispatch(SearchEvent::Updated(scenario.clone(), update));
             let search = Checker::new(Callback::from(on_update));
             search.start(job);
             checker.set(Some(Rc::new(search)));
         })
     };
-    // Starts a search: from the present moment, or else where the box says.
+    // Returns a handler that starts a search. `from_here` starts it at the current state, whatever the checkbox says.
     let start = |from_here: bool, question: fn(request: String) -> Question| {
         let (actions, launch) = (actions.clone(), launch.clone());
-        let (crashes, timeouts, states, here) = (crashes.clone(), timeouts.clone(), states.clone(), here.clone());
-        let most_states = most_states.setter();
+        let (crashes, timeouts, states, from_here_box) =
+            (crashes.clone(), timeouts.clone(), states.clone(), from_here_box.clone());
+        let max_states = max_states.setter();
         move |_: MouseEvent| {
-            let most = number(&states, 1, MOST_STATES);
-            most_states.set(Some(most));
-            let from_here = from_here || here.cast::<HtmlInputElement>().is_some_and(|here| here.checked());
+            let state_limit = clamped_value(&states, 1, MAX_STATES);
+            max_states.set(Some(state_limit));
+            let from_here = from_here || from_here_box.cast::<HtmlInputElement>().is_some_and(|input| input.checked());
             let request = json!({
-                "crashes": number(&crashes, 0, 9),
-                "timeouts": number(&timeouts, 0, 99),
-                "states": most,
+                "crashes": clamped_value(&crashes, 0, MAX_CRASHES),
+                "timeouts": clamped_value(&timeouts, 0, MAX_TIMEOUTS),
+                "states": state_limit,
             });
             let playback = &actions.playback;
             let source = if from_here { playback.query(Player::source) } else { playback.scenario().to_json() };
@@ -180,21 +202,21 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     };
     let check = start(false, |request| Question::Check { request });
     let walk = {
-        let (scenario, launch, most_states) = (scenario.clone(), launch.clone(), most_states.setter());
+        let (scenario, launch, max_states) = (scenario.clone(), launch.clone(), max_states.setter());
         move |_: MouseEvent| {
             *walk_seed.borrow_mut() += 1;
             let request = json!({ "walks": WALKS, "seed": *walk_seed.borrow() }).to_string();
-            most_states.set(None);
+            max_states.set(None);
             launch.emit(Job { source: scenario.to_json(), question: Question::Check { request } });
         }
     };
-    let out_of_reach = scenario.nodes > SEARCHED_NODES || results.inconclusive || most_states.is_none();
-    let offers_walks = !running && out_of_reach && scenario.network.model != Model::Synchronous;
+    let is_too_large = scenario.nodes > MAX_EXHAUSTIVE_NODES || results.inconclusive || max_states.is_none();
+    let offers_walks = !running && is_too_large && scenario.network.model != Model::Synchronous;
     let stop = {
         let (results, checker) = (results.dispatcher(), checker.clone());
         move |_: MouseEvent| {
             checker.set(None);
-            results.dispatch(Change::Stopped);
+            results.dispatch(SearchEvent::Stopped);
         }
     };
     let pause = {
@@ -229,10 +251,10 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
             { input(words::STATES, "check-states", "1000000", &states) }
             <label class="row">
                 <span>{ words::HERE }</span>
-                <input id="check-here" type="checkbox" disabled={running} ref={&here} />
+                <input id="check-here" type="checkbox" disabled={running} ref={&from_here_box} />
             </label>
             if running || results.verdict.is_some() {
-                { found(&actions, &results, *most_states) }
+                { results_view(&actions, &results, *max_states) }
             }
             if offers_walks {
                 <p class="soft" id="check-walks-note">{ words::WALKS_NOTE }</p>
@@ -267,32 +289,34 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     }
 }
 
-/// Returns the number in an input, or the nearest one that is allowed.
-fn number(input: &NodeRef, least: u32, most: u32) -> u32 {
+/// Returns the number in `input`, clamped to `min..=max`. Invalid text counts as `min`.
+fn clamped_value(input: &NodeRef, min: u32, max: u32) -> u32 {
     let entered = input.cast::<HtmlInputElement>().and_then(|input| input.value().trim().parse().ok());
-    entered.unwrap_or(least).clamp(least, most)
+    entered.unwrap_or(min).clamp(min, max)
 }
 
-/// Returns the progress of a search, then its answer. Random walks have no bound on states.
-fn found(actions: &Actions, results: &Results, most_states: Option<u32>) -> Html {
+/// Renders the progress and the result of a search. `max_states` is `None` for random walks.
+fn results_view(actions: &Actions, results: &Results, max_states: Option<u32>) -> Html {
     let Results { progress, verdict, limits, why, steps, link, rounds, .. } = results;
     let open = |actions: &Actions, link: String| {
         actions.report(actions.visit(|| actions.open_link(&link, actions.state().screen.clone())))
     };
     html! {
         <div class="found">
-            if let (Some(progress), Some(most_states)) = (progress, most_states) {
-                { levels(progress) }
+            if let (Some(progress), Some(max_states)) = (progress, max_states) {
+                { depth_histogram(progress) }
                 <p id="check-progress">{ words::progress(progress.distinct, progress.depth, progress.rate) }</p>
                 if verdict.is_none() {
                     <p class="working">
-                        <progress max={most_states.to_string()} value={progress.distinct.to_string()} aria-label={words::USED} />
+                        <progress max={max_states.to_string()} value={progress.distinct.to_string()}
+                            aria-label={words::USED} />
                         { words::load(progress.waiting, progress.bytes) }
                     </p>
                 }
             } else if let (Some(progress), None) = (progress, verdict) {
                 <p class="working" id="check-progress">
-                    <progress max={WALKS.to_string()} value={(WALKS - progress.waiting).to_string()} aria-label={words::WALKED} />
+                    <progress max={WALKS.to_string()} value={(WALKS - progress.waiting).to_string()}
+                        aria-label={words::WALKED} />
                     { words::walking(WALKS, progress.waiting) }
                 </p>
             } else if verdict.is_none() && rounds.is_none() {
@@ -309,22 +333,25 @@ fn found(actions: &Actions, results: &Results, most_states: Option<u32>) -> Html
                 <p id="check-why">{ why }</p>
             }
             if let Some(link) = link {
-                <button type="button" class="button" id="check-open" onclick={actions.on_with(link.clone(), open)}>{ words::OPEN }</button>
+                <button type="button" class="button" id="check-open" onclick={actions.on_with(link.clone(), open)}>
+                    { words::OPEN }
+                </button>
             }
             <ol class="steps">{ for steps.iter().map(|step| html! { <li>{ step }</li> }) }</ol>
         </div>
     }
 }
 
-/// Returns a column for each number of steps from the start: how many states are that far away. The last one still grows.
-fn levels(progress: &SearchProgress) -> Html {
-    let complete = progress.levels.iter().sum();
-    let counts = progress.levels.iter().copied().chain([progress.distinct.saturating_sub(complete)]);
-    let most = counts.clone().max().unwrap_or(0).max(1);
-    let column = |(i, count): (usize, u64)| format!("M{i} 100v-{0}h.8v{0}z", count * 100 / most);
+/// Renders a histogram of the number of states at each search depth. The last bar is the depth being explored.
+fn depth_histogram(progress: &SearchProgress) -> Html {
+    let states_in_finished_levels = progress.levels.iter().sum();
+    let counts = progress.levels.iter().copied().chain([progress.distinct.saturating_sub(states_in_finished_levels)]);
+    let max_count = counts.clone().max().unwrap_or(0).max(1);
+    let column = |(depth, count): (usize, u64)| format!("M{depth} 100v-{0}h.8v{0}z", count * 100 / max_count);
     let columns: String = (0..).zip(counts).map(column).collect();
     html! {
-        <svg class="levels" viewBox={format!("0 0 {} 100", progress.levels.len() + 1)} preserveAspectRatio="none" aria-hidden="true">
+        <svg class="levels" viewBox={format!("0 0 {} 100", progress.levels.len() + 1)} preserveAspectRatio="none"
+            aria-hidden="true">
             <path d={columns} />
         </svg>
     }

@@ -1,4 +1,5 @@
-//! The search that examines the claim that a challenge is impossible: its progress, and then its bounds.
+//! Checks a learner's claim that the goal of a challenge is impossible. The model checker searches for a way to reach
+//! the goal, while the page shows its progress and, afterwards, the bounds of the search.
 
 use crate::actions::{Actions, use_actions};
 use crate::checker::{Checker, Finding, Job, Question, Update};
@@ -9,15 +10,20 @@ use consensus_presentation::learning::course::{Attempt, Why};
 use consensus_presentation::learning::words::POSSIBLE;
 use yew::prelude::*;
 
-/// Examines the claim that `challenge` is impossible. `progress` receives the number of states so far. The search runs
-/// until the checker is dropped.
+/// Starts checking the claim that `challenge` is impossible. `progress` receives the number of states visited so far.
+/// Dropping the checker cancels the search. If no search is needed or possible, calls `done` and returns `None`.
 pub fn judge_claim(challenge: &Challenge, progress: Callback<u64>, done: Callback<ClaimVerdict>) -> Option<Checker> {
     let claim = match Claim::of(challenge) {
-        Ok(Some(claim)) => Ok(claim),
-        Ok(None) => Err(ClaimVerdict { met: false, sentence: POSSIBLE.to_owned() }),
-        Err(cause) => Err(ClaimVerdict::failed(&cause)),
+        Ok(Some(claim)) => claim,
+        Ok(None) => {
+            done.emit(ClaimVerdict { met: false, sentence: POSSIBLE.to_owned() });
+            return None;
+        }
+        Err(cause) => {
+            done.emit(ClaimVerdict::failed(&cause));
+            return None;
+        }
     };
-    let claim = claim.map_err(|verdict| done.emit(verdict)).ok()?;
     let checker = Checker::new(Callback::from(move |update: Update| match update.finding {
         Ok(Finding::Progress(search)) => progress.emit(search.distinct),
         Ok(Finding::Claim(verdict)) => done.emit(verdict),
@@ -33,27 +39,27 @@ pub struct ExaminationProps {
     pub attempt: Attempt,
 }
 
-/// Searches for as long as the attempt is `claimed`.
+/// Runs the search while `attempt.claimed` is set, and renders its progress.
 #[component]
 pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
     let actions = use_actions();
-    let states = use_state_eq(|| 0);
-    let shown = use_state_eq(String::new);
-    // The learner can take a hint while the search goes on.
-    let latest = use_mut_ref(|| attempt.clone());
-    latest.replace(attempt.clone());
+    let state_count = use_state_eq(|| 0);
+    let bounds_text = use_state_eq(String::new);
+    // The learner can take a hint during the search, so apply the verdict to the latest attempt.
+    let latest_attempt = use_mut_ref(|| attempt.clone());
+    latest_attempt.replace(attempt.clone());
     use_effect_with(attempt.claimed, {
-        let (actions, states, shown, challenge) =
-            (actions.clone(), states.setter(), shown.setter(), attempt.challenge.clone());
+        let (actions, state_count, bounds_text, challenge) =
+            (actions.clone(), state_count.setter(), bounds_text.setter(), attempt.challenge.clone());
         move |claimed| {
             let finish = Callback::from(move |verdict: ClaimVerdict| {
-                shown.set(if verdict.met { verdict.sentence.clone() } else { String::new() });
-                let attempt = latest.borrow().clone();
+                bounds_text.set(if verdict.met { verdict.sentence.clone() } else { String::new() });
+                let attempt = latest_attempt.borrow().clone();
                 actions.finish_challenge(Attempt { claimed: false, grade: Some(verdict.into()), ..attempt });
             });
-            states.set(0);
-            let checker =
-                claimed.then(|| judge_claim(&challenge, Callback::from(move |seen| states.set(seen)), finish));
+            state_count.set(0);
+            let on_progress = Callback::from(move |count| state_count.set(count));
+            let checker = if *claimed { judge_claim(&challenge, on_progress, finish) } else { None };
             move || drop(checker)
         }
     });
@@ -62,11 +68,11 @@ pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
         if attempt.claimed {
             <p class="working" id="examining">
                 <progress aria-labelledby="examining-state" />
-                <span id="examining-state">{ words::examining(*states) }</span>
+                <span id="examining-state">{ words::examining(*state_count) }</span>
                 <button type="button" class="link" onclick={cancel}>{ words::CANCEL }</button>
             </p>
         } else if attempt.met() && matches!(attempt.challenge.solution, Solution::Impossible { .. }) {
-            <p class="soft" id="claim-bounds">{ &*shown }</p>
+            <p class="soft" id="claim-bounds">{ &*bounds_text }</p>
         }
     }
 }

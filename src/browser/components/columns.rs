@@ -1,25 +1,33 @@
-//! Keeps the columns of the stage from shrinking while a run goes on: more of them would bring back the long name that has
-//! just left.
+//! Stabilises the width of the log columns on the stage (the picture of the nodes).
+//!
+//! Columns are as wide as the longest visible command name. If they shrank when that name scrolled out of view, more
+//! columns would fit, the name would reappear, and the layout would oscillate. So they only grow during a run.
 
 use consensus_presentation::stage::layout::Content;
 use yew::prelude::*;
 
-/// The width of the widest name so far, and what it was found for.
+/// The result of the previous render, and the inputs that it depends on.
 #[derive(Default)]
-struct Widest {
-    width: f64,
-    /// The width of the stage, and whether entries show their terms.
-    stage: (f64, bool),
+struct Measurement {
+    name_width: f64,
+    stage_width: f64,
+    shows_terms: bool,
     names: Vec<String>,
 }
 
-/// Returns the width of the widest name that a stage of this width has shown in the present run.
+/// Returns the width of the widest command name shown since the run or the layout last changed.
 #[hook]
 pub fn use_name_width(content: &Content<'_>, stage_width: f64) -> f64 {
-    let last = use_mut_ref(Widest::default);
-    let (mut last, names, stage) = (last.borrow_mut(), content.names(), (stage_width, content.shows_terms()));
-    let goes_on = last.stage == stage && last.names.iter().any(|name| names.contains(&name.as_str()));
-    let width = content.name_width().max(if goes_on { last.width } else { 0.0 });
-    *last = Widest { width, stage, names: names.into_iter().map(str::to_owned).collect() };
-    width
+    let previous = use_mut_ref(Measurement::default);
+    let mut previous = previous.borrow_mut();
+    let names = content.names();
+    let shows_terms = content.shows_terms();
+    let is_same_layout = previous.stage_width == stage_width && previous.shows_terms == shows_terms;
+    // Assume that the run is the same if one of the previous commands is still visible.
+    let is_same_run = previous.names.iter().any(|name| names.contains(&name.as_str()));
+    let min_width = if is_same_layout && is_same_run { previous.name_width } else { 0.0 };
+    let name_width = content.name_width().max(min_width);
+    let names = names.into_iter().map(str::to_owned).collect();
+    *previous = Measurement { name_width, stage_width, shows_terms, names };
+    name_width
 }

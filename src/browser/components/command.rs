@@ -1,4 +1,5 @@
-//! The field in which the visitor types a command, and the line that says what the command costs.
+//! The input for sending a client command to the cluster, and the line that shows the command's cost in message
+//! delays, messages and disk writes.
 
 use crate::actions::{Actions, use_actions};
 use crate::dom;
@@ -16,19 +17,21 @@ struct FieldProps {
     example: String,
 }
 
-/// Returns the field.
+/// Renders the command input. It sends to `node`, or lets the simulated client choose if that is `None`.
 pub fn field(actions: &Actions, node: Option<NodeId>) -> Html {
     html! { <Field {node} example={actions.playback.read(|session, _| input::example(session.world()))} /> }
 }
 
-/// Returns the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
+/// Renders the note that replaces the field for a protocol without commands, so that the buttons keep their positions.
 pub fn single_decision_note() -> Html {
     html! { <p class="command single-decision">{ words::SINGLE_DECISION }</p> }
 }
 
 #[component]
 fn Field(FieldProps { node, example }: &FieldProps) -> Html {
-    let (actions, field, node) = (use_actions(), use_node_ref(), *node);
+    let actions = use_actions();
+    let field = use_node_ref();
+    let node = *node;
     let onsubmit = {
         let field = field.clone();
         move |event: SubmitEvent| {
@@ -37,7 +40,7 @@ fn Field(FieldProps { node, example }: &FieldProps) -> Html {
                 && actions.send(&field.value(), node)
             {
                 field.set_value("");
-                // On a phone, the keyboard and the details hide what comes of it.
+                // On a phone, the keyboard and the details panel would hide the command's effect.
                 if dom::media_matches("(max-width: 640px)") {
                     let _ = field.blur();
                     actions.details(None);
@@ -57,10 +60,10 @@ fn Field(FieldProps { node, example }: &FieldProps) -> Html {
     }
 }
 
-/// Returns the cost of the visitor's last command.
+/// Renders the cost of the user's last command. Outside an embed, adds a button that compares all protocols.
 pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
     let Some((client, cost)) = &commands.cost else { return html! {} };
-    let (subject, figures) = words::cost(client, *cost);
+    let (subject, metrics) = words::cost(client, *cost);
     let compare = actions.on(|actions| {
         actions.show(Pane::Costs);
         dom::point_at("#cost-chart".to_owned());
@@ -68,7 +71,7 @@ pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
     html! {
         <section class="command-cost" aria-label={words::COST}>
             <span class="soft">{ subject }</span>
-            for (number, unit) in figures {
+            for (number, unit) in metrics {
                 <span><b>{ number }</b>{ " " }{ unit }</span>
             }
             if let Some(note) = words::cost_note(client, *cost) {

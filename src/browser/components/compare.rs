@@ -1,4 +1,5 @@
-//! Several runs with the same faults, one below the other on one clock, and how far one seed differs from the next.
+//! The Compare screen. It plays the same faults in several runs, for example one per protocol, and draws the runs on a
+//! shared time axis. A dot plot beside each run shows how its total stall time varies with the random seed.
 
 use super::cost_chart::CostChart;
 use crate::actions::{Actions, use_actions};
@@ -10,53 +11,64 @@ use consensus_presentation::compare::{Bar, Comparing, Comparison, Fault, FaultCh
 use consensus_presentation::internal::command;
 use yew::prelude::*;
 
-/// The time for the engine in each frame, ms, and the number of events between two looks at the clock.
+/// The time budget for simulation per frame.
 const SLICE_MS: f64 = 12.0;
-const EVENTS: u32 = 500;
+/// The number of events simulated between two checks of that budget.
+const EVENTS_PER_BATCH: u32 = 500;
 
-/// The size of the drawing of a run. In a narrower window it is narrower, so that its text keeps its size.
-const WIDTH: f64 = 620.0;
+/// The maximum width of a timeline, in pixels. A narrow window gets a shorter axis, so that the text keeps its size.
+const MAX_WIDTH: f64 = 620.0;
 const HEIGHT: f64 = 62.0;
-const BAR: (f64, f64) = (18.0, 22.0);
-/// The height of a row of faults.
-const ROW: f64 = 26.0;
-/// The width of the drawing of all seeds, and the longest time in it, µs.
-const SPREAD: f64 = 260.0;
-const MOST_US: u64 = 6_000_000;
-const STEP_US: u64 = 200_000;
+const BAR_TOP: f64 = 18.0;
+const BAR_HEIGHT: f64 = 22.0;
+/// The lower end of the vertical line that marks a fault or a violation.
+const MARKER_BOTTOM: f64 = BAR_TOP + BAR_HEIGHT + 4.0;
+const FAULT_ROW_HEIGHT: f64 = 26.0;
 
-/// Returns the screen. A `fault` that the comparison does not offer is passed over.
+const DOT_PLOT_WIDTH: f64 = 260.0;
+const MAX_DOT_HEIGHT: f64 = 9.0;
+/// The end of the dot plot's axis. Longer stalls fall into the last bin.
+const MAX_STALL_US: u64 = 6_000_000;
+const BIN_US: u64 = 200_000;
+const SECOND_US: u64 = 1_000_000;
+
+/// Renders a comparison of runs. Uses the default fault unless `fault` is available for this `kind`.
 pub fn screen(actions: &Actions, kind: Kind, fault: Option<FaultChoice>) -> Html {
     let offered = FaultChoice::offered(&actions.playback.read(|session, _| session.recording()), kind);
     let fault = fault.filter(|fault| offered.contains(fault)).unwrap_or(offered[0]);
-    let fault_tab = |own: FaultChoice| {
-        let choose = actions.on_with(own, |actions, own| actions.update(|state| state.layout.fault = Some(own)));
-        tab(words::choice(own), own == fault, choose)
+    let fault_tab = |choice: FaultChoice| {
+        let choose =
+            actions.on_with(choice, |actions, choice| actions.update(|state| state.layout.fault = Some(choice)));
+        tab(words::choice(choice), choice == fault, choose)
     };
     html! {
         <section class="compare" aria-labelledby="compare-title">
-            { kinds(actions, Pane::Compare(kind), Some(fault)) }
+            { comparison_tabs(actions, Pane::Compare(kind), Some(fault)) }
             <p class="tabs"><span class="soft">{ words::CHOICES }</span>{ for offered.into_iter().map(fault_tab) }</p>
-            // Its key makes the runs start again.
+            // A new key remounts the component, which restarts the simulations.
             <>{ for [html! { <Runs key={format!("{} {}", kind.id(), fault.id())} {kind} {fault} /> }] }</>
         </section>
     }
 }
 
-/// Returns the screen with the cost of a command.
+/// Renders the screen with the cost of a command.
 pub fn costs(actions: &Actions) -> Html {
-    html! { <section class="compare">{ kinds(actions, Pane::Costs, None) }<CostChart />{ back(actions) }</section> }
+    html! {
+        <section class="compare">
+            { comparison_tabs(actions, Pane::Costs, None) }<CostChart />{ back_button(actions) }
+        </section>
+    }
 }
 
-/// Returns the tabs of all that can be compared. `fault` is the one that is shown.
-fn kinds(actions: &Actions, shown: Pane, fault: Option<FaultChoice>) -> Html {
+/// Renders a tab for each kind of comparison. `fault` is the currently selected fault.
+fn comparison_tabs(actions: &Actions, shown: Pane, fault: Option<FaultChoice>) -> Html {
     let runs = Kind::of(&actions.playback.scenario()).into_iter().map(|kind| (words::kind(kind), Pane::Compare(kind)));
     let tabs = runs.chain([(command::words::CHART, Pane::Costs)]);
     let tabs = tabs.map(|(name, pane)| tab(name, pane == shown, actions.on_with((pane, fault), switch)));
     html! { <p class="tabs"><span class="soft">{ words::KINDS }</span>{ for tabs }</p> }
 }
 
-/// Shows another comparison. That of the networks has another default fault, so it is given the one that was shown.
+/// Switches to another comparison. The network comparison has a different default fault, so pass on the current one.
 fn switch(actions: &Actions, (pane, fault): (Pane, Option<FaultChoice>)) {
     if pane == Pane::Compare(Kind::Networks) {
         actions.update(|state| state.layout.fault = fault);
@@ -68,7 +80,7 @@ fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html 
     html! { <button type="button" class="tab" aria-pressed={chosen.to_string()} {onclick}>{ name }</button> }
 }
 
-fn back(actions: &Actions) -> Html {
+fn back_button(actions: &Actions) -> Html {
     let onclick = actions.on_with(Pane::Stage, Actions::show);
     html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
 }
@@ -79,67 +91,73 @@ struct RunsProps {
     fault: FaultChoice,
 }
 
-/// The runs of a comparison. They fill in one after the other.
+/// Simulates the runs of a comparison between frames, and renders the results so far.
 #[component]
 fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
     let actions = use_actions();
-    let comparing = use_mut_ref(|| {
-        Comparing::new(fault.applied_to(actions.playback.read(|session, _| session.recording()))?, kind)
+    let runner = use_mut_ref(|| {
+        let recording = actions.playback.read(|session, _| session.recording());
+        Comparing::new(fault.applied_to(recording)?, kind)
     });
     let comparison = use_state(|| None::<Comparison>);
     let section = use_node_ref();
-    let width = dom::use_size(&section).0.clamp(WIDTH / 2.0, WIDTH);
+    let width = dom::use_size(&section).0.clamp(MAX_WIDTH / 2.0, MAX_WIDTH);
     use_effect_with((), {
         let playback = actions.playback.clone();
         move |()| playback.pause()
     });
-    dom::use_slices(
-        SLICE_MS,
-        {
-            let comparing = comparing.clone();
-            move || comparing.borrow_mut().as_mut().is_ok_and(|comparing| comparing.advance(EVENTS))
-        },
-        {
-            let (comparing, comparison) = (comparing.clone(), comparison.clone());
-            move || {
-                let now = comparing.borrow().as_ref().ok().map(|comparing| comparing.comparison.clone());
-                if *comparison != now {
-                    comparison.set(now);
-                }
+    let advance = {
+        let runner = runner.clone();
+        move || runner.borrow_mut().as_mut().is_ok_and(|runner| runner.advance(EVENTS_PER_BATCH))
+    };
+    let publish = {
+        let (runner, comparison) = (runner.clone(), comparison.clone());
+        move || {
+            let latest = runner.borrow().as_ref().ok().map(|runner| runner.comparison.clone());
+            if *comparison != latest {
+                comparison.set(latest);
             }
-        },
-    );
-    let row = |comparison: &Comparison, place: usize| {
-        let bar = &comparison.bars[place];
+        }
+    };
+    dom::use_slices(SLICE_MS, advance, publish);
+    let row = |comparison: &Comparison, index: usize| {
+        let bar = &comparison.bars[index];
         let stalls =
-            comparing.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(place), comparison.span));
-        let violated_at = comparing.borrow().as_ref().ok().and_then(|runs| runs.violated_at(place));
-        let missed = comparing.borrow().as_ref().map_or(Vec::new(), |runs| missed_faults(runs, place));
+            runner.borrow().as_ref().map_or(Vec::new(), |runs| words::stalls(runs.stalls(index), comparison.span));
+        let violated_at = runner.borrow().as_ref().ok().and_then(|runs| runs.violated_at(index));
+        let missed = runner.borrow().as_ref().map_or(Vec::new(), |runs| missed_faults(runs, index));
         let violation = violated_at.and_then(|at| words::violation(bar, at));
-        let stalls: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
+        let remarks: Vec<_> = missed.iter().map(missed_fault).chain(violation).chain(stalls).collect();
         let (name, note) = words::bar(bar, kind);
         html! {
             <li key={name.clone()}>
                 <div>
-                    <button type="button" class="link" onclick={actions.on_with((*bar.scenario).clone(), Actions::try_start)}>{ name }</button>
+                    <button type="button" class="link"
+                        onclick={actions.on_with((*bar.scenario).clone(), Actions::try_start)}>
+                        { name }
+                    </button>
                     <p class="soft">{ note }</p>
                 </div>
                 <div>
-                    { run(comparison, bar, &missed, violated_at, width) }
-                    for (when, reason) in stalls {
+                    { timeline(comparison, bar, &missed, violated_at, width) }
+                    for (when, reason) in remarks {
                         <p class="stalls"><b class="alarm">{ when }</b>{ " " }{ reason }</p>
                     }
                 </div>
-                { spread(bar) }
+                { stall_dot_plot(bar) }
                 <span class="hidden">{ words::described(bar) }</span>
             </li>
         }
     };
-    let left_out = comparing.borrow().as_ref().map_or(Vec::new(), |runs| runs.left_out().to_vec());
-    let error = comparing.borrow().as_ref().err().cloned();
+    let left_out = runner.borrow().as_ref().map_or(Vec::new(), |runs| runs.left_out().to_vec());
+    let error = runner.borrow().as_ref().err().cloned();
+    // The comparison can be shown once every run has a result for its first seed.
     let ready = comparison.as_ref().filter(|comparison| comparison.bars.iter().all(|bar| !bar.still.is_empty()));
-    let headline = comparing.borrow().as_ref().ok().filter(|_| ready.is_some()).map(|runs| headline(runs, kind));
-    let order = comparing.borrow().as_ref().map_or(Vec::new(), |runs| row_order(runs, kind));
+    let headline = match &*runner.borrow() {
+        Ok(runs) if ready.is_some() => Some(headline(runs, kind)),
+        _ => None,
+    };
+    let order = runner.borrow().as_ref().map_or(Vec::new(), |runs| row_order(runs, kind));
     html! {
         <div ref={section}>
             if let Some((comparison, (title, lead))) = ready.zip(headline) {
@@ -147,32 +165,43 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
                 <p class="lead">{ lead }</p>
                 <div class="legend soft">
                     <span>{ words::WATCH }</span>
-                    <span><b>{ words::SOLID.0 }</b>{ " " }{ words::SOLID.1 }{ " " }<b class="alarm">{ words::DOTTED.0 }</b>{ " " }{ words::DOTTED.1 }</span>
+                    <span>
+                        <b>{ words::SOLID.0 }</b>
+                        { " " }
+                        { words::SOLID.1 }
+                        { " " }
+                        <b class="alarm">{ words::DOTTED.0 }</b>
+                        { " " }
+                        { words::DOTTED.1 }
+                    </span>
                     <span><b>{ words::STILL }</b>{ " " }{ words::DOTS }</span>
                 </div>
                 <ol class="runs">
                     if !comparison.faults.is_empty() {
                         { faults(comparison, width) }
                     }
-                    <>{ for order.into_iter().map(|place| row(comparison, place)) }</>
+                    <>{ for order.into_iter().map(|index| row(comparison, index)) }</>
                     for protocol in left_out {
                         <li><p><b>{ protocol.title }</b></p><p class="soft">{ words::LEFT_OUT }</p></li>
                     }
                 </ol>
             } else {
-                <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>{ error.unwrap_or_else(|| words::WAIT.to_owned()) }</h1>
+                <h1 id="compare-title" role={error.as_ref().map(|_| "alert")}>
+                    { error.unwrap_or_else(|| words::WAIT.to_owned()) }
+                </h1>
             }
-            { back(&actions) }
+            { back_button(&actions) }
         </div>
     }
 }
 
-/// What happened to all runs, above them and on their clock.
+/// Draws the faults that all runs share, as the top row on the same time axis.
 fn faults(comparison: &Comparison, width: f64) -> Html {
     let marks = comparison.marks(width);
-    let height = marks.iter().map(|mark| mark.row + 1).max().unwrap_or(0) as f64 * ROW;
+    let height = marks.iter().map(|mark| mark.row + 1).max().unwrap_or(0) as f64 * FAULT_ROW_HEIGHT;
     let mark = |Mark { row, line: (from, to), label, text, .. }: Mark| {
-        let (top, px) = (row as f64 * ROW, |length: f64| format!("{length:.1}"));
+        let top = row as f64 * FAULT_ROW_HEIGHT;
+        let px = |length: f64| format!("{length:.1}");
         html! {
             <>
                 <text x={px(text.0)} y={px(top + 13.0)}>{ label }</text>
@@ -192,68 +221,82 @@ fn faults(comparison: &Comparison, width: f64) -> Html {
     }
 }
 
-/// The drawing of a run: when commands were committed, when the faults began, when its network made messages late, and when
-/// it violated a guarantee. The `missed` faults did not happen in it.
-fn run(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: Option<u64>, axis: f64) -> Html {
-    let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis);
+/// Draws the timeline of a run: when it committed commands, when each fault began, when the network delayed messages,
+/// and when a property was violated. The `missed` faults did not occur in this run and are omitted.
+fn timeline(comparison: &Comparison, bar: &Bar, missed: &[Fault], violated_at: Option<u64>, axis_width: f64) -> Html {
+    let x = |at: u64| format!("{:.1}", at as f64 / comparison.span as f64 * axis_width);
     let width = |from: u64, to: u64| x(to - from);
     let starts = std::iter::once(bar.begins).chain(bar.gaps.iter().map(|(_, to)| *to));
     let ends = bar.gaps.iter().map(|(from, _)| *from).chain([comparison.span]);
-    let going = starts.zip(ends).filter(|(from, to)| from < to);
-    let middle = BAR.0 + BAR.1 / 2.0;
-    let onset =
-        |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{}", x(fault.from), BAR.0 + BAR.1 + 4.0)} /> };
-    let late = |fault: &Fault| {
+    let progress_intervals = starts.zip(ends).filter(|(from, to)| from < to);
+    let middle = BAR_TOP + BAR_HEIGHT / 2.0;
+    let label_offset_us = comparison.span / 150;
+    let onset = |fault: &Fault| html! { <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(fault.from))} /> };
+    let delay_band = |fault: &Fault| {
         html! {
             <>
-                <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, fault.to)} height={HEIGHT.to_string()} />
-                <text x={x(fault.from + comparison.span / 150)} y="13">{ words::fault(&fault.verb) }</text>
+                <rect class="trouble" x={x(fault.from)} y="0" width={width(fault.from, fault.to)}
+                    height={HEIGHT.to_string()} />
+                <text x={x(fault.from + label_offset_us)} y="13">{ words::fault(&fault.verb) }</text>
             </>
         }
     };
-    // A label begins at its second, so one near the end would leave the picture.
-    let seconds = (0..=(comparison.span - comparison.span / 10) / 1_000_000).step_by(2).map(|second| {
-        let at = second * 1_000_000;
+    // Axis labels are left-aligned, so one in the last tenth would overflow.
+    let last_labelled_second = (comparison.span - comparison.span / 10) / SECOND_US;
+    let seconds = (0..=last_labelled_second).step_by(2).map(|second| {
+        let at = second * SECOND_US;
         html! { <text class="second" x={x(at)} y={(HEIGHT - 2.0).to_string()}>{ words::seconds(at) }</text> }
     });
+    let visible_faults =
+        comparison.faults.iter().filter(|fault| fault.from < comparison.span && !missed.contains(fault));
     html! {
-        <svg class="bar" viewBox={format!("0 0 {axis} {HEIGHT}")} aria-hidden="true">
-            { for bar.network_faults(comparison.span).iter().map(late) }
-            { for comparison.faults.iter().filter(|fault| fault.from < comparison.span && !missed.contains(fault)).map(onset) }
-            { for going.map(|(from, to)| html! {
-                <rect class="going" x={x(from)} y={BAR.0.to_string()} width={width(from, to)} height={BAR.1.to_string()} rx="3" />
+        <svg class="bar" viewBox={format!("0 0 {axis_width} {HEIGHT}")} aria-hidden="true">
+            { for bar.network_faults(comparison.span).iter().map(delay_band) }
+            { for visible_faults.map(onset) }
+            { for progress_intervals.map(|(from, to)| html! {
+                <rect class="going" x={x(from)} y={BAR_TOP.to_string()} width={width(from, to)}
+                    height={BAR_HEIGHT.to_string()} rx="3" />
             }) }
             { for bar.gaps.iter().map(|(from, to)| html! {
                 <path class="gap" d={format!("M{} {middle}H{}", x(*from), x(*to))} />
             }) }
             if let Some(at) = violated_at {
-                <path class="onset" d={format!("M{} 0V{}", x(at), BAR.0 + BAR.1 + 4.0)} />
-                <text x={x(at + comparison.span / 150)} y="13">{ words::VIOLATION }</text>
+                <path class="onset" d={format!("M{} 0V{MARKER_BOTTOM}", x(at))} />
+                <text x={x(at + label_offset_us)} y="13">{ words::VIOLATION }</text>
             }
             { for seconds }
         </svg>
     }
 }
 
-/// The drawing of all seeds: a dot for each, by the time for which it stood still.
-fn spread(bar: &Bar) -> Html {
-    let place = |still: &u64| (*still).min(MOST_US) / STEP_US;
-    let x = |column: u64| column as f64 / (MOST_US / STEP_US) as f64 * (SPREAD - 12.0) + 6.0;
-    let below = |run: usize| bar.still[..run].iter().filter(|other| place(other) == place(&bar.still[run])).count();
-    // The highest column must fit.
-    let highest = (0..bar.still.len()).map(below).max().unwrap_or(0) + 1;
-    let dot_height = (HEIGHT / highest as f64).min(9.0);
-    let dot = |(run, still): (usize, &u64)| {
-        let (cx, cy) = (x(place(still)).to_string(), (HEIGHT - 20.0 - below(run) as f64 * dot_height).to_string());
+/// Draws a dot for each seed at its total stall time. The first seed, which the timeline shows, is highlighted.
+fn stall_dot_plot(bar: &Bar) -> Html {
+    let stall_times = &bar.still;
+    let bin_of = |stall_us: &u64| (*stall_us).min(MAX_STALL_US) / BIN_US;
+    let x = |bin: u64| bin as f64 / (MAX_STALL_US / BIN_US) as f64 * (DOT_PLOT_WIDTH - 12.0) + 6.0;
+    let dots_below = |run: usize| {
+        let bin = bin_of(&stall_times[run]);
+        stall_times[..run].iter().filter(|other| bin_of(other) == bin).count()
+    };
+    // Shrink the dots until the tallest stack fits.
+    let tallest_stack = (0..stall_times.len()).map(dots_below).max().unwrap_or(0) + 1;
+    let dot_height = (HEIGHT / tallest_stack as f64).min(MAX_DOT_HEIGHT);
+    let dot = |(run, stall_us): (usize, &u64)| {
+        let cx = x(bin_of(stall_us)).to_string();
+        let cy = (HEIGHT - 20.0 - dots_below(run) as f64 * dot_height).to_string();
         html! { <circle class={(run == 0).then_some("this")} {cx} {cy} r={(dot_height * 0.45).to_string()} /> }
     };
     let second = |second: u64| {
-        html! { <text class="second" x={x(second * 1_000_000 / STEP_US).to_string()} y={(HEIGHT - 2.0).to_string()}>{ words::seconds(second * 1_000_000) }</text> }
+        html! {
+            <text class="second" x={x(second * SECOND_US / BIN_US).to_string()} y={(HEIGHT - 2.0).to_string()}>
+                { words::seconds(second * SECOND_US) }
+            </text>
+        }
     };
     html! {
-        <svg class="spread" viewBox={format!("0 -30 {SPREAD} {:.0}", HEIGHT + 30.0)} aria-hidden="true">
-            <path class="ground" d={format!("M0 {}H{SPREAD}", HEIGHT - 15.0)} />
-            { for bar.still.iter().enumerate().map(dot) }
+        <svg class="spread" viewBox={format!("0 -30 {DOT_PLOT_WIDTH} {:.0}", HEIGHT + 30.0)} aria-hidden="true">
+            <path class="ground" d={format!("M0 {}H{DOT_PLOT_WIDTH}", HEIGHT - 15.0)} />
+            { for stall_times.iter().enumerate().map(dot) }
             { for [0, 2, 4].map(second) }
         </svg>
     }

@@ -1,4 +1,4 @@
-//! The cost of one command in each protocol, as a table with bars.
+//! A bar chart of what one client command costs in each protocol: message delays, messages and disk writes.
 
 use crate::actions::use_actions;
 use crate::dom;
@@ -7,18 +7,23 @@ use consensus_presentation::internal::command::{chart, words};
 use consensus_presentation::setup::Family;
 use yew::prelude::*;
 
-/// The time for the engine between two frames, ms.
+/// The time budget for simulation per frame.
 const SLICE_MS: f64 = 8.0;
 
-/// A protocol, and its figures if its command has got a reply.
-type Row = (&'static AnyProtocol, Option<[u32; 3]>);
+/// The number of costs per protocol: message delays, messages and disk writes, in this order.
+const METRICS: usize = 3;
 
-/// The chart, for as many nodes as the run has.
+/// A protocol and its costs, or `None` if its command got no reply.
+type Row = (&'static AnyProtocol, Option<[u32; METRICS]>);
+
+/// Measures the protocols between frames at the current run's cluster size, and renders the results so far.
 #[component]
 pub fn CostChart() -> Html {
-    let (actions, render) = (use_actions(), use_force_update());
-    let (own, nodes) = actions.playback.read(|session, _| (session.scenario().protocol, session.scenario().nodes));
-    let nodes = nodes.clamp(chart::NODES.0, chart::NODES.1);
+    let actions = use_actions();
+    let render = use_force_update();
+    let current_protocol = actions.playback.read(|session, _| session.scenario().protocol);
+    let (min_nodes, max_nodes) = chart::NODES;
+    let nodes = actions.playback.read(|session, _| session.scenario().nodes).clamp(min_nodes, max_nodes);
     let playback = actions.playback.clone();
     use_effect_with((), move |()| playback.pause());
     let rows = use_mut_ref(Vec::<Row>::new);
@@ -26,46 +31,47 @@ pub fn CostChart() -> Html {
         let rows = rows.clone();
         move || {
             let Some(protocol) = chart::protocols().nth(rows.borrow().len()) else { return false };
-            let figures = chart::measure(protocol, nodes).map(|cost| [cost.delays, cost.messages, cost.writes]);
-            rows.borrow_mut().push((protocol, figures));
+            let costs = chart::measure(protocol, nodes).map(|cost| [cost.delays, cost.messages, cost.writes]);
+            rows.borrow_mut().push((protocol, costs));
             true
         }
     };
     dom::use_slices(SLICE_MS, measure_next, move || render.force_update());
     let rows = rows.borrow();
-    let bar = |figures: Option<[u32; 3]>, column: usize| {
-        let Some(figure) = figures.map(|figures| figures[column]) else { return html! { <td>{ "–" }</td> } };
-        let most = rows.iter().filter_map(|(_, figures)| Some((*figures)?[column])).fold(1, u32::max);
+    let bar = |costs: Option<[u32; METRICS]>, column: usize| {
+        let Some(cost) = costs.map(|costs| costs[column]) else { return html! { <td>{ "–" }</td> } };
+        let max_cost = rows.iter().filter_map(|(_, costs)| *costs).map(|costs| costs[column]).fold(1, u32::max);
         html! {
             <td>
-                <span>{ figure }</span>
-                <svg viewBox={format!("0 0 {most} 1")} preserveAspectRatio="none" aria-hidden="true">
-                    <rect width={figure.to_string()} height="1" />
+                <span>{ cost }</span>
+                <svg viewBox={format!("0 0 {max_cost} 1")} preserveAspectRatio="none" aria-hidden="true">
+                    <rect width={cost.to_string()} height="1" />
                 </svg>
             </td>
         }
     };
     let group = |family: Family| {
         let members: Vec<&Row> = rows.iter().filter(|(protocol, _)| Family::of(protocol) == family).collect();
-        (!members.is_empty()).then(|| {
-            html! {
-                <tbody>
-                    <tr><th class="soft" scope="rowgroup" colspan="4">{ family.title() }</th></tr>
-                    for (protocol, figures) in members {
-                        <tr aria-current={(*protocol == own).then_some("true")}>
-                            <th scope="row" translate="no">{ protocol.title }</th>
-                            { for (0..3).map(|column| bar(*figures, column)) }
-                        </tr>
-                    }
-                </tbody>
-            }
+        if members.is_empty() {
+            return None;
+        }
+        Some(html! {
+            <tbody>
+                <tr><th class="soft" scope="rowgroup" colspan="4">{ family.title() }</th></tr>
+                for (protocol, costs) in members {
+                    <tr aria-current={(*protocol == current_protocol).then_some("true")}>
+                        <th scope="row" translate="no">{ protocol.title }</th>
+                        { for (0..METRICS).map(|column| bar(*costs, column)) }
+                    </tr>
+                }
+            </tbody>
         })
     };
     html! {
         <section class="cost-chart" aria-labelledby="cost-chart">
             <h1 id="cost-chart" tabindex="-1">{ words::chart_title(nodes) }</h1>
             <table>
-                <thead><tr>{ for words::COLUMNS.map(|head| html! { <th scope="col">{ head }</th> }) }</tr></thead>
+                <thead><tr>{ for words::COLUMNS.map(|heading| html! { <th scope="col">{ heading }</th> }) }</tr></thead>
                 { for Family::all().filter_map(group) }
             </table>
             <p class="soft">{ words::CHART_NOTE }</p>

@@ -1,4 +1,5 @@
-//! A deck: the line with its title and the number of the slide, and the button that opens it.
+//! The navigation bar of a slide deck, and helpers that put a slide's title into the headline above its run.
+//! A [`Place`] identifies one slide of a deck, and a *beat* is one narrated step of a run.
 
 use crate::actions::Actions;
 use crate::state::{Bench, Screen, State};
@@ -9,44 +10,55 @@ use consensus_presentation::player::Player;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the languages of the headline's title and text, where these are the words of a slide that declares one.
+/// Returns the `lang` attributes of the headline's title and text. Each is the deck's language if the slide's author
+/// wrote that part, and `None` if the page generated it.
 pub fn languages(actions: &Actions) -> [Option<String>; 2] {
     let Screen::Slide(place) = &actions.state().screen else { return [None, None] };
-    let are_own = [place.shown().caption().is_some(), actions.playback.query(shows_own_words)];
-    are_own.map(|is_own| place.deck.language.clone().filter(|_| is_own))
+    let title_is_authored = place.shown().caption().is_some();
+    let text_is_authored = actions.playback.query(shows_own_words);
+    [title_is_authored, text_is_authored]
+        .map(|is_authored| if is_authored { place.deck.language.clone() } else { None })
 }
 
-fn title(state: &State) -> Option<&str> {
+fn slide_title(state: &State) -> Option<&str> {
     if let Screen::Slide(place) = &state.screen { place.shown().title() } else { None }
 }
 
-/// Returns the headline of the run. A slide keeps its title.
+/// Returns the run's headline, under the slide's title if there is one.
 pub fn headline(actions: &Actions, state: &State) -> Rc<Headline> {
-    let own = &state.view.headline;
-    title(state)
-        .map_or_else(|| own.clone(), |title| Rc::new(actions.playback.query(|player| under_title(title, own, player))))
+    let run_headline = &state.view.headline;
+    match slide_title(state) {
+        Some(title) => Rc::new(actions.playback.query(|player| under_title(title, run_headline, player))),
+        None => run_headline.clone(),
+    }
 }
 
-/// Returns the name and the text of a beat, for a screen that has no headline. A slide keeps its title.
-pub fn titled(actions: &Actions, player: &Player, name: String, text: String) -> (String, String) {
-    match title(&actions.state()) {
+/// Returns the title and text to show for a beat. If the slide has a title, it replaces the beat's `name`.
+pub fn with_slide_title(actions: &Actions, player: &Player, name: String, text: String) -> (String, String) {
+    match slide_title(&actions.state()) {
         None => (name, text),
         Some(title) if shows_own_words(player) => (title.to_owned(), text),
         Some(title) => (title.to_owned(), format!("{name} {text}")),
     }
 }
 
-/// Returns the line above the headline.
+/// Renders the navigation bar: the deck's title, the slide number, and the Previous, Next and Close buttons.
 pub fn line(actions: &Actions, place: &Place) -> Html {
-    let turn = |label: &'static str, symbol: &'static str, to: Option<Place>| {
-        let disabled = to.is_none();
-        let onclick = actions.on_with(to, |actions, to| to.into_iter().for_each(|to| actions.show_slide(to)));
-        html! { <button type="button" class="icon" aria-label={label} title={label} {disabled} {onclick}>{ symbol }</button> }
+    let slide_button = |label: &'static str, symbol: &'static str, target: Option<Place>| {
+        let disabled = target.is_none();
+        let onclick = actions.on_with(target, |actions, target| {
+            if let Some(slide) = target {
+                actions.show_slide(slide);
+            }
+        });
+        html! {
+            <button type="button" class="icon" aria-label={label} title={label} {disabled} {onclick}>{ symbol }</button>
+        }
     };
-    // A comparison and the workbench keep their own headlines.
+    // The Compare screen and the code editor have their own headlines, so the slide's caption moves into this bar.
     let state = actions.state();
-    let is_displaced = state.layout.pane.compares() || state.bench != Bench::Closed;
-    let caption = place.shown().caption().filter(|_| is_displaced);
+    let is_headline_taken = state.layout.pane.compares() || state.bench != Bench::Closed;
+    let caption = if is_headline_taken { place.shown().caption() } else { None };
     html! {
         <nav class="deck" aria-label={words::LABEL}>
             if let Some(caption) = caption {
@@ -54,37 +66,39 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
             } else {
                 <b lang={place.deck.language.clone()}>{ &place.deck.title }</b>
             }
-            { turn(words::PREVIOUS, "‹", actions.turned(place, -1, Entry::Beginning)) }
+            { slide_button(words::PREVIOUS, "‹", actions.turned(place, -1, Entry::Beginning)) }
             <span aria-live="polite">
                 { words::place(place.slide, place.deck.slides.len()) }
-                // A run announces its slide itself.
+                // Announce a text-only slide here. The page's live region announces slides with a run.
                 if let Some(slide) = place.plain() {
-                    <span class="hidden" lang={place.deck.language.clone()}>{ ": " }{ &slide.caption }{ " " }{ &slide.text }</span>
+                    <span class="hidden" lang={place.deck.language.clone()}>
+                        { ": " }{ &slide.caption }{ " " }{ &slide.text }
+                    </span>
                 }
             </span>
-            { turn(words::NEXT, "›", actions.turned(place, 1, Entry::Beginning)) }
+            { slide_button(words::NEXT, "›", actions.turned(place, 1, Entry::Beginning)) }
             <button type="button" class="icon" aria-label={words::LEAVE} title={words::LEAVE}
                 onclick={actions.on(Actions::leave_deck)}>{ "×" }</button>
         </nav>
     }
 }
 
-/// Returns what stands in place of a deck that is loading, or that could not be loaded for this reason.
+/// Renders the placeholder for a deck that is still loading, or the `reason` why it failed to load.
 pub fn missing(actions: &Actions, reason: Option<&String>) -> Html {
     match reason {
         None => html! { <h1>{ words::LOADING }</h1> },
-        Some(sentence) => html! {
+        Some(message) => html! {
             <section class="headline">
                 <h1>{ words::LABEL }</h1>
-                <p class="lead" role="alert">{ sentence }</p>
+                <p class="lead" role="alert">{ message }</p>
                 <button type="button" class="link" onclick={actions.on(Actions::leave_deck)}>{ words::LEAVE }</button>
             </section>
         },
     }
 }
 
-/// Returns the button that opens a deck.
-pub fn opener(actions: &Actions, deck: &Rc<Deck>) -> Html {
+/// Renders the button that opens a deck.
+pub fn open_button(actions: &Actions, deck: &Rc<Deck>) -> Html {
     html! {
         <p><button type="button" class="link opens-deck" onclick={actions.on_with(deck.clone(), Actions::open_deck)}>
             { words::open(&deck.title) }

@@ -1,4 +1,5 @@
-//! What opens beside the stage: a node, a message, all messages, the guarantees, or the events.
+//! The details panel beside the stage (the picture of the nodes). It shows one of: a node, a message, all messages,
+//! the checked properties, the event log or the pseudocode.
 
 use super::algorithm::Algorithm;
 use super::events::{first_visible_row, scroll_to_present};
@@ -22,8 +23,12 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
+/// The gap between the nodes and the panel when it is a bottom sheet, in pixels.
+const SHEET_GAP: f64 = 4.0;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct DetailsProps {
+    /// Which content the panel shows.
     pub opened: Opened,
     pub properties: Rc<properties::Properties>,
     pub node: Option<Rc<node::NodeDetail>>,
@@ -31,7 +36,7 @@ pub struct DetailsProps {
     pub log: Rc<Log>,
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
-    /// What the look-ahead has found.
+    /// The model checker's report on how each possible next step affects the decision.
     pub lookahead: Found,
     /// The hash of the trace up to the cursor.
     pub hash: String,
@@ -39,7 +44,7 @@ pub struct DetailsProps {
 }
 
 impl DetailsProps {
-    /// Returns the properties for what is open.
+    /// Copies the data that the panel needs from `view`.
     pub fn new(opened: Opened, view: &View, lookahead: Found) -> DetailsProps {
         DetailsProps {
             opened,
@@ -56,23 +61,25 @@ impl DetailsProps {
     }
 }
 
-/// The panel.
+/// Renders the panel with its title and close button.
 #[component]
-pub fn Details(properties: &DetailsProps) -> Html {
+pub fn Details(props: &DetailsProps) -> Html {
     let actions = use_actions();
-    let DetailsProps { opened, log, cluster, .. } = properties;
-    let present = use_mut_ref(|| None);
+    let DetailsProps { opened, log, cluster, .. } = props;
+    let previous_row = use_mut_ref(|| None);
     use_effect_with((*opened, log.cursor, log.present, log.searched.is_some()), {
         let (log, playback) = (log.clone(), actions.playback.clone());
-        move |_| scroll_to_present(&log, present.replace(log.present), playback.playing())
+        move |_| scroll_to_present(&log, previous_row.replace(log.present), playback.playing())
     });
     let panel = use_node_ref();
-    use_stage_in_sight(&panel, *opened);
-    use_closing(properties);
+    use_scroll_stage_into_view(&panel, *opened);
+    use_close_when_empty(props);
     let onscroll = {
-        let (playback, events, rows) = (actions.playback.clone(), *opened == Opened::Events, log.rows);
+        let playback = actions.playback.clone();
+        let shows_events = *opened == Opened::Events;
+        let rows = log.rows;
         move |event: Event| {
-            if events {
+            if shows_events {
                 let top = first_visible_row(&event.target_unchecked_into::<Element>(), rows);
                 playback.set_options(|options| options.top = top);
             }
@@ -81,28 +88,26 @@ pub fn Details(properties: &DetailsProps) -> Html {
     let (title, body) = match opened {
         Opened::Node(id) => {
             let node = &cluster.nodes[id.index().min(cluster.nodes.len() - 1)];
-            (
-                id.to_string(),
-                inspector(&actions, node, cluster, &properties.logs.lists[node.id.index()], properties.node.as_deref()),
-            )
+            let node_log = &props.logs.lists[node.id.index()];
+            (id.to_string(), inspector(&actions, node, cluster, node_log, props.node.as_deref()))
         }
         Opened::Message(_) | Opened::Messages => {
-            let one = matches!(opened, Opened::Message(_));
-            let body = messages::list(&actions, &properties.messages, &properties.lookahead, one);
-            let title = match (one, &properties.messages.lines[..]) {
+            let is_single = matches!(opened, Opened::Message(_));
+            let body = messages::list(&actions, &props.messages, &props.lookahead, is_single);
+            let title = match (is_single, &props.messages.lines[..]) {
                 (true, [line]) => line.sentence.clone(),
                 (true, _) => words::ARRIVED.to_owned(),
                 (false, _) => words::MESSAGES.to_owned(),
             };
             (title, body)
         }
-        Opened::Properties => {
-            (words::PROPERTIES.to_owned(), guarantees::list(&actions.playback, &properties.properties))
-        }
+        Opened::Properties => (words::PROPERTIES.to_owned(), guarantees::list(&actions.playback, &props.properties)),
         Opened::Events => (words::EVENTS.to_owned(), events::list(&actions.playback, log)),
         Opened::Algorithm(node) => (
             consensus_presentation::algorithm::words::TITLE.to_owned(),
-            html! { <Algorithm node={*node} nodes={cluster.nodes.len()} hash={properties.hash.clone()} playing={properties.playing} /> },
+            html! {
+                <Algorithm node={*node} nodes={cluster.nodes.len()} hash={props.hash.clone()} playing={props.playing} />
+            },
         ),
     };
     let search = (*opened == Opened::Events).then(|| events::search(&actions.playback, log));
@@ -126,14 +131,20 @@ pub fn Details(properties: &DetailsProps) -> Html {
     }
 }
 
-/// In a narrow window the panel is a sheet at the bottom. Scrolls the page until the rows stand above it, and back when the
-/// panel closes, so that the headline is in sight again.
+/// Keeps the nodes visible in a narrow window, where the panel is a bottom sheet. Scrolls them above the sheet when it
+/// opens, and restores the scroll position when it closes.
 #[hook]
-fn use_stage_in_sight(panel: &NodeRef, opened: Opened) {
-    let (panel, scroll_before) = (panel.clone(), use_mut_ref(|| None::<f64>));
+fn use_scroll_stage_into_view(panel: &NodeRef, opened: Opened) {
+    let panel = panel.clone();
+    let scroll_before = use_mut_ref(|| None::<f64>);
     use_effect_with((), {
         let scroll_before = scroll_before.clone();
-        move |()| move || scroll_before.take().into_iter().for_each(|y| window().scroll_to_with_x_and_y(0.0, y))
+        let restore_scroll = move || {
+            if let Some(y) = scroll_before.take() {
+                window().scroll_to_with_x_and_y(0.0, y);
+            }
+        };
+        move |()| restore_scroll
     });
     use_effect_with(opened, move |_| {
         let scroll = move || {
@@ -141,25 +152,27 @@ fn use_stage_in_sight(panel: &NodeRef, opened: Opened) {
             let (sheet, rows) = (panel.get_bounding_client_rect(), rows.get_bounding_client_rect());
             if sheet.left() < rows.right() {
                 scroll_before.borrow_mut().get_or_insert(window().scroll_y().unwrap_or_default());
-                window().scroll_by_with_x_and_y(0.0, (rows.bottom() + 4.0 - sheet.top()).max(0.0).min(rows.top()));
+                let overlap = (rows.bottom() + SHEET_GAP - sheet.top()).max(0.0);
+                window().scroll_by_with_x_and_y(0.0, overlap.min(rows.top()));
             }
         };
-        // The page makes space for the sheet first.
+        // Wait until the layout has made space for the sheet.
         let timer = Timeout::new(0, scroll);
         move || drop(timer)
     });
 }
 
-/// Closes a panel of messages when the visitor has delivered the last of them, and nothing else is listed.
+/// Closes the message panel once the user has delivered its last message and it has nothing else to show.
 #[hook]
-fn use_closing(properties: &DetailsProps) {
-    let (actions, listed) = (use_actions(), use_mut_ref(|| None));
-    let DetailsProps { opened, messages, playing, lookahead, .. } = properties;
-    let rests = messages.inboxes && !playing && lookahead.is_none();
-    use_effect_with((*opened, messages.lines.is_empty(), rests), move |&(opened, empty, rests)| {
-        if !empty {
-            listed.replace(Some(opened));
-        } else if rests && listed.take() == Some(opened) {
+fn use_close_when_empty(props: &DetailsProps) {
+    let actions = use_actions();
+    let last_nonempty_panel = use_mut_ref(|| None);
+    let DetailsProps { opened, messages, playing, lookahead, .. } = props;
+    let is_idle = messages.inboxes && !playing && lookahead.is_none();
+    use_effect_with((*opened, messages.lines.is_empty(), is_idle), move |&(opened, is_empty, is_idle)| {
+        if !is_empty {
+            last_nonempty_panel.replace(Some(opened));
+        } else if is_idle && last_nonempty_panel.take() == Some(opened) {
             actions.details(None);
         }
     });

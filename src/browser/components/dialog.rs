@@ -11,13 +11,17 @@ pub struct DialogProps {
     pub children: Html,
 }
 
-/// The dialog. It is open for as long as it is rendered. Functions that return one give it a key, so that it opens again when
-/// it follows another one.
+/// Renders a dialog that is open while it is mounted. A function that returns a `Dialog` must give it a key.
+/// Otherwise Yew reuses the previous dialog's component, and the effect that opens it does not run again.
 #[component]
 pub fn Dialog(DialogProps { title, children }: &DialogProps) -> Html {
     let actions = use_actions();
     let node = use_node_ref();
-    use_effect_with(node.clone(), |node| _ = node.cast::<HtmlDialogElement>().map(|dialog| dialog.show_modal()));
+    use_effect_with(node.clone(), |node| {
+        if let Some(dialog) = node.cast::<HtmlDialogElement>() {
+            let _ = dialog.show_modal();
+        }
+    });
     let onclose = actions.handler(|actions, _: Event| actions.close());
     html! {
         <dialog ref={node} aria-labelledby="dialog-title" {onclose}>

@@ -1,10 +1,10 @@
-//! The button that saves the playground as one file.
+//! The button that downloads the whole playground as a single HTML file, for offline use.
 
 use crate::single_file;
 use consensus_presentation::labels::dialog as words;
 use yew::prelude::*;
 
-/// The button, and what became of the download.
+/// Renders the button, and a status line with the download's progress or error.
 #[component]
 pub fn Download() -> Html {
     let status = use_state(|| words::SINGLE_FILE_NOTE.to_owned());
@@ -14,7 +14,8 @@ pub fn Download() -> Html {
             let status = status.clone();
             status.set(words::SINGLE_FILE_LOADING.to_owned());
             yew::platform::spawn_local(async move {
-                status.set(single_file::save().await.err().unwrap_or_else(|| words::SINGLE_FILE_NOTE.to_owned()));
+                let error = single_file::save().await.err();
+                status.set(error.unwrap_or_else(|| words::SINGLE_FILE_NOTE.to_owned()));
             });
         }
     };

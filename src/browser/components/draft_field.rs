@@ -1,4 +1,5 @@
-//! The controls of the editors: a text with its limits, and a choice.
+//! Form controls for editing a draft (a lecturer's lesson, challenge, slides or course, stored as JSON): text areas
+//! with length limits, and a drop-down menu.
 
 use crate::actions::Actions;
 use crate::dom;
@@ -9,53 +10,65 @@ use serde_json::Value;
 use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
-/// Returns a field for the text at a JSON pointer into the draft's file.
-pub fn text_field(actions: &Actions, key: Key, label: &str, pointer: &str, most: usize) -> Html {
+/// The approximate number of characters in one row of a text area.
+const CHARS_PER_ROW: usize = 130;
+const MAX_ROWS: usize = 3;
+/// The character count appears once a text exceeds this share of its limit.
+const SHOW_COUNT_PERCENT: usize = 80;
+
+/// Renders a text area that edits the string at a JSON `pointer` in the draft.
+pub fn text_field(actions: &Actions, key: Key, label: &str, pointer: &str, max_chars: usize) -> Html {
     let text = drafts::read(key).and_then(|draft| Some(draft.file.pointer(pointer)?.as_str()?.to_owned()));
     let (actions, pointer) = (actions.clone(), pointer.to_owned());
-    let typed = move |text: String| actions.edit_draft(key, Some(&pointer), |draft| draft.set(&pointer, text.into()));
-    typed_field(label, text.unwrap_or_default(), most, Callback::from(typed))
+    let on_input =
+        move |text: String| actions.edit_draft(key, Some(&pointer), |draft| draft.set(&pointer, text.into()));
+    typed_field(label, text.unwrap_or_default(), max_chars, Callback::from(on_input))
 }
 
-/// Returns a field for a text of one paragraph. It takes more than `most` characters, so that nothing is lost, and says so.
-pub fn typed_field(label: &str, text: String, most: usize, typed: Callback<String>) -> Html {
-    let used = text.chars().count();
-    let oninput = typed.reform(|event: InputEvent| dom::value(&event).replace('\n', " "));
+/// Renders a text area for one paragraph. Text beyond `max_chars` is flagged rather than cut off, so nothing is lost.
+pub fn typed_field(label: &str, text: String, max_chars: usize, on_input: Callback<String>) -> Html {
+    let char_count = text.chars().count();
+    let is_too_long = char_count > max_chars;
+    let rows = max_chars.div_ceil(CHARS_PER_ROW).min(MAX_ROWS);
+    let oninput = on_input.reform(|event: InputEvent| dom::value(&event).replace('\n', " "));
     html! {
         <div class="draft-field">
             <label>
                 <span>{ label }</span>
-                <textarea rows={most.div_ceil(130).min(3).to_string()} value={text} aria-invalid={(used > most).to_string()} {oninput} />
+                <textarea rows={rows.to_string()} value={text} aria-invalid={is_too_long.to_string()} {oninput} />
             </label>
-            <small class={if used > most { "alarm" } else { "soft" }} role="status">
-                if used * 5 > most * 4 {
-                    { words::characters(used, most) }
+            <small class={if is_too_long { "alarm" } else { "soft" }} role="status">
+                if char_count * 100 > max_chars * SHOW_COUNT_PERCENT {
+                    { words::characters(char_count, max_chars) }
                 }
             </small>
         </div>
     }
 }
 
-/// Returns the field that edits a text of the draft's `file`.
+/// Renders a text area for one `field` of the draft's JSON `file`, with a word count if it has a word limit.
 pub fn field(actions: &Actions, key: Key, file: &Value, field: &Field) -> Html {
-    let typed = Callback::from({
+    let on_input = Callback::from({
         let (actions, field) = (actions.clone(), field.clone());
         move |text| actions.edit_draft(key, Some(&field.pointer), |draft| draft.set(&field.pointer, field.value(text)))
     });
     let text = field.text(file);
-    let used = text.split_whitespace().count();
+    let word_count = text.split_whitespace().count();
     html! {
         <div class="step-field">
-            { typed_field(&field.label, text.to_owned(), field.most_characters, typed) }
-            if let Some(most) = field.most_words {
-                <small class={if used > most { "alarm" } else { "soft" }}>{ steps::words::word_count(used, most) }</small>
+            { typed_field(&field.label, text.to_owned(), field.most_characters, on_input) }
+            if let Some(max_words) = field.most_words {
+                <small class={if word_count > max_words { "alarm" } else { "soft" }}>
+                    { steps::words::word_count(word_count, max_words) }
+                </small>
             }
         </div>
     }
 }
 
-pub fn fields(actions: &Actions, key: Key, file: &Value, all: &[Field]) -> Html {
-    all.iter().map(|one| field(actions, key, file, one)).collect()
+/// Renders a text area for each of `specs`.
+pub fn fields(actions: &Actions, key: Key, file: &Value, specs: &[Field]) -> Html {
+    specs.iter().map(|spec| field(actions, key, file, spec)).collect()
 }
 
 #[derive(PartialEq, Properties)]
@@ -66,20 +79,26 @@ pub struct ChoiceProps {
     pub choose: Callback<usize>,
 }
 
-/// A choice of one option, by its place.
+/// Renders a drop-down menu. `chosen` is the selected index, and `choose` receives the new one.
 #[component]
 pub fn Choice(ChoiceProps { label, options, chosen, choose }: &ChoiceProps) -> Html {
     let node = use_node_ref();
-    // After a person has chosen, the attribute `selected` no longer moves the selection, as undo must.
+    // Browsers ignore the `selected` attribute once the user has made a choice. Set the index, so that undo works.
     use_effect({
         let (node, chosen) = (node.clone(), *chosen as i32);
-        move || node.cast::<HtmlSelectElement>().iter().for_each(|select| select.set_selected_index(chosen))
+        move || {
+            if let Some(select) = node.cast::<HtmlSelectElement>() {
+                select.set_selected_index(chosen);
+            }
+        }
     });
     let onchange = choose.reform(|event: Event| dom::chosen(&event));
     html! {
         <label class="step-choice">
             <span>{ *label }</span>
-            <select ref={node} {onchange}>{ for options.iter().map(|option| html! { <option>{ option }</option> }) }</select>
+            <select ref={node} {onchange}>
+                { for options.iter().map(|option| html! { <option>{ option }</option> }) }
+            </select>
         </label>
     }
 }

@@ -1,4 +1,4 @@
-//! The list of a lecturer's drafts.
+//! The list of a lecturer's drafts: the lessons, challenges, slides and courses stored in this browser.
 
 use super::link::card;
 use crate::actions::Actions;
@@ -7,18 +7,25 @@ use crate::route::Page;
 use consensus_presentation::authoring::{Draft, words};
 use yew::prelude::*;
 
-/// Returns the drafts, and those that can be brought back.
+/// Renders a link to each draft's editor, and a Restore button for each removed draft.
 pub fn list(actions: &Actions) -> Html {
-    let open =
+    let draft_card =
         |(key, draft): (Key, Draft)| card(Page::Draft(key.to_string()).into(), draft.title(), words::kind(draft.kind));
-    let restore = |(key, draft): (Key, Draft)| {
+    let removed_row = |(key, draft): (Key, Draft)| {
+        // An empty edit stores the draft again, which restores it.
         let onclick = actions.on_with(key, |actions, key| actions.change_draft(key, |_, _| {}));
-        html! { <p class="soft">{ words::removed(draft.title()) }{ " " }<button type="button" class="link" {onclick}>{ words::RESTORE }</button></p> }
+        html! {
+            <p class="soft">
+                { words::removed(draft.title()) }
+                { " " }
+                <button type="button" class="link" {onclick}>{ words::RESTORE }</button>
+            </p>
+        }
     };
     html! {
         <>
-            <ul class="ways">{ for drafts::all().into_iter().map(open) }</ul>
-            { for drafts::removed().into_iter().map(restore) }
+            <ul class="ways">{ for drafts::all().into_iter().map(draft_card) }</ul>
+            { for drafts::removed().into_iter().map(removed_row) }
         </>
     }
 }

@@ -1,4 +1,5 @@
-//! The editor of a draft, with what all kinds of draft share.
+//! The screen for editing a draft (a lecturer's lesson, challenge, slides or course). It renders the common toolbar,
+//! and below it the editor for that kind of draft.
 
 use crate::actions::Actions;
 use crate::drafts::{self, Key};
@@ -7,7 +8,7 @@ use consensus_presentation::authoring::{Draft, Kind, words};
 use consensus_presentation::outline;
 use yew::prelude::*;
 
-/// Returns the editor of the draft that an address names.
+/// Renders the editor for the draft whose `key` is in the URL, or an error if there is no such draft.
 pub fn editor(actions: &Actions, key: &str) -> Html {
     let Some((key, draft)) = key.parse().ok().and_then(|key| Some((key, drafts::read(key)?))) else {
         return html! { <section class="lessons"><h1 role="alert">{ words::NO_DRAFT }</h1></section> };
@@ -19,17 +20,17 @@ pub fn editor(actions: &Actions, key: &str) -> Html {
         Kind::Course => html! { <super::course::Editor number={key} draft={std::rc::Rc::new(draft.clone())} /> },
         _ => html! {},
     };
-    html! { <section class="lessons draft">{ frame(actions, key, &draft) }{ content }</section> }
+    html! { <section class="lessons draft">{ header(actions, key, &draft) }{ content }</section> }
 }
 
-/// Returns the title of a draft, and what can be done with any draft.
-fn frame(actions: &Actions, key: Key, draft: &Draft) -> Html {
-    let on = |click| actions.on_with(key, click);
-    let undo = on(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
-    let redo = on(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
-    let save = on(|actions, key| actions.report(actions.save_own_copy(key).map(drop)));
-    let hand_out = on(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
-    let remove = on(|actions, key| {
+/// Renders the draft's title and toolbar, with a warning if the browser cannot store the draft.
+fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
+    let click_handler = |action| actions.on_with(key, action);
+    let undo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
+    let redo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
+    let save = click_handler(|actions, key| actions.report(actions.save_own_copy(key).map(drop)));
+    let hand_out = click_handler(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
+    let remove = click_handler(|actions, key| {
         drafts::remove(key);
         actions.go(Page::Material);
     });
@@ -39,10 +40,20 @@ fn frame(actions: &Actions, key: Key, draft: &Draft) -> Html {
             <p class="where"><b>{ words::kind(draft.kind) }</b></p>
             <h1>{ draft.title() }</h1>
             <p class="draft-tools">
-                <button type="button" class="button" id="hand-out" onclick={hand_out}>{ outline::words::internal::HAND_OUT }</button>
-                <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()} onclick={undo}>{ words::UNDO }</button>
-                <button type="button" class="tool" id="redo-draft" aria-disabled={(!history.can_redo()).to_string()} onclick={redo}>{ words::REDO }</button>
-                <button type="button" class="tool" id="save-draft" title={words::SAVE_NOTE} onclick={save}>{ words::SAVE }</button>
+                <button type="button" class="button" id="hand-out" onclick={hand_out}>
+                    { outline::words::internal::HAND_OUT }
+                </button>
+                <button type="button" class="tool" id="undo-draft" aria-disabled={(!history.can_undo()).to_string()}
+                    onclick={undo}>
+                    { words::UNDO }
+                </button>
+                <button type="button" class="tool" id="redo-draft" aria-disabled={(!history.can_redo()).to_string()}
+                    onclick={redo}>
+                    { words::REDO }
+                </button>
+                <button type="button" class="tool" id="save-draft" title={words::SAVE_NOTE} onclick={save}>
+                    { words::SAVE }
+                </button>
                 <button type="button" class="tool" id="remove-draft" onclick={remove}>{ words::REMOVE }</button>
                 if drafts::lasts(key) {
                     <span class="soft">{ words::KEPT }</span>

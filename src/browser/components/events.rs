@@ -1,5 +1,5 @@
-//! The events in words: the accessible equivalent of the canvases. Only the visible part of a long list is rendered,
-//! between two empty drawings that are as tall as the rest.
+//! The event log as a text list, which is the accessible alternative to the canvas drawings. The list is virtualised:
+//! only the visible rows are rendered, between two spacers that are as tall as the omitted rows.
 
 use crate::dom;
 use crate::playback::Playback;
@@ -11,24 +11,27 @@ use web_sys::Element;
 use yew::prelude::*;
 
 /// The height of a row, pixels.
-const ROW: u32 = 24;
-/// The largest height of the list, pixels. Browsers allow little more; in a longer list one pixel stands for several rows.
-const LARGEST_HEIGHT: u32 = 12_000_000;
+const ROW_HEIGHT: u32 = 24;
+/// The maximum height of the list in pixels, a little below the browsers' limit. Longer lists scroll faster instead.
+const MAX_LIST_HEIGHT: u32 = 12_000_000;
 
-/// Returns the number of rows that scroll by for each height of a row.
-fn scale(rows: u32) -> u32 {
-    rows / (LARGEST_HEIGHT / ROW) + 1
+/// The list scrolls when the current event is within this many rows of the bottom edge.
+const SCROLL_MARGIN_ROWS: u32 = 2;
+
+/// Returns how many rows the list advances per [`ROW_HEIGHT`] scrolled: 1, unless it would exceed the maximum height.
+fn scroll_scale(rows: u32) -> u32 {
+    rows / (MAX_LIST_HEIGHT / ROW_HEIGHT) + 1
 }
 
-/// Returns the list.
+/// Renders the visible events. A click on one moves the run to just after that event.
 pub fn list(playback: &Playback, log: &Log) -> Html {
     let line = |line: &LogLine| {
         let (number, playback) = (line.number, playback.clone());
-        let now = number + 1 == log.cursor;
-        let class = classes!(now.then_some("now"), (number >= log.cursor).then_some("to-come"));
+        let is_current = number + 1 == log.cursor;
+        let class = classes!(is_current.then_some("now"), (number >= log.cursor).then_some("to-come"));
         html! {
             <li key={number} {class}>
-                <button type="button" aria-current={now.then_some("step")} title={line.text.clone()}
+                <button type="button" aria-current={is_current.then_some("step")} title={line.text.clone()}
                     onclick={move |_| playback.seek(number + 1)}>
                     <span class="number">{ number }</span>
                     <span class="number">{ seconds(line.at) }</span>
@@ -37,26 +40,26 @@ pub fn list(playback: &Playback, log: &Log) -> Html {
             </li>
         }
     };
-    let space = |rows: u32| {
-        let height = (rows / scale(log.rows) * ROW).to_string();
+    let spacer = |rows: u32| {
+        let height = (rows / scroll_scale(log.rows) * ROW_HEIGHT).to_string();
         html! { <li class="space" aria-hidden="true"><svg width="1" {height} /></li> }
     };
-    let after = log.rows.saturating_sub(log.first + log.lines.len() as u32);
+    let rows_below = log.rows.saturating_sub(log.first + log.lines.len() as u32);
     html! {
         <>
             if log.rows == 0 && log.searched.is_none() {
                 <p class="soft">{ words::NO_EVENTS }</p>
             }
             <ol class="log">
-                { space(log.first) }
+                { spacer(log.first) }
                 { for log.lines.iter().map(line) }
-                { space(after) }
+                { spacer(rows_below) }
             </ol>
         </>
     }
 }
 
-/// Returns the search above the list.
+/// Renders the search box and the number of matches.
 pub fn search(playback: &Playback, log: &Log) -> Html {
     let playback = playback.clone();
     let oninput = move |event: InputEvent| playback.change(|player| player.search(&dom::value(&event)));
@@ -72,18 +75,22 @@ pub fn search(playback: &Playback, log: &Log) -> Html {
 
 /// Returns the first row that is visible in the list's scrolling element.
 pub fn first_visible_row(body: &Element, rows: u32) -> u32 {
-    (body.scroll_top().max(0) as u32 / ROW).saturating_mul(scale(rows))
+    (body.scroll_top().max(0) as u32 / ROW_HEIGHT).saturating_mul(scroll_scale(rows))
 }
 
-/// Scrolls the list so that the present event is visible. Nothing else on the page scrolls. While the run plays, the list stays
-/// where it is if the visitor has scrolled away: then the row of the last view, `before`, is not visible either.
-pub fn scroll_to_present(log: &Log, before: Option<u32>, playing: bool) {
-    let (Some(present), Some(body)) = (log.present, document().get_element_by_id("details-body")) else { return };
-    let (first, visible) = (first_visible_row(&body, log.rows), body.client_height().max(0) as u32 / ROW);
-    let hidden = |row: u32, margin: u32| row < first || row + margin >= first + visible;
-    let reads = playing && before.is_some_and(|row| hidden(row, 0));
-    if visible > 2 && hidden(present, 2) && !reads {
-        let top = present.saturating_sub(visible * 3 / 5) / scale(log.rows) * ROW;
+/// Scrolls the list, but not the page, to the current event. During playback, does nothing if the user has scrolled
+/// away, that is, if the previously current row is also out of view.
+pub fn scroll_to_present(log: &Log, previous_row: Option<u32>, playing: bool) {
+    let Some(current_row) = log.present else { return };
+    let Some(body) = document().get_element_by_id("details-body") else { return };
+    let first_row = first_visible_row(&body, log.rows);
+    let visible_rows = body.client_height().max(0) as u32 / ROW_HEIGHT;
+    let is_hidden = |row: u32, margin: u32| row < first_row || row + margin >= first_row + visible_rows;
+    let has_scrolled_away = playing && previous_row.is_some_and(|row| is_hidden(row, 0));
+    if visible_rows > SCROLL_MARGIN_ROWS && is_hidden(current_row, SCROLL_MARGIN_ROWS) && !has_scrolled_away {
+        // Put the current row a little below the middle.
+        let rows_above = visible_rows * 3 / 5;
+        let top = current_row.saturating_sub(rows_above) / scroll_scale(log.rows) * ROW_HEIGHT;
         body.set_scroll_top(top as i32);
     }
 }

@@ -1,4 +1,4 @@
-//! Opens the visitor's files.
+//! Buttons that open the browser's file picker and read the selected files, as text or as bytes, up to a size limit.
 
 use crate::actions::{Actions, use_actions};
 use crate::places;
@@ -10,30 +10,35 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{File, HtmlElement, HtmlInputElement};
 use yew::prelude::*;
 
-/// Returns the lecturer's button, which takes every kind of file.
+/// Renders the lecturer's Open button, which accepts every supported file type.
 pub fn open_button(actions: &Actions, class: &'static str) -> Html {
-    let open = actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.open_file(&bytes).await));
-    html! { <OpenBytes label={places::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt" most={class::bounds::BYTES} {open} /> }
+    let open =
+        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_file(&bytes).await));
+    html! {
+        <OpenBytes label={places::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
+            most={class::bounds::BYTES} {open} />
+    }
 }
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenFileProps {
     pub label: &'static str,
-    /// The kinds of files that the browser offers.
+    /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
-    /// A file of more bytes is refused before it is read.
+    /// The maximum size in bytes. A larger file is rejected without being read.
     pub most: usize,
     /// Receives the text of the file, whatever its encoding was.
     pub open: Callback<String>,
 }
 
-/// The button for a text file.
+/// Renders a button that reads one file as text. Errors appear in the page's notice.
 #[component]
 pub fn OpenFile(OpenFileProps { label, accept, most, open }: &OpenFileProps) -> Html {
-    let (actions, open) = (use_actions(), open.clone());
+    let actions = use_actions();
+    let open = open.clone();
     let open = Callback::from(move |bytes: Vec<u8>| match input::text(&bytes) {
         Ok(text) => open.emit(text.into_owned()),
-        Err(sentence) => actions.refuse(sentence),
+        Err(message) => actions.refuse(message),
     });
     html! { <OpenBytes label={*label} accept={*accept} most={*most} {open} /> }
 }
@@ -41,36 +46,37 @@ pub fn OpenFile(OpenFileProps { label, accept, most, open }: &OpenFileProps) -> 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenBytesProps {
     pub label: &'static str,
-    /// The kinds of files that the browser offers.
+    /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
-    /// A file of more bytes is refused before it is read.
+    /// The maximum size in bytes. A larger file is rejected without being read.
     pub most: usize,
     /// Receives the bytes of the file.
     pub open: Callback<Vec<u8>>,
-    /// The look of the button.
+    /// The button's CSS class.
     #[prop_or("link")]
     pub class: &'static str,
 }
 
-/// The button for a reader that decodes the file itself.
+/// Renders a button that reads one file as bytes. Errors appear in the page's notice.
 #[component]
 pub fn OpenBytes(OpenBytesProps { label, accept, most, open, class }: &OpenBytesProps) -> Html {
-    let (actions, open) = (use_actions(), open.clone());
+    let actions = use_actions();
+    let open = open.clone();
     let open = Callback::from(move |files: Files| match files {
         Ok(files) => files.into_iter().for_each(|(_, bytes)| open.emit(bytes)),
-        Err(sentence) => actions.refuse(sentence),
+        Err(message) => actions.refuse(message),
     });
     html! { <OpenFiles label={*label} accept={*accept} most={*most} class={*class} several=false {open} /> }
 }
 
-/// The names and the bytes of some files, or the sentence that says why they were not read.
+/// The name and contents of each selected file, or an error message.
 type Files = Result<Vec<(String, Vec<u8>)>, String>;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct OpenFilesProps {
     pub label: &'static str,
     pub accept: &'static str,
-    /// The most bytes of all files together.
+    /// The maximum total size of the files, in bytes.
     pub most: usize,
     pub class: &'static str,
     /// Whether more than one file can be chosen.
@@ -78,37 +84,43 @@ pub struct OpenFilesProps {
     pub open: Callback<Files>,
 }
 
-/// The button for a reader that also tells why files are refused.
+/// Renders a button that reads one or more files, and leaves error handling to the `open` callback.
 #[component]
 pub fn OpenFiles(OpenFilesProps { label, accept, most, class, several, open }: &OpenFilesProps) -> Html {
     let input = use_node_ref();
-    let choose = use_actions().on_with(input.clone(), |_, input| input.cast().iter().for_each(HtmlElement::click));
-    let (open, most) = (open.clone(), *most);
+    let open_picker = use_actions().on_with(input.clone(), |_, input| {
+        if let Some(input) = input.cast::<HtmlElement>() {
+            input.click();
+        }
+    });
+    let open = open.clone();
+    let size_limit = *most;
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let Some(list) = input.files().filter(|list| list.length() > 0) else { return };
-        let (files, open) = (Vec::from_iter((0..list.length()).filter_map(|place| list.get(place))), open.clone());
+        let files: Vec<File> = (0..list.length()).filter_map(|index| list.get(index)).collect();
+        let open = open.clone();
         yew::platform::spawn_local(async move {
-            open.emit(read(&files, most).await);
-            // The same file can be chosen again.
+            open.emit(read(&files, size_limit).await);
+            // Reset the input, so that selecting the same file again fires another change event.
             input.set_value("");
         });
     };
     html! {
         <>
-            <button type="button" class={*class} onclick={choose}>{ *label }</button>
+            <button type="button" class={*class} onclick={open_picker}>{ *label }</button>
             <input type="file" class="nowhere" accept={*accept} multiple={*several} tabindex="-1" aria-hidden="true"
                 aria-label={*label} ref={input} {onchange} />
         </>
     }
 }
 
-async fn read(files: &[File], most: usize) -> Files {
-    input::check_size(files.iter().map(|file| file.size() as u64).sum(), most)?;
-    let mut all = Vec::new();
+async fn read(files: &[File], size_limit: usize) -> Files {
+    input::check_size(files.iter().map(|file| file.size() as u64).sum(), size_limit)?;
+    let mut contents = Vec::new();
     for file in files {
         let buffer = JsFuture::from(file.array_buffer()).await.map_err(|_| labels::NOT_READ)?;
-        all.push((file.name(), Uint8Array::new(&buffer).to_vec()));
+        contents.push((file.name(), Uint8Array::new(&buffer).to_vec()));
     }
-    Ok(all)
+    Ok(contents)
 }

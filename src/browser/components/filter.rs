@@ -1,4 +1,4 @@
-//! Narrows a list of scenarios or challenges to a protocol and a topic.
+//! The menus that filter a list of scenarios or challenges by protocol and by topic.
 
 use crate::actions::Actions;
 use crate::dom;
@@ -9,28 +9,35 @@ use consensus_presentation::topics::{TOPICS, Topic, words};
 use yew::prelude::*;
 
 impl Filter {
-    /// Returns whether something with this scenario and these topics stays in the list.
+    /// Returns whether an item with this scenario and these topics matches. An empty field matches everything.
     pub fn passes(&self, scenario: &Scenario, topics: impl FnOnce() -> Vec<&'static Topic>) -> bool {
         (self.protocol.is_empty() || self.protocol == scenario.protocol.id)
             && (self.topic.is_empty() || topics().iter().any(|topic| topic.id == self.topic))
     }
 }
 
-/// Returns the two menus. `page` is the list that they narrow, of which `shown` of `all` items pass.
-pub fn menus(actions: &Actions, filter: &Filter, page: fn(Filter) -> Page, [shown, all]: [usize; 2]) -> Html {
-    let menu = |label: &'static str,
-                options: Vec<(&'static str, &'static str)>,
-                field: fn(&mut Filter) -> &mut String| {
-        let (actions, filter) = (actions.clone(), filter.clone());
-        let chosen = field(&mut filter.clone()).clone();
-        let onchange = move |event: Event| {
-            let mut next = filter.clone();
-            *field(&mut next) = dom::value(&event);
-            actions.go(page(next));
+/// Renders both menus, and the number of matches (`shown` of `total`). A change navigates to `page(new_filter)`.
+pub fn menus(actions: &Actions, filter: &Filter, page: fn(Filter) -> Page, [shown, total]: [usize; 2]) -> Html {
+    let menu =
+        |label: &'static str, options: Vec<(&'static str, &'static str)>, field: fn(&mut Filter) -> &mut String| {
+            let (actions, filter) = (actions.clone(), filter.clone());
+            let selected_id = field(&mut filter.clone()).clone();
+            let onchange = move |event: Event| {
+                let mut new_filter = filter.clone();
+                *field(&mut new_filter) = dom::value(&event);
+                actions.go(page(new_filter));
+            };
+            let option = |(id, title): (&'static str, &'static str)| {
+                html! {
+                    <option value={id} selected={id == selected_id}>{ title }</option>
+                }
+            };
+            html! {
+                <select aria-label={label} ~value={selected_id.as_str()} {onchange}>
+                    { for options.into_iter().map(option) }
+                </select>
+            }
         };
-        let option = |(id, title): (&'static str, &'static str)| html! { <option value={id} selected={id == chosen}>{ title }</option> };
-        html! { <select aria-label={label} ~value={chosen.as_str()} {onchange}>{ for options.into_iter().map(option) }</select> }
-    };
     let protocols =
         [("", words::ALL_PROTOCOLS)].into_iter().chain(registry::ALL.iter().map(|info| (info.id, info.title)));
     let topics = [("", words::ALL_TOPICS)].into_iter().chain(TOPICS.iter().map(|topic| (topic.id, topic.title)));
@@ -38,7 +45,9 @@ pub fn menus(actions: &Actions, filter: &Filter, page: fn(Filter) -> Page, [show
         <p class="marking">
             { menu(words::PROTOCOL, protocols.collect(), |filter| &mut filter.protocol) }
             { menu(words::TOPIC, topics.collect(), |filter| &mut filter.topic) }
-            <span class="soft" role="status">{ (*filter != Filter::default()).then(|| words::shown(shown, all)) }</span>
+            <span class="soft" role="status">
+                { (*filter != Filter::default()).then(|| words::shown(shown, total)) }
+            </span>
         </p>
     }
 }

@@ -1,13 +1,13 @@
-//! Keeps the keyboard focus at or next to what the visitor does next.
+//! Moves the keyboard focus to the control that the user needs next, and recovers it if the focused element is removed.
 //!
 //! | what happens | where the focus goes |
 //! |---|---|
-//! | a step or a challenge opens, or has a result | to its [next action](next_action) |
-//! | a tool is selected | to the stage, where it needs a node |
+//! | a lesson step or a challenge opens, or has a result | to its [next action](next_action) |
+//! | a tool such as *Crash* is selected | to the stage (the picture of the nodes), to pick a node |
 //! | the panel opens | into the panel |
 //! | the focused element disappears | to its [successor](Tracker::successor) |
 //!
-//! Where a second press of Enter would answer a question or change a node, the focus goes to the container of the buttons.
+//! If a second press of Enter would answer a question or change a node, the buttons' container is focused instead.
 
 use super::help::Notes;
 use crate::dom;
@@ -38,10 +38,10 @@ const PANEL: &str = ".details";
 const PANEL_BODY: &str = "#details-body";
 /// A waiting message that the visitor can deliver, and that can have an effect.
 const MESSAGE: &str = ".by-hand .inbox button:not(.idle)";
-/// The controls that keep the focus when a lesson or a challenge goes on, because the visitor may still be using them.
+/// The controls that keep the focus when a lesson or challenge advances, because the user may still be using them.
 const IN_USE: &str = "dialog, .clock, input, select, textarea";
 
-/// The element that had the focus last, with the containers in which it was. A removed element has no ancestors.
+/// The last focused element. Its containers are recorded too, because they cannot be found once it is removed.
 struct Focused {
     element: Element,
     /// Its list of messages, and its index among the buttons of that list.
@@ -55,7 +55,7 @@ struct Focused {
 
 impl Focused {
     fn new(element: Element) -> Focused {
-        // In other lists, the button at the same index does something else.
+        // Only in message lists is the button at the same index an equivalent replacement.
         let list = closest(&element, "ul.messages, ul.tray").and_then(|list| {
             let index = buttons(&list, "button").iter().position(|button| **button == element)?;
             Some((list, index))
@@ -64,7 +64,7 @@ impl Focused {
         Focused { list, row: closest(&element, ".lane"), panel: closest(&element, PANEL), text, element }
     }
 
-    /// Returns the button that has taken this one's index in its list of messages, or else the last button of that list.
+    /// Returns the button that has taken this one's index in its list of messages, or else the list's last button.
     fn neighbour(&self) -> Option<HtmlElement> {
         let (list, index) = self.list.as_ref().filter(|(list, _)| list.is_connected())?;
         buttons(list, "button:enabled").into_iter().take(index + 1).next_back()
@@ -73,25 +73,27 @@ impl Focused {
 
 /// Where the focus goes after its element has disappeared.
 enum Successor {
+    /// This element keeps the focus until the user moves it.
     Final(HtmlElement),
     /// This element keeps the focus until a message can be delivered.
     UntilMessage(HtmlElement),
 }
 
-/// What is known about the focus.
+/// The focus history from which a [`Successor`] is chosen.
 #[derive(Default)]
 struct Tracker {
     /// `None` until the visitor has focused something. The page does not take the focus before that.
     last: Option<Focused>,
     /// The last focused element outside the panel and the dialogs.
     panel_opener: Option<Element>,
+    /// Whether the focus should move to the next deliverable message as soon as one appears.
     awaits_message: bool,
     /// The selectors of the [next action](next_action).
     next_action: &'static [&'static str],
 }
 
 impl Tracker {
-    fn note_focus(&mut self, element: Element) {
+    fn record_focus(&mut self, element: Element) {
         if closest(&element, &format!("{PANEL}, dialog")).is_none() {
             self.panel_opener = Some(element.clone());
         }
@@ -129,22 +131,22 @@ impl Tracker {
     }
 }
 
-/// Returns the next message to deliver, preferably within `container`. If none waits, returns the container's `substitute`.
-fn message_or(container: &Element, substitute: &str) -> Option<Successor> {
+/// Returns the next message to deliver, preferably within `container`, or else the `fallback` element within it.
+fn message_or(container: &Element, fallback: &str) -> Option<Successor> {
     let first = |parent: &Element, selector| buttons(parent, selector).into_iter().next();
     match first(container, MESSAGE).or_else(|| first(&document_element(), MESSAGE)) {
         Some(message) => Some(Successor::Final(message)),
-        None => first(container, substitute).map(Successor::UntilMessage),
+        None => first(container, fallback).map(Successor::UntilMessage),
     }
 }
 
 /// Returns the selectors of what the learner uses next, the preferred one first.
-fn next_action(activity: &Activity, held: &[bool], notes: &Notes) -> &'static [&'static str] {
+fn next_action(activity: &Activity, tasks_done: &[bool], notes: &Notes) -> &'static [&'static str] {
     if activity.helped().watching || notes.dead_end.is_some() {
         return &[MAIN_BUTTON];
     }
     match activity {
-        Activity::Lesson(progress) => next_in_lesson(progress, held),
+        Activity::Lesson(progress) => next_in_lesson(progress, tasks_done),
         Activity::Challenge(attempt) if attempt.met() => &[CHOICES, MAIN_BUTTON, HEADING],
         Activity::Challenge(attempt) if attempt.why != Why::NoClaim && !attempt.why.suffices() => {
             &[CHOICES, REASON_FORM]
@@ -153,11 +155,11 @@ fn next_action(activity: &Activity, held: &[bool], notes: &Notes) -> &'static [&
     }
 }
 
-fn next_in_lesson(progress: &LessonProgress, held: &[bool]) -> &'static [&'static str] {
+fn next_in_lesson(progress: &LessonProgress, tasks_done: &[bool]) -> &'static [&'static str] {
     match progress.exercise() {
         _ if progress.sums_up() => &[HEADING],
         Exercise::Challenges(_) => &[CHOICES],
-        _ if progress.finished(held) => &[MAIN_BUTTON],
+        _ if progress.finished(tasks_done) => &[MAIN_BUTTON],
         Exercise::Question(_) if progress.answered() => &[ANSWER_LINE],
         Exercise::Question(question) => match question.answers {
             Answers::Choices(_) => &[CHOICES],
@@ -168,11 +170,11 @@ fn next_in_lesson(progress: &LessonProgress, held: &[bool]) -> &'static [&'stati
     }
 }
 
-/// Moves the focus within `page`, as the module describes.
+/// Moves the focus within `page` according to the table in the module documentation.
 #[hook]
 pub fn use_focus(page: &NodeRef, state: &State, notes: &Notes) {
     let tracker = use_mut_ref(Tracker::default);
-    use_recovery(page, &tracker);
+    use_focus_recovery(page, &tracker);
     let next = state.activity().map(|activity| next_action(activity, &state.view.held, notes)).unwrap_or_default();
     // This render can remove the focused element, and its successor may be chosen before the effects run.
     tracker.borrow_mut().next_action = next;
@@ -180,7 +182,7 @@ pub fn use_focus(page: &NodeRef, state: &State, notes: &Notes) {
         let tracker = tracker.clone();
         move |&(_, next)| {
             if !is_focus_in(IN_USE) {
-                lead_to(&tracker, next);
+                focus_first_of(&tracker, next);
             }
         }
     });
@@ -188,19 +190,19 @@ pub fn use_focus(page: &NodeRef, state: &State, notes: &Notes) {
         let tracker = tracker.clone();
         move |tool| {
             if tool.is_some() {
-                lead_to(&tracker, &[STAGE]);
+                focus_first_of(&tracker, &[STAGE]);
             }
         }
     });
     use_effect_with(state.layout.details, move |details| {
         if details.is_some() && !is_focus_in(PANEL) {
-            lead_to(&tracker, &[PANEL_BODY]);
+            focus_first_of(&tracker, &[PANEL_BODY]);
         }
     });
 }
 
 /// Focuses the first of `targets` that exists, unless the focus is within it already.
-fn lead_to(tracker: &RefCell<Tracker>, targets: &[&str]) {
+fn focus_first_of(tracker: &RefCell<Tracker>, targets: &[&str]) {
     let Some(target) = first_of(targets) else { return };
     if tracker.borrow().last.is_some() && !target.contains(document().active_element().as_deref()) {
         move_focus(&target);
@@ -212,21 +214,21 @@ fn is_focus_in(selector: &str) -> bool {
     document().active_element().is_some_and(|active| closest(&active, selector).is_some())
 }
 
-/// Follows the focus, and gives it to the successor of an element that disappears.
+/// Tracks the focused element, and focuses its successor when it is removed from the DOM.
 #[hook]
-fn use_recovery(page: &NodeRef, tracker: &Rc<RefCell<Tracker>>) {
+fn use_focus_recovery(page: &NodeRef, tracker: &Rc<RefCell<Tracker>>) {
     let (page, tracker) = (page.clone(), tracker.clone());
     use_effect_with((), move |()| {
-        let focus = EventListener::new(&document(), "focusin", {
+        let focus_listener = EventListener::new(&document(), "focusin", {
             let tracker = tracker.clone();
             move |event| {
                 if let Some(element) = event.target().and_then(|target| target.dyn_into().ok()) {
-                    tracker.borrow_mut().note_focus(element);
+                    tracker.borrow_mut().record_focus(element);
                 }
             }
         });
-        // Pressing something that takes no focus is not a loss.
-        let press = EventListener::new(&document(), "pointerdown", {
+        // Clicking a non-focusable element clears the focus on purpose, so do not recover it.
+        let pointer_listener = EventListener::new(&document(), "pointerdown", {
             let tracker = tracker.clone();
             move |_| {
                 let tracker = tracker.clone();
@@ -259,12 +261,12 @@ fn use_recovery(page: &NodeRef, tracker: &Rc<RefCell<Tracker>>) {
         }
         move || {
             observer.iter().for_each(MutationObserver::disconnect);
-            drop((focus, press, recover));
+            drop((focus_listener, pointer_listener, recover));
         }
     });
 }
 
-/// Focuses an element, also a container. The page scrolls only to a button, and only for a visitor who uses the keyboard.
+/// Focuses an element, making it focusable if necessary. Scrolls only to buttons, and only for keyboard users.
 fn move_focus(element: &HtmlElement) {
     if !dom::may_take_focus() {
         return;
@@ -298,9 +300,10 @@ fn connected(element: &Option<Element>) -> Option<&Element> {
     element.as_ref().filter(|element| element.is_connected())
 }
 
+/// Returns the descendants of `list` that match `selector`.
 pub(super) fn buttons(list: &Element, selector: &str) -> Vec<HtmlElement> {
     let Ok(buttons) = list.query_selector_all(selector) else { return Vec::new() };
-    (0..buttons.length()).filter_map(|i| buttons.item(i)?.dyn_into().ok()).collect()
+    (0..buttons.length()).filter_map(|index| buttons.item(index)?.dyn_into().ok()).collect()
 }
 
 /// Moves the focus into an element that has just opened, and back when it closes.
@@ -308,13 +311,13 @@ pub(super) fn buttons(list: &Element, selector: &str) -> Vec<HtmlElement> {
 pub fn use_first_focus(node: &NodeRef) {
     let node = node.clone();
     use_effect_with((), move |()| {
-        let before = document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
+        let previously_focused = document().active_element().and_then(|element| element.dyn_into::<HtmlElement>().ok());
         let first =
             node.cast::<Element>().and_then(|panel| panel.query_selector("[aria-pressed=true], button").ok()?);
         dom::focus(first.and_then(|first| first.dyn_into().ok()));
         move || {
             if has_no_focus() {
-                dom::focus(before);
+                dom::focus(previously_focused);
             }
         }
     });

@@ -1,4 +1,5 @@
-//! The front page of a lecturer's course: all that it holds, with what the learner has done so far.
+//! The front page of a lecturer's course. It lists the slides, lessons, scenarios, challenges, practice sets and
+//! programming exercises, and marks those that the learner has completed.
 
 use super::link::Link;
 use super::{deck, lessons};
@@ -17,25 +18,22 @@ use consensus_presentation::outline::words;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the page.
+/// Renders the course's title, the learner's progress, and a section for each kind of item.
 pub fn page(actions: &Actions, course: &Course) -> Html {
-    let done = learner::record();
+    let record = learner::record();
     let passed = |exercise: &ListedExercise| Work::of(&exercise.key).pass.is_some();
-    let progress = words::progress([
-        tally(course.all_lessons().map(|lesson| done.has_lesson(&lesson.id))),
-        tally(
-            course
-                .listed_challenges()
-                .map(|challenge| done.has_challenge(&challenge.id) && !actions.has_changed(challenge)),
-        ),
-        tally(course.exercises.iter().map(passed)),
-    ]);
+    let lessons_done = course.all_lessons().map(|lesson| record.has_lesson(&lesson.id));
+    let challenges_done = course
+        .listed_challenges()
+        .map(|challenge| record.has_challenge(&challenge.id) && !actions.has_changed(challenge));
+    let exercises_done = course.exercises.iter().map(passed);
+    let progress = words::progress([tally(lessons_done), tally(challenges_done), tally(exercises_done)]);
     let lessons = course.lessons.iter().zip(lessons::lesson_lists(actions, course));
-    let challenges = course.challenges.iter().map(|(title, all)| (title, lessons::challenge_list(actions, all)));
+    let challenges = course.challenges.iter().map(|(title, group)| (title, lessons::challenge_list(actions, group)));
     let section = |part, title: &str, list| section(part, title, course.language.clone(), list);
     let scenarios = |deck: &Rc<Deck>| {
         let runs = (0..deck.slides.len()).map(|slide| scenario(actions, deck, slide));
-        section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::opener(actions, deck) }</> })
+        section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::open_button(actions, deck) }</> })
     };
     let exercise = |exercise: &ListedExercise| {
         let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::go);
@@ -54,7 +52,9 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
             if let Some(cause) = &course.fault {
                 <p class="dead-end" role="alert">{ words::internal::stored_copy(cause) }</p>
             }
-            <div class="onward">{ lessons::onward(actions, course) }<span class="soft">{ progress }</span></div>
+            <div class="onward">
+                { lessons::continue_button(actions, course) }<span class="soft">{ progress }</span>
+            </div>
             <div class="map front-page">
                 { list(Part::Deck, course.decks.iter().map(deck).collect()) }
                 { for lessons.map(|((title, _), list)| section(Part::Lesson, title, list)) }
@@ -67,7 +67,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
     }
 }
 
-/// Returns the line that leads out of a preview, or out of a course from a file.
+/// Renders the banner for leaving the course: back to the editor from a preview, or Close for a course from a file.
 pub fn way_out(actions: &Actions) -> Html {
     let Some(opened) = courses::kept_course() else { return html! {} };
     html! {
@@ -83,12 +83,12 @@ pub fn way_out(actions: &Actions) -> Html {
     }
 }
 
-/// Returns how many items are done, and the number of all.
-fn tally(done: impl Iterator<Item = bool>) -> [usize; 2] {
-    done.fold([0, 0], |[sum, all], done| [sum + usize::from(done), all + 1])
+/// Counts completion flags, and returns `[completed, total]`.
+fn tally(flags: impl Iterator<Item = bool>) -> [usize; 2] {
+    flags.fold([0, 0], |[completed, total], is_done| [completed + usize::from(is_done), total + 1])
 }
 
-/// Returns the items of one kind, under the lecturer's `title` if they have one.
+/// Renders the items of one kind, under the lecturer's `title` if they have one.
 fn section(part: Part, title: &str, lang: Option<String>, list: Html) -> Html {
     let kind = words::heading(part);
     html! {
@@ -106,14 +106,19 @@ fn section(part: Part, title: &str, lang: Option<String>, list: Html) -> Html {
 /// A text, and its language if the lecturer has declared one.
 type Text<'a> = (&'a str, Option<String>);
 
-fn item(symbol: &'static str, title: Text, about: Text, done: bool, onclick: Callback<MouseEvent>) -> Html {
+/// Renders a button that opens one item. A check mark replaces its `symbol` once it is `done`.
+fn item(symbol: &'static str, title: Text, summary: Text, done: bool, onclick: Callback<MouseEvent>) -> Html {
+    let (title, title_lang) = title;
+    let (summary, summary_lang) = summary;
     html! {
         <li>
             <button type="button" {onclick}>
-                <i class={classes!("stop", done.then_some("done"))} aria-hidden="true">{ if done { "✓" } else { symbol } }</i>
+                <i class={classes!("stop", done.then_some("done"))} aria-hidden="true">
+                    { if done { "✓" } else { symbol } }
+                </i>
                 <span>
-                    <b lang={title.1}>{ title.0 }</b>
-                    <span class="soft" lang={about.1}>{ about.0 }</span>
+                    <b lang={title_lang}>{ title }</b>
+                    <span class="soft" lang={summary_lang}>{ summary }</span>
                     if done {
                         <span class="hidden">{ DONE }</span>
                     }
@@ -123,6 +128,8 @@ fn item(symbol: &'static str, title: Text, about: Text, done: bool, onclick: Cal
     }
 }
 
+/// Renders one of the course's scenarios, which are stored as slides. One with a caption opens as a slide, and any
+/// other as a plain run.
 fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     let captioned = |caption: &str, text: &str| {
         let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::go);
@@ -131,21 +138,24 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     };
     let run = match &deck.slides[slide] {
         AnySlide::Plain(plain) => return captioned(&plain.caption, &plain.text),
-        AnySlide::Run(Slide { narration: Some(own), .. }) => return captioned(&own.caption, &own.text),
+        AnySlide::Run(Slide { narration: Some(narration), .. }) => {
+            return captioned(&narration.caption, &narration.text);
+        }
         AnySlide::Run(Slide { run, .. }) => run,
     };
-    let (title, about) = words::run(run);
+    let (title, summary) = words::run(run);
     let open = match run.clone() {
         Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::go),
         Run::Scenario(scenario) => actions.on_with(*scenario, Actions::try_start),
     };
-    item("▷", (&title, None), (&about, None), false, open)
+    item("▷", (&title, None), (&summary, None), false, open)
 }
 
+/// Renders a set of practice questions, with the number answered so far.
 fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
     let sheet = courses::kept_sheet(set);
-    let [answered, all] = tally(sheet.answers.iter().map(Option::is_some));
+    let [answered, total] = tally(sheet.answers.iter().map(Option::is_some));
     let route = courses::sheet_route(set);
     let title = (set.title.as_str(), actions.language(&set.id));
-    item("?", title, (&words::questions(answered, all), None), answered == all, actions.on_with(route, Actions::go))
+    item("?", title, (&words::questions(answered, total), None), answered == total, actions.on_with(route, Actions::go))
 }

@@ -1,4 +1,4 @@
-//! The glossary on the page: sentences with their terms marked, and the entry that a term opens.
+//! Highlights glossary terms in the page's text, and shows a term's definition in a pop-up on click or focus.
 
 use crate::dom;
 use consensus_presentation::glossary::{self, Entry, words};
@@ -10,30 +10,30 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-/// The id of the element that shows the open entry.
-const OPEN_ENTRY: &str = "open-entry";
-/// The distance of the open entry from its term and from the edges of the window, px.
+/// The id of the pop-up element.
+const POPUP_ID: &str = "open-entry";
+/// The distance of the pop-up from its term and from the edges of the window, in pixels.
 const MARGIN: f64 = 8.0;
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct ExplainedProps {
     pub text: AttrValue,
-    /// The text that stands before this one. Its terms are not marked again.
+    /// The preceding text. Terms that occur in it are not highlighted again.
     #[prop_or_default]
     pub before: AttrValue,
 }
 
-/// A text with its terms marked. It must not stand inside a button: see [`Terms`].
+/// Renders a text with its glossary terms as buttons. For text inside a button, use [`Terms`] instead.
 #[component]
 pub fn Explained(ExplainedProps { text, before }: &ExplainedProps) -> Html {
     // With these keys, a term keeps its element and the focus while the text around it changes.
-    let mut previous = "";
+    let mut previous_term_id = "";
     let pieces = glossary::mark(text, before).into_iter().map(|piece| match piece.entry {
         Some(entry) => {
-            previous = entry.id;
+            previous_term_id = entry.id;
             term(entry, piece.text)
         }
-        None => html! { <key={format!("after {previous}")}>{ piece.text }</> },
+        None => html! { <key={format!("after {previous_term_id}")}>{ piece.text }</> },
     });
     html! { <span class="explained">{ for pieces }</span> }
 }
@@ -43,7 +43,7 @@ pub struct TermsProps {
     pub text: AttrValue,
 }
 
-/// The terms of a text in a line of their own. This is for the text of cards, since a button cannot contain a button.
+/// Lists a text's glossary terms on a separate line. Clickable cards need this, because buttons cannot be nested.
 #[component]
 pub fn Terms(TermsProps { text }: &TermsProps) -> Html {
     let entries = glossary::terms(text);
@@ -57,26 +57,26 @@ pub fn Terms(TermsProps { text }: &TermsProps) -> Html {
     }
 }
 
-/// Returns a marked term. A `button` element would neither wrap nor be translated as a part of its sentence.
+/// Renders a marked term. A `button` element would neither wrap nor be translated as a part of its sentence.
 fn term(entry: &'static Entry, text: &str) -> Html {
     html! {
         <span key={entry.id} class="term" role="button" tabindex="0" data-term={entry.id} aria-expanded="false"
-            aria-controls={OPEN_ENTRY}>{ text }</span>
+            aria-controls={POPUP_ID}>{ text }</span>
     }
 }
 
-/// Returns the element that takes the focus when a change of its text has removed or moved the term `lost`: the same term,
-/// or else the text, from which the tab key goes on.
-pub fn successor(lost: &Element, text: &Element) -> Element {
-    let id = lost.get_attribute("data-term").unwrap_or_default();
+/// Returns the element to focus after a change of `text` has removed or moved the focused `old_term`. That is the same
+/// term if it still occurs, or else `text` itself, so that Tab continues from there.
+pub fn successor(old_term: &Element, text: &Element) -> Element {
+    let id = old_term.get_attribute("data-term").unwrap_or_default();
     text.query_selector(&format!("[data-term='{id}']")).ok().flatten().unwrap_or_else(|| {
         let _ = text.set_attribute("tabindex", "-1");
         text.clone()
     })
 }
 
-/// The entry of the term that was tapped or has the focus. It stays open when its term leaves the page, so that the reader
-/// can finish. The page has one, and it serves all terms.
+/// Renders the page's single pop-up, which defines the clicked or focused term. It stays open if that term disappears,
+/// so that the user can finish reading.
 #[component]
 pub fn OpenEntry() -> Html {
     let node = use_node_ref();
@@ -92,13 +92,13 @@ pub fn OpenEntry() -> Html {
         let node = node.clone();
         move |term| {
             let term = term.clone();
-            let listeners = term.clone().zip(node.cast::<Element>()).map(|(term, entry)| {
+            let listeners = term.clone().zip(node.cast::<Element>()).map(|(term, popup)| {
                 let _ = term.set_attribute("aria-expanded", "true");
-                place(&entry, &term);
+                position_popup(&popup, &term);
                 ["scroll", "resize"].map(|name| {
-                    let (entry, term) = (entry.clone(), term.clone());
+                    let (popup, term) = (popup.clone(), term.clone());
                     let options = EventListenerOptions::run_in_capture_phase();
-                    EventListener::new_with_options(&window(), name, options, move |_| place(&entry, &term))
+                    EventListener::new_with_options(&window(), name, options, move |_| position_popup(&popup, &term))
                 })
             });
             move || {
@@ -111,7 +111,7 @@ pub fn OpenEntry() -> Html {
     });
     let entry = term.as_ref().and_then(|term| glossary::find(&term.get_attribute("data-term")?));
     html! {
-        <div id={OPEN_ENTRY} class="open-entry" aria-live="polite" ref={node}>
+        <div id={POPUP_ID} class="open-entry" aria-live="polite" ref={node}>
             if let Some(entry) = entry {
                 <p key={entry.id}><b>{ entry.term }</b>{ " " }{ entry.meaning }</p>
             }
@@ -119,68 +119,73 @@ pub fn OpenEntry() -> Html {
     }
 }
 
-/// Calls `show` with the term whose entry is to be open. The listeners are on the document, because a translator may replace
-/// a term by a copy.
+/// Installs listeners that call `show` with the term to define, or with `None` to close the pop-up. They listen on the
+/// document, because a browser's translation feature may replace a term's element with a copy.
 fn listen(show: impl Fn(Option<Element>) + 'static) -> [EventListener; 4] {
-    let open = Rc::new(RefCell::new(None::<Element>));
+    let open_term = Rc::new(RefCell::new(None::<Element>));
     let show = Rc::new(show);
-    let on = |name: &'static str, next: fn(&Event, Option<Element>) -> Option<Element>| {
-        let (open, show) = (open.clone(), show.clone());
+    let on = |name: &'static str, next_open_term: fn(&Event, Option<Element>) -> Option<Element>| {
+        let (open_term, show) = (open_term.clone(), show.clone());
         let options = EventListenerOptions { passive: false, ..EventListenerOptions::run_in_capture_phase() };
         EventListener::new_with_options(&document(), name, options, move |event| {
-            let term = next(event, open.take());
-            open.replace(term.clone());
+            let term = next_open_term(event, open_term.take());
+            open_term.replace(term.clone());
             show(term);
         })
     };
     [
-        // A term that is pressed takes no focus, so that the click alone decides whether its entry opens or closes.
-        on("mousedown", |event, open| {
+        // Do not focus a term on mouse down: the focus would open the pop-up, and the click would close it again.
+        on("mousedown", |event, open_term| {
             if closest(event, ".term").is_some() {
                 event.prevent_default();
             }
-            open
+            open_term
         }),
-        on("click", |event, open| match closest(event, ".term") {
-            Some(term) => toggled(term, open),
-            None => closest(event, ".open-entry").and(open),
+        on("click", |event, open_term| match closest(event, ".term") {
+            Some(term) => toggled(term, open_term),
+            None => closest(event, ".open-entry").and(open_term),
         }),
-        on("focusin", |event, open| closest(event, ".term").or_else(|| closest(event, ".explained").and(open))),
-        on("keydown", |event, open| {
+        on("focusin", |event, open_term| {
+            closest(event, ".term").or_else(|| closest(event, ".explained").and(open_term))
+        }),
+        on("keydown", |event, open_term| {
             let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key).unwrap_or_default();
             match (key.as_str(), closest(event, ".term")) {
-                ("Escape", _) if open.is_some() => {
-                    // It closes the entry, and not the panel around its term.
+                ("Escape", _) if open_term.is_some() => {
+                    // Close only the pop-up, not the panel that contains the term.
                     event.stop_propagation();
                     None
                 }
                 ("Enter" | " ", Some(term)) => {
                     event.prevent_default();
-                    toggled(term, open)
+                    toggled(term, open_term)
                 }
-                _ => open,
+                _ => open_term,
             }
         }),
     ]
 }
 
-fn toggled(term: Element, open: Option<Element>) -> Option<Element> {
-    (open.as_ref() != Some(&term)).then_some(term)
+/// Returns the open term after `term` is activated: `None` if it was already open.
+fn toggled(term: Element, open_term: Option<Element>) -> Option<Element> {
+    (open_term.as_ref() != Some(&term)).then_some(term)
 }
 
 fn closest(event: &Event, selector: &str) -> Option<Element> {
     event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
-/// Puts the open entry below its term, or above it if the window has no room below.
-fn place(entry: &Element, term: &Element) {
+/// Positions the pop-up below its term, or above it if there is no space below.
+fn position_popup(popup: &Element, term: &Element) {
     if !term.is_connected() {
         return;
     }
-    let (own, anchor, root) = (entry.get_bounding_client_rect(), term.get_bounding_client_rect(), document_element());
-    let left = anchor.left().min(f64::from(root.client_width()) - own.width() - MARGIN).max(MARGIN);
-    let fits = anchor.bottom() + own.height() + 2.0 * MARGIN <= f64::from(root.client_height());
-    let top = if fits { anchor.bottom() + MARGIN } else { (anchor.top() - own.height() - MARGIN).max(MARGIN) };
-    dom::set_style(entry, "left", &format!("{left:.0}px"));
-    dom::set_style(entry, "top", &format!("{top:.0}px"));
+    let size = popup.get_bounding_client_rect();
+    let anchor = term.get_bounding_client_rect();
+    let root = document_element();
+    let left = anchor.left().min(f64::from(root.client_width()) - size.width() - MARGIN).max(MARGIN);
+    let fits_below = anchor.bottom() + size.height() + 2.0 * MARGIN <= f64::from(root.client_height());
+    let top = if fits_below { anchor.bottom() + MARGIN } else { (anchor.top() - size.height() - MARGIN).max(MARGIN) };
+    dom::set_style(popup, "left", &format!("{left:.0}px"));
+    dom::set_style(popup, "top", &format!("{top:.0}px"));
 }

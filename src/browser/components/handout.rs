@@ -1,4 +1,7 @@
-//! The screen on which a lecturer hands out any material, in the form that suits the class.
+//! The screen on which a lecturer exports material for students, for example as an HTML file or a SCORM package.
+//!
+//! The students' copy contains no solutions. A personal challenge gives each student a different variant (an
+//! *instance*), and these must be generated before the export.
 
 use super::file::OpenBytes;
 use super::link::Link;
@@ -22,11 +25,11 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
-/// The time for finding instances between two frames, ms.
+/// The time budget per frame for generating instances.
 const SLICE_MS: f64 = 50.0;
 
-/// Each form with its name and its use.
-const FORMS: [(Form, &str, &str); 6] = [
+/// The export formats, each with its label and description.
+const EXPORT_FORMATS: [(Form, &str, &str); 6] = [
     (Form::Page, "One HTML file", "Students open it from their disk, also offline, and hand in a link."),
     (
         Form::Package,
@@ -39,97 +42,115 @@ const FORMS: [(Form, &str, &str); 6] = [
     (Form::File, "JSON file", "Students open it in the playground, under Learn."),
 ];
 
-/// Returns the screen.
+/// Renders the material's title and the export form. The form is reset whenever the material changes.
 pub fn screen(material: &Rc<Material>) -> Html {
     html! {
         <section class="lessons hand-out">
             <p class="where">
                 <b>{ material.source.title() }</b>
                 if let Some((key, _)) = material.draft {
-                    <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>{ authoring::words::BACK_TO_EDITOR }</Link>
+                    <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>
+                        { authoring::words::BACK_TO_EDITOR }
+                    </Link>
                 }
             </p>
-            <div>{ for [html! { <Preparation key={Rc::as_ptr(material) as usize} material={material.clone()} /> }] }</div>
+            <div>
+                { for [html! { <ExportForm key={Rc::as_ptr(material) as usize} material={material.clone()} /> }] }
+            </div>
         </section>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct PreparationProps {
+struct ExportFormProps {
     material: Rc<Material>,
 }
 
+/// Renders a progress bar until all instances are generated, and then the export options.
 #[component]
-fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
-    let (actions, source, update) = (use_actions(), &material.source, use_force_update());
-    let work = use_mut_ref(|| StudentsCopy::begin(&material.file));
-    let (hints, form) = (use_state(|| material.hints), use_state(|| Form::Page));
-    let (list, status) = (use_state(|| None::<ClassList>), use_state(String::new));
-    let copy = work.borrow();
+fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
+    let actions = use_actions();
+    let update = use_force_update();
+    let source = &material.source;
+    let shared_copy = use_mut_ref(|| StudentsCopy::begin(&material.file));
+    let keep_hints = use_state(|| material.hints);
+    let form = use_state(|| Form::Page);
+    let list = use_state(|| None::<ClassList>);
+    let status = use_state(String::new);
+    let copy = shared_copy.borrow();
     let copy = match &*copy {
         Ok(copy) => copy,
-        Err(sentence) => {
-            return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ sentence }</p></> };
+        Err(message) => {
+            return html! { <><h1>{ words::NO_HANDOUT }</h1><p class="lead" role="alert">{ message }</p></> };
         }
     };
-    if let (found, all) = copy.progress()
-        && found < all
-    {
+    let (found, total) = copy.progress();
+    if found < total {
         return html! {
             <>
                 <h1>{ words::FINDING }</h1>
                 <p class="marking">
-                    <progress aria-label={words::FINDING} value={found.to_string()} max={all.to_string()} />
-                    <span class="soft">{ words::found(found, all) }</span>
+                    <progress aria-label={words::FINDING} value={found.to_string()} max={total.to_string()} />
+                    <span class="soft">{ words::found(found, total) }</span>
                 </p>
-                <Finding copy={work.clone()} found={move |()| update.force_update()} />
+                <InstanceSearch copy={shared_copy.clone()} on_progress={move |()| update.force_update()} />
             </>
         };
     }
     let set_class = {
-        let (work, list) = (work.clone(), list.clone());
+        let (shared_copy, list) = (shared_copy.clone(), list.clone());
         Callback::from(move |chosen: ClassList| {
-            work.borrow_mut().iter_mut().for_each(|copy| copy.set_class(&chosen.students()));
+            if let Ok(copy) = &mut *shared_copy.borrow_mut() {
+                copy.set_class(&chosen.students());
+            }
             list.set(Some(chosen));
         })
     };
-    let (chosen, text) = (*form, copy.text(*hints));
+    let chosen = *form;
+    let text = copy.text(*keep_hints);
     let hand_out = {
         let (actions, material, text, status) = (actions.clone(), material.clone(), text.clone(), status.setter());
-        let hints = *hints;
+        let keep_hints = *keep_hints;
         move |_| {
             let (material, text, status) = (material.clone(), text.clone(), status.clone());
             status.set(outline::words::PACKING.to_owned());
             actions.spawn(async move |actions| {
-                let saved = async { save_as(chosen, &material, &text?, hints).await }.await;
+                let saved = async { save_as(chosen, &material, &text?, keep_hints).await }.await;
                 status.set(saved.as_deref().map(words::saved_for_students).unwrap_or_default());
                 saved.map(|_| actions.note_handouts(&material.source))
             });
         }
     };
-    // A collection has no id. A link holds one practice set, and an element shows one file.
+    // Only a single item has an id; a collection has none. A link can hold one practice set, and an embed one item.
     let set = match (source.id(), source.assignments.first()) {
         (Some(_), Some(Assignment::Practice(set))) => Some(set),
         _ => None,
     };
-    let fits = |(form, ..): &(Form, &str, &str)| match form {
+    let is_available = |(form, ..): &(Form, &str, &str)| match form {
         Form::Link => set.is_some(),
         Form::Embedding => source.id().is_some(),
         _ => true,
     };
-    let choice = |(own, name, about): (Form, &'static str, &'static str)| {
+    let radio_button = |(option, name, description): (Form, &'static str, &'static str)| {
         let (actions, material, form) = (actions.clone(), material.clone(), form.setter());
         let onchange = move |_| {
-            form.set(own);
-            if own == Form::Embedding {
+            form.set(option);
+            if option == Form::Embedding {
                 actions.note_handouts(&material.source);
             }
         };
-        html! { <label><input type="radio" name="form" checked={own == chosen} {onchange} /><b>{ name }</b><span class="soft">{ about }</span></label> }
+        html! {
+            <label>
+                <input type="radio" name="form" checked={option == chosen} {onchange} />
+                <b>{ name }</b>
+                <span class="soft">{ description }</span>
+            </label>
+        }
     };
-    let lacks = [Part::Practice, Part::Exercise, Part::Deck].iter().any(|part| !part.items(&material.file).is_empty());
-    let about_form = match chosen {
-        Form::Package => (lacks && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS),
+    let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
+    let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
+    let format_note = match chosen {
+        Form::Package => (has_unsupported && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS),
         _ => (source.assignments.len() > 1).then_some(outline::words::internal::LINK_PER_TASK),
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
@@ -145,10 +166,18 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
             } else if has_challenge {
                 <p class="lead">{ words::STUDENTS_COPY }</p>
             }
-            <fieldset class="forms"><legend>{ outline::words::internal::FORM }</legend>{ for FORMS.into_iter().filter(fits).map(choice) }</fieldset>
-            <p id="about-form" role="status"><b>{ about_form }</b></p>
+            <fieldset class="forms">
+                <legend>{ outline::words::internal::FORM }</legend>
+                { for EXPORT_FORMATS.into_iter().filter(is_available).map(radio_button) }
+            </fieldset>
+            <p id="about-form" role="status"><b>{ format_note }</b></p>
             if has_challenge {
-                <label><input type="checkbox" id="keep-hints" checked={*hints} onchange={dom::bind(&hints, dom::checked)} />{ " " }{ words::KEEP_HINTS }</label>
+                <label>
+                    <input type="checkbox" id="keep-hints" checked={*keep_hints}
+                        onchange={dom::bind(&keep_hints, dom::checked)} />
+                    { " " }
+                    { words::KEEP_HINTS }
+                </label>
             }
             if copy.has_instances() {
                 { class_list(&actions, list.as_ref(), set_class) }
@@ -160,7 +189,9 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
                     { share::file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
                 } else {
                     <p class="onward">
-                        <button type="button" class="button" onclick={hand_out}>{ outline::words::internal::SAVE_FOR_STUDENTS }</button>
+                        <button type="button" class="button" onclick={hand_out}>
+                            { outline::words::internal::SAVE_FOR_STUDENTS }
+                        </button>
                         <b id="saved" role="status">{ &*status }</b>
                     </p>
                 }
@@ -174,65 +205,74 @@ fn Preparation(PreparationProps { material }: &PreparationProps) -> Html {
 }
 
 #[derive(PartialEq, Properties)]
-struct FindingProps {
+struct InstanceSearchProps {
     copy: Rc<RefCell<Result<StudentsCopy, String>>>,
-    /// Is told whenever more instances have been found.
-    found: Callback<()>,
+    /// Called after each time slice of the search.
+    on_progress: Callback<()>,
 }
 
-/// Finds the missing instances between frames.
+/// Generates the missing instances between frames. Renders nothing.
 #[component]
-fn Finding(FindingProps { copy, found }: &FindingProps) -> Html {
-    let (copy, found) = (copy.clone(), found.clone());
+fn InstanceSearch(InstanceSearchProps { copy, on_progress }: &InstanceSearchProps) -> Html {
+    let (copy, on_progress) = (copy.clone(), on_progress.clone());
     let advance = move || copy.borrow_mut().as_mut().is_ok_and(StudentsCopy::advance);
-    dom::use_slices(SLICE_MS, advance, move || found.emit(()));
+    dom::use_slices(SLICE_MS, advance, move || on_progress.emit(()));
     html! {}
 }
 
-/// Returns the button that opens a class list, and the choice of its column of IDs.
-fn class_list(actions: &Actions, list: Option<&ClassList>, set: Callback<ClassList>) -> Html {
+/// Renders the button that opens a list of students, and a menu for selecting the column with their IDs.
+fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<ClassList>) -> Html {
     let open = {
-        let (actions, set) = (actions.clone(), set.clone());
+        let (actions, set_class) = (actions.clone(), set_class.clone());
         move |bytes: Vec<u8>| {
-            actions.report(ClassList::read(&bytes, None).map(|list| set.emit(list)).map_err(String::from))
+            actions.report(ClassList::read(&bytes, None).map(|list| set_class.emit(list)).map_err(String::from))
         }
     };
-    let columns = list.filter(|list| list.table().width() > 1).map(|list| {
+    let column_menu = list.filter(|list| list.table().width() > 1).map(|list| {
         let option = |column: usize| {
             let label = marks::words::column_choice(list.table(), &[column]);
             html! { <option value={column.to_string()} selected={list.column() == Some(column)}>{ label }</option> }
         };
-        let (options, list) = ((0..list.table().width()).map(option).collect::<Html>(), list.clone());
-        let onchange = set.reform(move |event: Event| {
+        let options: Html = (0..list.table().width()).map(option).collect();
+        let list = list.clone();
+        let onchange = set_class.reform(move |event: Event| {
             let mut list = list.clone();
             list.choose(dom::value(&event).parse().unwrap_or(0));
             list
         });
-        html! { <><label for="class-column">{ words::ID_COLUMN }</label><select id="class-column" {onchange}>{ options }</select></> }
+        html! {
+            <>
+                <label for="class-column">{ words::ID_COLUMN }</label>
+                <select id="class-column" {onchange}>{ options }</select>
+            </>
+        }
     });
     html! {
         <div id="class-list">
             <p class="soft" role="status">{ list.map_or(words::CLASS_NOTE.to_owned(), ClassList::notice) }</p>
             <p class="marking">
-                <OpenBytes label={words::OPEN_CLASS} accept=".txt,.csv,.tsv,text/plain,text/csv" most={class::bounds::BYTES} {open} />
-                { columns }
+                <OpenBytes label={words::OPEN_CLASS} accept=".txt,.csv,.tsv,text/plain,text/csv"
+                    most={class::bounds::BYTES} {open} />
+                { column_menu }
             </p>
         </div>
     }
 }
 
-/// Saves the students' copy `text`, and returns the name of its file. An error is one sentence.
-async fn save_as(form: Form, material: &Material, text: &str, hints: bool) -> Result<String, String> {
+/// Downloads the students' copy `text` in the given format, and returns the file name.
+async fn save_as(form: Form, material: &Material, text: &str, keep_hints: bool) -> Result<String, String> {
     let id = material.source.id();
-    let course = Draft::new(Kind::Course, if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? });
+    let course_json = if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? };
+    let course = Draft::new(Kind::Course, course_json);
     if matches!(form, Form::Page | Form::Folder) {
         return single_file::save_course(&course, form == Form::Folder).await;
     }
-    // The other forms do not contain the shipped files, so they get handouts of those that a course names.
-    let mut whole = Handout::begin(&courses::source(text).await?)?;
-    while whole.advance() {}
-    let (text, stem) = (whole.text(hints), course.file_name());
-    let stem = id.unwrap_or(stem.trim_end_matches(".json"));
+    // The other formats do not bundle the built-in items, so add a students' copy of each that the course refers to.
+    let mut handout = Handout::begin(&courses::source(text).await?)?;
+    while handout.advance() {}
+    let text = handout.text(keep_hints);
+    let course_file_name = course.file_name();
+    let stem = id.unwrap_or(course_file_name.trim_end_matches(".json"));
     let name = format!("{stem}-{}", if form == Form::Package { "scorm.zip" } else { "for-students.json" });
     if form == Form::Package {
         save_package(&name, &text).await.map_err(files::sentence)?;

@@ -1,4 +1,5 @@
-//! The headline: what is going on, and what to try next.
+//! The headline above the nodes. It describes the current state of the run, and has buttons for the suggested next
+//! actions and for the *tools*, which inject a fault into the node that the user clicks next.
 
 use super::glossary::Explained;
 use super::symbols::value;
@@ -16,7 +17,7 @@ use gloo::timers::callback::Timeout;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The time for which the result of an action is shown, ms. A refusal stays until it is closed.
+/// How long a success notice is shown. An error stays until the user closes it.
 const NOTICE_MS: u32 = 4000;
 
 const TOOLS: [(Tool, &str); 3] =
@@ -26,7 +27,8 @@ const TOOLS: [(Tool, &str); 3] =
 #[derive(Clone, PartialEq)]
 pub struct HeadlineControls {
     run: Controls,
-    /// Whether a frame offers to return to its item. A new item changes this without changing the run.
+    /// Whether an embed has left the content that its host page set, and so offers a way back. This is a property
+    /// because the host can change it without changing the run.
     has_left_item: bool,
 }
 
@@ -36,19 +38,19 @@ pub struct HeadlineProps {
     pub controls: HeadlineControls,
     pub notice: Option<Notice>,
     pub tool: Option<Tool>,
-    /// Whether the visitor has changed the run already: then there is more to choose from.
+    /// Whether the user has already changed the run. The tools appear only after that.
     pub changed: bool,
-    /// Shows the title and the suggestion only, for a frame in another page.
+    /// Whether the page is embedded in another, which hides the tools and the repair button.
     pub embed: bool,
-    /// The hash of the trace where the run rests; `None` while it plays.
+    /// The trace hash while the run is paused, or `None` while it plays.
     pub rests_at: Option<String>,
-    /// Whether a person delivers the messages, and there are some.
+    /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
     /// The field for the visitor's command.
     pub field: Html,
 }
 
-/// Removes the result of an action after a while.
+/// Dismisses a success notice after a timeout.
 #[hook]
 pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
     let actions = actions.clone();
@@ -59,16 +61,20 @@ pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
     });
 }
 
-/// Lets all messages arrive, where a person delivers them.
+/// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
 pub fn settle(actions: &Actions, by_hand: bool) -> Html {
     let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
     let actions = actions.clone();
     let onclick = unless_repeated(move || actions.perform(Verb::Settle));
-    html! { if by_hand && allowed { <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button> } }
+    html! {
+        if by_hand && allowed {
+            <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button>
+        }
+    }
 }
 
-/// What a learner needs where a person delivers the messages: their list, and a way to let all of them arrive.
-pub fn deliveries(actions: &Actions, by_hand: bool) -> Html {
+/// Renders the buttons for manual delivery: one lists the waiting messages, and one delivers them all.
+pub fn delivery_buttons(actions: &Actions, by_hand: bool) -> Html {
     let messages = actions.on(|actions| actions.details(Some(Details::Messages)));
     html! {
         if by_hand {
@@ -84,7 +90,7 @@ pub fn controls(actions: &Actions, state: &State) -> HeadlineControls {
     HeadlineControls { run, has_left_item: actions.has_left_item() }
 }
 
-/// The headline.
+/// Renders the title, the explanation, the command input and the buttons.
 #[component]
 pub fn Headline(
     HeadlineProps { headline, controls, notice, tool, changed, embed, rests_at, by_hand, field }: &HeadlineProps,
@@ -92,34 +98,38 @@ pub fn Headline(
     let actions = use_actions();
     let HeadlineControls { run: controls, has_left_item } = controls;
     let suggestion = |((id, class), suggestion): ((&'static str, &'static str), &Suggestion)| {
-        let leaves = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
-        // The loader lets an intervention through before the whole program has arrived.
+        let leaves_run = matches!(suggestion.what, Try::Open(_) | Try::Protocol(_) | Try::Lesson(_) | Try::Scenarios);
+        // The loader uses this class to allow the click before all of the WebAssembly has been downloaded.
         let intervenes = matches!(suggestion.what, Try::Act(_));
-        let class = classes!(class, leaves.then_some("leaves-run"), intervenes.then_some("intervenes"));
-        let (actions, what) = (actions.clone(), suggestion.what.clone());
+        let class = classes!(class, leaves_run.then_some("leaves-run"), intervenes.then_some("intervenes"));
+        let (actions, action) = (actions.clone(), suggestion.what.clone());
         html! {
-            // A new suggestion is a new button: the focus must not stay on one that now does something else.
+            // The key replaces the button, so that the focus does not stay on one that now does something else.
             <button type="button" {class} {id} key={suggestion.label.clone()}
-                onclick={unless_repeated(move || actions.follow(&what))}>{ &suggestion.label }</button>
+                onclick={unless_repeated(move || actions.follow(&action))}>{ &suggestion.label }</button>
         }
     };
     let suggestions = [("suggestion", "button"), ("second", "button second")].into_iter().zip(&controls.suggestions);
-    let chosen = tool.and_then(|tool| TOOLS.iter().find(|(own, _)| *own == tool)).map(|(_, name)| words::choose(name));
+    let selected_tool = TOOLS.iter().find(|(listed, _)| Some(*listed) == *tool);
+    let tool_prompt = selected_tool.map(|(_, name)| words::choose(name));
     let byzantine_tool = byzantine_tool(&actions);
-    // While the run plays, the link leads to where it was last stopped.
-    let in_full = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
+    // An embed links to its run in the full page. The link is not updated during playback.
+    let full_page_link = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
     let [title_lang, lead_lang] = super::deck::languages(&actions);
+    let lead_lang = if tool_prompt.is_some() { None } else { lead_lang };
+    let offers_byzantine_tool = headline.broken.is_none() || !controls.byzantine.is_empty();
     html! {
         <section class="headline" aria-label={words::LABEL}>
             <h1 lang={title_lang}><Explained text={headline.title.clone()} /></h1>
-            <p class="lead" lang={lead_lang.filter(|_| chosen.is_none())}>
-                if let Some(sentence) = &chosen {
-                    <b>{ sentence }</b>
+            <p class="lead" lang={lead_lang}>
+                if let Some(message) = &tool_prompt {
+                    <b>{ message }</b>
                 } else {
                     if !headline.lead.0.is_empty() {
                         <b><Explained text={headline.lead.0.clone()} before={headline.title.clone()} /></b>{ " " }
                     }
-                    <Explained text={headline.lead.1.clone()} before={format!("{} {}", headline.title, headline.lead.0)} />
+                    <Explained text={headline.lead.1.clone()}
+                        before={format!("{} {}", headline.title, headline.lead.0)} />
                 }
             </p>
             if !headline.facts.is_empty() {
@@ -136,7 +146,7 @@ pub fn Headline(
                             <span class="soft">{ words::OR }</span>
                         }
                         { tools(&actions, *tool, None) }
-                    } else if let Some(button) = byzantine_tool && (headline.broken.is_none() || !controls.byzantine.is_empty()) {
+                    } else if let Some(button) = byzantine_tool && offers_byzantine_tool {
                         <p class="tools">{ button }</p>
                     }
                 }
@@ -148,8 +158,10 @@ pub fn Headline(
                         { consensus_presentation::labels::host::BACK_TO_ITEM }
                     </button>
                 }
-                if let Some(link) = &*in_full {
-                    <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">{ words::IN_FULL }</a>
+                if let Some(link) = &*full_page_link {
+                    <a class="link" id="in-full" href={format!("./{}{link}", address::file_name())} target="_blank">
+                        { words::IN_FULL }
+                    </a>
                 }
                 if let Some(notice) = notice {
                     { notice_line(&actions, notice) }
@@ -159,23 +171,26 @@ pub fn Headline(
     }
 }
 
-/// Returns the button that repairs what the suggestions leave broken. Byzantine nodes come last, because their repair goes
-/// back in time.
+/// Renders a button that repairs a fault which the suggestions do not cover. Making Byzantine nodes honest is offered
+/// last, because it rewinds the run.
 fn repair(actions: &Actions, controls: &Controls) -> Html {
     let actions = actions.clone();
     let (label, onclick) = match &controls.repair {
         Some(repair) => {
-            let what = Try::Act(repair.actions.clone());
-            (repair.label.clone(), Callback::from(unless_repeated(move || actions.follow(&what))))
+            let action = Try::Act(repair.actions.clone());
+            (repair.label.clone(), Callback::from(unless_repeated(move || actions.follow(&action))))
         }
         None if controls.byzantine.is_empty() => return html! {},
         None => (make_honest(controls.byzantine), Callback::from(unless_repeated(move || actions.choose_faces(None)))),
     };
-    // Another repair is a new button, so that a second key press does not execute it.
-    html! { <><button type="button" class="button second" id="repair" key={label.clone()} {onclick}>{ label }</button></> }
+    // The key replaces the button for the next repair, so that a repeated key press does not trigger that one too.
+    html! {
+        <><button type="button" class="button second" id="repair" key={label.clone()} {onclick}>{ label }</button></>
+    }
 }
 
-/// Returns the tool for Byzantine faults, if the protocol is made for them or the run has one. Otherwise it is under *More*.
+/// Renders the Byzantine fault tool if the protocol tolerates such faults or the run has one. Otherwise the tool is
+/// only in the *More* dialog.
 fn byzantine_tool(actions: &Actions) -> Option<Html> {
     let is_relevant = actions.playback.read(|session, _| {
         let scenario = session.scenario();
@@ -184,62 +199,66 @@ fn byzantine_tool(actions: &Actions) -> Option<Html> {
     if is_relevant { super::liars::button(actions, "lie-tool", "tool") } else { None }
 }
 
-/// What can be done to a node, before it is clicked, and to the network. A challenge allows some of it only.
+/// Renders the tools for node faults and partitions. A challenge restricts them to its `allowed` verbs.
 pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>) -> Html {
-    let choice = |(own, name): (Tool, &'static str)| {
-        let (actions, selected) = (actions.clone(), selected == Some(own));
+    let tool_button = |(tool, name): (Tool, &'static str)| {
+        let actions = actions.clone();
+        let is_selected = selected == Some(tool);
+        let tool_after_click = if is_selected { None } else { Some(tool) };
         html! {
-            <button type="button" class="tool" aria-pressed={selected.to_string()}
-                onclick={unless_repeated(move || actions.select((!selected).then_some(own)))}>{ name }</button>
+            <button type="button" class="tool" aria-pressed={is_selected.to_string()}
+                onclick={unless_repeated(move || actions.select(tool_after_click))}>{ name }</button>
         }
     };
-    let needs = |tool: Tool| match tool {
+    let required_verb = |tool: Tool| match tool {
         Tool::Crash => "crash",
         Tool::Slow => "slow",
         Tool::Pause => "pause",
         Tool::Isolate => "partition",
         Tool::Bet => "propose",
     };
-    let allows = |(tool, _): &(Tool, &str)| allowed.is_none_or(|verbs| verbs.contains(&needs(*tool)));
-    // Only some challenges need this one.
-    let rare = allowed.map(|_| (Tool::Pause, words::PAUSE));
-    let choices: Vec<_> = TOOLS.into_iter().chain(rare).filter(allows).map(choice).collect();
-    if choices.is_empty() {
+    let allows = |(tool, _): &(Tool, &str)| allowed.is_none_or(|verbs| verbs.contains(&required_verb(*tool)));
+    // Pause is offered only in challenges.
+    let pause_tool = allowed.is_some().then_some((Tool::Pause, words::PAUSE));
+    let buttons: Vec<_> = TOOLS.into_iter().chain(pause_tool).filter(allows).map(tool_button).collect();
+    if buttons.is_empty() {
         return html! {};
     }
-    // Of two nodes, one can be cut off, and no other partition exists.
-    let divisible = actions.playback.read(|session, _| session.scenario().nodes > 2);
+    // With two nodes, the Isolate tool already creates the only possible partition.
+    let can_partition = actions.playback.read(|session, _| session.scenario().nodes > 2);
+    let open_partition_dialog = actions.on(|actions| actions.open(Overlay::Partition));
     html! {
         <p class="tools">
-            { choices }<span>{ words::A_NODE }</span>
-            if divisible && allows(&(Tool::Isolate, words::ISOLATE)) {
-                <button type="button" class="tool" id="partition-tool" aria-haspopup="dialog" title={network::words::PARTITION_HINT}
-                    onclick={actions.on(|actions| actions.open(Overlay::Partition))}>{ network::words::PARTITION }</button>
+            { buttons }<span>{ words::A_NODE }</span>
+            if can_partition && allows(&(Tool::Isolate, words::ISOLATE)) {
+                <button type="button" class="tool" id="partition-tool" aria-haspopup="dialog"
+                    title={network::words::PARTITION_HINT}
+                    onclick={open_partition_dialog}>{ network::words::PARTITION }</button>
             }
             if allowed.is_none() { { byzantine_tool(actions) } }
         </p>
     }
 }
 
-/// A large number, or some values, with a few words below.
+/// Renders a key number or a list of values in large type, with a caption.
 fn fact(fact: &Fact) -> Html {
     match fact {
-        Fact::Number(number, words) => html! { <li><b>{ english::thousands(*number) }</b>{ *words }</li> },
-        Fact::Values(values, words) => {
-            html! { <li><span>{ for values.iter().map(|label| value(label, "confirmed")) }</span>{ *words }</li> }
+        Fact::Number(number, caption) => html! { <li><b>{ english::thousands(*number) }</b>{ *caption }</li> },
+        Fact::Values(values, caption) => {
+            html! { <li><span>{ for values.iter().map(|label| value(label, "confirmed")) }</span>{ *caption }</li> }
         }
     }
 }
 
-/// Returns what has just been done, or why it could not be done.
+/// Renders the result of the user's last action. Errors and warnings are alerts with a close button.
 pub fn notice_line(actions: &Actions, notice: &Notice) -> Html {
-    let (class, role, sentence) = match notice {
-        Notice::Done(sentence) => ("notice", None, sentence),
-        Notice::Refused(sentence) | Notice::Warning(sentence) => ("notice refused", Some("alert"), sentence),
+    let (class, role, message) = match notice {
+        Notice::Done(message) => ("notice", None, message),
+        Notice::Refused(message) | Notice::Warning(message) => ("notice refused", Some("alert"), message),
     };
     html! {
         <p {class} {role}>
-            { sentence }
+            { message }
             if role.is_some() {
                 <button type="button" class="icon" aria-label={dialog::CLOSE}
                     onclick={actions.on(|actions| actions.notice(None))}>{ "×" }</button>

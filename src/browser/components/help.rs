@@ -1,4 +1,5 @@
-//! Help in a challenge or with the tasks of a lesson: dead ends, hints in steps, and the solution.
+//! Help for a learner in a challenge or a lesson task: progressive hints, the solution, and detection of *dead ends*,
+//! which are states from which the goal can no longer be reached.
 
 use super::glossary::Explained;
 use crate::actions::Actions;
@@ -10,67 +11,77 @@ use consensus_presentation::player::Player;
 use consensus_presentation::view::View;
 use yew::prelude::*;
 
-/// The virtual time between two searches for a dead end while the run plays, µs. A search can replay the run.
-const SEARCH_US: u64 = 100_000;
+/// The simulated time between checks for a dead end during playback. A check is costly, as it may replay the run.
+const CHECK_INTERVAL_US: u64 = 100_000;
 
-/// What the page has to say about a learner's attempt.
+/// Identifies the state of the run for which the notes were computed. They are recomputed when it changes.
+#[derive(PartialEq)]
+enum CheckKey {
+    Playing { interval: u64 },
+    Paused { trace_hash: String },
+}
+
+/// Feedback on the learner's current attempt.
 #[derive(Clone, Default, PartialEq)]
 pub struct Notes {
     /// Why the attempt can no longer succeed, if that is certain.
     pub dead_end: Option<String>,
-    /// Why a node refused what the learner has just delivered.
+    /// Why a node rejected the message that the learner has just delivered.
     pub refusal: Option<String>,
 }
 
-/// Returns the notes on the present attempt.
+/// Returns the memoised feedback on the current attempt.
 #[hook]
 pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) -> Notes {
-    let moment = if view.clock.playing {
-        Err(actions.playback.read(|_, shown| shown) / SEARCH_US)
+    let check_key = if view.clock.playing {
+        CheckKey::Playing { interval: actions.playback.read(|_, now_us| now_us) / CHECK_INTERVAL_US }
     } else {
-        Ok(view.hash.clone())
+        CheckKey::Paused { trace_hash: view.hash.clone() }
     };
     let activity = activity.filter(|activity| activity.help().is_some()).cloned();
-    let found = use_memo((activity, view.held.clone(), view.held_after, moment), |(activity, held, ..)| {
+    let notes = use_memo((activity, view.held.clone(), view.held_after, check_key), |(activity, tasks_done, ..)| {
         let Some(activity) = activity else { return Notes::default() };
-        let dead_end = actions.playback.read(|session, _| activity.dead_end(session.world(), held));
+        let dead_end = actions.playback.read(|session, _| activity.dead_end(session.world(), tasks_done));
         Notes { dead_end, refusal: actions.playback.read(|session, _| refusal(session)) }
     });
-    (*found).clone()
+    (*notes).clone()
 }
 
-/// Returns the reason for the last refusal.
-pub fn refused(notes: &Notes) -> Html {
+/// Renders the reason why a node rejected the last message, if it did.
+pub fn rejection(notes: &Notes) -> Html {
     html! { <div>{ for notes.refusal.iter().map(|refusal| html! { <p class="refusal">{ refusal }</p> }) }</div> }
 }
 
-/// Returns the hints that the learner has taken.
+/// Renders the hints revealed so far.
 pub fn hints(activity: &Activity, lang: Option<String>) -> Html {
+    let items =
+        activity.hints().iter().map(|hint| html! { <li lang={lang.clone()}><Explained text={hint.clone()} /></li> });
     html! {
         <div>
             if !activity.hints().is_empty() {
                 <ol class="hints" aria-label={words::HINTS}>
-                    { for activity.hints().iter().map(|hint| html! { <li lang={lang.clone()}><Explained text={hint.clone()} /></li> }) }
+                    { for items }
                 </ol>
             }
         </div>
     }
 }
 
-/// Returns the button for the next help.
-pub fn offer(actions: &Actions, activity: &Activity) -> Html {
+/// Renders the button that reveals the next hint or, after the last hint, the solution.
+pub fn next_help_button(actions: &Actions, activity: &Activity) -> Html {
     let Some(offer) = activity.offer() else { return html! {} };
     let label = match offer {
         Offer::FirstHint => words::HINT,
         Offer::NextHint => words::NEXT_HINT,
         Offer::Solution => words::SHOW_SOLUTION,
     };
-    html! { <button type="button" class="link" id="help" onclick={actions.on_with(activity.clone(), |actions, own| actions.take_help(&own))}>{ label }</button> }
+    let onclick = actions.on_with(activity.clone(), |actions, activity| actions.take_help(&activity));
+    html! { <button type="button" class="link" id="help" {onclick}>{ label }</button> }
 }
 
-/// Returns a button that begins the attempt again. `urgent`: it is the thing to do now.
-pub fn again(actions: &Actions, activity: &Activity, urgent: bool) -> Html {
-    let (class, label) = match (activity.helped().watching, urgent) {
+/// Renders a button that restarts the attempt. `is_primary` styles it as the main action.
+pub fn restart_button(actions: &Actions, activity: &Activity, is_primary: bool) -> Html {
+    let (class, label) = match (activity.helped().watching, is_primary) {
         (true, _) => ("button", words::TRY_YOURSELF),
         (false, true) => ("button", words::TRY_AGAIN),
         (false, false) => ("link", words::AGAIN),
@@ -80,27 +91,28 @@ pub fn again(actions: &Actions, activity: &Activity, urgent: bool) -> Html {
     html! { <button type="button" {class} id="again" {onclick}>{ label }</button> }
 }
 
-/// Returns the steps of the solution that is playing.
+/// Renders the steps of the solution that is playing.
 pub fn solution(actions: &Actions) -> Html {
-    let (moves, now, end) =
-        actions.playback.read(|session, _| (moves(session), session.world().events(), session.head().events()));
+    let moves = actions.playback.read(|session, _| moves(session));
+    let now = actions.playback.read(|session, _| session.world().events());
+    let end = actions.playback.read(|session, _| session.head().events());
     let manual = actions.playback.read(|session, _| session.world().network().manual());
     let current = moves.iter().rposition(|step| step.event < now);
-    let step = |(number, Move { text, event }): (usize, &Move)| {
-        // By hand, a step lasts until the next one.
-        let after = if manual { moves.get(number + 1).map_or(end, |next| next.event) } else { event + 1 };
+    let step = |(index, Move { text, event }): (usize, &Move)| {
+        // With manual delivery, a step includes all events up to the next step.
+        let step_end = if manual { moves.get(index + 1).map_or(end, |next| next.event) } else { event + 1 };
         let playback = actions.playback.clone();
         html! {
-            <li aria-current={(current == Some(number)).then_some("step")}>
-                <button type="button" onclick={move |_| playback.seek(after)}>{ text }</button>
+            <li aria-current={(current == Some(index)).then_some("step")}>
+                <button type="button" onclick={move |_| playback.seek(step_end)}>{ text }</button>
             </li>
         }
     };
     html! { <ol class="moves" aria-label={words::SOLUTION}>{ for moves.iter().enumerate().map(step) }</ol> }
 }
 
-/// Returns a button that goes to the end of the solution.
-pub fn skip(actions: &Actions) -> Html {
+/// Renders a button that goes to the end of the solution.
+pub fn skip_button(actions: &Actions) -> Html {
     let onclick = actions.on(|actions| actions.playback.change(Player::end));
     html! { <button type="button" class="link" {onclick}>{ words::HURRY }</button> }
 }

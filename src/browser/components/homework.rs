@@ -1,4 +1,5 @@
-//! Personal homework as a student sees it: the question for the ID, and the questions of a practice set.
+//! The student's screens for personal homework, whose tasks are derived from the student's ID: the form that asks for
+//! the ID, and the questions of a practice set. A [`Sheet`] holds one student's answers to a set.
 
 use super::glossary::Explained;
 use super::{practice, share};
@@ -14,23 +15,23 @@ use std::rc::Rc;
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// The name under which the browser keeps the ID that was entered last.
-const STORED_ID: &str = "student";
+/// The storage key of the most recently entered ID.
+const ID_STORAGE_KEY: &str = "student";
 
-/// Returns the screen on which a personal challenge asks for the ID.
+/// Renders the screen on which a personal challenge asks for the ID.
 pub fn identify(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
-    let (lang, actions, own) = (actions.language(&challenge.id), actions.clone(), challenge.clone());
-    let asked = challenge.personal.as_ref().and_then(|personal| personal.student_id.as_deref());
-    frame(
-        &challenge.title,
-        lang,
-        ask_for_id(asked, Callback::from(move |student| actions.begin_as(own.clone(), student))),
-    )
+    let begin = {
+        let (actions, challenge) = (actions.clone(), challenge.clone());
+        Callback::from(move |student| actions.begin_as(challenge.clone(), student))
+    };
+    let id_prompt = challenge.personal.as_ref().and_then(|personal| personal.student_id.as_deref());
+    page(&challenge.title, actions.language(&challenge.id), ask_for_id(id_prompt, begin))
 }
 
-/// Returns the screen of a practice set.
+/// Renders a practice set: first the ID form, and then the questions.
 pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
-    let (lang, actions, set) = (actions.language(&sheet.set.id), actions.clone(), sheet.set.clone());
+    let lang = actions.language(&sheet.set.id);
+    let (actions, set) = (actions.clone(), sheet.set.clone());
     let content = match sheet.student {
         None => ask_for_id(
             sheet.set.student_id.as_deref(),
@@ -38,10 +39,10 @@ pub fn sheet(actions: &Actions, sheet: &Sheet) -> Html {
         ),
         Some(_) => html! { <Questions key={Sheet::new(set, sheet.student.clone()).link()} sheet={sheet.clone()} /> },
     };
-    frame(&sheet.set.title, lang, content)
+    page(&sheet.set.title, lang, content)
 }
 
-fn frame(title: &str, lang: Option<String>, content: Html) -> Html {
+fn page(title: &str, lang: Option<String>, content: Html) -> Html {
     html! {
         <section class="practice homework" aria-label={words::HOMEWORK}>
             <p class="where"><b>{ words::HOMEWORK }</b><span {lang}>{ title }</span></p>
@@ -50,25 +51,28 @@ fn frame(title: &str, lang: Option<String>, content: Html) -> Html {
     }
 }
 
-/// Returns the ID of a challenge's instance, if it is one.
+/// Renders the ID of the student for whom `challenge` was generated, if it is personal.
 pub fn owner(actions: &Actions, challenge: &Challenge) -> Html {
     id_line(actions, student_of(&challenge.scenario).as_ref())
 }
 
+/// Renders the student's ID, with a button to change it unless the URL fixes it.
 fn id_line(actions: &Actions, student: Option<&Student>) -> Html {
     let Some(student) = student else { return html! {} };
     html! {
         <>
             <span id="student" translate="no">{ words::student(student.id()) }</span>
             if crate::address::student().is_none() {
-                <button type="button" class="link" id="change-id" onclick={actions.on(Actions::change_student)}>{ words::CHANGE_ID }</button>
+                <button type="button" class="link" id="change-id" onclick={actions.on(Actions::change_student)}>
+                    { words::CHANGE_ID }
+                </button>
             }
         </>
     }
 }
 
-/// Returns the form for the ID that the lecturer has `asked` for.
-fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
+/// Renders the ID form. `id_prompt` is the lecturer's description of which ID to enter.
+fn ask_for_id(id_prompt: Option<&str>, begin: Callback<Student>) -> Html {
     let field = NodeRef::default();
     let onsubmit = {
         let field = field.clone();
@@ -77,11 +81,11 @@ fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
             let Some(field) = field.cast::<HtmlInputElement>() else { return };
             match Student::new(&field.value()) {
                 Ok(student) => {
-                    storage::write(STORED_ID, student.id());
+                    storage::write(ID_STORAGE_KEY, student.id());
                     begin.emit(student);
                 }
-                Err(sentence) => {
-                    field.set_custom_validity(&sentence);
+                Err(message) => {
+                    field.set_custom_validity(&message);
                     field.report_validity();
                 }
             }
@@ -91,12 +95,15 @@ fn ask_for_id(asked: Option<&str>, begin: Callback<Student>) -> Html {
     html! {
         <>
             <h1>{ words::PERSONAL }</h1>
-            <p class="lead">{ asked.is_none().then_some(words::internal::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }</p>
+            <p class="lead">
+                { id_prompt.is_none().then_some(words::internal::ADDRESS_NOTE) }{ " " }{ words::ID_NOTE }
+            </p>
             <form class="reason" {onsubmit}>
                 <label>
-                    { words::internal::your_id(asked) }
-                    <input type="text" id="student-id" ref={field} required=true autocapitalize="none" spellcheck="false"
-                        ~defaultValue={storage::read(STORED_ID).unwrap_or_default()} {oninput} />
+                    { words::internal::your_id(id_prompt) }
+                    <input type="text" id="student-id" ref={field} required=true autocapitalize="none"
+                        spellcheck="false"
+                        ~defaultValue={storage::read(ID_STORAGE_KEY).unwrap_or_default()} {oninput} />
                 </label>
                 <button type="submit" class="button">{ words::BEGIN }</button>
             </form>
@@ -111,30 +118,38 @@ enum Click {
     Toggles(u64),
 }
 
+/// Reports the student's score and the link to their answers.
+fn report_score(sheet: &Sheet, total: usize) {
+    let set = &sheet.set;
+    let correct = total - sheet.wrong().len();
+    let score = json!({"right": correct, "of": total, "pass": set.pass});
+    results::announce(&json!({"kind": "practice-set", "id": set.id, "link": sheet.link(), "score": score}));
+}
+
 #[derive(PartialEq, Properties)]
 struct QuestionsProps {
     sheet: Sheet,
 }
 
-/// The questions of a set, one at a time, and after them the link. The page does not say which answers are right.
+/// Renders one question at a time, and finally the link to hand in. It does not reveal which answers are correct.
 #[component]
 fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
     let actions = use_actions();
-    let all = sheet.answers.len();
-    let place = use_state(|| sheet.answers.iter().position(Option::is_none).unwrap_or(0));
-    let number = *place;
-    let question = use_memo(number, |number| sheet.question(*number));
+    let total = sheet.answers.len();
+    let current_index = use_state(|| sheet.answers.iter().position(Option::is_none).unwrap_or(0));
+    let index = *current_index;
+    let question = use_memo(index, |index| sheet.question(*index));
     let heading = use_node_ref();
-    // The focus leads a screen reader, and the window of a phone, to the new question.
-    let go = |to: usize| {
-        let (place, heading, actions) = (place.setter(), heading.clone(), actions.clone());
+    // Focusing the heading makes screen readers read the new question, and scrolls it into view on a phone.
+    let go_to = |target: usize| {
+        let (current_index, heading, actions) = (current_index.setter(), heading.clone(), actions.clone());
         Callback::from(move |_: MouseEvent| {
-            place.set(to);
+            current_index.set(target);
             dom::focus(heading.cast());
-            if let Some(sheet) = actions.sheet().filter(|_| to == all) {
-                let (right, set) = (all - sheet.wrong().len(), &sheet.set);
-                let score = json!({"right": right, "of": all, "pass": set.pass});
-                results::announce(&json!({"kind": "practice-set", "id": set.id, "link": sheet.link(), "score": score}));
+            if target == total
+                && let Some(sheet) = actions.sheet()
+            {
+                report_score(&sheet, total);
             }
         })
     };
@@ -142,27 +157,31 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
         let actions = actions.clone();
         let onclick = move |_| {
             let Some(mut sheet) = actions.sheet() else { return };
-            let Some(answer) = sheet.answers.get_mut(number) else { return };
+            let Some(answer) = sheet.answers.get_mut(index) else { return };
             *answer = match click {
                 Click::Sets(bits) => Some(bits),
                 Click::Toggles(bit) => Some(answer.unwrap_or(0) ^ bit).filter(|bits| *bits != 0),
             };
             actions.fill_in(sheet);
         };
-        html! { <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li> }
+        html! {
+            <li><button type="button" class="card" aria-pressed={selected.to_string()} {onclick}>{ text }</button></li>
+        }
     };
     let answered = sheet.answers.iter().flatten().count();
     let body = match &*question {
         Some(question) => {
-            let given = sheet.answers[number];
-            let bits = given.unwrap_or(0);
+            let answer = sheet.answers[index];
+            let bits = answer.unwrap_or(0);
             let mut choices = Vec::new();
-            for (place, text) in question.choices.iter().enumerate() {
-                let bit = 1 << place;
+            for (choice_index, text) in question.choices.iter().enumerate() {
+                let bit = 1 << choice_index;
                 let click = if question.several { Click::Toggles(bit) } else { Click::Sets(bit) };
                 choices.push(choice(text, bits & bit != 0, click));
             }
-            choices.extend(question.several.then(|| choice(words::NONE_OF_THEM, given == Some(0), Click::Sets(0))));
+            if question.several {
+                choices.push(choice(words::NONE_OF_THEM, answer == Some(0), Click::Sets(0)));
+            }
             html! {
                 <>
                     <p class="lead"><Explained text={question.given.clone()} /></p>
@@ -178,24 +197,35 @@ fn Questions(QuestionsProps { sheet }: &QuestionsProps) -> Html {
         }
         None => {
             let route = Route { run: Some(sheet.link()), ..Destination::Set(sheet.set.id.clone()).into() };
-            html! { <><p class="lead">{ words::answered(answered, all) }</p>{ share::answer_field(words::HAND_IN_NOTE, &route) }</> }
+            html! {
+                <>
+                    <p class="lead">{ words::answered(answered, total) }</p>
+                    { share::answer_field(words::HAND_IN_NOTE, &route) }
+                </>
+            }
         }
     };
-    let onward = if number + 1 < all { practice_words::NEXT } else { learning::words::HAND_IN };
+    let next_label = if index + 1 < total { practice_words::NEXT } else { learning::words::HAND_IN };
     html! {
         <>
             <p class="where">
-                <span>{ words::place(number, all) }</span>
+                <span>{ words::place(index, total) }</span>
                 { id_line(&actions, sheet.student.as_ref()) }
             </p>
-            <h1 ref={heading.clone()} tabindex="-1">{ question.as_ref().as_ref().map_or(words::HAND_IN, |question| &question.ask) }</h1>
+            <h1 ref={heading.clone()} tabindex="-1">
+                { question.as_ref().as_ref().map_or(words::HAND_IN, |question| &question.ask) }
+            </h1>
             { body }
             <p class="onward">
-                if number < all {
-                    <button type="button" class="button" id="next-question" onclick={go(number + 1)}>{ onward }</button>
+                if index < total {
+                    <button type="button" class="button" id="next-question" onclick={go_to(index + 1)}>
+                        { next_label }
+                    </button>
                 }
-                if number > 0 {
-                    <button type="button" class="link" id="previous-question" onclick={go(number - 1)}>{ words::PREVIOUS }</button>
+                if index > 0 {
+                    <button type="button" class="link" id="previous-question" onclick={go_to(index - 1)}>
+                        { words::PREVIOUS }
+                    </button>
                 }
             </p>
         </>

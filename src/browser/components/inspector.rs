@@ -1,4 +1,4 @@
-//! A node: what can be done to it, and what it knows. Its disk survives a crash, its memory does not.
+//! The node inspector: buttons that inject or repair faults at one node, and the node's durable and volatile state.
 
 use super::symbols::colour_class;
 use crate::actions::{Actions, SLOW_US};
@@ -13,39 +13,39 @@ use consensus_presentation::stage::cluster::{Cluster, Node, Status};
 use consensus_presentation::stage::logs::List;
 use yew::prelude::*;
 
-/// Returns what can be done to a node, and what it knows.
+/// Renders the available actions for `node`, followed by its state.
 pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, detail: Option<&NodeDetail>) -> Html {
-    let perform = |(label, verbs): (String, Vec<Verb>)| {
+    let action_button = |(label, verbs): (String, Vec<Verb>)| {
         let onclick = actions.on_with(verbs, |actions, verbs| {
             actions.intervene_together(&verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
-            // On a phone, the details hide what comes of it.
+            // On a phone, the panel would hide the action's effect.
             if dom::media_matches("(max-width: 640px)") {
                 actions.details(None);
             }
         });
-        // A button that disappears takes the focus with it.
+        // The key keeps Yew from reusing a focused button for a different action.
         html! { <li key={label.clone()}><button type="button" {onclick}>{ label }</button></li> }
     };
     let id = node.id;
-    let links = actions.on_with(Overlay::Links(id), Actions::open);
+    let open_links = actions.on_with(Overlay::Links(id), Actions::open);
     let see_as = actions.on_with(Some(id), Actions::see_as);
-    let (has_liars, lies) = actions
-        .playback
-        .read(|session, _| (session.scenario().setup().has_liars(), session.world().lying().contains(id)));
-    let is_offered =
-        matches!(actions.state().screen, Screen::Run) && if has_liars { lies } else { node.status == Status::Leads };
-    let lie = if is_offered { super::liars::explained_button(actions, "lie-node") } else { None };
+    let has_byzantine_nodes = actions.playback.read(|session, _| session.scenario().setup().has_liars());
+    let is_byzantine = actions.playback.read(|session, _| session.world().lying().contains(id));
+    // The button configures an existing Byzantine node or, if there is none, makes the leader Byzantine.
+    let is_eligible = if has_byzantine_nodes { is_byzantine } else { node.status == Status::Leads };
+    let is_offered = is_eligible && matches!(actions.state().screen, Screen::Run);
+    let byzantine_button = if is_offered { super::liars::explained_button(actions, "lie-node") } else { None };
     let proposal = Intervention::Step(Verb::Propose { node: id, value: String::new() });
     let takes_commands = node.up() && actions.playback.query(|player| player.allows(&proposal));
     html! {
         <>
             <ul class="action-list">
-                { for verbs(actions, node, cluster).into_iter().map(perform) }
-                if let Some(lie) = lie {
-                    <li>{ lie }</li>
+                { for available_actions(actions, node, cluster).into_iter().map(action_button) }
+                if let Some(byzantine_button) = byzantine_button {
+                    <li>{ byzantine_button }</li>
                 }
                 if cluster.nodes.len() > 1 {
-                    <li><button type="button" onclick={links}>{ words::LINKS }</button></li>
+                    <li><button type="button" onclick={open_links}>{ words::LINKS }</button></li>
                     <li><button type="button" id="see-as" onclick={see_as}>{ words::SEE_AS }</button></li>
                 }
             </ul>
@@ -59,8 +59,8 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
     }
 }
 
-/// Returns what can be done to a node, with labels.
-fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<Verb>)> {
+/// Returns the actions that are currently allowed on `node`, each as a label and the scenario steps that it performs.
+fn available_actions(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<Verb>)> {
     let id = node.id;
     let mut verbs = Vec::new();
     let mut add = |label: &str, verb: Verb| verbs.push((label.to_owned(), vec![verb]));
@@ -82,7 +82,7 @@ fn verbs(actions: &Actions, node: &Node, cluster: &Cluster) -> Vec<(String, Vec<
     if cluster.side(id).nodes.len() > 1 {
         add(words::ISOLATE, actions.playback.read(|session, _| cuts::cut_off(session.world(), id)));
     } else if cluster.sides.len() > 2 || !cluster.cuts.is_empty() {
-        // Otherwise, healing the network does the same.
+        // With only two partitions and no cut links, Heal has the same effect as Reconnect.
         let steps = actions.playback.read(|session, _| cuts::reconnect(session.world(), id));
         verbs.push((network::words::RECONNECT.to_owned(), steps));
     }
@@ -112,16 +112,17 @@ fn state(node: &NodeDetail, log: &List) -> Html {
     let timer = |timer: &PendingTimer| {
         html! { <div><dt>{ &timer.sentence }</dt><dd class="paper">{ timer.name }</dd></div> }
     };
+    let timer_rows = html! { { for node.pending.iter().map(timer) } };
     html! {
         <>
-            if let Some(why) = node.not_up {
-                <p class="not-up">{ why }</p>
+            if let Some(reason) = node.not_up {
+                <p class="not-up">{ reason }</p>
             }
             { variables("disk", words::DURABLE, node, log, &node.durable, html! {}) }
             if node.writing {
                 <p class="soft">{ words::WRITING }</p>
             }
-            { variables("memory", words::VOLATILE, node, log, &node.volatile, html! { { for node.pending.iter().map(timer) } }) }
+            { variables("memory", words::VOLATILE, node, log, &node.volatile, timer_rows) }
             if !node.waits.is_empty() {
                 <h3>{ words::WAITS }</h3>
                 <ul class="plain">{ for node.waits.iter().map(|wait| html! { <li>{ wait }</li> }) }</ul>
@@ -139,67 +140,67 @@ fn state(node: &NodeDetail, log: &List) -> Html {
     }
 }
 
-/// The last commands of a node's log. They look as they do in its `log` on the stage. Of those that the stage has moved
-/// past, only the ones that the node knows to be committed have a look.
-fn newest(node: &NodeDetail, log: &List) -> Html {
-    // Before an omitted range, a cell with the same command would be another entry.
+/// Renders the last commands of a node's log. Those that are visible in the main picture (`log`) get the same style as
+/// there. The others are styled as committed if the node knows that, and otherwise neutrally.
+fn log_tail(node: &NodeDetail, log: &List) -> Html {
+    // Match only cells after the last gap in the visible log. An equal command before it is a different entry.
     let cells = if log.before.is_none() { Vec::from_iter(log.cells.iter().flatten()) } else { Vec::new() };
     let end_of_log = cells.chunk_by(|cell, next| cell.position + 1 == next.position).next_back().unwrap_or_default();
-    let mut on_stage = end_of_log.iter().copied().filter(|cell| !cell.text.is_empty()).rev();
-    let cell = |(name, colour, is_known): &(String, Option<u8>, bool)| {
-        let off_stage = if *is_known { "confirmed" } else { "named" };
-        let look = on_stage.next().filter(|cell| *cell.text == **name).map_or(off_stage, super::logs::look);
-        let own = colour_class(*colour);
-        html! { <span class={classes!("cell", look, own)}><span class="name">{ name }</span></span> }
+    let mut visible_cells = end_of_log.iter().copied().filter(|cell| !cell.text.is_empty()).rev();
+    let cell = |(name, colour, is_committed): &(String, Option<u8>, bool)| {
+        let fallback_style = if *is_committed { "confirmed" } else { "named" };
+        let style =
+            visible_cells.next().filter(|cell| *cell.text == **name).map_or(fallback_style, super::logs::status_class);
+        let colour = colour_class(*colour);
+        html! { <span class={classes!("cell", style, colour)}><span class="name">{ name }</span></span> }
     };
     let cells: Vec<Html> = node.newest.iter().rev().map(cell).collect();
     html! { <span class="newest">{ for cells.into_iter().rev() }</span> }
 }
 
-/// The variables with a sentence, and below them the others under their names in the paper.
+/// Renders a box of variables: first those with a description, then the rest by their names in the protocol's paper.
 fn variables(
     class: &'static str,
     (title, note): (&'static str, &'static str),
     node: &NodeDetail,
     log: &List,
     variables: &[Variable],
-    more: Html,
+    extra_rows: Html,
 ) -> Html {
     if variables.is_empty() {
         return html! {};
     }
-    let changed = |variable: &Variable| {
+    let change_marker = |variable: &Variable| {
         let class = variable.changed.then_some("changed");
         (class, class.map(|_| html! { <span class="hidden">{ words::CHANGED }</span> }))
     };
-    let sentence = |variable: &Variable| {
-        let (class, note) = changed(variable);
-        // The log is drawn as well.
-        let list = variable.datum == Some(Datum::Log) && !node.newest.is_empty();
+    let described_row = |variable: &Variable| {
+        let (class, note) = change_marker(variable);
+        let shows_log = variable.datum == Some(Datum::Log) && !node.newest.is_empty();
         html! {
             <div {class}>
                 <dt>
                     { variable.sentence.as_deref() }{ note }
-                    if list {
-                        { newest(node, log) }
+                    if shows_log {
+                        { log_tail(node, log) }
                     }
                 </dt>
                 <dd class="paper" title={variable.value.clone()}>{ variable.name }</dd>
             </div>
         }
     };
-    let named = |variable: &Variable| {
-        let (class, note) = changed(variable);
+    let raw_row = |variable: &Variable| {
+        let (class, note) = change_marker(variable);
         html! { <div {class}><dt>{ variable.name }</dt><dd>{ &variable.value }{ note }</dd></div> }
     };
-    let (told, rest): (Vec<&Variable>, Vec<&Variable>) =
+    let (described, raw): (Vec<&Variable>, Vec<&Variable>) =
         variables.iter().partition(|variable| variable.sentence.is_some());
     html! {
         <section class={classes!("box", class)}>
             <h3>{ title }<small>{ note }</small></h3>
-            <dl class="told">{ for told.into_iter().map(sentence) }{ more }</dl>
-            if !rest.is_empty() {
-                <dl class="variables">{ for rest.into_iter().map(named) }</dl>
+            <dl class="told">{ for described.into_iter().map(described_row) }{ extra_rows }</dl>
+            if !raw.is_empty() {
+                <dl class="variables">{ for raw.into_iter().map(raw_row) }</dl>
             }
         </section>
     }

@@ -1,4 +1,4 @@
-//! The options and the progress of the search for the verdict on a history file.
+//! Runs the linearizability check of a history file in a worker, and renders its progress and its options.
 
 use crate::checker::{Checker, Finding, Job, Question, Update};
 use consensus_engine::properties::linearizable::{Options, Order, Progress};
@@ -12,13 +12,14 @@ use yew::prelude::*;
 pub struct JudgingProps {
     /// The text of the file, with its options.
     pub text: Rc<str>,
-    /// Receives the verdict or the reason for a refusal, or `None` if the visitor cancels.
+    /// Receives the verdict or an error message, or `None` if the user cancels.
     pub done: Callback<Option<Result<JudgedHistory, String>>>,
 }
 
-/// Searches for as long as it is shown.
+/// Runs the check while mounted, and renders a progress bar with a Cancel button.
 #[component]
 pub fn Judging(JudgingProps { text, done }: &JudgingProps) -> Html {
+    // The progress, and whether linearizability is already refuted. After that, the worker only seeks an explanation.
     let state = use_state_eq(|| None::<(Progress, bool)>);
     use_effect_with(text.clone(), {
         let (state, done) = (state.setter(), done.clone());
@@ -28,22 +29,24 @@ pub fn Judging(JudgingProps { text, done }: &JudgingProps) -> Html {
                 Ok(Finding::Linearizing { progress, refuted }) => state.set(Some((progress, refuted))),
                 Ok(Finding::History(history)) => done.emit(Some(Ok(history))),
                 Ok(_) => {}
-                Err(sentence) => done.emit(Some(Err(sentence))),
+                Err(message) => done.emit(Some(Err(message))),
             }));
             checker.start(Job { source: text.to_string(), question: Question::History });
             move || drop(checker)
         }
     });
-    let searching = state.filter(|(_, refuted)| !refuted).map(|(progress, _)| progress);
+    let search_progress = state.filter(|(_, refuted)| !refuted).map(|(progress, _)| progress);
     html! {
         <p class="working" id="judging">
-            if let Some(progress) = searching {
+            if let Some(progress) = search_progress {
                 <progress max={progress.operations.max(1).to_string()} value={progress.passed.to_string()}
                     aria-labelledby="judging-state" />
                 <span id="judging-state">{ words::searching(progress) }</span>
             } else {
                 <progress aria-labelledby="judging-state" />
-                <span id="judging-state" role="status">{ if state.is_some() { words::EXPLAINING } else { words::READING } }</span>
+                <span id="judging-state" role="status">
+                    { if state.is_some() { words::EXPLAINING } else { words::READING } }
+                </span>
             }
             <button type="button" class="link" onclick={done.reform(|_| None)}>{ words::CANCEL }</button>
         </p>
@@ -52,11 +55,11 @@ pub fn Judging(JudgingProps { text, done }: &JudgingProps) -> Html {
 
 #[derive(Clone, PartialEq, Properties)]
 pub struct HistoryOptionsProps {
-    /// Receives the options with which the file is to be judged again.
+    /// Receives the options with which to check the file again.
     pub change: Callback<Options>,
 }
 
-/// The form for what a file does not say.
+/// Renders the form for assumptions that a history file leaves open: the initial value and the order of its entries.
 #[component]
 pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> Html {
     let (initial, order) = (use_node_ref(), use_node_ref());
@@ -65,13 +68,19 @@ pub fn HistoryOptions(HistoryOptionsProps { change }: &HistoryOptionsProps) -> H
         change.reform(move |event: SubmitEvent| {
             event.prevent_default();
             let mut options = Options::default();
-            let typed = initial.cast::<HtmlInputElement>().map(|field| field.value());
-            typed.iter().filter(|typed| !typed.trim().is_empty()).for_each(|typed| options.set_initial(typed));
+            let initial_value = initial.cast::<HtmlInputElement>().map(|field| field.value()).unwrap_or_default();
+            if !initial_value.trim().is_empty() {
+                options.set_initial(&initial_value);
+            }
             options.order = order.cast::<HtmlSelectElement>().and_then(|list| Order::from_word(&list.value()).ok());
             options
         })
     };
-    let option = |(word, text): (&'static str, &'static str)| html! { <option value={word} selected={word.is_empty()}>{ text }</option> };
+    let option = |(value, text): (&'static str, &'static str)| {
+        html! {
+            <option {value} selected={value.is_empty()}>{ text }</option>
+        }
+    };
     html! {
         <form class="marking history-options" {onsubmit}>
             <span>

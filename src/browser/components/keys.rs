@@ -1,4 +1,4 @@
-//! The keys of the page, and the dialog that lists them and can switch them off.
+//! The keyboard shortcuts, and the dialog that lists them and can disable them.
 
 use super::dialog::Dialog;
 use crate::actions::Actions;
@@ -18,21 +18,24 @@ use yew::prelude::*;
 /// The keys that also work on a slide without a run.
 const SLIDE_KEYS: [&str; 6] = ["ArrowRight", "ArrowLeft", "PageDown", "PageUp", "p", "?"];
 
-/// Reacts to keys. The arrow keys and a clicker go from one beat to the next. In a lesson, a clicker goes from step to step,
-/// and so do the arrow keys while time stands still.
+/// Installs the shortcuts. The arrow keys and Page Up/Down, which presentation remotes send, move between beats (the
+/// narrated steps of a run). In a lesson, Page Up/Down move between its steps instead, as do the arrow keys while a
+/// question awaits an answer.
 #[hook]
 pub fn use_keys(actions: &Actions, embed: bool) {
     let actions = actions.clone();
     use_effect_with((), move |()| {
         let options = EventListenerOptions::enable_prevent_default();
         let listener = EventListener::new_with_options(&document(), "keydown", options, move |event| {
-            event.dyn_ref().into_iter().for_each(|event| handle(&actions, event, embed));
+            if let Some(event) = event.dyn_ref::<KeyboardEvent>() {
+                handle_key(&actions, event, embed);
+            }
         });
         move || drop(listener)
     });
 }
 
-fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
+fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     let state = actions.state();
     if !state.keys || state.overlay.is_some() {
         return;
@@ -41,49 +44,51 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
         return;
     }
     let target = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    let inside =
+    let target_is_in =
         |selector: &str| target.as_ref().is_some_and(|target| target.closest(selector).ok().flatten().is_some());
-    if !inside("#scrub") && inside("input:not([type=checkbox]), select, textarea, dialog, .popover") {
+    // Leave keys to text inputs, menus and dialogs. The timeline slider (`#scrub`) is handled below.
+    if !target_is_in("#scrub") && target_is_in("input:not([type=checkbox]), select, textarea, dialog, .popover") {
         return;
     }
     if event.key() == "/" && !embed {
         event.prevent_default();
         return actions.go(Page::Search(String::new()));
     }
-    // Letters that follow "/" quickly arrive before the field has the focus.
+    // Characters typed right after "/" can arrive before the search box has the focus.
     if matches!(state.screen, Screen::Page(Page::Search(_))) && event.key().trim().chars().count() == 1 {
         return dom::focus(dom::find(".search input"));
     }
     if let Some(progress) = state.lesson()
         && state.layout.pane == Pane::Stage
     {
-        let asks = progress.asks();
+        let awaits_answer = progress.asks();
         match event.key().as_str() {
             "PageDown" => return actions.next_step(progress.lesson.clone(), progress.step),
-            "ArrowRight" if asks => return actions.next_step(progress.lesson.clone(), progress.step),
-            "PageUp" | "ArrowLeft" if progress.step > 0 && (asks || event.key() == "PageUp") => {
+            "ArrowRight" if awaits_answer => return actions.next_step(progress.lesson.clone(), progress.step),
+            "PageUp" | "ArrowLeft" if progress.step > 0 && (awaits_answer || event.key() == "PageUp") => {
                 return actions.open_step(progress.lesson.clone(), progress.step - 1);
             }
-            _ if asks => return,
+            _ if awaits_answer => return,
             _ => {}
         }
     }
-    let turns_slide = matches!(state.screen, Screen::Slide(_)) && SLIDE_KEYS.contains(&event.key().as_str());
-    if !state.has_run() && !turns_slide {
+    let is_slide_key = matches!(state.screen, Screen::Slide(_)) && SLIDE_KEYS.contains(&event.key().as_str());
+    if !state.has_run() && !is_slide_key {
         return;
     }
-    let (playback, lecture) = (&actions.playback, state.lecture);
+    let playback = &actions.playback;
+    let is_presenting = state.lecture;
     match (event.key().as_str(), event.shift_key()) {
-        (" ", _) if inside("button, a, [type=checkbox], [role=button], [role=tab]") => return,
-        ("ArrowLeft" | "ArrowRight", _) if inside("[role=tablist]") => return,
+        (" ", _) if target_is_in("button, a, [type=checkbox], [role=button], [role=tab]") => return,
+        ("ArrowLeft" | "ArrowRight", _) if target_is_in("[role=tablist]") => return,
         (" ", _) => playback.change(Player::toggle),
-        ("ArrowRight", false) if inside("#scrub") && !lecture => playback.change(Player::step),
-        ("ArrowLeft", false) if inside("#scrub") && !lecture => playback.change(Player::back),
+        ("ArrowRight", false) if target_is_in("#scrub") && !is_presenting => playback.change(Player::step),
+        ("ArrowLeft", false) if target_is_in("#scrub") && !is_presenting => playback.change(Player::back),
         ("ArrowRight", _) => actions.next_beat(),
         ("ArrowLeft", _) => actions.previous_beat(),
-        // Where the page is longer than the window, these keys scroll it.
-        ("PageDown", _) if lecture || !scrolls() => actions.next_beat(),
-        ("PageUp", _) if lecture || !scrolls() => actions.previous_beat(),
+        // Outside a presentation, these keys keep their default behaviour if the page can scroll.
+        ("PageDown", _) if is_presenting || !page_is_scrollable() => actions.next_beat(),
+        ("PageUp", _) if is_presenting || !page_is_scrollable() => actions.previous_beat(),
         (".", _) => playback.change(Player::step),
         (",", _) => playback.change(Player::back),
         ("Home", _) => playback.change(Player::home),
@@ -95,7 +100,7 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
         }
         ("l", _) => playback.change(|player| player.run_until(Goal::Leader)),
         ("z", _) => actions.undo(),
-        ("p", _) => actions.update(|state| state.lecture = !lecture),
+        ("p", _) => actions.update(|state| state.lecture = !is_presenting),
         ("?", _) => actions.open(Overlay::Keys),
         ("Escape", _) => {
             actions.details(None);
@@ -107,13 +112,13 @@ fn handle(actions: &Actions, event: &KeyboardEvent, embed: bool) {
 }
 
 /// Returns whether the page is longer than the window.
-fn scrolls() -> bool {
+fn page_is_scrollable() -> bool {
     let page = document_element();
     page.scroll_height() > page.client_height()
 }
 
-/// Returns the dialog. `on`: the page reacts to keys.
-pub fn keys(actions: &Actions, on: bool) -> Html {
+/// Renders the dialog that lists the shortcuts, with a checkbox for whether they are `enabled`.
+pub fn keys(actions: &Actions, enabled: bool) -> Html {
     let onchange = actions.handler(|actions, event| actions.update(|state| state.keys = dom::checked(&event)));
     let key = |(keys, effect): &(&'static str, &'static str)| {
         html! { <div><dt>{ *keys }</dt><dd>{ *effect }</dd></div> }
@@ -122,7 +127,7 @@ pub fn keys(actions: &Actions, on: bool) -> Html {
         <Dialog key="keys" title={words::KEYS}>
             <dl class="keys">{ for words::KEY_LIST.iter().chain([&("/", "search")]).map(key) }</dl>
             <label class="check">
-                <input type="checkbox" checked={on} {onchange} />
+                <input type="checkbox" checked={enabled} {onchange} />
                 { words::KEYS_ON }
             </label>
         </Dialog>

@@ -1,4 +1,5 @@
-//! FloodSet: a column for each round with the values that each node knows, and the way of a value that was hidden.
+//! The FloodSet table beside the nodes. Each round has a column with the values that each node knows. Arrows trace the
+//! *hidden* value: the one that was relayed through the most nodes instead of arriving straight from its proposer.
 
 use super::symbols::{decision, value};
 use consensus_engine::protocol::NodeId;
@@ -7,7 +8,7 @@ use consensus_presentation::protocols::floodset::words;
 use consensus_presentation::protocols::words::DECIDES;
 use yew::prelude::*;
 
-/// The rounds.
+/// Renders the header row: the round numbers and the decision column.
 pub fn headings(knowledge: &Knowledge) -> Html {
     let heading = |round: &Round| {
         html! { <div class="attempt" key={round.number}><b>{ words::round(round.number, round.over) }</b></div> }
@@ -22,22 +23,22 @@ pub fn headings(knowledge: &Knowledge) -> Html {
     }
 }
 
-/// What a node has known.
+/// Renders the row beside `node`: the values that it knew in each round, and its decision.
 pub fn beside(knowledge: &Knowledge, node: NodeId) -> Html {
-    let steps = knowledge.hidden.as_ref().map_or(&[][..], |(_, steps)| steps);
-    let shown = |round: u64| knowledge.rounds.iter().any(|known| known.number == round);
-    let fact = |round: u64, i: usize, known: bool| {
+    let relay_steps = knowledge.hidden.as_ref().map_or(&[][..], |(_, relay_steps)| relay_steps);
+    let is_visible = |round: u64| knowledge.rounds.iter().any(|known| known.number == round);
+    let value_cell = |round: u64, index: usize, known: bool| {
         if !known {
             return html! { <span class="fact" aria-hidden="true"></span> };
         }
-        let on_path = knowledge.on_path(node, round, i);
-        let leaves = steps.iter().filter(|step| on_path && (step.from, step.round) == (node, round + 1));
-        let arrives = steps.iter().find(|step| on_path && (step.to, step.round) == (node, round));
+        let on_path = knowledge.on_path(node, round, index);
+        let outgoing = relay_steps.iter().filter(|step| on_path && (step.from, step.round) == (node, round + 1));
+        let incoming = relay_steps.iter().find(|step| on_path && (step.to, step.round) == (node, round));
         html! {
             <span class={classes!("fact", "known", on_path.then_some("on-path"))}>
-                { value(&knowledge.values[i], "confirmed") }
-                { for leaves.filter(|step| shown(step.round)).map(way) }
-                if let Some(step) = arrives.filter(|step| shown(step.round - 1)) {
+                { value(&knowledge.values[index], "confirmed") }
+                { for outgoing.filter(|step| is_visible(step.round)).map(relay_arrow) }
+                if let Some(step) = incoming.filter(|step| is_visible(step.round - 1)) {
                     <i class={if step.rows < 0 { "tip up" } else { "tip" }} aria-hidden="true"></i>
                 }
             </span>
@@ -45,9 +46,11 @@ pub fn beside(knowledge: &Knowledge, node: NodeId) -> Html {
     };
     let round = |round: &Round| {
         let known = round.known[node.index()].as_ref();
+        let cells =
+            known.into_iter().flatten().enumerate().map(|(index, known)| value_cell(round.number, index, *known));
         html! {
             <div class="attempt facts" key={round.number}>
-                { for known.into_iter().flatten().enumerate().map(|(i, known)| fact(round.number, i, *known)) }
+                { for cells }
                 if round.behind.contains(node) {
                     <span class="soft not-begun">{ words::NOT_BEGUN }</span>
                 }
@@ -62,7 +65,7 @@ pub fn beside(knowledge: &Knowledge, node: NodeId) -> Html {
     }
 }
 
-/// Why a value or a round is not where a visitor would look for it.
+/// Renders notes on the nodes whose value arrived too late for round 1, and on those that restarted the rounds.
 pub fn notes(knowledge: &Knowledge) -> Html {
     let Knowledge { too_late, began_again, .. } = *knowledge;
     html! {
@@ -79,15 +82,19 @@ pub fn notes(knowledge: &Knowledge) -> Html {
     }
 }
 
-/// The way of the hidden value from a cell to the next column, some rows further down or up. One unit is the distance of two
-/// columns, and that of two rows.
-fn way(step: &Step) -> Html {
-    let (down, to) = (f64::from(step.rows.signum()), f64::from(step.rows));
-    let (start, turn, end) = (0.28 * down, 0.5 * down, to - 0.4 * down);
+/// Draws one hop of the hidden value, from the sender's cell to the receiver's cell in the next column. The SVG's
+/// units are one column horizontally and one row vertically.
+fn relay_arrow(step: &Step) -> Html {
+    // The line runs vertically to the row boundary, along it to the next column, and vertically to the receiver.
+    let direction = f64::from(step.rows.signum());
+    let start_y = 0.28 * direction;
+    let boundary_y = 0.5 * direction;
+    let end_y = f64::from(step.rows) - 0.4 * direction;
+    let corner_height = 0.1 * direction;
     let d = format!(
-        "M0 {start}V{:.2}Q0 {turn} .05 {turn}H.95Q1 {turn} 1 {:.2}V{end:.2}",
-        turn - 0.1 * down,
-        turn + 0.1 * down
+        "M0 {start_y}V{:.2}Q0 {boundary_y} .05 {boundary_y}H.95Q1 {boundary_y} 1 {:.2}V{end_y:.2}",
+        boundary_y - corner_height,
+        boundary_y + corner_height
     );
     html! { <i class="way" aria-hidden="true"><svg viewBox="0 0 1 1" preserveAspectRatio="none"><path {d} /></svg></i> }
 }

@@ -1,4 +1,4 @@
-//! The lessons and the challenges, with what the visitor has done so far.
+//! The lists of lessons and challenges, marked with the learner's progress.
 
 use super::file::OpenBytes;
 use super::filter;
@@ -17,51 +17,63 @@ use consensus_presentation::{record, topics};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// Returns the buttons that save the learner's progress and open a file.
+/// Renders the buttons that save the learner's progress and open a file.
 pub fn files(actions: &Actions) -> Html {
     let onclick = |_| save("consensus-progress.json", &learner::record().to_json());
-    let open =
-        actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |own| own.open_course_file(&bytes).await));
+    let open = actions
+        .handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_course_file(&bytes).await));
     html! {
         <p class="foot">
             <button type="button" class="link" {onclick}>{ record::words::SAVE }</button>
-            <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv" most={class::bounds::BYTES} {open} />
+            <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv"
+                most={class::bounds::BYTES} {open} />
             <span class="soft">{ record::words::STORED_HERE }</span>
         </p>
     }
 }
 
-/// Returns the lessons of the shipped course. Its first group is the core path.
+/// Renders the lessons of the built-in course. The first group is the *core path*, recommended for everyone. The other
+/// groups are collapsed until the learner finishes it or starts one of them.
 pub fn lessons(actions: &Actions, course: &Course) -> Html {
-    let done = learner::record();
-    let (core, mut lists) = (core_path(course), lesson_lists(actions, course).into_iter());
+    let progress = learner::record();
+    let core = core_path(course);
+    let mut lists = lesson_lists(actions, course).into_iter();
     let group = |((title, _), list): (&(String, _), Html)| {
         html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ list }</section> }
     };
-    let all = course.all_lessons().count();
-    let finished = course.all_lessons().filter(|lesson| done.has_lesson(&lesson.id)).count();
-    let in_core = core.iter().filter(|lesson| done.has_lesson(&lesson.id)).count();
-    let met = course.listed_challenges().filter(|own| done.has_challenge(&own.id) && !actions.has_changed(own)).count();
+    let total = course.all_lessons().count();
+    let finished = course.all_lessons().filter(|lesson| progress.has_lesson(&lesson.id)).count();
+    let finished_in_core = core.iter().filter(|lesson| progress.has_lesson(&lesson.id)).count();
+    let solved = course
+        .listed_challenges()
+        .filter(|challenge| progress.has_challenge(&challenge.id) && !actions.has_changed(challenge))
+        .count();
     let minutes = core.iter().map(|lesson| usize::from(lesson.minutes)).sum();
-    let is_begun = |lesson: &Rc<Lesson>| done.stop(lesson).is_some() || !to_retry(&done, lesson).is_empty();
-    let open = in_core == core.len() || finished > in_core || course.all_lessons().skip(core.len()).any(is_begun);
+    let is_started = |lesson: &Rc<Lesson>| progress.stop(lesson).is_some() || !to_retry(&progress, lesson).is_empty();
+    let is_expanded = finished_in_core == core.len()
+        || finished > finished_in_core
+        || course.all_lessons().skip(core.len()).any(is_started);
     html! {
         <>
             <h1>{ path_words::CORE_PATH }</h1>
             <p class="lead">{ path_words::length(core.len(), minutes) }{ " " }{ words::NOTE }</p>
             <div class="onward">
-                { onward(actions, course) }
-                <span class="soft">{ (in_core > 0).then(|| path_words::done(in_core, core.len())) }</span>
-                if in_core == core.len() {
+                { continue_button(actions, course) }
+                <span class="soft">
+                    { (finished_in_core > 0).then(|| path_words::done(finished_in_core, core.len())) }
+                </span>
+                if finished_in_core == core.len() {
                     <Link class="link" to={Page::Remember}>{ path_words::REVISE }</Link>
                     <Link class="link" to={Page::Test}>{ path_words::TEST }</Link>
                 }
             </div>
             <div class="map core-path">{ lists.next() }</div>
-            <details class="deeper" {open}>
-                <summary>{ path_words::DEEPER }{ " " }<span class="soft">{ path_words::more(all - core.len()) }</span></summary>
+            <details class="deeper" open={is_expanded}>
+                <summary>
+                    { path_words::DEEPER }{ " " }<span class="soft">{ path_words::more(total - core.len()) }</span>
+                </summary>
                 <div class="map">{ for course.lessons.iter().skip(1).zip(lists).map(group) }</div>
-                <p class="soft">{ words::progress([finished, all], [met, course.listed_challenges().count()]) }</p>
+                <p class="soft">{ words::progress([finished, total], [solved, course.listed_challenges().count()]) }</p>
             </details>
         </>
     }
@@ -72,39 +84,46 @@ pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
     course.lessons.first().map_or(&[], |(_, lessons)| lessons)
 }
 
-fn open(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
+fn open_lesson(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
     actions.on_with(Destination::Lesson(lesson.id.clone(), step), Actions::go)
 }
 
-/// Returns the button that goes on with the lessons, unless all are finished.
-pub(super) fn onward(actions: &Actions, course: &Course) -> Option<Html> {
-    let done = learner::record();
-    let (lesson, step, label) = match done.resume(course.all_lessons()) {
+/// Renders the button that resumes, retries or starts the next lesson. Returns `None` if all are finished.
+pub(super) fn continue_button(actions: &Actions, course: &Course) -> Option<Html> {
+    let progress = learner::record();
+    let (lesson, step, label) = match progress.resume(course.all_lessons()) {
         Some((lesson, step)) => (lesson, step, record::words::resume(lesson, step)),
         None => {
-            let next = next_lesson(&done, &course.lessons)?;
-            match to_retry(&done, next).first() {
+            let next = next_lesson(&progress, &course.lessons)?;
+            match to_retry(&progress, next).first() {
                 Some(step) => (next, *step, path_words::retry_lesson(&next.title)),
-                None => (next, 0, words::next_lesson(&next.title, Rc::ptr_eq(next, course.all_lessons().next()?))),
+                None => {
+                    let is_first = Rc::ptr_eq(next, course.all_lessons().next()?);
+                    (next, 0, words::next_lesson(&next.title, is_first))
+                }
             }
         }
     };
-    let onclick = open(actions, lesson, step);
+    let onclick = open_lesson(actions, lesson, step);
     Some(html! { <button type="button" class="button" id="go-on" {onclick}>{ label }</button> })
 }
 
-/// Returns the list of each group of lessons. The numbers run through all groups.
+/// Renders one list per group of lessons, numbered consecutively across the groups.
 pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
-    let done = learner::record();
+    let progress = learner::record();
     let mut number = 0;
     let mut lesson = |lesson: &Rc<Lesson>| {
         number += 1;
-        let (finished, stop, retry) = (done.has_lesson(&lesson.id), done.stop(lesson), to_retry(&done, lesson));
-        let page = stop.or(retry.first().copied());
+        let finished = progress.has_lesson(&lesson.id);
+        let stopped_at = progress.stop(lesson);
+        let steps_to_retry = to_retry(&progress, lesson);
+        let resume_step = stopped_at.or(steps_to_retry.first().copied());
         html! {
             <li key={lesson.id.clone()}>
-                <button type="button" data-lesson={lesson.id.clone()} onclick={open(actions, lesson, page.unwrap_or(0))}>
-                    <i class={classes!("stop", finished.then_some("done"), page.map(|_| "begun"))} aria-hidden="true">
+                <button type="button" data-lesson={lesson.id.clone()}
+                    onclick={open_lesson(actions, lesson, resume_step.unwrap_or(0))}>
+                    <i class={classes!("stop", finished.then_some("done"), resume_step.map(|_| "begun"))}
+                        aria-hidden="true">
                         { if finished { "✓".to_owned() } else { number.to_string() } }
                     </i>
                     <span>
@@ -112,10 +131,10 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
                         <span class="soft" lang={course.language_of(&lesson.id)}>{ &lesson.summary }</span>
                         if finished {
                             <span class="hidden">{ words::DONE }</span>
-                        } else if let Some(step) = stop {
+                        } else if let Some(step) = stopped_at {
                             <small>{ record::words::stopped_at(lesson, step) }</small>
-                        } else if !retry.is_empty() {
-                            <small>{ path_words::not_done(&retry) }</small>
+                        } else if !steps_to_retry.is_empty() {
+                            <small>{ path_words::not_done(&steps_to_retry) }</small>
                         }
                     </span>
                 </button>
@@ -125,7 +144,7 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
     course.lessons.iter().map(|(_, lessons)| html! { <ol>{ for lessons.iter().map(&mut lesson) }</ol> }).collect()
 }
 
-/// Returns the challenges that pass a filter.
+/// Renders the filter menus and the matching challenges, by group.
 pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     let mut groups = course.challenges.clone();
     for (_, challenges) in &mut groups {
@@ -134,7 +153,9 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     groups.retain(|(_, challenges)| !challenges.is_empty());
     let shown = groups.iter().map(|(_, challenges)| challenges.len()).sum();
     let group = |(title, challenges): &(String, Vec<Rc<Challenge>>)| {
-        html! { <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(actions, challenges) }</section> }
+        html! {
+            <section aria-label={title.clone()}><h2>{ title }</h2>{ challenge_list(actions, challenges) }</section>
+        }
     };
     html! {
         <>
@@ -149,20 +170,24 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     }
 }
 
+/// Renders a button for each challenge. One that has changed since the learner solved it counts as unsolved.
 pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) -> Html {
-    let done = learner::record();
+    let progress = learner::record();
     let challenge = |challenge: &Rc<Challenge>| {
-        let was_met = done.has_challenge(&challenge.id);
-        let met = was_met && !actions.has_changed(challenge);
+        let was_solved = progress.has_challenge(&challenge.id);
+        let solved = was_solved && !actions.has_changed(challenge);
         html! {
             <li key={challenge.id.clone()}>
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
                     onclick={actions.on_with(Destination::Challenge(challenge.id.clone()), Actions::go)}>
-                    <i class="flag" aria-hidden="true">{ if met { "⚑" } else { "⚐" } }</i>
-                    <span lang={actions.language(&challenge.id)}>{ &challenge.title }<span class="soft" lang="en" translate="no">{ challenge.scenario.protocol.title }</span></span>
-                    if met {
+                    <i class="flag" aria-hidden="true">{ if solved { "⚑" } else { "⚐" } }</i>
+                    <span lang={actions.language(&challenge.id)}>
+                        { &challenge.title }
+                        <span class="soft" lang="en" translate="no">{ challenge.scenario.protocol.title }</span>
+                    </span>
+                    if solved {
                         <span class="hidden">{ words::DONE }</span>
-                    } else if was_met {
+                    } else if was_solved {
                         <b>{ CHANGED_SINCE }</b>
                     }
                 </button>

@@ -1,4 +1,4 @@
-//! Links to the screens of the page. They are real links: each can be copied, or opened in another tab.
+//! Links between the app's screens. They are `<a>` elements with URLs, so they can be copied or opened in a new tab.
 
 use crate::actions::use_actions;
 use crate::address;
@@ -15,7 +15,7 @@ pub struct LinkProps {
     pub id: Option<AttrValue>,
     #[prop_or_default]
     pub title: Option<&'static str>,
-    /// Whether it leads to where the visitor is.
+    /// Whether the link points to the current screen.
     #[prop_or_default]
     pub current: bool,
     pub children: Html,
@@ -33,31 +33,36 @@ impl IntoPropValue<Route> for Destination {
     }
 }
 
+/// Renders a link that navigates without reloading the page.
 #[component]
 pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -> Html {
-    let (actions, route) = (use_actions(), to.clone());
-    let leaves_frame = actions.holds_item();
-    let href = if leaves_frame { address::public(to) } else { address::href(to) };
+    let actions = use_actions();
+    let route = to.clone();
+    // An embed keeps the content that its host page set, so its links open in a new tab.
+    let opens_new_tab = actions.holds_item();
+    let href = if opens_new_tab { address::public(to) } else { address::href(to) };
     let onclick = move |event: MouseEvent| {
-        if !(leaves_frame || event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key()) {
+        let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
+        if !opens_new_tab && !has_modifier {
             event.prevent_default();
             actions.go(route.clone());
         }
     };
     html! {
-        <a {href} target={leaves_frame.then_some("_blank")} class={*class} id={id.clone()} title={*title}
+        <a {href} target={opens_new_tab.then_some("_blank")} class={*class} id={id.clone()} title={*title}
             aria-current={current.then_some("page")} {onclick}>
             { children.clone() }
         </a>
     }
 }
 
-/// Returns a link with a title and a sentence, as an item of a list.
-pub fn card(to: Route, title: &str, about: &str) -> Html {
-    html! { <li><Link class="card" {to}><b>{ title }</b><span>{ about }</span></Link></li> }
+/// Renders a list item that links to a screen, with a title and a description.
+pub fn card(to: Route, title: &str, description: &str) -> Html {
+    html! { <li><Link class="card" {to}><b>{ title }</b><span>{ description }</span></Link></li> }
 }
 
-/// Returns a link to a page of the manual. The single file has only the manual's text, which its search shows.
+/// Renders a link to a `page` of the manual. The single-file build has no such pages, so there the link searches the
+/// manual's text for `query`.
 pub fn manual(page: &str, query: &str, class: &'static str, label: Html) -> Html {
     match address::manual(page) {
         Some(href) => html! { <a {class} {href} target={address::embedded().then_some("_blank")}>{ label }</a> },

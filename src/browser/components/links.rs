@@ -1,4 +1,4 @@
-//! The links of one node.
+//! The dialog for cutting, restoring and slowing the network links of one node.
 
 use super::dialog::Dialog;
 use crate::actions::Actions;
@@ -11,7 +11,7 @@ use yew::prelude::*;
 /// The delay that is added to a slow link, µs.
 const SLOW_US: u64 = 200_000;
 
-/// Returns the dialog.
+/// Renders a row for each direction of each link between `node` and another node.
 pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
     let button = |label: &'static str, name: &str, pressed: bool, verb: Verb| {
         html! {
@@ -21,19 +21,19 @@ pub fn links(actions: &Actions, cluster: &Cluster, node: NodeId) -> Html {
     };
     let link = |(from, to): (NodeId, NodeId)| {
         let name = format!("{from} → {to}");
-        let (cut, slow) = actions.playback.read(|session, _| {
+        let (is_cut, is_slow) = actions.playback.read(|session, _| {
             let network = session.world().network();
             (network.blocked(from, to), network.slow_links().iter().any(|link| (link.0, link.1) == (from, to)))
         });
         let (label, verb) =
-            if cut { (words::JOIN, Verb::Join { from, to }) } else { (words::CUT, Verb::Cut { from, to }) };
-        let by_us = if slow { 0 } else { SLOW_US };
+            if is_cut { (words::JOIN, Verb::Join { from, to }) } else { (words::CUT, Verb::Cut { from, to }) };
+        let by_us = if is_slow { 0 } else { SLOW_US };
         html! {
             <li class="row">
                 <span>{ &name }</span>
                 <span class="action-list">
-                    { button(label, &name, cut, verb) }
-                    { button(words::SLOW_LINK, &name, slow, Verb::SlowLink { from, to, by_us }) }
+                    { button(label, &name, is_cut, verb) }
+                    { button(words::SLOW_LINK, &name, is_slow, Verb::SlowLink { from, to, by_us }) }
                 </span>
             </li>
         }

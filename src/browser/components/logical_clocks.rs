@@ -1,4 +1,5 @@
-//! The logical clocks of the space–time diagram: the choice of their kind, and the line about the chosen event.
+//! The controls for logical clocks in the space–time diagram: a menu that selects Lamport or vector clocks, and a
+//! description of the selected event's timestamps.
 
 use crate::actions::use_actions;
 use crate::dom;
@@ -7,10 +8,10 @@ use consensus_presentation::spacetime::clock_words as words;
 use consensus_presentation::spacetime::clocks::{ClockKind, first_counted};
 use yew::prelude::*;
 
-/// Returns the menu of the kinds of clocks.
-pub fn menu(shown: Option<ClockKind>, show: Callback<Option<ClockKind>>) -> Html {
-    let onchange = show.reform(|event: Event| words::CHOICES.get(dom::chosen(&event)).and_then(|(_, kind)| *kind));
-    let option = |(name, kind)| html! { <option selected={kind == shown}>{ name }</option> };
+/// Renders the menu of clock kinds. `None` hides the clocks.
+pub fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>) -> Html {
+    let onchange = on_select.reform(|event: Event| words::CHOICES.get(dom::chosen(&event)).and_then(|(_, kind)| *kind));
+    let option = |(name, kind)| html! { <option selected={kind == selected}>{ name }</option> };
     html! {
         <span class="clock-menu">
             <label for="logical-clocks">{ words::LABEL }</label>
@@ -21,34 +22,43 @@ pub fn menu(shown: Option<ClockKind>, show: Callback<Option<ClockKind>>) -> Html
 
 #[derive(PartialEq, Properties)]
 pub struct ReadingProps {
+    /// The selected event.
     pub event: Option<u32>,
-    /// The run, which tells when the same number stands for another event.
+    /// Invalidates the cached description, because an event number means something else in another run.
     pub run: Run,
+    /// Receives the event to select next.
     pub choose: Callback<u32>,
 }
 
 /// The scenario and the interventions, which determine a run.
 pub type Run = (Scenario, Vec<Intervention>);
 
-/// The clocks of the chosen event in words, and the buttons that choose its neighbours.
+/// Describes the selected event's timestamps, with buttons for the previous and next event that the clocks count.
 #[component]
 pub fn Reading(ReadingProps { event, run, choose }: &ReadingProps) -> Html {
     let playback = use_actions().playback;
     let text = use_memo((*event, run.clone()), |(event, _)| {
         event.and_then(|event| playback.read(|session, _| words::reading(session, event)))
     });
-    let event = text.as_ref().as_ref().and(*event);
+    // An event without a description counts as no selection.
+    let event = if text.is_some() { *event } else { None };
     let button = |label: &'static str, forward: bool| {
         let (playback, choose) = (playback.clone(), choose.clone());
         let onclick = move |_| {
-            let found = playback.read(|session, _| {
+            let neighbour = playback.read(|session, _| {
                 let trace = session.head().trace();
                 match event {
                     Some(event) if forward => first_counted(trace, event + 1..session.head().events()),
-                    _ => first_counted(trace, (0..event.unwrap_or(session.world().events())).rev()),
+                    _ => {
+                        // Without a selection, both buttons search backwards from the current event.
+                        let end = event.unwrap_or(session.world().events());
+                        first_counted(trace, (0..end).rev())
+                    }
                 }
             });
-            found.into_iter().for_each(|event| choose.emit(event));
+            if let Some(event) = neighbour {
+                choose.emit(event);
+            }
         };
         html! { <button type="button" class="link" {onclick}>{ label }</button> }
     };

@@ -1,4 +1,5 @@
-//! The list of a node: a cell for each command.
+//! Renders a node's log as a row of cells, one per entry. All nodes share the same columns, which may skip a range of
+//! log indices. An *epoch* is the protocol-neutral name for a term, view or ballot.
 
 use super::symbols::colour_class;
 use crate::actions::use_actions;
@@ -9,69 +10,80 @@ use consensus_presentation::stage::words;
 use std::rc::Rc;
 use yew::prelude::*;
 
+/// A command with more characters than this gets the CSS class `longer`.
+const MAX_SHORT_COMMAND_CHARS: usize = 4;
+
 #[derive(Clone, PartialEq, Properties)]
 pub struct ListProps {
     pub list: Rc<Model>,
-    /// The position of each column.
+    /// The log index of each column.
     pub columns: Rc<[u64]>,
-    /// The paper's word for "epoch", if each entry shows its epoch.
+    /// The protocol's name for an epoch, such as "term", or `None` to hide the entries' epochs.
     pub terms: Option<&'static str>,
+    /// The legend, which explains each style of cell.
     pub entry_key: EntryKey,
     /// The number of columns before the commit line.
     pub committed_columns: usize,
-    /// For a leader: how many nodes have its first command that is not confirmed.
+    /// For a leader: how many nodes store its first uncommitted entry, and how many must.
     pub holders: Option<Holders>,
     /// Whether new entries are animated.
     pub animates: bool,
     /// Whether the learner answers a question by a click on a command.
     #[prop_or_default]
     pub asked: bool,
-    /// Whether it is the log of a liar's second face.
+    /// Whether this is the log of a Byzantine node's second twin.
     #[prop_or_default]
     pub second_face: bool,
 }
 
-/// The list.
+/// Renders the visible part of one node's log.
 #[component]
 pub fn List(properties: &ListProps) -> Html {
     let ListProps { list, columns, terms, entry_key, committed_columns, holders, animates, asked, second_face } =
         properties;
     let label = if *second_face { words::second_list(list.node) } else { words::list(list.node) };
     // Animate only new entries.
-    let known = use_mut_ref(|| None::<u64>);
-    let last = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
-    let before = known.replace(Some(last));
-    let skips =
-        |column: usize| column > 0 && columns.get(column).is_some_and(|position| *position > columns[column - 1] + 1);
+    let last_rendered_index = use_mut_ref(|| None::<u64>);
+    let last_index = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
+    let previous_last = last_rendered_index.replace(Some(last_index));
+    let follows_gap =
+        |column: usize| column > 0 && columns.get(column).is_some_and(|index| *index > columns[column - 1] + 1);
     let cell = |(column, cell): (usize, &Option<CellModel>)| match cell {
         Some(cell) => {
-            let is_new = *animates && before.is_some_and(|before| cell.position > before);
+            let is_new = *animates && previous_last.is_some_and(|previous_last| cell.position > previous_last);
             let holders = holders.filter(|holders| holders.position == cell.position);
             html! {
-                <Cell key={key(cell)} cell={cell.clone()} {is_new} {holders} asked={asked.then_some(list.node)} term={*terms}
-                    skips={skips(column)} meaning={entry_key.meaning(cell.look)}
+                <Cell key={key(cell)} cell={cell.clone()} {is_new} {holders} asked={asked.then_some(list.node)}
+                    term={*terms}
+                    follows_gap={follows_gap(column)} meaning={entry_key.meaning(cell.look)}
                     is_committed={column < *committed_columns && cell.look >= Look::Unheard} />
             }
         }
         None => {
-            html! { <li class={classes!("none", skips(column).then_some("skips"))} key={format!("none-{column}")} aria-hidden="true"></li> }
+            html! {
+                <li class={classes!("none", follows_gap(column).then_some("skips"))} key={format!("none-{column}")}
+                    aria-hidden="true">
+                </li>
+            }
         }
     };
-    // The words of a log that is behind take the place of the recent columns.
-    let filled = list.cells.iter().rposition(Option::is_some).map_or(0, |column| column + 1);
-    let pinned = (0..list.cells.len()).rfind(|column| skips(*column)).unwrap_or(0);
-    let shown = if list.before.is_some() { filled.max(pinned) } else { list.cells.len() };
+    // A lagging log shows a label in place of the recent columns.
+    let filled_columns = list.cells.iter().rposition(Option::is_some).map_or(0, |column| column + 1);
+    let columns_before_gap = (0..list.cells.len()).rfind(|column| follows_gap(*column)).unwrap_or(0);
+    let visible_columns = if list.before.is_some() { filled_columns.max(columns_before_gap) } else { list.cells.len() };
     html! {
         <ol class={classes!("list", list.earlier.then_some("more"))} aria-label={label}>
-            <>{ for list.cells[..shown].iter().enumerate().map(cell) }</>
+            <>{ for list.cells[..visible_columns].iter().enumerate().map(cell) }</>
             if let Some(count) = list.before {
-                <li class={classes!("behind", skips(shown).then_some("after-gap"))}><span>{ words::behind(count) }</span></li>
+                <li class={classes!("behind", follows_gap(visible_columns).then_some("after-gap"))}>
+                    <span>{ words::behind(count) }</span>
+                </li>
             }
         </ol>
     }
 }
 
-/// A command that is replaced by another one is another cell.
+/// Returns a key that changes when an entry is overwritten, so that Yew creates a new cell.
 fn key(cell: &CellModel) -> String {
     format!("{}-{}-{}", cell.position, cell.epoch, cell.text)
 }
@@ -79,23 +91,23 @@ fn key(cell: &CellModel) -> String {
 #[derive(Clone, PartialEq, Properties)]
 struct CellProps {
     cell: CellModel,
-    /// Whether it has just arrived, and is to be animated.
+    /// Whether the entry has just been appended and should be animated.
     is_new: bool,
     holders: Option<Holders>,
-    /// The node of the list, if the command can be the answer to a question.
+    /// The log's node, if the learner can click this entry to answer a question.
     asked: Option<NodeId>,
-    /// The paper's word for "epoch", if it shows its epoch.
+    /// The protocol's name for an epoch, or `None` to hide the entry's epoch.
     term: Option<&'static str>,
-    /// Whether positions are skipped before it.
-    skips: bool,
-    /// What its style means.
+    /// Whether log indices are omitted just before this cell.
+    follows_gap: bool,
+    /// The explanation of the cell's style, for its tooltip and for screen readers.
     meaning: &'static str,
     /// Whether a click can explain how it was committed.
     is_committed: bool,
 }
 
-/// Returns the classes for the look of a command.
-pub fn look(cell: &CellModel) -> &'static str {
+/// Returns the CSS classes for an entry's commit status. `unheard` means chosen, but not yet known to this node.
+pub fn status_class(cell: &CellModel) -> &'static str {
     match cell.look {
         Look::Confirmed => "confirmed",
         Look::Unheard => "unheard",
@@ -104,20 +116,20 @@ pub fn look(cell: &CellModel) -> &'static str {
     }
 }
 
-/// A command.
+/// Renders one log entry.
 #[component]
-fn Cell(CellProps { cell, is_new, holders, asked, term, skips, meaning, is_committed }: &CellProps) -> Html {
+fn Cell(CellProps { cell, is_new, holders, asked, term, follows_gap, meaning, is_committed }: &CellProps) -> Html {
     let actions = use_actions();
-    // The class must outlast the next view, or the animation would be cut short.
-    let arrives = *use_memo((), |()| is_new.then_some("arrives"));
-    let position = cell.position;
-    let look = look(cell);
-    let own = colour_class(cell.colour);
-    let term = term.filter(|_| cell.epoch > 0);
-    let longer = (cell.text.chars().count() > 4).then_some("longer");
+    // Keep the class from the first render. Removing it in the next one would cut the animation short.
+    let animation = *use_memo((), |()| is_new.then_some("arrives"));
+    let index = cell.position;
+    let status = status_class(cell);
+    let colour = colour_class(cell.colour);
+    let term = if cell.epoch > 0 { *term } else { None };
+    let longer = (cell.text.chars().count() > MAX_SHORT_COMMAND_CHARS).then_some("longer");
     html! {
-        <li class={classes!("cell", look, own, longer, arrives, cell.differs.then_some("differs"),
-            cell.again.then_some("again"), skips.then_some("skips"))}
+        <li class={classes!("cell", status, colour, longer, animation, cell.differs.then_some("differs"),
+            cell.again.then_some("again"), follows_gap.then_some("skips"))}
             data-index={cell.position.to_string()}
             data-position={is_committed.then(|| cell.position.to_string())} title={*meaning}>
             if term.is_some() {
@@ -126,25 +138,25 @@ fn Cell(CellProps { cell, is_new, holders, asked, term, skips, meaning, is_commi
             if let Some(node) = *asked {
                 <button type="button" class="name" onclick={move |event: MouseEvent| {
                     event.stop_propagation();
-                    actions.point_at_command(node, position);
+                    actions.point_at_command(node, index);
                 }}>{ cell.text.to_string() }</button>
             } else if cell.text.is_empty() {
                 <i class="no-op"></i><span class="hidden">{ words::NO_COMMAND }</span>
             } else {
                 <span class="name">{ cell.text.to_string() }</span>
             }
-            if let Some(word) = term {
-                <span class="hidden">{ ", " }{ words::entry_place(position, word, cell.epoch) }</span>
+            if let Some(epoch_name) = term {
+                <span class="hidden">{ ", " }{ words::entry_place(index, epoch_name, cell.epoch) }</span>
             }
             if cell.again {
                 <span class="hidden">{ ", " }{ words::AGAIN }</span>
             }
-            if look != "confirmed" {
+            if status != "confirmed" {
                 <span class="hidden">{ ", " }{ *meaning }</span>
             }
             if let Some(Holders { have, need, .. }) = *holders {
                 <span class="pips" aria-hidden="true">
-                    { for (0..need).map(|i| html! { <i class={classes!((i < have).then_some("has"))}></i> }) }
+                    { for (0..need).map(|copy| html! { <i class={classes!((copy < have).then_some("has"))}></i> }) }
                 </span>
             }
         </li>

@@ -1,4 +1,5 @@
-//! The lecturer's tools above a run, and the way back from the students' view of a draft.
+//! The authoring bar. Above a run, it has the buttons with which a lecturer turns that run into a challenge, a lesson
+//! step or a slide. While the lecturer previews a draft as a student, it links back to the editor.
 
 use super::link::Link;
 use crate::actions::Actions;
@@ -10,7 +11,7 @@ use consensus_presentation::authoring::internal::{Fields, Header};
 use consensus_presentation::authoring::{Kind, challenge, words};
 use yew::prelude::*;
 
-/// Returns the bar.
+/// Renders the authoring tools or the link to the editor, depending on the screen.
 pub fn bar(actions: &Actions, state: &State) -> Html {
     let (kind, name) = match &state.screen {
         Screen::Run if state.making.is_some() => return tools(actions, state),
@@ -20,7 +21,7 @@ pub fn bar(actions: &Actions, state: &State) -> Html {
         Screen::Slide(place) => (Kind::Slides, place.deck.title.clone()),
         _ => return html! {},
     };
-    html! { <WayBack {kind} {name} /> }
+    html! { <EditorLink {kind} {name} /> }
 }
 
 fn tools(actions: &Actions, state: &State) -> Html {
@@ -29,53 +30,71 @@ fn tools(actions: &Actions, state: &State) -> Html {
             { challenge_tools(actions, state) }
             { super::steps::buttons(actions) }
             <Link class="link" to={Page::Material}>{ crate::places::words::MATERIAL }</Link>
-            <button type="button" class="icon" aria-label={words::CLOSE_BAR} onclick={actions.on(|actions| actions.set_making(None))}>{ "×" }</button>
+            <button type="button" class="icon" aria-label={words::CLOSE_BAR}
+                onclick={actions.on(|actions| actions.set_making(None))}>
+                { "×" }
+            </button>
         </section>
     }
 }
 
+/// Renders the buttons that mark the *takeover* (the event at which students take control) and create the challenge.
 fn challenge_tools(actions: &Actions, state: &State) -> Html {
-    let marked = actions.takeover().map(|event| {
-        let at =
-            |session: &Session| event.checked_sub(1).map_or(0, |last| session.head().trace().events[last as usize].at);
-        challenge::words::marked((!state.view.cluster.manual).then(|| actions.playback.read(|session, _| at(session))))
+    let takeover_label = actions.takeover().map(|event| {
+        let takeover_time = |session: &Session| match event.checked_sub(1) {
+            Some(previous) => session.head().trace().events[previous as usize].at,
+            None => 0,
+        };
+        // A run with manual delivery has no meaningful time.
+        let is_timed = !state.view.cluster.manual;
+        let time = is_timed.then(|| actions.playback.read(|session, _| takeover_time(session)));
+        challenge::words::marked(time)
     });
-    let make = |id: &'static str, label: &'static str, key: Option<Key>| {
-        html! { <button type="button" class="tool" {id} onclick={actions.on_with(key, Actions::make_challenge)}>{ label }</button> }
+    let make_button = |id: &'static str, label: &'static str, key: Option<Key>| {
+        html! {
+            <button type="button" class="tool" {id} onclick={actions.on_with(key, Actions::make_challenge)}>
+                { label }
+            </button>
+        }
     };
     html! {
         <>
             <span class="soft wide">{ challenge::words::FIRST_MOVE }</span>
-            <button type="button" class="tool" id="takeover" aria-pressed={marked.is_some().to_string()} title={challenge::words::MARK_NOTE}
-                onclick={actions.on(Actions::mark_takeover)}>{ marked.unwrap_or_else(|| challenge::words::MARK.to_owned()) }</button>
+            <button type="button" class="tool" id="takeover" aria-pressed={takeover_label.is_some().to_string()}
+                title={challenge::words::MARK_NOTE}
+                onclick={actions.on(Actions::mark_takeover)}>
+                { takeover_label.unwrap_or_else(|| challenge::words::MARK.to_owned()) }
+            </button>
             if let Some(key) = state.making.and_then(|making| making.draft) {
-                { make("replace-run", challenge::words::REPLACE, Some(key)) }
+                { make_button("replace-run", challenge::words::REPLACE, Some(key)) }
             } else {
-                { make("make-challenge", challenge::words::MAKE, None) }
+                { make_button("make-challenge", challenge::words::MAKE, None) }
             }
         </>
     }
 }
 
 #[derive(PartialEq, Properties)]
-struct WayBackProps {
+struct EditorLinkProps {
     kind: Kind,
-    /// The title of a deck, or the id of another file.
+    /// The title of a slide deck, or the id of a lesson or challenge.
     name: String,
 }
 
-/// The link to the editor, if what the page shows is a draft.
+/// Renders a link to the editor if a draft of this kind and name exists.
 #[component]
-fn WayBack(WayBackProps { kind, name }: &WayBackProps) -> Html {
+fn EditorLink(EditorLinkProps { kind, name }: &EditorLinkProps) -> Html {
     let name_of = |Header { id, title, .. }| if *kind == Kind::Slides { Some(title) } else { id };
-    let own = drafts::all()
+    let matching_draft = drafts::all()
         .into_iter()
         .find(|(_, draft)| draft.kind == *kind && name_of(Header::read(&draft.file)).as_ref() == Some(name));
     html! {
-        if let Some((key, _)) = own {
+        if let Some((key, _)) = matching_draft {
             <p class="making way-back">
                 <span>{ words::AS_STUDENT }</span>
-                <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>{ words::BACK_TO_EDITOR }</Link>
+                <Link class="link" id="back-to-editor" to={Page::Draft(key.to_string())}>
+                    { words::BACK_TO_EDITOR }
+                </Link>
             </p>
         }
     }

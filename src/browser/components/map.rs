@@ -1,4 +1,5 @@
-//! The map: what each kind of protocol does in each network. A click on a square opens its theorem and its runs.
+//! The Map screen: a table of protocol families against network models. Each cell (a [`Square`]) plots the progress of
+//! a simulated run. Clicking it opens the relevant theorem and the results for many seeds.
 
 use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
@@ -11,18 +12,21 @@ use consensus_presentation::map::{self, Cell, Results, SAMPLES, Trial};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The time for the engine between two looks at the visitor's input, ms.
+/// The time budget for simulation per frame.
 const SLICE_MS: f64 = 24.0;
-/// The size of a curve.
+// The size of a plot, in SVG units.
 const WIDTH: f64 = 96.0;
 const HEIGHT: f64 = 46.0;
+const TOP_MARGIN: f64 = 3.0;
+/// The SVG path of a fork, appended to the curve of a run whose nodes disagree.
+const FORK_PATH: &str = "l20-14m-20 14l20 3";
 
-/// Returns the page.
+/// Renders the screen. `crash` selects whether one node crashes in each run.
 pub fn page(actions: &Actions, crash: bool) -> Html {
-    let choice = |(own, name): (bool, &'static str)| {
+    let crash_button = |(with_crash, name): (bool, &'static str)| {
         html! {
-            <button type="button" class="tool" aria-pressed={(own == crash).to_string()}
-                onclick={actions.on_with(Page::Map { crash: own }, Actions::go)}>{ name }</button>
+            <button type="button" class="tool" aria-pressed={(with_crash == crash).to_string()}
+                onclick={actions.on_with(Page::Map { crash: with_crash }, Actions::go)}>{ name }</button>
         }
     };
     html! {
@@ -30,9 +34,11 @@ pub fn page(actions: &Actions, crash: bool) -> Html {
             <h1 id="map-title">{ words::TITLE }</h1>
             <div class="above">
                 <p class="lead">{ words::LEAD }</p>
-                <p role="group" aria-label={words::FAULTS}>{ for [(false, words::NO_CRASH), (true, words::ONE_CRASH)].map(choice) }</p>
+                <p role="group" aria-label={words::FAULTS}>
+                    { for [(false, words::NO_CRASH), (true, words::ONE_CRASH)].map(crash_button) }
+                </p>
             </div>
-            // Its key makes the table start again.
+            // A new key remounts the table, which restarts its simulations.
             <div>{ for [html! { <Table key={crash.to_string()} {crash} /> }] }</div>
         </section>
     }
@@ -43,7 +49,7 @@ struct TableProps {
     crash: bool,
 }
 
-/// The table. Its squares fill in one after the other.
+/// Simulates the squares one by one between frames, and renders the table with the results so far.
 #[component]
 fn Table(&TableProps { crash }: &TableProps) -> Html {
     let actions = use_actions();
@@ -56,15 +62,15 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
     let advance = {
         let (squares, outcomes) = (squares.clone(), outcomes.clone());
         move || {
-            let next = squares.get(outcomes.borrow().len());
-            outcomes.borrow_mut().extend(next.map(|square| square.outcome()));
-            next.is_some()
+            let Some(square) = squares.get(outcomes.borrow().len()) else { return false };
+            outcomes.borrow_mut().push(square.outcome());
+            true
         }
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let outcomes = outcomes.borrow();
     let cell = |square: Option<Square>| {
-        let outcome = squares.iter().zip(outcomes.iter()).find(|(own, _)| Some(**own) == square);
+        let outcome = squares.iter().zip(outcomes.iter()).find(|(candidate, _)| Some(**candidate) == square);
         html! {
             <td>
                 if let Some(square) = square {
@@ -78,7 +84,9 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
     let row = |row: Row| {
         html! {
             <tr class="row">
-                <th scope="row"><span translate="no">{ words::row(row) }</span>{ " " }<small>{ words::assumption(row) }</small></th>
+                <th scope="row">
+                    <span translate="no">{ words::row(row) }</span>{ " " }<small>{ words::assumption(row) }</small>
+                </th>
                 { for Column::ALL.map(|column| cell(row.square(column, crash))) }
             </tr>
         }
@@ -89,7 +97,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
                 if section != Section::TotalOrder {
                     <tr class="group"><th scope="rowgroup" colspan="6">{ words::section(section) }</th></tr>
                 }
-                { for Row::all().filter(|own| own.section() == section).map(row) }
+                { for Row::all().filter(|row| row.section() == section).map(row) }
                 if section == Section::TotalOrder {
                     <tr class="group"><td class="key" colspan="6">{ words::KEY }</td></tr>
                 }
@@ -97,7 +105,12 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
         }
     };
     let column = |[name, short, note]: [&'static str; 3]| {
-        html! { <th scope="col"><span class="long">{ name }{ " " }<small>{ note }</small></span><span class="short" aria-hidden="true">{ short }</span></th> }
+        html! {
+            <th scope="col">
+                <span class="long">{ name }{ " " }<small>{ note }</small></span>
+                <span class="short" aria-hidden="true">{ short }</span>
+            </th>
+        }
     };
     html! {
         <table aria-labelledby="map-title" aria-busy={(outcomes.len() < squares.len()).to_string()}>
@@ -112,7 +125,7 @@ fn Table(&TableProps { crash }: &TableProps) -> Html {
     }
 }
 
-/// Returns a square: one curve and one word.
+/// Renders a square as a button with its plot and verdict. It is blank while there is no `outcome`.
 fn button(actions: &Actions, square: Square, outcome: Option<&Outcome>) -> Html {
     let class = outcome.map(|outcome| match outcome.verdict {
         Verdict::Promised => "promised",
@@ -121,20 +134,23 @@ fn button(actions: &Actions, square: Square, outcome: Option<&Outcome>) -> Html 
         Verdict::Diverges => "diverged",
     });
     let content = |outcome: &Outcome| {
-        let [sign, word, limit] = words::verdict(square, outcome.verdict);
-        let mut line = path(&outcome.curve, outcome.top);
+        let [symbol, label, caveat] = words::verdict(square, outcome.verdict);
+        let mut line = curve_path(&outcome.curve, outcome.top);
         if outcome.verdict == Verdict::Diverges {
-            line += "l20-14m-20 14l20 3";
+            line += FORK_PATH;
         }
         html! {
             <>
                 { plot(square.trial(square.row.first), html! { <path class="rise" d={line} /> }) }
-                <span class="verdict"><b><span aria-hidden="true">{ sign }</span>{ " " }{ word }</b>{ " " }<small>{ limit }</small></span>
+                <span class="verdict">
+                    <b><span aria-hidden="true">{ symbol }</span>{ " " }{ label }</b>{ " " }<small>{ caveat }</small>
+                </span>
             </>
         }
     };
     html! {
-        <button type="button" class={classes!("pair", class)} id={format!("pair-{}-{}", square.row.first.id, square.column as u8)}
+        <button type="button" class={classes!("pair", class)}
+            id={format!("pair-{}-{}", square.row.first.id, square.column as u8)}
             aria-haspopup="dialog" onclick={actions.on_with(Overlay::Square(square), Actions::open)}>
             <span class="hidden">{ format!("{}. {}. ", words::row(square.row), words::situation(square)) }</span>
             { for outcome.map(content) }
@@ -147,36 +163,53 @@ pub struct TheoremProps {
     pub square: Square,
 }
 
-/// The dialog of a square: its theorem, and for each of its protocols the runs of all seeds and one to watch.
+/// Renders a square's dialog: the theorem and, for each protocol, the results of all seeds and an example to watch.
 #[component]
 pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     let actions = use_actions();
     let runs = use_mut_ref(|| square.all_runs());
-    let (update, advancing) = (use_force_update(), runs.clone());
-    dom::use_slices(SLICE_MS, move || advancing.borrow_mut().advance(), move || update.force_update());
-    let promise = |protocol| map::words::promise_of(square.trial(protocol));
-    let shared =
-        Some(promise(square.row.first)).filter(|first| square.row.protocols().all(|own| promise(own) == *first));
-    // A stall must not look like a violation.
-    let count = |((text, wrong), (class, sign)): ((String, bool), (&'static str, &'static str))| {
-        html! { <span class={wrong.then_some(class)}><span aria-hidden="true">{ if wrong { sign } else { "✓ " } }</span>{ text }{ " " }</span> }
+    let update = use_force_update();
+    let advance = {
+        let runs = runs.clone();
+        move || runs.borrow_mut().advance()
+    };
+    dom::use_slices(SLICE_MS, advance, move || update.force_update());
+    let guarantee_of = |protocol| map::words::promise_of(square.trial(protocol));
+    // If all protocols give the same guarantee, state it only once.
+    let first_guarantee = guarantee_of(square.row.first);
+    let is_common = square.row.protocols().all(|protocol| guarantee_of(protocol) == first_guarantee);
+    let common_guarantee = is_common.then_some(first_guarantee);
+    // The CSS class and symbol for safety violations and for stalls, which must look different.
+    let failure_styles = [("alarm", "✗ "), ("stall", "‖ ")];
+    let result_count = |((text, has_failures), (class, symbol)): ((String, bool), (&'static str, &'static str))| {
+        html! {
+            <span class={has_failures.then_some(class)}>
+                <span aria-hidden="true">{ if has_failures { symbol } else { "✓ " } }</span>{ text }{ " " }
+            </span>
+        }
     };
     let protocol = |(cell, results): &(Cell, Option<Rc<Results>>)| {
-        let (trial, actions) = (square.trial(cell.protocol), actions.clone());
-        let curves = results.iter().flat_map(|results| &results.runs).map(|run| path(&run.curve, cell.most()));
+        let trial = square.trial(cell.protocol);
+        let actions = actions.clone();
+        let curves = results.iter().flat_map(|results| &results.runs).map(|run| curve_path(&run.curve, cell.most()));
         html! {
             <li id={format!("runs-{}", cell.protocol.id)}>
                 { plot(trial, html! { <path class="seeds" d={curves.collect::<String>()} /> }) }
                 <div>
-                    <p><b translate="no">{ cell.protocol.title }</b>{ " " }{ shared.is_none().then(|| promise(cell.protocol)) }</p>
+                    <p>
+                        <b translate="no">{ cell.protocol.title }</b>
+                        { " " }
+                        { common_guarantee.is_none().then(|| guarantee_of(cell.protocol)) }
+                    </p>
                     <p class="results">
                         if let Some(results) = results {
-                            { for map::words::results(results).into_iter().zip([("alarm", "✗ "), ("stall", "‖ ")]).map(count) }
+                            { for map::words::results(results).into_iter().zip(failure_styles).map(result_count) }
                         } else {
                             <span class="soft">{ map::words::RUNNING }</span>
                         }
                         <button type="button" class="link" onclick={move |_| actions.try_start(trial.example())}>
-                            { map::words::point_of(trial) }<span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
+                            { map::words::point_of(trial) }
+                            <span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
                         </button>
                     </p>
                 </div>
@@ -187,7 +220,7 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     html! {
         <Dialog title={words::situation(square)}>
             <h3>{ words::THEORY }</h3>
-            <p><b>{ shared.clone() }</b>{ " " }{ words::theorem(square) }</p>
+            <p><b>{ common_guarantee.clone() }</b>{ " " }{ words::theorem(square) }</p>
             <h3>{ words::runs() }</h3>
             <ul class="trials">{ for cells.iter().map(protocol) }</ul>
             <p class="soft">{ words::limits() }</p>
@@ -195,16 +228,17 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
     }
 }
 
-/// Returns the line of a curve that reaches the upper edge at `top`.
-fn path(curve: &[u64], top: u64) -> String {
+/// Returns the SVG path of a progress curve, scaled so that `max_progress` reaches the top.
+fn curve_path(curve: &[u64], max_progress: u64) -> String {
     let point = |(step, progress): (usize, &u64)| {
-        let (x, y) = (WIDTH * step as f64 / SAMPLES as f64, HEIGHT - (HEIGHT - 3.0) * *progress as f64 / top as f64);
+        let x = WIDTH * step as f64 / SAMPLES as f64;
+        let y = HEIGHT - (HEIGHT - TOP_MARGIN) * *progress as f64 / max_progress as f64;
         format!("{}{x:.1} {y:.1}", if step == 0 { 'M' } else { 'L' })
     };
     curve.iter().enumerate().map(point).collect()
 }
 
-/// Returns a picture of curves, with the faults of their runs.
+/// Draws `curves` on a time axis, shading the interval of network delays and marking the crash.
 fn plot(trial: Trial, curves: Html) -> Html {
     let x = |at: u64| WIDTH * at.min(trial.span()) as f64 / trial.span() as f64;
     html! {

@@ -1,6 +1,6 @@
-//! The entries of a course, which a lecturer orders, groups and removes.
+//! The course editor's table of contents, in which a lecturer reorders, groups and removes the entries of a course.
 
-use super::{Edited, set};
+use super::{EditContext, set};
 use crate::route::Page;
 use crate::{dom, drafts};
 use consensus_presentation::collection::Part;
@@ -8,43 +8,51 @@ use consensus_presentation::outline::{At, Entry, Group, words};
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-/// Returns the entries, kind by kind.
-pub(super) fn list(edited: &Edited) -> Html {
-    let of_kind = |part: Part| {
-        let groups = edited.outline.groups.iter().enumerate().filter(|(_, group)| group.part == part);
-        let groups: Vec<Html> = groups.map(|(number, own)| group(edited, number, own)).collect();
-        let add = edited.on(move |outline| dom::point_at(format!("#group-{}", outline.add_group(part))));
-        (!groups.is_empty()).then(|| {
-            html! {
-                <div key={part.field()} class="course-part">
-                    <h3>{ words::heading(part) }</h3>
-                    { for groups }
-                    if part.field_in_group().is_some() {
-                        <button type="button" class="link" onclick={add}>{ words::ADD_GROUP }</button>
-                    }
-                </div>
-            }
+/// Renders a section for each kind of entry (a [`Part`]), such as lessons or challenges.
+pub(super) fn list(context: &EditContext) -> Html {
+    let section = |part: Part| {
+        let groups = context.outline.groups.iter().enumerate().filter(|(_, group)| group.part == part);
+        let groups: Vec<Html> = groups.map(|(index, group)| group_view(context, index, group)).collect();
+        if groups.is_empty() {
+            return None;
+        }
+        let add = context.on(move |outline| dom::point_at(format!("#group-{}", outline.add_group(part))));
+        Some(html! {
+            <div key={part.field()} class="course-part">
+                <h3>{ words::heading(part) }</h3>
+                { for groups }
+                if part.field_in_group().is_some() {
+                    <button type="button" class="link" onclick={add}>{ words::ADD_GROUP }</button>
+                }
+            </div>
         })
     };
     html! {
         <>
-            if edited.outline.groups.is_empty() {
+            if context.outline.groups.is_empty() {
                 <p class="soft">{ words::EMPTY }</p>
             }
-            <div>{ for Part::ALL.into_iter().filter_map(of_kind) }</div>
+            <div>{ for Part::ALL.into_iter().filter_map(section) }</div>
         </>
     }
 }
 
-fn group(edited: &Edited, number: usize, group: &Group) -> Html {
-    let (typed, id) = (edited.clone(), format!("group-{number}"));
-    let oninput = move |event: InputEvent| {
-        let field: HtmlInputElement = event.target_unchecked_into();
-        typed.change(Some(&field.id()), |outline| {
-            outline.groups.get_mut(number).into_iter().for_each(|group| group.title = field.value());
-        });
+/// Renders a group's entries, and an input for its title if this kind of entry can be grouped.
+fn group_view(context: &EditContext, group_index: usize, group: &Group) -> Html {
+    let id = format!("group-{group_index}");
+    let oninput = {
+        let context = context.clone();
+        move |event: InputEvent| {
+            let field: HtmlInputElement = event.target_unchecked_into();
+            context.change(Some(&field.id()), |outline| {
+                if let Some(group) = outline.groups.get_mut(group_index) {
+                    group.title = field.value();
+                }
+            });
+        }
     };
-    let remove = edited.on(|outline| outline.groups.retain(|group| !group.entries.is_empty()));
+    let remove = context.on(|outline| outline.groups.retain(|group| !group.entries.is_empty()));
+    let rows = group.entries.iter().enumerate().map(|(index, entry)| entry_row(context, (group_index, index), entry));
     html! {
         <>
             if group.part.field_in_group().is_some() {
@@ -56,55 +64,68 @@ fn group(edited: &Edited, number: usize, group: &Group) -> Html {
                     }
                 </p>
             }
-            <ol>{ for group.entries.iter().enumerate().map(|(at, own)| entry(edited, (number, at), own)) }</ol>
+            <ol>{ for rows }</ol>
         </>
     }
 }
 
-fn entry(edited: &Edited, at: At, entry: &Entry) -> Html {
-    let title = entry.title(&edited.offers);
-    let followed = entry.draft.filter(|key| drafts::read(*key).is_some());
-    let origin = match (followed, entry.offer(&edited.offers)) {
+/// Renders an entry with its buttons. `location` is the index of its group and its index within that group.
+fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
+    let title = entry.title(&context.offers);
+    let linked_draft = entry.draft.filter(|key| drafts::read(*key).is_some());
+    let origin = match (linked_draft, entry.offer(&context.offers)) {
         (Some(_), _) => words::FOLLOWS,
         (_, Some(_)) => words::SHIPPED,
         _ => words::OWN,
     };
-    let shift = |down: bool, class: &'static str, symbol: &'static str| {
-        let to = edited.outline.moved(at, down);
-        let onclick = edited.on(move |outline| {
-            outline.shift(at, down);
-            to.into_iter().for_each(|(group, at)| dom::point_at(format!("#entry-{group}-{at} .{class}")));
+    let move_button = |down: bool, class: &'static str, symbol: &'static str| {
+        let destination = context.outline.moved(location, down);
+        let onclick = context.on(move |outline| {
+            outline.shift(location, down);
+            // Keep the focus on this button as the entry moves.
+            if let Some((group, index)) = destination {
+                dom::point_at(format!("#entry-{group}-{index} .{class}"));
+            }
         });
-        let (label, stays) = (words::shift(&title, down), to.is_none().to_string());
-        html! { <button type="button" class={classes!("tool", class)} aria-label={label} aria-disabled={stays} {onclick}>{ symbol }</button> }
+        let label = words::shift(&title, down);
+        let disabled = destination.is_none().to_string();
+        html! {
+            <button type="button" class={classes!("tool", class)} aria-label={label} aria-disabled={disabled} {onclick}>
+                { symbol }
+            </button>
+        }
     };
-    let edit = entry.to_draft().map(|draft| {
-        let edited = edited.clone();
+    let edit_button = entry.to_draft().map(|draft| {
+        let context = context.clone();
         let onclick = move |_| {
-            let key = followed.unwrap_or_else(|| drafts::add(draft.clone()));
-            edited.change(None, |outline| outline.entry_mut(at).into_iter().for_each(|entry| entry.draft = Some(key)));
-            edited.actions.go(Page::Draft(key.to_string()));
+            let key = linked_draft.unwrap_or_else(|| drafts::add(draft.clone()));
+            context.change(None, |outline| {
+                if let Some(entry) = outline.entry_mut(location) {
+                    entry.draft = Some(key);
+                }
+            });
+            context.actions.go(Page::Draft(key.to_string()));
         };
         html! { <button type="button" class="tool" aria-label={words::edit(&title)} {onclick}>{ words::EDIT }</button> }
     });
-    let problem = edited.outline.problem(entry, &edited.offers);
+    let problem = context.outline.problem(entry, &context.offers);
     html! {
-        <li id={format!("entry-{}-{}", at.0, at.1)} class="course-entry">
+        <li id={format!("entry-{}-{}", location.0, location.1)} class="course-entry">
             <p class="course-line">
                 <span><b>{ &title }</b>{ " " }<span class="soft">{ origin }</span></span>
-                { edit }
-                { shift(false, "earlier", "↑") }
-                { shift(true, "later", "↓") }
+                { edit_button }
+                { move_button(false, "earlier", "↑") }
+                { move_button(true, "later", "↓") }
                 <button type="button" class="tool" aria-label={words::remove(&title)}
-                    onclick={edited.on(move |outline| outline.remove(at))}>{ "×" }</button>
+                    onclick={context.on(move |outline| outline.remove(location))}>{ "×" }</button>
             </p>
             if entry.part == Part::Practice && entry.item.is_object() {
-                { set::fields(edited, at, &entry.item) }
+                { set::fields(context, location, &entry.item) }
             }
             if entry.is_handout() {
                 <p class="refusal">{ words::NO_SOLUTION }</p>
             }
-            { for problem.map(|sentence| html! { <p class="dead-end">{ sentence }</p> }) }
+            { for problem.map(|message| html! { <p class="dead-end">{ message }</p> }) }
         </li>
     }
 }

@@ -1,4 +1,5 @@
-//! The editor of a course: choose its items, and put them in order.
+//! The course editor, in which a lecturer selects lessons, challenges and other material, and puts them in order.
+//! The course is stored in the browser as a [`Draft`], and its [`Outline`] is the list of selected entries.
 
 mod contents;
 mod offers;
@@ -17,53 +18,64 @@ use consensus_presentation::outline::{Offer, Outline, words};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// What all parts of the editor work on.
+const MAX_TITLE_CHARS: usize = 100;
+const MAX_LANGUAGE_TAG_CHARS: usize = 35;
+
+/// The course being edited, shared by all parts of the editor.
 #[derive(Clone, PartialEq)]
-struct Edited {
+struct EditContext {
     actions: Actions,
     key: Key,
     draft: Rc<Draft>,
     outline: Rc<Outline>,
-    /// The shipped items.
+    /// The built-in items that can be added to the course.
     offers: Rc<Vec<Offer>>,
 }
 
-impl Edited {
-    /// Changes the contents. All that is typed in one field is one step of undo.
-    fn change(&self, typed_in: Option<&str>, change: impl FnOnce(&mut Outline)) {
-        self.actions.edit_draft(self.key, typed_in, |draft| {
+impl EditContext {
+    /// Applies `change` to the outline. Consecutive changes with the same `field_id` form one undo step.
+    fn change(&self, field_id: Option<&str>, change: impl FnOnce(&mut Outline)) {
+        self.actions.edit_draft(self.key, field_id, |draft| {
             let mut outline = Outline::read(draft);
             change(&mut outline);
             outline.write(draft);
         });
     }
 
-    /// Returns the handler of an event that changes the contents.
+    /// Returns an event handler that applies `change` to the outline.
     fn on<E>(&self, change: impl Fn(&mut Outline) + 'static) -> Callback<E> {
-        let edited = self.clone();
-        Callback::from(move |_| edited.change(None, &change))
+        let context = self.clone();
+        Callback::from(move |_| context.change(None, &change))
     }
 }
 
 #[derive(PartialEq, Properties)]
 pub struct EditorProps {
+    /// The key under which the draft is stored.
     pub number: Key,
     pub draft: Rc<Draft>,
 }
 
 #[component]
 pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
-    let (actions, key, drafts) = (use_actions(), *number, drafts::all());
+    let actions = use_actions();
+    let key = *number;
+    let drafts = drafts::all();
     let stored = Outline::read(draft);
     let mut outline = stored.clone();
     outline.refresh(&drafts);
-    // To follow another draft is no step of undo.
+    // Entries that link to other drafts may have changed. Save those updates without adding an undo step.
     use_effect_with((outline != stored).then(|| outline.clone()), {
         let actions = actions.clone();
-        move |newer| newer.iter().for_each(|newer| actions.change_draft(key, |draft, _| newer.write(draft)))
+        move |refreshed| {
+            if let Some(outline) = refreshed {
+                actions.change_draft(key, |draft, _| outline.write(draft));
+            }
+        }
     });
     let Some(offers) = offers::use_offers(&actions) else { return html! { <p class="soft">{ LOADING }</p> } };
-    let edited = Edited { actions: actions.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
+    let context =
+        EditContext { actions: actions.clone(), key, draft: draft.clone(), outline: Rc::new(outline), offers };
     let language = draft.file["language"].as_str().unwrap_or_default().to_owned();
     let set_language = Callback::from({
         let actions = actions.clone();
@@ -72,35 +84,32 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
             actions.edit_draft(key, Some("/language"), |draft| draft.set("/language", tag.into()));
         }
     });
-    let preview = |label: &'static str, part: Destination| {
-        let onclick = actions.on_with((key, part), |actions, (key, part)| {
-            actions.spawn(async move |own| own.preview_course(key, part).await)
+    let preview = |label: &'static str, destination: Destination| {
+        let onclick = actions.on_with((key, destination), |actions, (key, destination)| {
+            actions.spawn(async move |actions| actions.preview_course(key, destination).await)
         });
         html! { <button type="button" class="button second" {onclick}>{ label }</button> }
     };
     let first_deck = Destination::Deck(format!("{}1", courses::IN_COURSE), 0);
-    let present = edited
-        .outline
-        .entries()
-        .any(|entry| entry.part == Part::Deck)
-        .then(|| preview(places::words::PRESENT, first_deck));
+    let has_deck = context.outline.entries().any(|entry| entry.part == Part::Deck);
+    let present_button = has_deck.then(|| preview(places::words::PRESENT, first_deck));
     html! {
         <>
             <p class="onward">
-                { present }
+                { present_button }
                 { preview(PRINT, Destination::Page(Page::Print(String::new()))) }
                 { preview(authoring::challenge::words::TRY, Destination::Page(Page::Lessons)) }
             </p>
-            { text_field(&actions, key, words::TITLE, "/title", 100) }
-            { typed_field(words::internal::LANGUAGE, language, 35, set_language) }
+            { text_field(&actions, key, words::TITLE, "/title", MAX_TITLE_CHARS) }
+            { typed_field(words::internal::LANGUAGE, language, MAX_LANGUAGE_TAG_CHARS, set_language) }
             <div class="course-editor">
                 <section aria-label={words::CHOOSE}>
                     <h2>{ words::CHOOSE }</h2>
-                    <offers::Offers edited={edited.clone()} />
+                    <offers::Offers context={context.clone()} />
                 </section>
                 <section aria-label={words::ORDER}>
                     <h2>{ words::ORDER }</h2>
-                    { contents::list(&edited) }
+                    { contents::list(&context) }
                 </section>
             </div>
         </>
