@@ -1,6 +1,7 @@
 // Lighthouse's scores of the built page, on a host that compresses its files: `cargo xtask lighthouse`.
 import { spawn } from "node:child_process";
 import { text } from "node:stream/consumers";
+import { PART_FILES } from "../../www/scripts/loader/names.mjs";
 import { browserPath, FLAGS, serve } from "./lib.mjs";
 
 /** The required score of each category. */
@@ -46,7 +47,7 @@ async function judge(title, url) {
 const host = await serve({ compress: true });
 try {
   // The host compresses a file when it is first asked for, which takes seconds.
-  for (const part of ["first.wasm", "runs.wasm", "lessons.wasm", "embeds.wasm", "rest.wasm"]) await fetch(host.url + part, { headers: { "accept-encoding": "br" } });
+  for (const part of PART_FILES) await fetch(host.url + part, { headers: { "accept-encoding": "br" } });
   const page = await judge("the page", host.url);
   const embedded = await judge("the page as it is embedded", `${host.url}?view=embed`);
   if (!page || !embedded) process.exitCode = 1;

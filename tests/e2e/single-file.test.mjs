@@ -8,6 +8,7 @@ import { after, before, test } from "node:test";
 import { fileURLToPath, pathToFileURL } from "node:url";
 import { unzipSync } from "fflate";
 import { FOR_OTHERS } from "../../tools/bundler/contents.mjs";
+import { PART_FILES } from "../../www/scripts/loader/names.mjs";
 import { assertQuiet, button, choose, headless, moment, open, reaches, says, scenarioFile, setUp, until } from "./lib.mjs";
 import { DIST } from "./server.mjs";
 import { countWorkerMessages } from "./workers.mjs";
@@ -53,13 +54,13 @@ test("it has lessons, marks a class, and holds every file that the page loads on
   await page.locator("input[type=file]").setInputFiles({ name: "class.csv", mimeType: "text/csv", buffer });
   await page.getByText(/1 of 1/).first().waitFor();
 
-  const entries = /^(index\.html|boot\.js|worker\.js|(first|runs|lessons|embeds|rest)\.wasm|copies\.json|.*\.css)$/;
+  const entries = /^(index\.html|boot\.js|worker\.js|copies\.json|.*\.css)$/;
   const sizes = await page.evaluate(
     (names) => Promise.all(names.map(async (name) => {
       const { file, load } = window.playgroundFiles;
       return /^[^/]+\.js$/.test(name) ? Object.keys(await load(name)).length : (await (await file(name)).blob()).size;
     })),
-    Object.keys(files).filter((name) => !entries.test(name) && !FOR_OTHERS.test(name) && !/^manual\/(?!sections)/.test(name)),
+    Object.keys(files).filter((name) => !entries.test(name) && !PART_FILES.includes(name) && !FOR_OTHERS.test(name) && !/^manual\/(?!sections)/.test(name)),
   );
   assert(sizes.length > 70 && sizes.every((size) => size > 0), String(sizes));
   assertQuiet(page);
