@@ -1,4 +1,7 @@
-//! Whose command a cell shows: each client has a colour, and each value that is the name of a colour has that one.
+//! Chooses the display name and colour of commands and values. A colour is an index into the style sheet's palette.
+//!
+//! The commands of a workload client share that client's colour. A one-shot command, sent by the user or by a
+//! scenario's script, is coloured by its text, so that the value "red" is red.
 
 use crate::assignment::Assignment;
 use consensus_engine::protocol::{Command, Value};
@@ -10,9 +13,12 @@ use std::rc::Rc;
 /// The number of colours in the style sheet, `own-0` to `own-5`.
 pub const COLOURS: u32 = 6;
 
-/// The values that have a colour of their own: blue, orange, green, yellow, red and white, as in the style sheet. Other
-/// values that are compared with each other in a scenario are told apart in the same way.
-const NAMED: [(&str, u8); 17] = [
+/// Assignments such as "x = 5" alternate between these colours, which the three default clients do not use.
+const ASSIGNMENT_COLOURS: [u8; 2] = [3, 4];
+
+/// Values with a fixed colour: the names of the palette's colours, and values that appear together in a scenario and
+/// must look different.
+const FIXED_COLOURS: [(&str, u8); 17] = [
     ("blue", 0),
     ("orange", 1),
     ("green", 2),
@@ -32,7 +38,7 @@ const NAMED: [(&str, u8); 17] = [
     ("from the west", 2),
 ];
 
-/// Returns the colour of a command. A command without effect has none.
+/// Returns the colour of a command, or `None` for a no-op or a membership change.
 pub fn colour(command: Command, values: &Values) -> Option<u8> {
     if command.is_noop() || command.value.membership().is_some() {
         return None;
@@ -41,19 +47,21 @@ pub fn colour(command: Command, values: &Values) -> Option<u8> {
         return Some((command.client.0 % COLOURS) as u8);
     }
     let name = name(command, values);
-    // Assignments take turns in two colours that the three usual clients leave free.
-    Some(if Assignment::parse(&name).is_some() { 3 + (command.client.0 % 2) as u8 } else { of_text(&name) })
+    if Assignment::parse(&name).is_some() {
+        return Some(ASSIGNMENT_COLOURS[command.client.0 as usize % ASSIGNMENT_COLOURS.len()]);
+    }
+    Some(of_text(&name))
 }
 
 /// Returns the colour of a value by its name.
 #[doc(hidden)]
 pub fn of_text(text: &str) -> u8 {
-    if let Some((_, colour)) = NAMED.iter().find(|(name, _)| *name == text) {
+    if let Some((_, colour)) = FIXED_COLOURS.iter().find(|(name, _)| *name == text) {
         return *colour;
     }
-    // "A1" and "a2" belong together, as do all values that begin with the same letter.
-    let letter = text.bytes().next().unwrap_or(b'a').to_ascii_lowercase();
-    (u32::from(letter.wrapping_sub(b'a')) % COLOURS) as u8
+    // Values with the same initial, such as "A1" and "a2", share a colour.
+    let initial = text.bytes().next().unwrap_or(b'a').to_ascii_lowercase();
+    (u32::from(initial.wrapping_sub(b'a')) % COLOURS) as u8
 }
 
 /// A value with its colour.
@@ -64,20 +72,23 @@ pub struct Label {
 }
 
 impl Label {
-    /// Returns a value that a client has proposed, whatever its text.
+    /// Returns the label of a proposed value. Unlike [`Label::of`], it treats "none" as an ordinary value.
     pub fn value(value: Value, values: &Values) -> Label {
         let text = values.show(value);
         Label { colour: of_text(&text), text: text.into() }
     }
 
-    /// Returns the value with this name; `None` if a variable says that it has none.
+    /// Returns the label for a variable's text, or `None` if that text is empty or "none".
     pub fn of(text: &str) -> Option<Label> {
-        (text != "none" && !text.is_empty()).then(|| Label { text: text.into(), colour: of_text(text) })
+        if text == "none" || text.is_empty() {
+            return None;
+        }
+        Some(Label { text: text.into(), colour: of_text(text) })
     }
 }
 
-/// Returns a command as a cell shows it: "a5" of client A as "A5", of "write a5" the value only, "put x a5" as "x = A5", and
-/// "cas x a1 b2" as "x: A1→B2".
+/// Returns the short name that a log entry shows for a command. For a workload client, "a5" and "write a5" become "A5",
+/// "put x a5" becomes "x = A5", and "cas x a1 b2" becomes "x: A1→B2".
 pub fn name(command: Command, values: &Values) -> String {
     let text = match values.op(command.value) {
         Some(Op::Cas(None, old, new)) => format!("cas {} {}", operand(*old, values), operand(*new, values)),
@@ -88,8 +99,8 @@ pub fn name(command: Command, values: &Values) -> String {
         Some(Op::Write(Some(key), value)) => format!("{} = {}", values.show(*key), operand(*value, values)),
         _ => values.show(command.value),
     };
-    let numbered = command.client.0 < FIRST_ONE_SHOT && !text.contains(' ');
-    if numbered { text.to_ascii_uppercase() } else { text }
+    let is_numbered = command.client.0 < FIRST_ONE_SHOT && !text.contains(' ');
+    if is_numbered { text.to_ascii_uppercase() } else { text }
 }
 
 /// Returns a value as text, in capitals if it is the numbered command of a client.
@@ -98,29 +109,29 @@ pub(crate) fn operand(value: Value, values: &Values) -> String {
     if matches!(values.op(value), Some(Op::Numbered { .. })) { text.to_ascii_uppercase() } else { text }
 }
 
-type Named = (Rc<str>, Option<u8>);
+type NameAndColour = (Rc<str>, Option<u8>);
 
-/// The names and colours of commands for a view. Each is computed once, although many nodes have the same commands.
+/// Caches the names and colours of commands, because the same command appears in many nodes' logs.
 pub struct Names<'a> {
     values: &'a Values,
-    known: RefCell<IndexMap<Command, Named>>,
+    cache: RefCell<IndexMap<Command, NameAndColour>>,
 }
 
 impl<'a> Names<'a> {
     pub fn new(values: &'a Values) -> Names<'a> {
-        Names { values, known: RefCell::default() }
+        Names { values, cache: RefCell::default() }
     }
 
     /// Returns the name and the colour of a command.
-    pub fn of(&self, command: Command) -> Named {
-        let mut known = self.known.borrow_mut();
-        known
+    pub fn of(&self, command: Command) -> NameAndColour {
+        let mut cache = self.cache.borrow_mut();
+        cache
             .entry(command)
             .or_insert_with(|| (name(command, self.values).into(), colour(command, self.values)))
             .clone()
     }
 
-    /// Returns a command as a label. One without a colour gets the first one.
+    /// Returns the label of a command, using colour 0 if the command has no colour.
     #[doc(hidden)]
     pub fn label(&self, command: Command) -> Label {
         let (text, colour) = self.of(command);

@@ -15,10 +15,10 @@ impl Point {
         (self.x - other.x).hypot(self.y - other.y)
     }
 
-    /// Returns the point at a part of the way to `other`, from 0 to 1.
+    /// Interpolates linearly between `self` (at `fraction` 0) and `other` (at 1).
     #[doc(hidden)]
-    pub fn towards(self, other: Point, part: f64) -> Point {
-        point(self.x + (other.x - self.x) * part, self.y + (other.y - self.y) * part)
+    pub fn towards(self, other: Point, fraction: f64) -> Point {
+        point(self.x + (other.x - self.x) * fraction, self.y + (other.y - self.y) * fraction)
     }
 }
 
@@ -27,7 +27,7 @@ pub fn point(x: f64, y: f64) -> Point {
     Point { x, y }
 }
 
-/// A rectangle by its upper left corner and its size.
+/// An axis-aligned rectangle, given by its top left corner and its size.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub struct Rect {
     pub x: f64,
@@ -47,9 +47,9 @@ impl Rect {
         Rect::new(left, top, right - left, bottom - top)
     }
 
-    /// Returns the rectangle with this middle.
-    pub fn around(middle: Point, width: f64, height: f64) -> Rect {
-        Rect::new(middle.x - width / 2.0, middle.y - height / 2.0, width, height)
+    /// Returns a rectangle of the given size, centred on `centre`.
+    pub fn around(centre: Point, width: f64, height: f64) -> Rect {
+        Rect::new(centre.x - width / 2.0, centre.y - height / 2.0, width, height)
     }
 
     pub fn right(self) -> f64 {
@@ -75,18 +75,18 @@ impl Rect {
         Rect { x: self.x - margin, width: self.width + 2.0 * margin, ..self }
     }
 
-    /// Returns whether two rectangles share more than an edge.
+    /// Returns whether two rectangles overlap. Touching edges do not count.
     pub fn meets(self, other: Rect) -> bool {
         self.x < other.right() && other.x < self.right() && self.y < other.bottom() && other.y < self.bottom()
     }
 
-    /// Returns whether `other` lies inside.
+    /// Returns whether `other` lies entirely within this rectangle.
     pub fn contains(self, other: Rect) -> bool {
         self.x <= other.x && other.right() <= self.right() && self.y <= other.y && other.bottom() <= self.bottom()
     }
 }
 
-/// Returns a length as the value of an attribute.
+/// Formats a length with one decimal and no unit, for an SVG attribute.
 pub fn px(length: f64) -> String {
     format!("{length:.1}")
 }

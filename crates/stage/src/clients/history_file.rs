@@ -1,6 +1,13 @@
-//! The history of another system, as the clients' view shows it. The engine reads and judges it.
+//! Checks a history file for linearizability, and converts the result into the clients' view (`Clients`).
+//!
+//! A history file lists the invocations and responses that another system has recorded, for example in a Jepsen test.
+//! The engine parses the file, and its `Judge` searches for a linearization. This module selects the operations to
+//! show.
 
-use super::{Answers, Clients, Conflict, NO_VALUE, ORDER, Operation, Outcome, Request, SHOWN, words};
+use super::{
+    Answers, Clients, Conflict, MAX_ORDER_LEN, MAX_SHOWN_OPERATIONS, NO_VALUE_COLOUR, Operation, Outcome, Request,
+    words,
+};
 use crate::english::upper;
 use consensus_engine::input;
 use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Options, Record, Witness};
@@ -9,31 +16,35 @@ use serde_json::Value as Json;
 
 pub use super::judged::JudgedHistory;
 
-/// The largest file that the page reads, in bytes. The bound also holds once a file is unpacked.
+/// The maximum size of a history file, in bytes, both before and after decompression.
 pub const LARGEST: usize = 32 << 20;
-/// The endings of history files.
+/// The file name extensions of history files, separated by commas.
 pub const ENDINGS: &str = ".edn,.json,.jsonl,.ndjson,.log,.txt,.tsv,.gz";
-/// A file with at most this many operations is shown in full.
-const FEW: usize = 12;
-/// The largest number of letters of a value.
-const LONG: usize = 24;
+/// A non-linearizable history with more operations than this is reduced to those that explain its conflict.
+const MAX_SHOWN_IN_FULL: usize = 12;
+/// Values with more characters than this are abbreviated.
+const MAX_VALUE_CHARS: usize = 24;
 
 /// Separates the text of a file from its options. No text file has this character.
-const OPTIONS: char = '\0';
+const OPTIONS_SEPARATOR: char = '\0';
 
-/// Returns the text of a file, which may be compressed. An error is one sentence.
+/// Decompresses a file if necessary, and decodes it as text.
 pub fn text(bytes: Vec<u8>) -> Result<String, String> {
     Ok(input::text(&input::unpacked(bytes, LARGEST)?)?.into_owned())
 }
 
-/// Returns the text of a file with its options, as [`read`] takes it. A job for the checker has room for one text.
+/// Appends the parser's options to a file's text, because a checker job carries only one string. [`read`] splits them
+/// off again.
 pub fn with_options(text: &str, options: &Options) -> String {
-    format!("{text}{OPTIONS}{}", serde_json::json!(options))
+    format!("{text}{OPTIONS_SEPARATOR}{}", serde_json::json!(options))
 }
 
-/// Reads a history file and prepares the search for its verdict. An error is one sentence.
+/// Parses a history file, and returns a linearizability search that has not started yet. An error is a message for the
+/// user.
 pub fn read(text: &str) -> Result<Judge<History>, String> {
-    let split = text.rsplit_once(OPTIONS).and_then(|(text, options)| Some((text, serde_json::from_str(options).ok()?)));
+    let split = text
+        .rsplit_once(OPTIONS_SEPARATOR)
+        .and_then(|(text, options)| Some((text, serde_json::from_str(options).ok()?)));
     let (text, options) = split.unwrap_or((text, Options::default()));
     if text.len() > LARGEST {
         return Err(words::too_large(LARGEST));
@@ -46,7 +57,7 @@ pub fn read(text: &str) -> Result<Judge<History>, String> {
 }
 
 impl JudgedHistory {
-    /// Reads and judges a history file in one go. An error is one sentence.
+    /// Parses a history file and runs the search to its end. An error is a message for the user.
     pub fn of_file(text: &str) -> Result<JudgedHistory, String> {
         let mut judge = read(text)?;
         judge.run(u64::MAX);
@@ -55,63 +66,93 @@ impl JudgedHistory {
 
     /// Explains the verdict of a search that has ended.
     pub fn of(judge: &Judge<History>) -> JudgedHistory {
-        JudgedHistory::explained(judge, judge.explain().witness)
+        JudgedHistory::from_witness(judge, judge.explain().witness)
     }
 
-    /// Explains the verdict as [`JudgedHistory::of`] does, and adds the conventions on which it rests to `why`, whatever
-    /// the verdict is.
+    /// Works like [`JudgedHistory::of`], but appends to `why` the assumptions that the verdict depends on, such as the
+    /// initial value of a register. It does so even if the history is linearizable.
     pub fn with_notes(judge: &Judge<History>) -> JudgedHistory {
         let witness = judge.explain().witness;
         let notes = linearizable::notes(judge.history(), &witness);
-        let judged = JudgedHistory::explained(judge, witness);
+        let judged = JudgedHistory::from_witness(judge, witness);
         let sentences: Vec<String> = judged.why.into_iter().chain(notes.iter().map(|note| upper(note))).collect();
-        JudgedHistory { why: (!sentences.is_empty()).then(|| sentences.join(". ")), ..judged }
+        let why = if sentences.is_empty() { None } else { Some(sentences.join(". ")) };
+        JudgedHistory { why, ..judged }
     }
 
-    fn explained(judge: &Judge<History>, witness: Witness) -> JudgedHistory {
+    fn from_witness(judge: &Judge<History>, witness: Witness) -> JudgedHistory {
         let history = judge.history();
-        let conflict = conflict(judge, witness);
-        let (core, order) = conflict.as_ref().map_or((&[][..], &[][..]), |(found, order)| (&found.operations, order));
-        // Of many operations, only those matter that explain the conflict. The last of `order` is the one that does not fit.
-        let mut shown: Vec<u32> = match conflict {
-            Some(_) if history.len() > FEW => [&core[core.len().saturating_sub(SHOWN)..], order].concat(),
-            _ => (0..history.len().min(SHOWN) as u32).collect(),
+        let conflict = explain_conflict(judge, witness);
+        let shown_ids = ids_to_show(history, conflict.as_ref());
+        let mut operations: Vec<Operation> =
+            shown_ids.iter().filter_map(|id| history.record(*id)).map(to_operation).collect();
+        let until = renumber_times(&mut operations);
+        assign_colours(&mut operations);
+
+        let look_up = |ids: &[u32]| -> Vec<Operation> {
+            let indexes = ids.iter().filter_map(|id| shown_ids.binary_search(id).ok());
+            indexes.filter_map(|index| operations.get(index).cloned()).collect()
         };
-        shown.sort();
-        shown.dedup();
-        let mut operations: Vec<Operation> = shown.iter().filter_map(|id| history.record(*id)).map(operation).collect();
-        let until = close_gaps(&mut operations);
-        paint(&mut operations);
-        let mut rows: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
-        rows.sort_by(|one, other| (one.len(), one).cmp(&(other.len(), other)));
-        rows.dedup();
-        let told = |ids: &[u32]| -> Vec<Operation> {
-            ids.iter().filter_map(|id| operations.get(shown.binary_search(id).ok()?).cloned()).collect()
-        };
-        let answers = match judge.linearizable() {
-            Some(true) => Answers::Possible,
-            Some(false) => {
-                let completed = conflict.as_ref().map(|(found, _)| judge.completed(found)).unwrap_or_default();
-                Answers::Impossible(Conflict::of(&told(&completed), told(order), &operations))
+        let answers = match (judge.linearizable(), &conflict) {
+            (Some(true), _) => Answers::Possible,
+            (Some(false), Some((conflict, order))) => {
+                let completed = look_up(&judge.completed(conflict));
+                Answers::Impossible(Conflict::of(&completed, look_up(order), &operations))
             }
-            None => Answers::TooHard,
+            (Some(false), None) => Answers::Impossible(None),
+            (None, _) => Answers::TooHard,
         };
-        let (all, unknown) = (history.len(), history.unknown());
-        let clients = Clients { rows, operations, all, unknown, from: 0, until, now: None, nodes: 0, answers };
+        let clients = Clients {
+            rows: process_names(&operations),
+            operations,
+            all: history.len(),
+            unknown: history.unknown(),
+            from: 0,
+            until,
+            now: None,
+            nodes: 0,
+            answers,
+        };
         JudgedHistory { clients, why: conflict.map(|(conflict, _)| conflict.why) }
     }
 }
 
-/// Returns the conflict of a history that is not linearizable, and the end of the best attempt at an order.
-pub(super) fn conflict(judge: &Judge<History>, witness: Witness) -> Option<(linearizable::Conflict, Vec<u32>)> {
+/// Returns the conflict in `witness` with an attempt at a linearization, or `None` if the witness is not a conflict.
+pub(super) fn explain_conflict(judge: &Judge<History>, witness: Witness) -> Option<ExplainedConflict> {
     let Witness::Conflict(conflict) = witness else { return None };
     let mut order = judge.best_order(&conflict);
-    order.drain(..order.len().saturating_sub(ORDER));
+    order.drain(..order.len().saturating_sub(MAX_ORDER_LEN));
     Some((conflict, order))
 }
 
-/// Returns an operation whose times are positions in the file.
-fn operation(record: Record<'_>) -> Operation {
+/// A conflict, and the ids of the last operations in the best attempt at a linearization. The final id is the
+/// operation that does not fit.
+type ExplainedConflict = (linearizable::Conflict, Vec<u32>);
+
+/// Returns the sorted ids of the operations to show.
+fn ids_to_show(history: &History, conflict: Option<&ExplainedConflict>) -> Vec<u32> {
+    let mut ids: Vec<u32> = match conflict {
+        Some((conflict, order)) if history.len() > MAX_SHOWN_IN_FULL => {
+            let skipped = conflict.operations.len().saturating_sub(MAX_SHOWN_OPERATIONS);
+            [&conflict.operations[skipped..], order.as_slice()].concat()
+        }
+        _ => (0..history.len().min(MAX_SHOWN_OPERATIONS) as u32).collect(),
+    };
+    ids.sort();
+    ids.dedup();
+    ids
+}
+
+/// Returns the distinct process numbers of the operations, in numeric order.
+fn process_names(operations: &[Operation]) -> Vec<String> {
+    let mut names: Vec<String> = operations.iter().map(|operation| operation.client.clone()).collect();
+    names.sort_by(|left, right| (left.len(), left).cmp(&(right.len(), right)));
+    names.dedup();
+    names
+}
+
+/// Converts a parsed record into an operation. The indexes of its entries in the file serve as its times.
+fn to_operation(record: Record<'_>) -> Operation {
     let outcome = match record.outcome {
         Kind::Ok if matches!(record.effect, Effect::Cas { mismatch: true, .. }) => Outcome::Failed,
         Kind::Ok => Outcome::Confirmed,
@@ -119,27 +160,27 @@ fn operation(record: Record<'_>) -> Operation {
         Kind::Info | Kind::Invoke => Outcome::Unknown,
     };
     let request = match &record.effect {
-        Effect::Read(value) => Request::Read(value.as_ref().map(show)),
-        Effect::Write(value) => Request::Write(show(value)),
-        Effect::Append(piece) => Request::Append(show(piece)),
-        Effect::Cas { old, mismatch: true, .. } => Request::Miss(show(old)),
-        Effect::Cas { old, new, .. } => Request::Replace(show(old), show(new)),
+        Effect::Read(value) => Request::Read(value.as_ref().map(format_value)),
+        Effect::Write(value) => Request::Write(format_value(value)),
+        Effect::Append(piece) => Request::Append(format_value(piece)),
+        Effect::Cas { old, mismatch: true, .. } => Request::Miss(format_value(old)),
+        Effect::Cas { old, new, .. } => Request::Replace(format_value(old), format_value(new)),
     };
     Operation {
         client: record.process.to_string(),
         request,
-        key: record.key.map(|key| show(&key.into())),
+        key: record.key.map(|key| format_value(&key.into())),
         outcome,
         from: record.invoked.into(),
         to: record.completed.map(u64::from),
         waits: None,
-        colour: NO_VALUE,
+        colour: NO_VALUE_COLOUR,
     }
 }
 
 /// Gives each value a colour, in the order in which they appear.
-fn paint(operations: &mut [Operation]) {
-    let mut known = IndexSet::new();
+fn assign_colours(operations: &mut [Operation]) {
+    let mut seen_values = IndexSet::new();
     for operation in operations {
         let (Request::Read(Some(value)) | Request::Write(value) | Request::Append(value) | Request::Replace(_, value)) =
             &operation.request
@@ -147,33 +188,37 @@ fn paint(operations: &mut [Operation]) {
             continue;
         };
         if value != words::NOTHING {
-            operation.colour = known.insert_full(value.clone()).0 as u8 % NO_VALUE;
+            let (index, _) = seen_values.insert_full(value.clone());
+            operation.colour = index as u8 % NO_VALUE_COLOUR;
         }
     }
 }
 
-/// Returns a value as text. Of a long one, only the beginning and the end are left.
-fn show(value: &Json) -> String {
+/// Formats a value, and replaces the middle of a long one with an ellipsis.
+fn format_value(value: &Json) -> String {
     let text = match value {
         Json::Null => words::NOTHING.to_owned(),
         Json::String(text) if !text.is_empty() => text.clone(),
         other => other.to_string(),
     };
-    let letters: Vec<char> = text.chars().collect();
-    if letters.len() <= LONG {
+    let characters: Vec<char> = text.chars().collect();
+    if characters.len() <= MAX_VALUE_CHARS {
         return text;
     }
-    let (begin, end) = (&letters[..LONG / 3], &letters[letters.len() - LONG / 2..]);
-    format!("{}…{}", String::from_iter(begin), String::from_iter(end))
+    let prefix = &characters[..MAX_VALUE_CHARS / 3];
+    let suffix = &characters[characters.len() - MAX_VALUE_CHARS / 2..];
+    format!("{}…{}", String::from_iter(prefix), String::from_iter(suffix))
 }
 
-/// Numbers the beginnings and ends of these operations again, without gaps. Returns the first number that is free.
-fn close_gaps(operations: &mut [Operation]) -> u64 {
+/// Replaces each start and end time by its rank, so that omitted operations leave no gaps. Returns the first unused
+/// rank.
+fn renumber_times(operations: &mut [Operation]) -> u64 {
     let times: Vec<u64> =
         operations.iter().flat_map(|operation| [Some(operation.from), operation.to]).flatten().collect();
-    let step = |time: u64| times.iter().filter(|earlier| **earlier < time).count() as u64;
+    let rank = |time: u64| times.iter().filter(|earlier| **earlier < time).count() as u64;
     for operation in operations {
-        (operation.from, operation.to) = (step(operation.from), operation.to.map(step));
+        operation.from = rank(operation.from);
+        operation.to = operation.to.map(rank);
     }
     times.len() as u64
 }
@@ -229,11 +274,11 @@ mod tests {
     }
 
     #[test]
-    fn a_damaged_file_is_refused_in_one_sentence() {
-        let refusal = |text| JudgedHistory::of_file(text).unwrap_err();
-        assert_eq!(refusal(" \n"), "The file is empty.");
+    fn a_damaged_file_is_rejected_with_a_short_message() {
+        let error_for = |text| JudgedHistory::of_file(text).unwrap_err();
+        assert_eq!(error_for(" \n"), "The file is empty.");
         assert_eq!(
-            refusal("\n0 :ok :read 1"),
+            error_for("\n0 :ok :read 1"),
             "This file cannot be read as a history: line 2: process 0 completes without an invoke."
         );
     }

@@ -1,10 +1,11 @@
-//! What delays the clients of a run: crashes, and the timeouts after which they send a command again.
+//! Finds the node crashes and client retries in a run, so that the clients' timeline can show why an operation was
+//! slow.
 
 use crate::state::requests::{self, RECENT_EVENTS};
 use consensus_engine::protocol::{ClientId, NodeId};
 use consensus_engine::simulation::{EventKind, World};
 
-/// An incident, at a time of [`Clients`](super::Clients).
+/// A crash or a retry. `at` is a time on the axis of [`Clients`](super::Clients), where idle periods are shortened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Incident {
@@ -19,20 +20,24 @@ pub enum Incident {
     },
 }
 
-/// Returns the incidents from the shown time `from` on, the oldest first. `shown` converts a time of the run.
+/// Returns the incidents at or after the axis time `from`, oldest first. Only the last `RECENT_EVENTS` events are
+/// searched. `to_axis_time` converts a simulated time into an axis time.
 pub(super) fn since(
     world: &World,
     from: u64,
-    shown: impl Fn(u64) -> u64,
-    name: impl Fn(ClientId) -> String,
+    to_axis_time: impl Fn(u64) -> u64,
+    client_name: impl Fn(ClientId) -> String,
 ) -> Vec<Incident> {
     let events = &world.trace().events;
-    let first = events.partition_point(|event| shown(event.at) < from);
-    let recent = events.from(first.max(events.len().saturating_sub(RECENT_EVENTS as usize)));
+    let first_visible = events.partition_point(|event| to_axis_time(event.at) < from);
+    let first_recent = events.len().saturating_sub(RECENT_EVENTS as usize);
+    let recent = events.from(first_visible.max(first_recent));
     let incidents = recent.filter_map(|event| match event.kind {
-        EventKind::Crash => Some(Incident::Crash { at: shown(event.at), node: event.node }),
-        _ => requests::follows_timeout(event)
-            .then(|| Incident::Retry { at: shown(event.at), client: name(ClientId(event.data)) }),
+        EventKind::Crash => Some(Incident::Crash { at: to_axis_time(event.at), node: event.node }),
+        _ if requests::follows_timeout(event) => {
+            Some(Incident::Retry { at: to_axis_time(event.at), client: client_name(ClientId(event.data)) })
+        }
+        _ => None,
     });
     incidents.collect()
 }

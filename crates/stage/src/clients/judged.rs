@@ -1,13 +1,14 @@
-//! The verdict on a history file.
+//! The result of checking a history file (a record of client invocations and responses) for linearizability.
 
 use super::Clients;
 use serde::{Deserialize, Serialize};
 
-/// A history that is judged.
+/// A checked history, ready for display.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct JudgedHistory {
     /// The operations that are shown, and the verdict.
     pub clients: Clients,
-    /// Why it is not linearizable, with the lines and processes of the file. [`JudgedHistory::with_notes`] adds to it.
+    /// Why the history is not linearizable, citing line and process numbers from the file.
+    /// [`JudgedHistory::with_notes`] appends the assumptions that the verdict depends on.
     pub why: Option<String>,
 }

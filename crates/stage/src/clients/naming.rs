@@ -1,4 +1,7 @@
-//! The names of clients and the positions of their commands, as the stage and the panel of a node have them.
+//! Chooses the client names and log indexes that the clients' timeline shows, consistently with the rest of the page.
+//!
+//! A run has workload clients, which send one command after another, and one-shot clients, which send a single command.
+//! Each command that the visitor (the page's user) sends has its own one-shot client.
 
 use crate::state::{requests, run};
 use consensus_engine::properties::Reply;
@@ -6,67 +9,86 @@ use consensus_engine::protocol::{ClientId, NodeId};
 use consensus_engine::simulation::{ClientOperation, FIRST_ONE_SHOT, World, letters};
 use indexmap::IndexMap;
 
-/// The name of the visitor.
+/// The client name under which the visitor's commands appear.
 pub(super) const VISITOR: &str = "you";
 
 /// How the clients of a run and their commands are named.
 pub(super) struct Naming<'a> {
     world: &'a World,
-    /// The number of clients that ask again and again.
-    pub regular: u32,
+    /// The number of workload clients.
+    pub workload_clients: u32,
     /// The row of each of the visitor's commands, from 0. Commands that overlap in time need a row each.
-    visitor: IndexMap<ClientId, usize>,
-    /// Whether a position is the reply itself, which counts no no-op and no duplicate.
-    counts_commands: bool,
+    visitor_rows: IndexMap<ClientId, usize>,
+    /// Whether to show the length from each reply in place of the log index. That length excludes no-ops and
+    /// duplicates.
+    uses_reply_lengths: bool,
 }
 
 impl Naming<'_> {
-    /// `conflict` are the operations whose replies do not fit together. If their positions in the logs would hide that, all
-    /// positions are those of the replies.
+    /// Creates the naming for a run. `conflict` holds the operations that violate linearizability. If their log indexes
+    /// are ordered differently from their replies, the indexes would hide the conflict, so the replies are shown.
     pub fn of<'a>(world: &'a World, conflict: &[&ClientOperation]) -> Naming<'a> {
-        let (mut visitor, mut busy_until) = (IndexMap::new(), Vec::new());
-        for operation in requests::sent(world).filter_map(|(event, _)| requests::invoked_in(world, event)) {
-            let row = busy_until.iter().position(|end| *end <= operation.invoked.0).unwrap_or(busy_until.len());
-            busy_until.resize(busy_until.len().max(row + 1), 0);
-            busy_until[row] = operation.answered.map_or(u64::MAX, |(at, ..)| at);
-            visitor.insert(operation.command.client, row);
-        }
-        let is_kept = |one: &ClientOperation, other: &ClientOperation| {
-            count(one).cmp(&count(other)) == in_log(world, one).cmp(&in_log(world, other))
+        let orders_differ = |left: &ClientOperation, right: &ClientOperation| {
+            let by_reply = reply_length(left).cmp(&reply_length(right));
+            let by_index = index_in_log(world, left).cmp(&index_in_log(world, right));
+            by_reply != by_index
         };
-        let counts_commands = !conflict.iter().all(|one| conflict.iter().all(|other| is_kept(one, other)));
-        let regular = world.scenario().clients.map_or(0, |clients| u32::from(clients.count));
-        Naming { world, regular, visitor, counts_commands }
+        let uses_reply_lengths = conflict.iter().any(|left| conflict.iter().any(|right| orders_differ(left, right)));
+        let workload_clients = world.scenario().clients.map_or(0, |clients| u32::from(clients.count));
+        Naming { world, workload_clients, visitor_rows: assign_visitor_rows(world), uses_reply_lengths }
     }
 
-    /// Returns the name of a client: "A" for the first one. Clients that ask only once come after the regular ones.
+    /// Returns "you" for the visitor, and otherwise "A", "B" and so on, with the workload clients first.
     pub fn client(&self, id: ClientId) -> String {
-        match self.visitor.get(&id) {
+        match self.visitor_rows.get(&id) {
             Some(0) => VISITOR.to_owned(),
             Some(row) => format!("{VISITOR} ({})", row + 1),
-            None => letters(id.0.checked_sub(FIRST_ONE_SHOT).map_or(id.0, |place| self.regular + place))
-                .to_ascii_uppercase(),
+            None => {
+                let number = id.0.checked_sub(FIRST_ONE_SHOT).map_or(id.0, |offset| self.workload_clients + offset);
+                letters(number).to_ascii_uppercase()
+            }
         }
     }
 
-    /// Returns the position in the log at which a command has been appended, once its client has the reply.
-    pub fn position(&self, operation: &ClientOperation) -> Option<u64> {
-        let position = if self.counts_commands { count(operation) } else { in_log(self.world, operation) };
-        position.filter(|_| run::is_log(self.world))
+    /// Returns the log index to show for an append, or `None` if it has no reply yet or the protocol has no log.
+    pub fn log_index(&self, operation: &ClientOperation) -> Option<u64> {
+        if !run::is_log(self.world) {
+            return None;
+        }
+        if self.uses_reply_lengths { reply_length(operation) } else { index_in_log(self.world, operation) }
     }
 }
 
-/// Returns the reply to an append: the number of commands up to its own.
-fn count(operation: &ClientOperation) -> Option<u64> {
-    if let Some((.., Reply::Length(count))) = operation.answered { Some(count) } else { None }
+/// Assigns each of the visitor's commands to the first row that is free when the command is sent.
+fn assign_visitor_rows(world: &World) -> IndexMap<ClientId, usize> {
+    let mut rows = IndexMap::new();
+    let mut busy_until: Vec<u64> = Vec::new();
+    for operation in requests::sent(world).filter_map(|(event, _)| requests::invoked_in(world, event)) {
+        let (invoked_at, _) = operation.invoked;
+        let row = busy_until.iter().position(|end| *end <= invoked_at).unwrap_or(busy_until.len());
+        if row == busy_until.len() {
+            busy_until.push(0);
+        }
+        busy_until[row] = operation.answered.map_or(u64::MAX, |(at, ..)| at);
+        rows.insert(operation.command.client, row);
+    }
+    rows
 }
 
-/// Returns the position of an answered append at the node that has replied, or else at any node that still has it.
-fn in_log(world: &World, operation: &ClientOperation) -> Option<u64> {
-    let (count, (_, event, _)) = count(operation).zip(operation.answered)?;
-    let replier = world.trace().events.get(event as usize).map(|event| event.node);
-    let has_it = |node: &NodeId| world.application(*node).knows(operation.command);
-    let delivered = &world.application(replier.into_iter().chain(run::nodes(world)).find(has_it)?).delivered;
-    let mut later = delivered.from((count as usize).saturating_sub(1));
-    later.find(|own| own.applied && own.command == operation.command).map(|own| own.position)
+/// Returns the reply to an append: the number of applied commands, up to and including this one.
+fn reply_length(operation: &ClientOperation) -> Option<u64> {
+    if let Some((.., Reply::Length(length))) = operation.answered { Some(length) } else { None }
+}
+
+/// Returns the log index of a completed append at the node that replied, or else at any node that still has it.
+fn index_in_log(world: &World, operation: &ClientOperation) -> Option<u64> {
+    let length = reply_length(operation)?;
+    let (_, reply_event, _) = operation.answered?;
+    let replier = world.trace().events.get(reply_event as usize).map(|event| event.node);
+    let has_command = |node: &NodeId| world.application(*node).knows(operation.command);
+    let node = replier.into_iter().chain(run::nodes(world)).find(has_command)?;
+    // At least `length - 1` deliveries precede the command.
+    let mut candidates = world.application(node).delivered.from((length as usize).saturating_sub(1));
+    let delivery = candidates.find(|delivery| delivery.applied && delivery.command == operation.command)?;
+    Some(delivery.position)
 }

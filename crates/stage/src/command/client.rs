@@ -1,4 +1,5 @@
-//! The client of one command: whom it has asked, and what it has heard.
+//! Reconstructs from the trace what the client of one command has done: which node it contacted, how often it retried,
+//! and which reply it received. The page draws this client next to the nodes.
 
 use crate::colour;
 use crate::state::requests::{self, RECENT_EVENTS};
@@ -7,47 +8,55 @@ use consensus_engine::properties::Reply;
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::{ClientOperation, EventKind, FIRST_ONE_SHOT, World};
 
-/// A client at one moment.
+/// The state of a command's client at one moment.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Client {
-    /// Whether it is the visitor.
+    /// Whether the page's user sent the command, rather than the scenario's script.
     pub is_visitor: bool,
     pub command: Command,
-    /// The name and the colour of the command.
+    /// The command's display name.
     pub name: String,
+    /// The command's index in the colour palette.
     pub colour: u8,
-    /// The event of its first request.
+    /// The number of the event in which the client first sent the command.
     pub invoked: u32,
-    /// The node that has replied, or else the node that it has asked last.
+    /// The node that replied, or else the node that the client contacted last.
     pub node: NodeId,
-    /// The number of its requests, and how many of them have followed a timeout.
+    /// The number of requests sent, including retries and redirections.
     pub requests: usize,
+    /// The number of retries after a timeout.
     pub timeouts: usize,
-    /// Whether its node has crashed since the last request, or was down then. False once it has a reply.
+    /// Whether the client is still waiting for a node that was down at the last request or has crashed since.
     pub is_stranded: bool,
-    /// The reply, in a word.
+    /// The reply as text: "OK", "failed", "empty" or the value that was read.
     pub reply: Option<String>,
     /// The time from its first request until the reply, or until now, µs.
     pub elapsed: u64,
 }
 
 impl Client {
-    /// Returns the client of an operation at the moment `shown`, µs.
-    pub(super) fn of(world: &World, operation: &ClientOperation, shown: u64, is_visitor: bool) -> Client {
+    /// Returns the state of an operation's client at the time `now_us`.
+    pub(super) fn of(world: &World, operation: &ClientOperation, now_us: u64, is_visitor: bool) -> Client {
         let ClientOperation { command, invoked: (invoked_at, invoked), answered } = *operation;
-        let (events, values) = (&world.trace().events, world.values());
+        let events = &world.trace().events;
+        let values = world.values();
         let end = answered.map_or(world.events(), |(_, event, _)| event + 1);
-        let (mut node, mut count, mut timeouts, mut is_stranded) = (NodeId(0), 0, 0, false);
+
+        let mut node = NodeId(0);
+        let mut request_count = 0;
+        let mut timeouts = 0;
+        let mut is_stranded = false;
         for event in events.from(invoked as usize).take((end - invoked) as usize) {
             if event.kind == EventKind::Ask && event.data == command.client.0 {
-                (node, is_stranded) = (event.node, !event.runs_handler() && !world.up().contains(event.node));
-                count += 1;
+                node = event.node;
+                is_stranded = !event.runs_handler() && !world.up().contains(node);
+                request_count += 1;
                 timeouts += usize::from(requests::follows_timeout(event));
             }
             is_stranded |= event.kind == EventKind::Crash && event.node == node;
         }
-        let word = |reply: Reply| match reply {
+        let reply_text = |reply: Reply| match reply {
             Reply::Read(value) => value.map_or("empty".to_owned(), |value| colour::operand(value, values)),
             Reply::Swapped(false) => "failed".to_owned(),
             _ => "OK".to_owned(),
@@ -59,24 +68,33 @@ impl Client {
             colour: colour::colour(command, values).unwrap_or(0),
             invoked,
             node: answered.and_then(|(_, event, _)| events.get(event as usize)).map_or(node, |event| event.node),
-            requests: count,
+            requests: request_count,
             timeouts,
             is_stranded: is_stranded && answered.is_none(),
-            reply: answered.map(|(.., reply)| word(reply)),
-            elapsed: answered.map_or(shown, |(at, ..)| at).saturating_sub(invoked_at),
+            reply: answered.map(|(.., reply)| reply_text(reply)),
+            elapsed: answered.map_or(now_us, |(at, ..)| at).saturating_sub(invoked_at),
         }
     }
 
-    /// Returns the client of the last command of a log, if that is a single proposal whose node has crashed before it replied.
-    pub(super) fn stranded(world: &World, shown: u64) -> Option<Client> {
-        let operation = world.clients().history().last().filter(|last| last.command.client.0 >= FIRST_ONE_SHOT)?;
-        let (first, end) = (operation.invoked.1, operation.answered.map_or(u32::MAX, |(_, event, _)| event));
-        let asked = world.trace().events.get(first as usize)?.node;
+    /// Returns the client of the latest command if the node that it first contacted crashed before any reply.
+    ///
+    /// This applies only to a recent one-shot command from the script, in a replicated log where the user has sent no
+    /// command.
+    pub(super) fn stranded(world: &World, now_us: u64) -> Option<Client> {
+        let operation = world.clients().history().last()?;
+        let is_one_shot = operation.command.client.0 >= FIRST_ONE_SHOT;
+        if !is_one_shot || !run::is_log(world) || requests::sent(world).next().is_some() {
+            return None;
+        }
+        let (_, request_event) = operation.invoked;
+        let reply_event = operation.answered.map_or(u32::MAX, |(_, event, _)| event);
+        let contacted = world.trace().events.get(request_event as usize)?.node;
         let has_crashed = run::faults(world).any(|(number, fault)| {
-            (first..end).contains(&number) && fault.kind == EventKind::Crash && fault.node == asked
+            (request_event..reply_event).contains(&number) && fault.kind == EventKind::Crash && fault.node == contacted
         });
-        let is_scripted = super::input::sent(world).next().is_none();
-        (run::is_log(world) && has_crashed && is_scripted && world.events() - first <= RECENT_EVENTS)
-            .then(|| Client::of(world, operation, shown, false))
+        if !has_crashed || world.events() - request_event > RECENT_EVENTS {
+            return None;
+        }
+        Some(Client::of(world, operation, now_us, false))
     }
 }

@@ -1,7 +1,10 @@
-//! What one command costs, read from the annotated trace.
+//! Counts the message delays, messages and disk writes that one command costs, by reading a run's trace.
 //!
-//! A message serves the command if it carries it, or if it carries no command and answers a message that serves it. In a log
-//! without a leader, all messages of the command's epoch serve it. Heartbeats and the client's own messages never count.
+//! A message is attributed to the command if it carries the command, or if it carries no command and is sent in
+//! response to the request or to an attributed message. In a leaderless log, all messages of the command's epoch are
+//! attributed to it. Heartbeats and the client's own messages never count.
+//!
+//! Message delays are counted in *rounds*: a message sent in response to one of round `n` belongs to round `n + 1`.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage};
@@ -13,35 +16,37 @@ use std::collections::BTreeMap;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Cost {
-    /// The rounds of messages that follow each other from the request to the reply, or until now.
+    /// The number of consecutive message rounds from the request to the reply, or until now.
     pub delays: u32,
     /// The messages between different nodes, those after the reply included.
     pub messages: u32,
     /// The writes to the disks of all nodes.
     pub writes: u32,
-    /// Whether nodes have tried to replace their leader before the reply. The figures leave that out.
+    /// Whether an election took place or was attempted before the reply. Its cost is not counted.
     pub has_election: bool,
 }
 
 /// Adds up the cost of a command, event by event.
 pub(super) struct Meter {
     command: Command,
-    /// Whether the commands of an epoch share all its messages, and the epoch that has carried the command last.
-    shares_epochs: bool,
+    /// Whether the protocol is a leaderless log, where the commands of an epoch share all its messages.
+    is_leaderless: bool,
+    /// The epoch of the latest message that carried the command. Once set, it does not change after the reply.
     epoch: Option<u64>,
-    /// The round of each message in flight that serves the command.
+    /// The round of each attributed message in flight, by message id.
     in_flight: BTreeMap<u32, u32>,
-    /// By node: the latest round that it has received.
-    heard: [u32; MAX_NODES],
-    /// The number of messages so far, by kind and link.
+    /// The highest round that each node has received.
+    received_round: [u32; MAX_NODES],
+    /// The number of attributed messages so far. The key packs their kind, sender and receiver.
     sent: BTreeMap<u32, u32>,
-    /// By kind: the round of the first message of that kind on a link, of the second one, and so on.
+    /// The round of the n-th message of a kind on any link. The key packs n and the kind.
     rounds: BTreeMap<u32, u32>,
-    /// The handlers that serve the command, and those in which a node has timed out.
-    handlers: Vec<u32>,
-    timeouts: Vec<u32>,
-    /// The handlers among the former whose writes are not durable yet.
-    writing: Vec<(NodeId, u32)>,
+    /// The sorted numbers of the events that handled the request or an attributed message.
+    attributed_handlers: Vec<u32>,
+    /// The sorted numbers of the events in which a node timed out.
+    timeout_handlers: Vec<u32>,
+    /// The node and event number of each attributed handler whose write is not durable yet.
+    pending_writes: Vec<(NodeId, u32)>,
     is_answered: bool,
     pub cost: Cost,
 }
@@ -50,15 +55,15 @@ impl Meter {
     pub fn new(command: Command, protocol: &AnyProtocol) -> Meter {
         Meter {
             command,
-            shares_epochs: protocol.is_leaderless_log(),
+            is_leaderless: protocol.is_leaderless_log(),
             epoch: None,
             in_flight: BTreeMap::new(),
-            heard: [0; MAX_NODES],
+            received_round: [0; MAX_NODES],
             sent: BTreeMap::new(),
             rounds: BTreeMap::new(),
-            handlers: Vec::new(),
-            timeouts: Vec::new(),
-            writing: Vec::new(),
+            attributed_handlers: Vec::new(),
+            timeout_handlers: Vec::new(),
+            pending_writes: Vec::new(),
             is_answered: false,
             cost: Cost::default(),
         }
@@ -66,49 +71,82 @@ impl Meter {
 
     /// Returns whether the client has its reply, and no message or write for the command is under way.
     pub fn is_settled(&self) -> bool {
-        self.is_answered && self.in_flight.is_empty() && self.writing.is_empty()
+        self.is_answered && self.in_flight.is_empty() && self.pending_writes.is_empty()
     }
 
+    /// Accounts for the next event of the trace.
     pub fn add(&mut self, event: &TraceEvent) {
-        let (node, kind) = (event.event.node, event.event.kind);
-        let ends = matches!(kind, EventKind::Arrive | EventKind::Lose | EventKind::Drop);
-        let round = event.message.as_ref().filter(|_| ends).and_then(|message| self.in_flight.remove(&message.id));
-        let round = round.filter(|_| kind == EventKind::Arrive);
-        self.heard[node.index()] = self.heard[node.index()].max(round.unwrap_or(0));
-        // A message that does not serve the command can complete it: in Lamport's total order, any later timestamp does.
+        let node = event.event.node.index();
+        let arrived_round = self.remove_in_flight(event);
+        self.received_round[node] = self.received_round[node].max(arrived_round.unwrap_or(0));
+        // An unattributed message can also complete the command: in Lamport's total order, any later timestamp does.
         if self.is_delivered_on_message(event) {
-            self.heard[node.index()] = self.heard[node.index()].max(1);
+            self.received_round[node] = self.received_round[node].max(1);
         }
-        if round.is_some() || event.request == Some(self.command) {
-            self.handlers.push(event.number);
-            let writes = event.effects.iter().any(|effect| matches!(effect, Effect::Persist));
-            self.writing.extend(writes.then_some((node, event.number)));
-        }
-        self.timeouts.extend(event.times_out().then_some(event.number));
-        let elects = event.timer == Some(TimerPurpose::Election)
-            || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }));
-        self.cost.has_election |= elects && !self.is_answered;
-        let mut senders = Vec::new();
-        // The network's own copies cost the protocol nothing.
-        for message in event.sent.iter().filter(|message| message.original == message.id) {
-            if self.serves(message) {
-                self.send(message);
-                senders.push(message.handler);
+        if arrived_round.is_some() || event.request == Some(self.command) {
+            self.attributed_handlers.push(event.number);
+            if event.effects.iter().any(|effect| matches!(effect, Effect::Persist)) {
+                self.pending_writes.push((event.event.node, event.number));
             }
         }
-        let delivers = event.delivered.iter().any(|delivery| delivery.command == self.command);
-        let is_own =
-            |handler: &u32| delivers || senders.contains(handler) || self.handlers.binary_search(handler).is_ok();
-        self.cost.writes += u32::from(event.durable.iter().any(is_own));
-        let is_over = |(own, handler): &(NodeId, u32)| {
-            event.durable.contains(handler) || kind == EventKind::Crash && *own == node
-        };
-        self.writing.retain(|write| !is_over(write));
-        if event.answered.contains(&self.command) {
-            (self.is_answered, self.cost.delays) = (true, self.heard[node.index()]);
-        } else if !self.is_answered {
-            self.cost.delays = self.cost.delays.max(round.unwrap_or(0));
+        if event.times_out() {
+            self.timeout_handlers.push(event.number);
         }
+        let is_election = event.timer == Some(TimerPurpose::Election)
+            || event.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. }));
+        self.cost.has_election |= is_election && !self.is_answered;
+
+        let sending_handlers = self.count_sent_messages(event);
+        self.count_write(event, &sending_handlers);
+        if event.answered.contains(&self.command) {
+            self.is_answered = true;
+            self.cost.delays = self.received_round[node];
+        } else if !self.is_answered {
+            self.cost.delays = self.cost.delays.max(arrived_round.unwrap_or(0));
+        }
+    }
+
+    /// Stops tracking a message that arrives or is lost in `event`. Returns its round if it is attributed and arrives.
+    fn remove_in_flight(&mut self, event: &TraceEvent) -> Option<u32> {
+        let message = event.message.as_ref()?;
+        match event.event.kind {
+            EventKind::Arrive => self.in_flight.remove(&message.id),
+            EventKind::Lose | EventKind::Drop => {
+                self.in_flight.remove(&message.id);
+                None
+            }
+            _ => None,
+        }
+    }
+
+    /// Counts the attributed messages sent in `event`, and returns the event numbers of the handlers that sent them.
+    fn count_sent_messages(&mut self, event: &TraceEvent) -> Vec<u32> {
+        let mut sending_handlers = Vec::new();
+        // Duplicates that the network creates cost the protocol nothing.
+        for message in event.sent.iter().filter(|message| message.original == message.id) {
+            if self.attribute(message) {
+                self.count_message(message);
+                sending_handlers.push(message.handler);
+            }
+        }
+        sending_handlers
+    }
+
+    /// Counts a write for the command that `event` makes durable, and stops tracking finished and lost writes.
+    fn count_write(&mut self, event: &TraceEvent, sending_handlers: &[u32]) {
+        let delivers_command = event.delivered.iter().any(|delivery| delivery.command == self.command);
+        let is_attributed = |handler: &u32| {
+            delivers_command
+                || sending_handlers.contains(handler)
+                || self.attributed_handlers.binary_search(handler).is_ok()
+        };
+        if event.durable.iter().any(is_attributed) {
+            self.cost.writes += 1;
+        }
+        self.pending_writes.retain(|(node, handler)| {
+            let is_lost = event.event.kind == EventKind::Crash && *node == event.event.node;
+            !is_lost && !event.durable.contains(handler)
+        });
     }
 
     /// Returns whether the node of an event delivers the command when a message from another node arrives.
@@ -119,32 +157,36 @@ impl Meter {
             && event.effects.iter().any(delivers)
     }
 
-    fn serves(&mut self, message: &TraceMessage) -> bool {
+    /// Returns whether a message is attributed to the command, and updates the command's epoch.
+    fn attribute(&mut self, message: &TraceMessage) -> bool {
         let contents = &message.contents;
-        let carries = contents.commands.iter().any(|(_, command)| *command == self.command);
-        if carries && (!self.is_answered || self.epoch.is_none()) {
+        let carries_command = contents.commands.iter().any(|(_, command)| *command == self.command);
+        if carries_command && (!self.is_answered || self.epoch.is_none()) {
             self.epoch = Some(contents.epoch);
         }
         match contents.purpose {
             Purpose::Alive => false,
-            _ if self.shares_epochs => self.epoch == Some(contents.epoch),
-            _ => carries || contents.commands.is_empty() && self.handlers.binary_search(&message.handler).is_ok(),
+            _ if self.is_leaderless => self.epoch == Some(contents.epoch),
+            _ if contents.commands.is_empty() => self.attributed_handlers.binary_search(&message.handler).is_ok(),
+            _ => carries_command,
         }
     }
 
-    /// Counts a message. Messages that play the same part are one round, although a slow node may hear of the next round before
-    /// it sends its own. A timeout begins a new round.
-    fn send(&mut self, message: &TraceMessage) {
+    /// Counts a message and assigns its round.
+    ///
+    /// The n-th messages of one kind share a round on all links, even if a slow node hears of the next round before it
+    /// sends its own. A message sent after a timeout starts a new round.
+    fn count_message(&mut self, message: &TraceMessage) {
         let record = message.record;
-        let mut round = self.heard[record.from.index()];
+        let mut round = self.received_round[record.from.index()];
         if record.from != record.to {
             self.cost.messages += 1;
-            let earlier =
-                self.sent.entry(u32::from_be_bytes([0, record.kind, record.from.0, record.to.0])).or_default();
-            *earlier += 1;
-            let part = (*earlier << 8) | u32::from(record.kind);
-            let is_timed = self.timeouts.binary_search(&message.handler).is_ok();
-            round = if is_timed { round + 1 } else { *self.rounds.entry(part).or_insert(round + 1) };
+            let link_key = u32::from_be_bytes([0, record.kind, record.from.0, record.to.0]);
+            let count_on_link = self.sent.entry(link_key).or_default();
+            *count_on_link += 1;
+            let round_key = (*count_on_link << u8::BITS) | u32::from(record.kind);
+            let follows_timeout = self.timeout_handlers.binary_search(&message.handler).is_ok();
+            round = if follows_timeout { round + 1 } else { *self.rounds.entry(round_key).or_insert(round + 1) };
         }
         if record.status == MessageStatus::InFlight {
             self.in_flight.insert(message.id, round);

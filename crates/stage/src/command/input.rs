@@ -1,4 +1,5 @@
-//! From the text that a visitor types to a proposal.
+//! Validates the command that the visitor (the page's user) types, and turns it into a `Propose` step for the
+//! simulation.
 
 use crate::assignment::Assignment;
 use crate::english::joined;
@@ -8,8 +9,10 @@ use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::simulation::World;
 
-/// The most characters of a command.
+/// The maximum length of a command, in characters.
 pub const LONGEST: usize = 24;
+/// The number in the first example command, as in "x = 5".
+const FIRST_EXAMPLE_NUMBER: usize = 5;
 
 /// Returns whether the visitor has sent a command with this text.
 pub fn is_visitors(world: &World, command: Command) -> bool {
@@ -20,27 +23,30 @@ pub fn is_visitors(world: &World, command: Command) -> bool {
 pub(crate) fn target(world: &World) -> NodeId {
     let running = run::running(world);
     let leader = running.iter().filter_map(|node| Some((world.leadership(node)?.epoch, node))).max();
-    let needed = world.needed_node().filter(|node| running.contains(*node));
-    leader.map(|(_, node)| node).or(needed).or(running.iter().next()).unwrap_or(NodeId(0))
+    let sequencer = world.needed_node().filter(|node| running.contains(*node));
+    leader.map(|(_, node)| node).or(sequencer).or(running.iter().next()).unwrap_or(NodeId(0))
 }
 
-/// Returns the command that an empty field sends. It differs from the earlier examples, where the protocol allows that.
+/// Returns the command to send if the input field is empty. Each example differs from the earlier ones, as far as the
+/// protocol's allowed values permit.
 pub fn example(world: &World) -> String {
-    let (count, values) = (sent(world).count(), world.scenario().protocol.values);
-    if !values.is_empty() {
-        return values[count % values.len()].to_owned();
+    let sent_count = sent(world).count();
+    let allowed_values = world.scenario().protocol.values;
+    if !allowed_values.is_empty() {
+        return allowed_values[sent_count % allowed_values.len()].to_owned();
     }
-    match (run::problem(world), world.clients().machine(), count) {
-        (Problem::Consensus, ..) => {
-            ["green", "yellow", "orange"].get(count).map_or_else(|| format!("v{count}"), |name| (*name).to_owned())
-        }
-        (_, StateMachine::Register, _) => format!("write {}", count + 5),
-        (_, StateMachine::Kv, _) | (.., 0) => format!("x = {}", count + 5),
-        _ => format!("x + {count}"),
+    match (run::problem(world), world.clients().machine(), sent_count) {
+        (Problem::Consensus, ..) => ["green", "yellow", "orange"]
+            .get(sent_count)
+            .map_or_else(|| format!("v{sent_count}"), |name| (*name).to_owned()),
+        (_, StateMachine::Register, _) => format!("write {}", sent_count + FIRST_EXAMPLE_NUMBER),
+        (_, StateMachine::Kv, _) | (.., 0) => format!("x = {}", sent_count + FIRST_EXAMPLE_NUMBER),
+        _ => format!("x + {sent_count}"),
     }
 }
 
-/// Returns the proposal of a typed command, to `node` or else to the usual node. An error is one sentence.
+/// Returns the step that sends the typed command to `node`, or by default to the node that a client asks first. An
+/// error is a message for the user.
 pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb, String> {
     let words: Vec<&str> = typed.split_whitespace().collect();
     let text = if words.is_empty() { example(world) } else { words.join(" ") };
@@ -52,7 +58,8 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
         let values: Vec<String> = protocol.values.iter().map(|value| (*value).to_owned()).collect();
         return Err(format!("This protocol takes only the values {}.", joined(&values)));
     }
-    // The engine runs these two machines itself, and the clients' answers are checked against them.
+    // Translate an assignment into the syntax of the engine's register or key–value store, because the engine executes
+    // those commands and checks the replies.
     let value = match (world.clients().machine(), Assignment::parse(&text)) {
         (StateMachine::Log, _) | (_, None) => text.clone(),
         (StateMachine::Kv, Some(Assignment { name, operator: '=', operand })) => format!("put {name} {operand}"),

@@ -1,4 +1,8 @@
-//! Replays the run from the visitor's last command on, and records its cost and the event that completes it.
+//! Tracks the latest command of the visitor (the page's user) by replaying the run from its request on. Records the
+//! command's cost over time and the event that completes it.
+//!
+//! A command is complete once its client has a reply, every honest running node has applied it, and its messages and
+//! writes have finished. An *intervention* is a change that the visitor makes to the run.
 
 use super::cost::{Cost, Meter};
 use super::input;
@@ -10,77 +14,80 @@ use consensus_engine::scenario::Intervention;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{ClientOperation, World};
 
-/// The time after the reply at which a command counts as complete although a node lacks it, µs.
-const PATIENCE_US: u64 = 500_000;
+/// A command counts as complete this long after its reply, even if some node has not applied it.
+const COMPLETION_TIMEOUT_US: u64 = 500_000;
 
-/// The way of one command through the run.
-pub(super) struct Journey {
-    /// The interventions of the branch that is replayed.
+/// The replay state and the measurements for one command.
+pub(super) struct CommandTracker {
+    /// The interventions of the replayed run. If they change, the replay starts again.
     interventions: Vec<Intervention>,
-    /// The operation at its first request.
+    /// The client operation, as it was when tracking began.
     request: ClientOperation,
-    /// The commands that the visitor has sent at that moment.
+    /// All commands that the visitor sent at the same instant. Completion waits for all of them.
     commands: Vec<Command>,
-    /// `None` once nothing more can change.
+    /// Replays the run. `None` once the measurements are final.
     tracer: Option<Tracer>,
     meter: Meter,
-    /// The cost after each number of events at which it has changed.
+    /// Each change of the cost, as the number of events so far and the new cost.
     costs: Vec<(u32, Cost)>,
     /// The number of events after which the command is complete.
-    end: Option<u32>,
+    completed_after: Option<u32>,
 }
 
-impl Journey {
-    /// Returns the journey of the last command before the cursor. It continues `earlier` if that is the same one.
-    pub fn update(earlier: Option<Journey>, session: &Session) -> Option<Journey> {
+impl CommandTracker {
+    /// Returns an up-to-date tracker for the visitor's latest command, reusing `previous` if it is still valid.
+    /// Returns `None` if there is no such command, or if it is a membership change.
+    pub fn update(previous: Option<CommandTracker>, session: &Session) -> Option<CommandTracker> {
         let world = session.world();
-        let operations = || input::sent(world).rev().filter_map(|(event, _)| requests::invoked_in(world, event));
-        let request = *operations().next().filter(|last| last.command.value.membership().is_none())?;
-        let is_same =
-            |own: &Journey| own.request.invoked == request.invoked && own.interventions == session.interventions();
-        let mut journey = earlier.filter(is_same).unwrap_or_else(|| Journey {
-            interventions: session.interventions().to_vec(),
-            request,
-            commands: operations()
-                .take_while(|own| own.invoked.0 == request.invoked.0)
-                .map(|own| own.command)
-                .collect(),
-            tracer: Some(Tracer::new(session.at(request.invoked.1))),
-            meter: Meter::new(request.command, world.scenario().protocol),
-            costs: Vec::new(),
-            end: None,
+        let newest_first = || input::sent(world).rev().filter_map(|(event, _)| requests::invoked_in(world, event));
+        let request = *newest_first().next()?;
+        if request.command.value.membership().is_some() {
+            return None;
+        }
+        let is_valid = |tracker: &CommandTracker| {
+            tracker.request.invoked == request.invoked && tracker.interventions == session.interventions()
+        };
+        let mut tracker = previous.filter(is_valid).unwrap_or_else(|| {
+            let (request_time, request_event) = request.invoked;
+            let simultaneous = newest_first().take_while(|operation| operation.invoked.0 == request_time);
+            CommandTracker {
+                interventions: session.interventions().to_vec(),
+                request,
+                commands: simultaneous.map(|operation| operation.command).collect(),
+                tracer: Some(Tracer::new(session.at(request_event))),
+                meter: Meter::new(request.command, world.scenario().protocol),
+                costs: Vec::new(),
+                completed_after: None,
+            }
         });
-        journey.advance(world.events());
-        Some(journey)
+        tracker.advance(world.events());
+        Some(tracker)
     }
 
-    /// Follows the run up to its cursor. Returns whether the last event has completed the command.
+    /// Replays up to the session's current event, and returns whether that event completed the command.
     pub fn ends_now(&mut self, session: &Session) -> bool {
         self.advance(session.world().events());
-        self.end == Some(session.world().events())
+        self.completed_after == Some(session.world().events())
     }
 
-    fn advance(&mut self, cursor: u32) {
-        let last = cursor.min(self.request.invoked.1 + RECENT_EVENTS);
-        while let Some(tracer) = self.tracer.as_mut().filter(|tracer| tracer.world().events() < last) {
+    /// Replays until `event_count` events have happened, but at most `RECENT_EVENTS` past the request.
+    fn advance(&mut self, event_count: u32) {
+        let request_event = self.request_event();
+        let limit = event_count.min(request_event + RECENT_EVENTS);
+        while let Some(tracer) = self.tracer.as_mut().filter(|tracer| tracer.world().events() < limit) {
             let Some(event) = tracer.next() else { return };
             let world = tracer.world();
             self.meter.add(&event);
             if self.costs.last().is_none_or(|(_, cost)| *cost != self.meter.cost) {
                 self.costs.push((world.events(), self.meter.cost));
             }
-            let answered = requests::invoked_in(world, self.request.invoked.1).and_then(|own| own.answered);
+            let answered = requests::invoked_in(world, request_event).and_then(|operation| operation.answered);
             let Some((answered_at, ..)) = answered else { continue };
-            // A leader can answer a read without the log.
-            let has_all = |node| {
-                let has = |own: &Command| world.application(node).knows(*own) || world.values().reads(own.value);
-                self.commands.iter().all(has)
-            };
-            let is_everywhere = run::running(world).difference(world.lying()).iter().all(has_all);
-            if is_everywhere && self.meter.is_settled() || world.now() > answered_at + PATIENCE_US {
-                self.end.get_or_insert(world.events());
+            let has_finished = are_applied_everywhere(world, &self.commands) && self.meter.is_settled();
+            if has_finished || world.now() > answered_at + COMPLETION_TIMEOUT_US {
+                self.completed_after.get_or_insert(world.events());
             }
-            if self.end.is_some() && self.meter.is_settled() {
+            if self.completed_after.is_some() && self.meter.is_settled() {
                 self.tracer = None;
             }
         }
@@ -90,24 +97,37 @@ impl Journey {
         self.request.command
     }
 
+    fn request_event(&self) -> u32 {
+        self.request.invoked.1
+    }
+
     /// Returns the operation as it is in `world`.
     pub fn operation(&self, world: &World) -> ClientOperation {
-        *requests::invoked_in(world, self.request.invoked.1).unwrap_or(&self.request)
+        *requests::invoked_in(world, self.request_event()).unwrap_or(&self.request)
     }
 
     /// Returns whether the command is under way in `world`, or the last event has completed it.
     pub fn is_current(&self, world: &World) -> bool {
-        world.events() <= self.end.unwrap_or(self.request.invoked.1 + RECENT_EVENTS)
+        world.events() <= self.completed_after.unwrap_or(self.request_event() + RECENT_EVENTS)
     }
 
     /// Returns whether the command is current, or is complete and no intervention has followed.
     pub fn is_shown(&self, world: &World) -> bool {
-        let last = world.interventions().last().map_or(0, |last| last.event);
-        self.is_current(world) || self.end.is_some_and(|end| last < end.into())
+        let last_intervention = world.interventions().last().map_or(0, |intervention| intervention.event);
+        self.is_current(world) || self.completed_after.is_some_and(|end| last_intervention < end.into())
     }
 
     /// Returns the cost after this number of events.
     pub fn cost_at(&self, events: u32) -> Cost {
         self.costs.iter().rfind(|(after, _)| *after <= events).map_or_else(Cost::default, |(_, cost)| *cost)
     }
+}
+
+/// Returns whether every honest running node has applied `commands`. Reads are exempt, because a leader can answer
+/// them without the log.
+fn are_applied_everywhere(world: &World, commands: &[Command]) -> bool {
+    let honest = run::running(world).difference(world.lying());
+    honest.iter().all(|node| {
+        commands.iter().all(|command| world.application(node).knows(*command) || world.values().reads(command.value))
+    })
 }

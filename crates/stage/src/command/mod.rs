@@ -1,12 +1,13 @@
-//! The visitor's own command: its client, the state that it leaves at each node, and its cost.
+//! Follows a command that the visitor (the page's user) sends: its client, its effect on each node's state, and its
+//! cost. The *headline*, the text above the picture of the nodes, reports the command's progress.
 //!
-//! A command is the value of a `propose` intervention, so links and undo keep it. All else is derived from the run: the states
-//! from each node's deliveries, and the cost from the annotated trace.
+//! The command is recorded in the run as a `propose` step, so shared links and undo preserve it. Everything else is
+//! derived from the run: the states from each node's deliveries, and the cost from the trace.
 //!
 //! | cost | what counts |
 //! |---|---|
-//! | message delays | the rounds of messages between nodes from the request to the reply; after a retry, the timeouts are shown instead |
-//! | messages | those that carry the command, and the answers that they cause; in a log without a leader, all messages of its epoch |
+//! | message delays | the message rounds from the request to the reply; after a retry, the timeouts are shown instead |
+//! | messages | those that carry the command, and their responses; in a leaderless log, all messages of its epoch |
 //! | disk writes | those for the request and for these messages, on all nodes |
 
 pub mod chart;
@@ -28,7 +29,7 @@ use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use cost::Cost;
-use journey::Journey;
+use journey::CommandTracker;
 use progress::CommandProgress;
 use states::{AppliedCommands, NodeState};
 
@@ -36,72 +37,78 @@ use states::{AppliedCommands, NodeState};
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct CommandView {
-    /// The state of each node; `None` for a crashed node and for a liar. Empty if the run has no state to show.
+    /// The state of each node, or `None` if it is down or Byzantine. Empty if the run has no state to show.
     pub states: Vec<Option<NodeState>>,
-    /// The client that the stage draws: the visitor until the command is complete, or a scripted client whose node has crashed.
+    /// The client to draw: the visitor until the command is complete, or a scripted client whose node has crashed.
     pub client: Option<Client>,
-    /// How far the visitor's last command has come, until it is complete.
+    /// The progress of the visitor's latest command, until it is complete.
     pub progress: Option<CommandProgress>,
     /// The client of that command, and the cost so far. They stay until the visitor changes the run again.
     pub cost: Option<(Client, Cost)>,
 }
 
-/// Follows the commands of a run from one view to the next.
+/// Builds each [`CommandView`] incrementally, keeping its work between frames. It is unrelated to a Raft follower.
 #[derive(Default)]
 pub(crate) struct Follower {
     applied: AppliedCommands,
-    journey: Option<Journey>,
+    tracker: Option<CommandTracker>,
 }
 
 impl Follower {
-    /// Returns the view at the cursor of `session`, for the moment `shown`, µs.
-    pub fn view(&mut self, session: &Session, shown: u64) -> CommandView {
+    /// Returns the view for the session's current event, at the displayed time `now_us`.
+    pub fn view(&mut self, session: &Session, now_us: u64) -> CommandView {
         let world = session.world();
         if !may_have_commands(world) {
             *self = Follower::default();
             return CommandView::default();
         }
-        self.journey = Journey::update(self.journey.take(), session);
-        let journey = self.journey.as_ref().filter(|journey| journey.is_shown(world));
-        let own = journey.map(|journey| Client::of(world, &journey.operation(world), shown, true));
-        let states = self.applied.states(session, journey.map(Journey::command));
-        let current = own.clone().filter(|_| journey.is_some_and(|journey| journey.is_current(world)));
+        self.tracker = CommandTracker::update(self.tracker.take(), session);
+        let tracker = self.tracker.as_ref().filter(|tracker| tracker.is_shown(world));
+        let visitor = tracker.map(|tracker| Client::of(world, &tracker.operation(world), now_us, true));
+        let states = self.applied.states(session, tracker.map(CommandTracker::command));
+        let is_current = tracker.is_some_and(|tracker| tracker.is_current(world));
+        let active_visitor = if is_current { visitor.clone() } else { None };
         CommandView {
-            progress: current.as_ref().map(|client| CommandProgress::of(world, client, &states)),
-            client: current.or_else(|| Client::stranded(world, shown)),
-            cost: own.zip(journey.map(|journey| journey.cost_at(world.events()))),
+            progress: active_visitor.as_ref().map(|client| CommandProgress::of(world, client, &states)),
+            client: active_visitor.or_else(|| Client::stranded(world, now_us)),
+            cost: visitor.zip(tracker.map(|tracker| tracker.cost_at(world.events()))),
             states,
         }
     }
 
-    /// Looks at the last event. Returns whether it has completed the visitor's command.
+    /// Returns whether the session's latest event completed the visitor's command.
     pub fn completes(&mut self, session: &Session) -> bool {
-        self.journey.as_mut().is_some_and(|journey| journey.ends_now(session))
+        self.tracker.as_mut().is_some_and(|tracker| tracker.ends_now(session))
     }
 }
 
-/// Returns whether the headline and the player follow a command in this run. A program's headline reports on its code, and
-/// a person who delivers the messages sets the pace.
+/// Returns whether the headline and the playback follow a command in this run. They do not for a JavaScript protocol,
+/// whose headline reports on its code, or under manual delivery, where the user sets the pace.
 pub(crate) fn is_followed(world: &World) -> bool {
     !is_script(world.scenario().protocol) && !world.network().manual()
 }
 
-/// Lets the headline tell the progress of the visitor's command, unless it explains a stall or a violation.
+/// Replaces the headline with the progress of the visitor's command. A headline about a violation is kept, and so is
+/// one about a stall while the command is incomplete.
 pub(crate) fn tell(headline: &mut Headline, view: &CommandView, world: &World) {
     let Some((progress, client)) = view.progress.as_ref().zip(view.client.as_ref()) else { return };
-    if headline.broken.is_some() || headline.stalled.is_some() && !progress.is_complete() {
+    if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete()) {
         return;
     }
     let (title, lead) = words::progress(progress, client, world);
     headline.announcement.clone_from(&title);
-    (headline.title, headline.lead, headline.facts) = (title, (String::new(), lead), Vec::new());
-    let mut suggestions = suggestions::after(progress, world, client).into_iter();
+    headline.title = title;
+    headline.lead = (String::new(), lead);
+    headline.facts = Vec::new();
+    let mut suggestions = suggestions::after_completion(progress, world, client).into_iter();
     if let Some(first) = suggestions.next() {
-        (headline.suggestion, headline.second) = (Some(first), suggestions.next());
+        headline.suggestion = Some(first);
+        headline.second = suggestions.next();
     }
 }
 
-/// Returns whether the protocol delivers commands, and the run has single proposals or a machine with values.
+/// Returns whether there can be anything to show: the protocol is a log or a broadcast, and the run has a register, a
+/// key–value store, or commands from the visitor or the script.
 fn may_have_commands(world: &World) -> bool {
     let is_proposal = |verb: &Verb| matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. });
     run::problem(world) != Problem::Consensus

@@ -1,22 +1,25 @@
-//! How far the visitor's command has come, as claims.
+//! Determines how far the user's command has spread: which nodes have logged or applied it, and whether their states
+//! agree. The `words` module turns these facts into text.
 
 use super::client::Client;
 use super::states::NodeState;
 use crate::state::{run, waiting};
 use consensus_engine::protocol::{NodeId, NodeSet};
-use consensus_engine::simulation::World;
+use consensus_engine::simulation::{Delivery, World};
 
-/// What is true of the command. Each set has only honest nodes.
+/// The progress of a command at one moment. The node sets exclude Byzantine nodes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct CommandProgress {
-    /// The nodes that are up and have it in their logs, while no node has applied it.
+    /// The nodes that have the command in their logs. Empty once any node has applied it.
     pub logged: NodeSet,
-    /// The nodes that have applied it since they last started, and the running nodes that have not.
+    /// The nodes that have applied the command since they last started.
     pub applied: NodeSet,
+    /// The running nodes that have not applied the command.
     pub lacking: NodeSet,
-    /// The most times that one node has delivered it, and that one node has applied it.
+    /// The maximum number of times that any one node has delivered the command, including skipped duplicates.
     pub deliveries: usize,
+    /// The maximum number of times that any one node has applied the command.
     pub effects: usize,
     /// Whether the client has its reply.
     pub is_answered: bool,
@@ -27,28 +30,27 @@ pub struct CommandProgress {
 }
 
 impl CommandProgress {
+    /// Computes the progress of `client`'s command. `states` is indexed by node.
     pub(super) fn of(world: &World, client: &Client, states: &[Option<NodeState>]) -> CommandProgress {
-        let (command, honest) = (client.command, || run::nodes(world).filter(|node| !world.lying().contains(*node)));
-        let applied: NodeSet = honest().filter(|node| world.application(*node).knows(command)).collect();
-        let holds = |node: &NodeId| waiting::uncommitted(world, NodeSet::of(*node)).contains(&command);
-        let most = |only_applied: bool| {
-            let count = |node: NodeId| {
-                let recent =
-                    world.application(node).delivered.iter().rev().take_while(|own| own.event >= client.invoked);
-                recent.filter(|own| own.command == command && (own.applied || !only_applied)).count()
-            };
-            honest().map(count).max().unwrap_or(0)
-        };
-        let shown: Vec<&NodeState> = states.iter().flatten().collect();
+        let command = client.command;
+        let honest: NodeSet = run::nodes(world).filter(|node| !world.lying().contains(*node)).collect();
+        let applied: NodeSet = honest.iter().filter(|node| world.application(*node).knows(command)).collect();
+        let has_logged = |node: &NodeId| waiting::uncommitted(world, NodeSet::of(*node)).contains(&command);
+        let logged = if run::is_log(world) { honest.iter().filter(has_logged).collect() } else { NodeSet::default() };
+        let delivery_counts = honest.iter().map(|node| deliveries(world, node, client).count());
+        let effect_counts =
+            honest.iter().map(|node| deliveries(world, node, client).filter(|delivery| delivery.applied).count());
+        let live_states: Vec<&NodeState> = states.iter().flatten().collect();
         CommandProgress {
-            logged: honest().filter(|_| run::is_log(world)).filter(holds).collect(),
+            logged,
             applied,
             lacking: run::running(world).difference(world.lying()).difference(applied),
-            deliveries: most(false),
-            effects: most(true),
+            deliveries: delivery_counts.max().unwrap_or(0),
+            effects: effect_counts.max().unwrap_or(0),
             is_answered: client.reply.is_some(),
             apart: run::nodes(world).zip(states).find_map(|(node, state)| Some((node, state.as_ref()?.differs_from?))),
-            is_uniform: shown.len() > 1 && shown.iter().all(|state| state.entries == shown[0].entries),
+            is_uniform: live_states.len() > 1
+                && live_states.iter().all(|state| state.entries == live_states[0].entries),
         }
     }
 
@@ -56,4 +58,12 @@ impl CommandProgress {
     pub fn is_complete(&self) -> bool {
         self.is_answered && self.lacking.is_empty()
     }
+}
+
+/// Returns the deliveries of `client`'s command at `node`, newest first.
+fn deliveries<'a>(world: &'a World, node: NodeId, client: &Client) -> impl Iterator<Item = &'a Delivery> {
+    let Client { command, invoked, .. } = *client;
+    let newest_first = world.application(node).delivered.iter().rev();
+    let since_request = newest_first.take_while(move |delivery| delivery.event >= invoked);
+    since_request.filter(move |delivery| delivery.command == command)
 }

@@ -1,7 +1,8 @@
-//! The state of each node: the commands that it has delivered, applied in that order.
+//! Computes the state machine contents that the page shows for each node.
 //!
-//! A register and a key–value store are the engine's. In a plain log, each single proposal is an assignment or replaces a
-//! text, and the numbered commands of the workload leave the state as it is.
+//! The engine itself executes registers and key–value stores. For a plain log, this module evaluates the *one-shot*
+//! commands, which the visitor (the page's user) or the scenario's script sends. An assignment such as "x = 5" updates
+//! a variable, and any other command replaces a single text value. The generated workload does not affect this state.
 
 use super::input;
 use crate::assignment::Assignment;
@@ -13,115 +14,133 @@ use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Delivery, FIRST_ONE_SHOT, World};
 
-/// The state of a node.
+/// The contents of one node's state machine.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct NodeState {
-    /// Its parts, such as "x: 5". The variable of the latest command comes first.
+    /// One text per variable, such as "x: 5". In a plain log, the variable of the latest command comes first.
     pub entries: Vec<String>,
     /// Whether the node has applied the visitor's last command.
     pub is_updated: bool,
-    /// A node that has applied the same commands and has another state.
+    /// A node that has applied the same commands but reached a different state.
     pub differs_from: Option<NodeId>,
 }
 
-/// The single proposals that each node has applied. A long run is read only once.
+/// Caches the one-shot commands that each node has applied, so that each delivery is read only once.
 #[derive(Default)]
 pub(super) struct AppliedCommands {
-    /// The branch, and the number of its interventions.
-    origin: (usize, usize),
-    nodes: Vec<Applied>,
+    /// The run's branch and its number of interventions. The cache is cleared when either changes.
+    cache_key: (usize, usize),
+    nodes: Vec<NodeCommands>,
 }
 
+/// The one-shot commands that one node has applied, in order.
 #[derive(Clone, Default)]
-struct Applied {
-    /// The number of deliveries that were read, and the last of them.
-    read: usize,
-    last: Option<Delivery>,
+struct NodeCommands {
+    /// The number of the node's deliveries read so far.
+    read_count: usize,
+    last_read: Option<Delivery>,
     commands: Vec<Command>,
 }
 
-impl Applied {
-    fn follow(&mut self, world: &World, node: NodeId) {
+impl NodeCommands {
+    /// Reads the node's new deliveries. Starts over if the earlier ones have changed, as after a restart or a rewind.
+    fn catch_up(&mut self, world: &World, node: NodeId) {
         let delivered = &world.application(node).delivered;
-        if self.read.checked_sub(1).and_then(|last| delivered.get(last)) != self.last.as_ref() {
-            *self = Applied::default();
+        let last_read = self.read_count.checked_sub(1).and_then(|index| delivered.get(index));
+        if last_read != self.last_read.as_ref() {
+            *self = NodeCommands::default();
         }
-        let applied = delivered.from(self.read).filter(|delivery| delivery.applied).map(|delivery| delivery.command);
-        self.commands.extend(applied.filter(|own| own.client.0 >= FIRST_ONE_SHOT && own.value.membership().is_none()));
-        (self.read, self.last) = (delivered.len(), delivered.last().copied());
+        let applied =
+            delivered.from(self.read_count).filter(|delivery| delivery.applied).map(|delivery| delivery.command);
+        self.commands.extend(
+            applied.filter(|command| command.client.0 >= FIRST_ONE_SHOT && command.value.membership().is_none()),
+        );
+        self.read_count = delivered.len();
+        self.last_read = delivered.last().copied();
     }
 
-    fn has_same_commands(&self, other: &Applied) -> bool {
-        self.commands.len() == other.commands.len() && self.commands.iter().all(|own| other.commands.contains(own))
+    fn has_same_commands(&self, other: &NodeCommands) -> bool {
+        self.commands.len() == other.commands.len()
+            && self.commands.iter().all(|command| other.commands.contains(command))
     }
 }
 
 impl AppliedCommands {
-    /// Returns the state of each honest node that is up, or nothing if the run has no state to show. `own` is the visitor's
-    /// last command.
-    pub fn states(&mut self, session: &Session, own: Option<Command>) -> Vec<Option<NodeState>> {
+    /// Returns the state of each node, or `None` for a node that is down or Byzantine. The result is empty if the run
+    /// has no state to show. `latest_command` is the visitor's latest command.
+    pub fn states(&mut self, session: &Session, latest_command: Option<Command>) -> Vec<Option<NodeState>> {
         let world = session.world();
-        let (names, machine) = (variables(world), world.clients().machine());
-        let has_state =
-            machine != StateMachine::Log || input::sent(world).next().is_some() && super::is_followed(world);
+        let names = variable_names(world);
+        let machine = world.clients().machine();
+        let follows_visitor = input::sent(world).next().is_some() && super::is_followed(world);
+        let has_state = machine != StateMachine::Log || follows_visitor;
         if names.is_empty() && (!has_state || is_script(world.scenario().protocol)) {
             return Vec::new();
         }
-        let origin = (session.branch(), session.interventions().len());
-        if std::mem::replace(&mut self.origin, origin) != origin {
+
+        let cache_key = (session.branch(), session.interventions().len());
+        if self.cache_key != cache_key {
+            self.cache_key = cache_key;
             self.nodes.clear();
         }
-        self.nodes.resize(world.scenario().nodes.into(), Applied::default());
-        let mut all: Vec<Vec<String>> = Vec::new();
+        self.nodes.resize(world.scenario().nodes.into(), NodeCommands::default());
+        let mut entries_by_node: Vec<Vec<String>> = Vec::new();
         for (node, applied) in run::nodes(world).zip(&mut self.nodes) {
-            applied.follow(world, node);
-            all.push(if machine == StateMachine::Log {
+            applied.catch_up(world, node);
+            entries_by_node.push(if machine == StateMachine::Log {
                 evaluate(world, &names, &applied.commands)
             } else {
-                stored(world, node)
+                engine_state(world, node)
             });
         }
-        let shown = world.up().difference(world.lying());
-        // The workload writes to the engine's machines, too.
+        let honest_up = world.up().difference(world.lying());
+        // Workload clients also write to a register or a key–value store. With them, equal one-shot commands need not
+        // lead to equal states.
         let is_comparable =
             machine == StateMachine::Log || world.scenario().clients.is_none_or(|clients| clients.count == 0);
         let state = |node: NodeId| {
             let differs = |other: &NodeId| {
-                all[other.index()] != all[node.index()]
+                entries_by_node[other.index()] != entries_by_node[node.index()]
                     && self.nodes[node.index()].has_same_commands(&self.nodes[other.index()])
             };
             NodeState {
-                entries: all[node.index()].clone(),
-                is_updated: own.is_some_and(|command| world.application(node).knows(command)),
-                differs_from: shown.iter().filter(|_| is_comparable).find(differs),
+                entries: entries_by_node[node.index()].clone(),
+                is_updated: latest_command.is_some_and(|command| world.application(node).knows(command)),
+                differs_from: if is_comparable { honest_up.iter().find(differs) } else { None },
             }
         };
-        run::nodes(world).map(|node| shown.contains(node).then(|| state(node))).collect()
+        run::nodes(world).map(|node| honest_up.contains(node).then(|| state(node))).collect()
     }
 }
 
 /// Returns the variables that the visitor and the script name, the latest first.
-fn variables(world: &World) -> Vec<&str> {
+fn variable_names(world: &World) -> Vec<&str> {
     let scripted = world.scenario().script.iter().filter_map(|step| match &step.verb {
         Verb::Propose { value, .. } | Verb::ProposeOnce { value, .. } => Some(value.as_str()),
         _ => None,
     });
     let mut names = Vec::new();
     for assignment in scripted.chain(input::sent(world).map(|(_, text)| text)).rev().filter_map(Assignment::parse) {
-        names.extend((!names.contains(&assignment.name)).then_some(assignment.name));
+        if !names.contains(&assignment.name) {
+            names.push(assignment.name);
+        }
     }
     names
 }
 
-/// Applies commands to variables that start at 0.
+/// Applies `commands` to the variables in `names`, which start at 0, and formats the resulting state.
 fn evaluate(world: &World, names: &[&str], commands: &[Command]) -> Vec<String> {
-    let (mut numbers, mut last_text) = (vec![0; names.len()], None);
+    let mut numbers = vec![0; names.len()];
+    let mut last_text = None;
     for command in commands {
         let text = world.values().show(command.value);
-        match Assignment::parse(&text).and_then(|own| Some((names.iter().position(|name| *name == own.name)?, own))) {
-            Some((place, assignment)) => numbers[place] = assignment.apply(numbers[place]),
-            None => last_text = Some(format!("“{text}”")),
+        if let Some(assignment) = Assignment::parse(&text)
+            && let Some(index) = names.iter().position(|name| *name == assignment.name)
+        {
+            numbers[index] = assignment.apply(numbers[index]);
+        } else {
+            last_text = Some(format!("“{text}”"));
         }
     }
     let mut entries: Vec<String> =
@@ -134,7 +153,7 @@ fn evaluate(world: &World, names: &[&str], commands: &[Command]) -> Vec<String> 
 }
 
 /// Returns the contents of a node's register or key–value store.
-fn stored(world: &World, node: NodeId) -> Vec<String> {
+fn engine_state(world: &World, node: NodeId) -> Vec<String> {
     let state = name_commands(&world.application(node).state(world.values()), world);
     match world.clients().machine() {
         _ if state.is_empty() => Vec::new(),

@@ -1,4 +1,5 @@
-//! The words about the visitor's command.
+//! Labels and messages about a command that the user sends: the input field, the command's progress and cost, and the
+//! chart that compares this cost across protocols.
 
 use super::client::Client;
 use super::cost::Cost;
@@ -17,12 +18,12 @@ pub const SINGLE_DECISION: &str = "These nodes decide one value, and keep no log
 pub const STATE: &str = "state";
 pub const EMPTY: &str = "empty";
 pub const COST: &str = "The cost of your command";
-/// The tab of the chart.
+/// The label of the tab that opens the cost chart.
 pub const CHART: &str = "cost of a command";
 pub const COMPARE: &str = "Compare the cost";
 pub(super) const REPLAY_WITH_CRASH: &str = "Replay with a crash";
 
-/// The heads of the chart's columns.
+/// The chart's column headings.
 pub const COLUMNS: [&str; 4] = ["protocol", "message delays until the reply", "messages between nodes", "disk writes"];
 pub const CHART_NOTE: &str = "Measured without faults and with equal delays. The command goes straight to the leader or sequencer, \
     if there is one. Unlike some textbook versions, these protocols acknowledge messages and write to disk, to survive losses \
@@ -33,7 +34,7 @@ pub fn chart_title(nodes: u8) -> String {
     format!("What one command costs on {} nodes", number(nodes.into()))
 }
 
-/// The button of the field in a node's panel.
+/// Returns the label of the send button in a node's panel.
 pub fn send_to(node: NodeId) -> String {
     format!("Send to {node}")
 }
@@ -42,12 +43,12 @@ pub(super) fn race([one, other]: [&str; 2]) -> String {
     format!("Race {one} and {other}")
 }
 
-/// The name of a client on the stage.
+/// Returns the name under which a client is drawn.
 pub fn client(client: &Client) -> &'static str {
     if client.is_visitor { "you" } else { "client" }
 }
 
-/// The words above and below the arrow of a client.
+/// Returns the labels above and below the arrow from a client to its node: the request and the reply.
 pub fn exchange(client: &Client) -> [String; 2] {
     let time = short_seconds(client.elapsed);
     let request = if client.timeouts > 0 { format!("retry: {}", client.name) } else { client.name.clone() };
@@ -57,33 +58,33 @@ pub fn exchange(client: &Client) -> [String; 2] {
     ]
 }
 
-/// The state of a node in full.
+/// Describes a node's whole state in a sentence.
 pub fn state(node: NodeId, state: &NodeState) -> String {
     let entries = if state.entries.is_empty() { EMPTY.to_owned() } else { state.entries.join(", ") };
     let differs = state.differs_from.map(|other| format!(". It differs from that of {other}, after the same commands"));
     format!("State of {node}: {entries}{}.", differs.unwrap_or_default())
 }
 
-/// The beginning of the line about the cost, and its figures, each with its unit. A timeout outweighs all message delays,
-/// so it takes their place.
+/// Returns the heading of the cost line, and three pairs of a number and its unit. After a retry, the number of
+/// timeouts replaces the message delays, because a timeout takes far longer.
 pub fn cost(client: &Client, cost: Cost) -> (String, [(String, String); 3]) {
-    let figure = |count: usize, one: &str, rest: &str| {
-        (thousands(count), format!("{one}{}{rest}", if count == 1 { "" } else { "s" }))
+    let quantity = |count: usize, unit: &str, suffix: &str| {
+        (thousands(count), format!("{unit}{}{suffix}", if count == 1 { "" } else { "s" }))
     };
     let until = if client.reply.is_some() { " until the reply" } else { "" };
-    let first = match client.timeouts {
-        0 => figure(cost.delays as usize, "message delay", until),
-        timeouts => figure(timeouts, "timeout", until),
+    let latency = match client.timeouts {
+        0 => quantity(cost.delays as usize, "message delay", until),
+        timeouts => quantity(timeouts, "timeout", until),
     };
     let so_far = if client.reply.is_some() { "" } else { " so far" };
     let (messages, writes) = (cost.messages as usize, cost.writes as usize);
     (
         format!("Cost of “{}”{so_far}:", client.name),
-        [first, figure(messages, "message", " between nodes"), figure(writes, "disk write", "")],
+        [latency, quantity(messages, "message", " between nodes"), quantity(writes, "disk write", "")],
     )
 }
 
-/// Returns what the figures of a cost leave out, if a reader would miss it.
+/// Returns a note that explains a surprisingly low cost, if one is needed.
 pub fn cost_note(client: &Client, cost: Cost) -> Option<String> {
     if cost.has_election {
         return Some("The messages and writes for choosing a new leader are not counted.".to_owned());
@@ -92,9 +93,10 @@ pub fn cost_note(client: &Client, cost: Cost) -> Option<String> {
     is_early.then(|| format!("{} replied without waiting for the other nodes.", client.node))
 }
 
-/// Names a few nodes, and counts more.
-fn some(set: NodeSet) -> String {
-    if set.len() > 5 { format!("{} nodes", set.len()) } else { nodes(set) }
+/// Lists the nodes by name, or gives only their number if there are many.
+fn name_or_count(set: NodeSet) -> String {
+    const MAX_NAMED_NODES: usize = 5;
+    if set.len() > MAX_NAMED_NODES { format!("{} nodes", set.len()) } else { nodes(set) }
 }
 
 fn times(count: usize) -> String {
@@ -105,23 +107,24 @@ fn times(count: usize) -> String {
     }
 }
 
-/// The title and the sentences below it.
+/// Returns a title and an explanation that report a command's progress.
 pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
     let CommandProgress { logged, applied, lacking, .. } = *progress;
-    let (node, is_log) = (client.node, run::is_log(world));
-    let nodes_have = |set: NodeSet| format!("{} {}", some(set), have(set));
+    let node = client.node;
+    let is_log = run::is_log(world);
+    let nodes_have = |set: NodeSet| format!("{} {}", name_or_count(set), have(set));
     let so_far = match (applied.is_empty(), logged.is_empty()) {
         (false, _) => format!("{} applied it.", nodes_have(applied)),
         (true, false) => format!("{} it in the log. No node applies it before it is committed.", nodes_have(logged)),
         (true, true) => "No node has applied it yet.".to_owned(),
     };
     if let Some((one, other)) = progress.apart {
-        let lead = format!("{one} and {other} have applied the same commands in different orders.");
-        let promise = if orders(world) { "" } else { " This protocol does not promise total order." };
-        return ("The states have diverged.".to_owned(), format!("{lead}{promise}"));
+        let explanation = format!("{one} and {other} have applied the same commands in different orders.");
+        let promise = if promises_total_order(world) { "" } else { " This protocol does not promise total order." };
+        return ("The states have diverged.".to_owned(), format!("{explanation}{promise}"));
     }
     if progress.is_complete() {
-        return complete(progress, client, world);
+        return completion(progress, client, world);
     }
     let committed = format!("Your command is {}.", if is_log { "committed" } else { "delivered" });
     if progress.is_answered && applied.is_empty() {
@@ -148,31 +151,31 @@ pub(super) fn progress(progress: &CommandProgress, client: &Client, world: &Worl
     }
 }
 
-fn complete(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
-    let states = match (progress.is_uniform, orders(world)) {
+/// Returns the title and the explanation for a completed command.
+fn completion(progress: &CommandProgress, client: &Client, world: &World) -> (String, String) {
+    let states = match (progress.is_uniform, promises_total_order(world)) {
         (true, true) => "Their states are equal. Total order keeps them equal, whichever clients send commands.",
         (true, false) => "Their states are equal, but this protocol does not promise total order.",
         (false, _) => "",
     };
-    let everywhere = if world.lying().is_empty() { "running node" } else { "honest running node" };
+    let node_kind = if world.lying().is_empty() { "running node" } else { "honest running node" };
     if client.timeouts == 0 && progress.effects <= 1 {
-        return (format!("Every {everywhere} has applied your command."), states.to_owned());
+        return (format!("Every {node_kind} has applied your command."), states.to_owned());
     }
-    let skipped = match progress.deliveries {
-        repeated if repeated > progress.effects => {
-            format!(" It was committed {}, and its serial number revealed the duplicate.", times(repeated))
-        }
-        _ => String::new(),
+    let duplicate_note = if progress.deliveries > progress.effects {
+        format!(" It was committed {}, and its serial number revealed the duplicate.", times(progress.deliveries))
+    } else {
+        String::new()
     };
     let sent = count(client.requests, "request", "requests");
     let redirected = if client.requests > client.timeouts + 1 { ", because you were also redirected" } else { "" };
     (
         format!("Your command took effect {}.", times(progress.effects)),
-        format!("You needed {sent} to get a reply{redirected}.{skipped}"),
+        format!("You needed {sent} to get a reply{redirected}.{duplicate_note}"),
     )
 }
 
 /// Returns whether the protocol promises that all nodes deliver in one order.
-fn orders(world: &World) -> bool {
+fn promises_total_order(world: &World) -> bool {
     run::is_log(world) || world.scenario().protocol.promises.contains(&Name::TotalOrder.text())
 }

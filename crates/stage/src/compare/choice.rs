@@ -1,4 +1,5 @@
-//! The faults that a visitor can choose for a comparison.
+//! The faults that the user can choose for a comparison, which runs several protocols, networks or variants under the
+//! same fault.
 
 use super::{Kind, faults, liars};
 use crate::setup::{self, OPENING_US};
@@ -6,15 +7,15 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{LEADER, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
 
-/// The time at which a chosen fault begins, and the time for which a partition lasts, µs.
-const FAULT_US: u64 = OPENING_US + 50_000;
-const PARTITION_US: u64 = 2_000_000;
+/// The time at which the chosen fault begins. By then the cluster normally has a leader.
+const FAULT_START_US: u64 = OPENING_US + 50_000;
+const PARTITION_DURATION_US: u64 = 2_000_000;
 
-/// What happens to all runs of a comparison.
+/// The fault that is injected into every run of a comparison.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum FaultChoice {
-    /// All that happens in the visitor's run.
+    /// The faults of the user's own run.
     Own,
     /// The leader crashes.
     Crash,
@@ -24,7 +25,7 @@ pub enum FaultChoice {
     Unstable,
     /// An adversary chooses the delays of an asynchronous network.
     Adversary,
-    /// The leader lies.
+    /// The leader is Byzantine.
     Liar,
     None,
 }
@@ -33,7 +34,7 @@ impl FaultChoice {
     const ALL: [FaultChoice; 7] =
         [Self::Own, Self::Crash, Self::Partition, Self::Unstable, Self::Adversary, Self::Liar, Self::None];
 
-    /// Returns its name in an address.
+    /// Returns the identifier of this choice in a URL.
     pub fn id(self) -> &'static str {
         match self {
             Self::Own => "own",
@@ -46,58 +47,58 @@ impl FaultChoice {
         }
     }
 
-    /// Returns the choice with this name in an address.
+    /// Returns the choice with this URL identifier.
     pub fn find(id: &str) -> Option<FaultChoice> {
         Self::ALL.into_iter().find(|choice| choice.id() == id)
     }
 
-    /// Returns the choices for a comparison of a run. The comparison opens on the first one.
+    /// Returns the choices that apply to a run, with the default first.
     pub fn offered(recording: &Recording, kind: Kind) -> Vec<FaultChoice> {
         let scenario = &recording.scenario;
         let is_offered = |choice: &FaultChoice| match choice {
             Self::Own => has_faults(recording) || kind == Kind::Rule,
             Self::Partition => scenario.nodes >= 3,
-            // Each of the three networks has its own delays.
+            // These two choices set the network model, which a comparison of networks varies itself.
             Self::Unstable | Self::Adversary => kind != Kind::Networks && scenario.nodes > 1,
             Self::Liar => setup::liars::are_possible(scenario),
             Self::Crash | Self::None => true,
         };
         let mut offered: Vec<_> = Self::ALL.into_iter().filter(is_offered).collect();
-        // The late messages are the fault that tells the networks apart.
+        // Networks already differ by their late messages, so make `None` the default by moving it to the front.
         if kind == Kind::Networks && offered[0] != Self::Own {
             offered.rotate_right(1);
         }
         offered
     }
 
-    /// Returns a run with this fault in place of its own ones. An error is one sentence.
+    /// Replaces the faults of `recording` with this fault. An error is a message for the user.
     pub fn applied_to(self, recording: Recording) -> Result<Recording, String> {
-        let own = &recording.scenario;
+        let original = &recording.scenario;
         let model = match self {
             Self::Own => return Ok(recording),
             Self::Unstable => Model::PartiallySynchronous,
             Self::Adversary => Model::Asynchronous,
-            _ => own.network.model,
+            _ => original.network.model,
         };
         let mut scenario = Scenario {
-            variant: own.variant,
-            settings: own.settings.clone(),
-            disk: own.disk,
+            variant: original.variant,
+            settings: original.settings.clone(),
+            disk: original.disk,
             opens_at_us: Some(OPENING_US),
-            ..setup::in_network(own.protocol, model, own.nodes, own.seed)
+            ..setup::in_network(original.protocol, model, original.nodes, original.seed)
         };
         setup::liars::remove(&mut scenario);
         if self != Self::Unstable {
             scenario.script.clear();
         }
         match self {
-            Self::Crash => setup::insert(&mut scenario, FAULT_US, Verb::Crash { node: LEADER }),
+            Self::Crash => setup::insert(&mut scenario, FAULT_START_US, Verb::Crash { node: LEADER }),
             Self::Partition => {
-                let minority = (0..(own.nodes - 1) / 2).map(NodeId).collect();
-                setup::insert(&mut scenario, FAULT_US, Verb::Partition { groups: vec![minority] });
-                setup::insert(&mut scenario, FAULT_US + PARTITION_US, Verb::Heal);
+                let minority = (0..(original.nodes - 1) / 2).map(NodeId).collect();
+                setup::insert(&mut scenario, FAULT_START_US, Verb::Partition { groups: vec![minority] });
+                setup::insert(&mut scenario, FAULT_START_US + PARTITION_DURATION_US, Verb::Heal);
             }
-            Self::Adversary => setup::insert(&mut scenario, FAULT_US, Verb::StartAdversary),
+            Self::Adversary => setup::insert(&mut scenario, FAULT_START_US, Verb::StartAdversary),
             Self::Liar => {
                 let mut session = Session::new(scenario)?;
                 session.advance(OPENING_US);
@@ -105,7 +106,7 @@ impl FaultChoice {
             }
             Self::Own | Self::Unstable | Self::None => {}
         }
-        // A protocol may be without a leader at that moment.
+        // Make the steps optional, because a protocol may have no leader when a step refers to one.
         scenario.script.iter_mut().for_each(|step| step.optional = true);
         Ok(Recording::new(scenario))
     }

@@ -1,4 +1,8 @@
-//! A lying leader in other runs. Another node may lead there, so the lie moves to that node.
+//! Carries a Byzantine leader over to the other runs of a comparison. A different node may lead in each run, so the
+//! fault has to move to that node.
+//!
+//! The engine calls Byzantine nodes *liars*. Each runs two copies of the protocol (*twins*), and every honest node
+//! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
 
 use crate::setup;
 use consensus_engine::protocol::liars::{FIRST_LIAR, LIE_FROM_MS, Liars, SECOND_FACE};
@@ -8,52 +12,64 @@ use consensus_engine::scenario::{LEADER, Scenario, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Options;
 
-/// Returns the liars of a scenario, if it has any.
+const US_PER_MS: u64 = 1000;
+
+/// Returns the scenario's Byzantine nodes and their start time, or `None` if all nodes are honest.
 pub(super) fn of(scenario: &Scenario) -> Option<Liars> {
     Liars::read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
 }
 
-/// Returns the node that leads when the liars of a scenario begin, or else next, if it is one of them.
-pub(super) fn lying_leader(scenario: &Scenario) -> Option<NodeId> {
+/// Returns the first node that leads at or after the start of the Byzantine fault, if that node is Byzantine.
+pub(super) fn byzantine_leader(scenario: &Scenario) -> Option<NodeId> {
     let liars = of(scenario)?;
-    leader_from(scenario.clone(), liars.from_us).map(|(leader, _)| leader).filter(|node| liars.nodes.contains(*node))
+    let (leader, _) = first_leader_since(scenario.clone(), liars.from_us)?;
+    liars.nodes.contains(leader).then_some(leader)
 }
 
-/// Returns the scenario with its own leader in the place of the liar `old`. The other liars and the audiences move along.
-/// Each face gets a command at once: a liar answers no client, so all clients of one face may be waiting for ever.
-pub(super) fn moved_to_leader(mut scenario: Scenario, old: NodeId) -> Scenario {
+/// Moves the Byzantine fault from `old_leader` to the node that leads in `scenario`. The other Byzantine nodes and the
+/// nodes that hear each twin are rotated by the same offset.
+pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId) -> Scenario {
     let Some(liars) = of(&scenario) else { return scenario };
     let mut honest = scenario.clone();
     setup::liars::remove(&mut honest);
-    let Some((leader, from_us)) = leader_from(honest, liars.from_us) else { return scenario };
+    let Some((leader, from_us)) = first_leader_since(honest, liars.from_us) else { return scenario };
     let nodes = scenario.nodes;
-    let moved = |node: NodeId| NodeId((node.0 + nodes + leader.0 - old.0) % nodes);
-    let first = moved(NodeId(scenario.setup().integer(FIRST_LIAR.name) as u8));
-    let second: NodeSet = NodeSet(scenario.setup().integer(SECOND_FACE.name) as u32).iter().map(moved).collect();
-    for (setting, value) in
-        [(FIRST_LIAR, first.0.into()), (SECOND_FACE, second.0.into()), (LIE_FROM_MS, from_us / 1000)]
-    {
+    let rotate = |node: NodeId| NodeId((node.0 + nodes + leader.0 - old_leader.0) % nodes);
+    let first_byzantine = rotate(NodeId(scenario.setup().integer(FIRST_LIAR.name) as u8));
+    let second_audience: NodeSet =
+        NodeSet(scenario.setup().integer(SECOND_FACE.name) as u32).iter().map(rotate).collect();
+    for (setting, value) in [
+        (FIRST_LIAR, first_byzantine.0.into()),
+        (SECOND_FACE, second_audience.0.into()),
+        (LIE_FROM_MS, from_us / US_PER_MS),
+    ] {
         setup::set(&mut scenario, setting.name, SettingValue::Integer(value));
     }
+    // Send each twin a command right away. A Byzantine node answers no client, so all clients of one twin might
+    // otherwise be blocked forever.
     for value in ["red", "blue"] {
-        setup::insert(&mut scenario, from_us + 1000, Verb::Propose { node: leader, value: value.to_owned() });
+        setup::insert(&mut scenario, from_us + US_PER_MS, Verb::Propose { node: leader, value: value.to_owned() });
     }
     scenario.script.iter_mut().for_each(|step| step.optional = true);
     scenario
 }
 
-/// Returns the first whole millisecond from `from_us` on at which a node leads, µs, with that node.
-fn leader_from(scenario: Scenario, from_us: u64) -> Option<(NodeId, u64)> {
+/// Simulates until the first whole millisecond, at or after `from_us`, at which a node leads. Returns that node and the
+/// time in µs, or `None` if the run ends first.
+fn first_leader_since(scenario: Scenario, from_us: u64) -> Option<(NodeId, u64)> {
     let mut session = Session::with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
     session.start_nodes();
-    let (mut world, mut at) = (session.world().clone(), from_us);
+    let mut world = session.world().clone();
+    let mut at = from_us;
     loop {
         while world.next_at()? < at {
-            world.step().then_some(())?;
+            if !world.step() {
+                return None;
+            }
         }
         if let Ok(leader) = world.node_named(LEADER, NodeState::Up) {
             return Some((leader, at));
         }
-        at = (world.next_at()? + 1).next_multiple_of(1000);
+        at = (world.next_at()? + 1).next_multiple_of(US_PER_MS);
     }
 }

@@ -1,4 +1,7 @@
-//! Several runs with the same faults, on one clock.
+//! Compares how several protocols, network models or variants cope with the same faults.
+//!
+//! Each of them gets a *bar* on a shared time axis, which shows when it commits and when it stalls. Each is simulated
+//! with [`SEEDS`] seeds: the first run is drawn, and the others contribute only their total stall time.
 
 mod choice;
 mod faults;
@@ -12,24 +15,25 @@ pub use faults::Mark;
 pub use protocols::with_same_faults;
 pub use stalls::{Reason, Spell, Stall};
 
-/// What only the page uses. It is not offered to programs.
+/// Helpers for the web page. They are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use super::{Comparing, Fault, Kind};
 
     pub use super::words::missed_fault;
 
-    /// Returns the faults of the leader that do not happen in the run of a bar, because no node leads at their time.
+    /// Returns the leader faults that a bar's run skipped, because it had no leader when they were due.
     pub fn missed_faults(comparing: &Comparing, bar: usize) -> Vec<Fault> {
         comparing.missed.get(bar).cloned().unwrap_or_default()
     }
 
-    /// Returns what a comparison shows, and what that means. It tells a lasting stall from one in which a run merely ends.
+    /// Returns a title and an explanation that summarise a comparison. They distinguish a permanent stall from one that
+    /// is merely cut off by the end of the run.
     pub fn headline(comparing: &Comparing, kind: Kind) -> (String, &'static str) {
         super::words::headline_with(&comparing.comparison, &comparing.stalls, kind)
     }
 
-    /// Returns the indexes of the bars in the order of their rows. The protocols that the [`headline`] is about come first.
+    /// Returns the indexes of the bars in display order. The protocols that the [`headline`] names come first.
     pub fn row_order(comparing: &Comparing, kind: Kind) -> Vec<usize> {
         let mut order: Vec<usize> = (0..comparing.comparison.bars.len()).collect();
         if kind == Kind::Protocols {
@@ -48,72 +52,77 @@ use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
 use consensus_engine::scenario::{Model, Recording, Scenario, Scheduler, Verb, default_clients};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Options, World};
-use stalls::{Observations, STILL_US};
+use stalls::{STALL_THRESHOLD_US, StallObserver};
 use std::rc::Rc;
 
-/// The time that is shown after an adversary has begun, and the longest time that a protocol without a leader may take for a
-/// command against it before that counts as a stall, µs.
-const AFTER_ADVERSARY_US: u64 = 10_000_000;
-const SLOWED_EPOCH_US: u64 = 4_000_000;
+/// The time shown after the last fault if the scenario has an adversary.
+const ADVERSARY_RECOVERY_US: u64 = 10_000_000;
+/// The stall threshold of a leaderless protocol under an adversary, which slows it down without stopping it.
+const SLOWED_STALL_THRESHOLD_US: u64 = 4_000_000;
 
 /// What the runs differ in.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Kind {
     /// The protocol.
     Protocols,
-    /// What the network promises.
+    /// The network's timing model.
     Networks,
-    /// Whether the rule is kept that the variant leaves out.
+    /// The variant: a broken one, which omits one rule, against the correct protocol.
     Rule,
 }
 
-/// What happened to all runs.
+/// A fault that is scheduled in every run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fault {
-    /// µs.
+    /// The start time, in µs.
     pub from: u64,
-    /// µs; the same as `from` if it does not last, and the end of the comparison if it is not mended by then.
+    /// The end time, in µs. It equals `from` for an instantaneous fault, and the end of the comparison for one that is
+    /// not repaired by then.
     pub to: u64,
+    /// The script step that causes the fault.
     pub verb: Verb,
 }
 
-/// One of the runs.
+/// The results for one protocol, network model or variant.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Bar {
     pub scenario: Rc<Scenario>,
     /// When the first command was committed, µs.
     pub begins: u64,
-    /// The later times without a newly committed command, µs: from, to.
+    /// The start and end of each stall, in µs.
     pub gaps: Vec<(u64, u64)>,
     /// The number of committed commands.
     pub confirmed: u64,
-    /// The first violation of a guarantee.
+    /// The name of the first guarantee that was violated.
     pub violated: Option<&'static str>,
-    /// For each seed, how long the run stood still in all, µs. The first one is the run that `gaps` shows.
+    /// The total stall time for each seed, in µs. The first belongs to the run that the other fields describe.
     pub still: Vec<u64>,
 }
 
-/// The runs, as far as they are computed.
+/// The results computed so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Comparison {
     pub bars: Vec<Bar>,
     pub faults: Vec<Fault>,
-    /// The time that is shown, µs.
+    /// The length of the time axis, in µs.
     pub span: u64,
 }
 
-/// The number of seeds. One seed is an anecdote.
+/// The number of runs per bar. A single run could be unrepresentative.
 pub const SEEDS: u64 = 20;
 /// The longest pause of a client between two commands, µs.
-const THINK_US: u64 = 100_000;
-/// The time after the last fault in which a run may recover, µs, and the longest time that is shown.
-const AFTER_US: u64 = 3_000_000;
-const LONGEST_US: u64 = 15_000_000;
-/// The time of a run without faults, µs.
-const SHORTEST_US: u64 = 5_000_000;
+const MAX_THINK_US: u64 = 100_000;
+/// The minimum number of client operations, which keeps the clients busy for the whole run.
+const MIN_OPERATIONS: u32 = 1000;
+/// The time shown after the last fault, in which a run can recover.
+const RECOVERY_US: u64 = 3_000_000;
+/// The maximum length of the time axis.
+const MAX_SPAN_US: u64 = 15_000_000;
+/// The length of the time axis if there are no faults.
+const FAULT_FREE_SPAN_US: u64 = 5_000_000;
 
 impl Kind {
-    /// Returns its name in an address.
+    /// Returns the identifier of this kind in a URL.
     pub fn id(self) -> &'static str {
         match self {
             Kind::Protocols => "protocols",
@@ -122,12 +131,12 @@ impl Kind {
         }
     }
 
-    /// Returns what can be compared in a run.
+    /// Returns the kinds of comparison that are available for a scenario.
     pub fn of(scenario: &Scenario) -> Vec<Kind> {
         if scenario.protocol.problem != Problem::Replication || scenario.network.scheduler != Scheduler::Random {
             return Vec::new();
         }
-        // A comparison computes many long runs, which takes minutes in an interpreter.
+        // A comparison needs many long runs, which would take minutes for a protocol written in JavaScript.
         if origin::is_script(scenario.protocol) {
             return Vec::new();
         }
@@ -139,63 +148,91 @@ impl Kind {
 /// Computes a comparison in small steps.
 pub struct Comparing {
     pub comparison: Comparison,
-    /// What is still to be computed, the next one last: the number of the bar, and the run.
-    waiting: Vec<(usize, Scenario)>,
-    running: Option<Running>,
-    /// By bar: its gaps with their reasons.
+    /// The remaining runs with the indexes of their bars. The next run is last.
+    queue: Vec<(usize, Scenario)>,
+    active: Option<ActiveRun>,
+    /// For each bar, its stalls with their reasons.
     stalls: Vec<Vec<Stall>>,
-    /// By bar: the time of its first violation, µs.
+    /// For each bar, the time of its first violation, in µs.
     violations: Vec<Option<u64>>,
-    /// By bar: the faults that found no leader.
+    /// For each bar, the leader faults that were skipped for lack of a leader.
     missed: Vec<Vec<Fault>>,
-    /// The leader of the given run, if it lies. In each other run, the leader of that run takes its place.
-    lying_leader: Option<NodeId>,
+    /// The original run's leader, if it is Byzantine. Every run moves that fault to its own leader.
+    byzantine_leader: Option<NodeId>,
     left_out: Vec<&'static AnyProtocol>,
 }
 
-struct Running {
+/// The run that is being simulated. Times are in µs.
+struct ActiveRun {
+    /// The index of the run's bar.
     bar: usize,
     world: World,
-    /// When the first command was committed, µs.
-    begins: Option<u64>,
-    /// When a command was last committed, µs, and how many there were.
-    committed_at: u64,
+    first_commit_at: Option<u64>,
+    last_commit_at: u64,
+    /// The highest log index committed so far.
     committed: u64,
+    /// The start and end of each stall.
     gaps: Vec<(u64, u64)>,
-    /// Only for a run that is drawn.
-    observations: Option<Observations>,
+    /// Records the reasons for stalls. `None` if the run is not drawn.
+    observer: Option<StallObserver>,
+}
+
+impl ActiveRun {
+    /// Ends the interval since the last commit, at a new commit or at the end of the run. Records a long interval as a
+    /// gap, and returns it as a stall if the run is drawn.
+    fn close_interval(&mut self, now: u64) -> Option<Stall> {
+        let committed = self.world.frontier();
+        // The time before the first commit is start-up rather than a stall, unless the run never commits.
+        let is_start_up = self.first_commit_at.is_none() && committed > 0;
+        self.first_commit_at.get_or_insert(now);
+
+        let mut stall = None;
+        if !is_start_up && now - self.last_commit_at > self.stall_threshold() {
+            let gap = (self.last_commit_at, now);
+            self.gaps.push(gap);
+            let recovers = committed > self.committed;
+            stall = self.observer.as_mut().map(|observer| observer.finish_stall(gap, &self.world, recovers));
+        }
+        self.last_commit_at = now;
+        self.committed = committed;
+        if let Some(observer) = &mut self.observer {
+            observer.restart(now);
+        }
+        stall
+    }
+
+    fn stall_threshold(&self) -> u64 {
+        let is_slowed =
+            self.world.is_held_up() && self.world.scenario().protocol.model().leadership == LeaderModel::None;
+        if is_slowed { SLOWED_STALL_THRESHOLD_US } else { STALL_THRESHOLD_US }
+    }
 }
 
 impl Comparing {
-    /// Prepares the comparison of a run, with everything that was done to it. An error is one sentence.
+    /// Prepares a comparison that repeats the faults of `recording`. An error is a message for the user.
     pub fn new(recording: Recording, kind: Kind) -> Result<Comparing, String> {
         let mut scenario = comparison::with_faults(recording)?;
         let mut faults = faults::of_script(&scenario);
-        let own = if kind == Kind::Networks { &in_network(&scenario, Model::PartiallySynchronous) } else { &scenario };
-        let periods = [&scenario, own].map(|scenario| faults::of_network(scenario, LONGEST_US)).concat();
-        // A period without an end is shown for as long as the recovery from a fault.
-        let periods = periods.iter().map(|period| if period.to < LONGEST_US { period.to } else { period.from });
-        let lie = liars::of(&scenario).map(|liars| liars.from_us);
-        let ends = faults.iter().map(|fault| if fault.to == faults::NEVER { fault.from } else { fault.to });
-        let last = ends.chain(periods).chain(lie).max();
-        let after = if has_adversary(&scenario) { AFTER_ADVERSARY_US } else { AFTER_US };
-        let span = last.map_or(SHORTEST_US, |last| last + after).min(LONGEST_US);
-        faults.iter_mut().for_each(|fault| fault.to = fault.to.min(span).max(fault.from));
-        (scenario.stop.at_us, scenario.stop.quiescent) = (Some(span), false);
-        // It tells what happens in one of the runs only.
+        let span = time_span(&scenario, &faults, kind);
+        for fault in &mut faults {
+            fault.to = fault.to.min(span).max(fault.from);
+        }
+        scenario.stop.at_us = Some(span);
+        scenario.stop.quiescent = false;
+        // The scenario's commentary describes only the original run.
         scenario.watch.clear();
-        let lying_leader = liars::lying_leader(&scenario);
-        // They go on for as long as the run is shown, and ask so often that a gap has another reason.
+        let byzantine_leader = liars::byzantine_leader(&scenario);
+        // Keep the clients busy throughout, so that a lack of requests is not mistaken for a stall.
         let clients = scenario.clients.get_or_insert_with(default_clients);
-        clients.operations = clients.operations.max(1000);
-        clients.think_us = clients.think_us.min(THINK_US);
+        clients.operations = clients.operations.max(MIN_OPERATIONS);
+        clients.think_us = clients.think_us.min(MAX_THINK_US);
         let scenarios = match kind {
             Kind::Protocols => protocols::scenarios(&scenario)?,
             Kind::Networks => setup::MODELS.map(|model| in_network(&scenario, model)).to_vec(),
             Kind::Rule => [scenario.variant, CORRECT].map(|variant| Scenario { variant, ..scenario.clone() }).to_vec(),
         };
         let left_out = if kind == Kind::Protocols { protocols::left_out(&scenario) } else { Vec::new() };
-        let bar = |scenario: &Scenario| Bar {
+        let empty_bar = |scenario: &Scenario| Bar {
             scenario: Rc::new(scenario.clone()),
             begins: span,
             gaps: Vec::new(),
@@ -203,19 +240,26 @@ impl Comparing {
             violated: None,
             still: Vec::new(),
         };
-        let seeds = (0..SEEDS).map(|more| scenario.seed.wrapping_add(more));
+        let seeds = (0..SEEDS).map(|offset| scenario.seed.wrapping_add(offset));
         let runs = seeds.flat_map(|seed| {
             scenarios.iter().cloned().enumerate().map(move |(bar, scenario)| (bar, Scenario { seed, ..scenario }))
         });
-        let mut waiting: Vec<_> = runs.collect();
-        waiting.reverse();
-        let comparison = Comparison { bars: scenarios.iter().map(bar).collect(), faults, span };
-        let (stalls, violations) = (vec![Vec::new(); scenarios.len()], vec![None; scenarios.len()]);
-        let missed = vec![Vec::new(); scenarios.len()];
-        Ok(Comparing { comparison, waiting, running: None, stalls, violations, missed, lying_leader, left_out })
+        let mut queue: Vec<_> = runs.collect();
+        queue.reverse();
+        let comparison = Comparison { bars: scenarios.iter().map(empty_bar).collect(), faults, span };
+        Ok(Comparing {
+            comparison,
+            queue,
+            active: None,
+            stalls: vec![Vec::new(); scenarios.len()],
+            violations: vec![None; scenarios.len()],
+            missed: vec![Vec::new(); scenarios.len()],
+            byzantine_leader,
+            left_out,
+        })
     }
 
-    /// Returns the protocols that have no bar, because the run has liars and their nodes cannot be made to lie.
+    /// Returns the protocols that have no bar, because the run has Byzantine nodes and they do not model those.
     pub fn left_out(&self) -> &[&'static AnyProtocol] {
         &self.left_out
     }
@@ -225,69 +269,77 @@ impl Comparing {
         *self.violations.get(bar)?
     }
 
-    /// Returns the gaps of a bar, by its place in the comparison, with their reasons.
+    /// Returns the stalls of the bar with this index.
     pub fn stalls(&self, bar: usize) -> &[Stall] {
         self.stalls.get(bar).map_or(&[], Vec::as_slice)
     }
 
-    /// Computes up to `events` events. Returns whether there is more to do.
+    /// Simulates up to `events` events. Returns `false` once there is nothing left to do.
     pub fn advance(&mut self, events: u32) -> bool {
         let span = self.comparison.span;
-        let Some(running) = &mut self.running else {
-            let Some((bar, mut scenario)) = self.waiting.pop() else { return false };
-            if let Some(liar) = self.lying_leader {
-                scenario = liars::moved_to_leader(scenario, liar);
-            }
-            // Only the runs that are drawn are judged and explained.
-            let drawn = self.comparison.bars[bar].still.is_empty();
-            if drawn {
-                self.comparison.bars[bar].scenario = Rc::new(scenario.clone());
-            }
-            let options = Options { trace: drawn, properties: drawn };
-            if let Ok(session) = Session::with(scenario, Vec::new(), options) {
-                let (world, observations) = (session.world().clone(), drawn.then(Observations::default));
-                let (begins, committed_at, committed, gaps) = Default::default();
-                self.running = Some(Running { bar, world, begins, committed_at, committed, gaps, observations });
-            }
-            return true;
-        };
+        let Some(run) = &mut self.active else { return self.start_next_run() };
         for _ in 0..events {
-            let ended = !running.world.step() || running.world.now() >= span;
-            let (now, confirmed) = (if ended { span } else { running.world.now() }, running.world.frontier());
-            if running.observations.is_some() && running.world.monitor().violated().is_some() {
-                self.violations[running.bar].get_or_insert(now);
+            let has_ended = !run.world.step() || run.world.now() >= span;
+            let now = if has_ended { span } else { run.world.now() };
+            if run.observer.is_some() && run.world.monitor().violated().is_some() {
+                self.violations[run.bar].get_or_insert(now);
             }
-            if confirmed > running.committed || ended {
-                // Before the first command, nothing has begun that could stand still, unless there never is one.
-                let begun = running.begins.replace(running.begins.unwrap_or(now)).is_some() || confirmed == 0;
-                let is_slowed = running.world.is_held_up()
-                    && running.world.scenario().protocol.model().leadership == LeaderModel::None;
-                if begun && now - running.committed_at > if is_slowed { SLOWED_EPOCH_US } else { STILL_US } {
-                    let gap = (running.committed_at, now);
-                    running.gaps.push(gap);
-                    let recovers = confirmed > running.committed;
-                    let stall = running.observations.as_mut().map(|seen| seen.stall(gap, &running.world, recovers));
-                    self.stalls[running.bar].extend(stall);
-                }
-                (running.committed_at, running.committed) = (now, confirmed);
-                running.observations.iter_mut().for_each(|seen| seen.restart(now));
-            } else if let Some(observations) = &mut running.observations {
-                observations.look(&running.world);
+            if run.world.frontier() > run.committed || has_ended {
+                let stall = run.close_interval(now);
+                self.stalls[run.bar].extend(stall);
+            } else if let Some(observer) = &mut run.observer {
+                observer.poll(&run.world);
             }
-            if ended {
-                let Running { bar, world, gaps, begins, .. } = self.running.take().expect("it runs");
-                let own = &mut self.comparison.bars[bar];
-                own.still.push(gaps.iter().map(|(from, to)| to - from).sum());
-                if own.still.len() == 1 {
-                    own.violated = world.monitor().violated().map(|violation| violation.name);
-                    (own.begins, own.gaps, own.confirmed) = (begins.unwrap_or(span), gaps, confirmed);
-                    let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
-                    self.missed[bar] = shown.filter(|fault| faults::is_missed(fault, &world)).cloned().collect();
-                }
+            if has_ended {
+                self.finish_run();
                 return true;
             }
         }
         true
+    }
+
+    /// Starts the next run in the queue. Returns `false` if the queue is empty.
+    fn start_next_run(&mut self) -> bool {
+        let Some((bar, mut scenario)) = self.queue.pop() else { return false };
+        if let Some(leader) = self.byzantine_leader {
+            scenario = liars::moved_to_leader(scenario, leader);
+        }
+        // Only a bar's first run is drawn, so only that run needs a trace and property checks.
+        let is_drawn = self.comparison.bars[bar].still.is_empty();
+        if is_drawn {
+            self.comparison.bars[bar].scenario = Rc::new(scenario.clone());
+        }
+        let options = Options { trace: is_drawn, properties: is_drawn };
+        if let Ok(session) = Session::with(scenario, Vec::new(), options) {
+            self.active = Some(ActiveRun {
+                bar,
+                world: session.world().clone(),
+                first_commit_at: None,
+                last_commit_at: 0,
+                committed: 0,
+                gaps: Vec::new(),
+                observer: is_drawn.then(StallObserver::default),
+            });
+        }
+        true
+    }
+
+    /// Moves the results of the active run into its bar.
+    fn finish_run(&mut self) {
+        let Some(run) = self.active.take() else { return };
+        let span = self.comparison.span;
+        let bar = &mut self.comparison.bars[run.bar];
+        let is_drawn = bar.still.is_empty();
+        bar.still.push(run.gaps.iter().map(|(from, to)| to - from).sum());
+        if !is_drawn {
+            return;
+        }
+        bar.violated = run.world.monitor().violated().map(|violation| violation.name);
+        bar.begins = run.first_commit_at.unwrap_or(span);
+        bar.gaps = run.gaps;
+        bar.confirmed = run.committed;
+        let shown = self.comparison.faults.iter().filter(|fault| fault.from < span);
+        self.missed[run.bar] = shown.filter(|fault| faults::is_missed(fault, &run.world)).cloned().collect();
     }
 }
 
@@ -295,24 +347,40 @@ fn has_adversary(scenario: &Scenario) -> bool {
     scenario.script.iter().any(|step| step.verb == Verb::StartAdversary)
 }
 
-/// Returns a run in one of the page's three networks. In its own model it keeps its delays.
-fn in_network(scenario: &Scenario, model: Model) -> Scenario {
-    let mut next = scenario.clone();
-    if scenario.network.model != model {
-        next.network = setup::in_network(scenario.protocol, model, scenario.nodes, scenario.seed).network;
-        // Another network can be without a leader when a step names one.
-        next.script.iter_mut().for_each(|step| step.optional = true);
-        next.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-    } else if LateMessages::of(scenario).is_some() || scenario.network.gst_us > 0 {
-        return next;
+/// Returns the length of the time axis, in µs: until the last fault ends, plus time to recover. A fault that never
+/// ends counts from its start.
+fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind) -> u64 {
+    let mut network_faults = faults::of_network(scenario, MAX_SPAN_US);
+    if kind == Kind::Networks {
+        let partially_synchronous = in_network(scenario, Model::PartiallySynchronous);
+        network_faults.extend(faults::of_network(&partially_synchronous, MAX_SPAN_US));
     }
-    let late = LateMessages::usual(&next);
-    setup::set_late_messages(&mut next, late);
-    next
+    let network_ends = network_faults.iter().map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
+    let script_ends = script_faults.iter().map(|fault| if fault.to == faults::NEVER { fault.from } else { fault.to });
+    let byzantine_start = liars::of(scenario).map(|byzantine| byzantine.from_us);
+    let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
+    let recovery = if has_adversary(scenario) { ADVERSARY_RECOVERY_US } else { RECOVERY_US };
+    last_end.map_or(FAULT_FREE_SPAN_US, |end| end + recovery).min(MAX_SPAN_US)
+}
+
+/// Adapts a scenario to a network model. If it already uses that model, it keeps its own delays.
+fn in_network(scenario: &Scenario, model: Model) -> Scenario {
+    let mut adapted = scenario.clone();
+    if scenario.network.model != model {
+        adapted.network = setup::in_network(scenario.protocol, model, scenario.nodes, scenario.seed).network;
+        // With different delays, there may be no leader when a step refers to one.
+        adapted.script.iter_mut().for_each(|step| step.optional = true);
+        adapted.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
+    } else if LateMessages::of(scenario).is_some() || scenario.network.gst_us > 0 {
+        return adapted;
+    }
+    let late = LateMessages::usual(&adapted);
+    setup::set_late_messages(&mut adapted, late);
+    adapted
 }
 
 impl Bar {
-    /// Returns the times in which its network is unstable or an adversary holds up progress, within `span` µs.
+    /// Returns the periods before `span` µs in which this bar's network is unstable or an adversary is active.
     pub fn network_faults(&self, span: u64) -> Vec<Fault> {
         faults::of_network(&self.scenario, span)
     }
@@ -330,7 +398,7 @@ mod tests {
     use super::*;
     use consensus_engine::scenario::library;
 
-    fn compared(stem: &str, kind: Kind) -> Comparison {
+    fn run_comparison(stem: &str, kind: Kind) -> Comparison {
         let scenario = library::find(stem).unwrap().scenario().unwrap();
         let mut comparing = Comparing::new(Recording::new(scenario), kind).unwrap();
         while comparing.advance(10_000) {}
@@ -338,8 +406,8 @@ mod tests {
     }
 
     #[test]
-    fn four_protocols_stand_still_in_a_storm_and_recover() {
-        let comparison = compared("storm-raft", Kind::Protocols);
+    fn four_protocols_stall_under_many_faults_and_recover() {
+        let comparison = run_comparison("storm-raft", Kind::Protocols);
         assert_eq!(comparison.bars.len(), 6);
         assert!(!comparison.faults.is_empty());
         for bar in &comparison.bars[..4] {
@@ -360,9 +428,13 @@ mod tests {
         let mut comparing = Comparing::new(session.recording(), Kind::Protocols).unwrap();
         while comparing.advance(10_000) {}
         for bar in &comparing.comparison.bars[..4] {
-            let own = bar.scenario.protocol.id;
-            assert!(bar.still.iter().filter(|still| **still > 0).count() > 15, "{own} stands still: {:?}", bar.still);
-            assert!(bar.still.iter().all(|still| *still < 1_500_000), "{own} recovers: {:?}", bar.still);
+            let protocol = bar.scenario.protocol.id;
+            assert!(
+                bar.still.iter().filter(|still| **still > 0).count() > 15,
+                "{protocol} stands still: {:?}",
+                bar.still
+            );
+            assert!(bar.still.iter().all(|still| *still < 1_500_000), "{protocol} recovers: {:?}", bar.still);
         }
     }
 

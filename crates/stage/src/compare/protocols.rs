@@ -1,4 +1,4 @@
-//! The protocols of a comparison, and the scenario of each.
+//! Selects the protocols to compare under the same faults, and adapts the scenario to each of them.
 
 use super::{has_adversary, liars};
 use crate::setup::Family;
@@ -8,68 +8,87 @@ use consensus_engine::protocol::{LeaderModel, NodeId};
 use consensus_engine::scenario::{LEADER, Scenario, Verb};
 use std::convert::Infallible;
 
-/// Returns the logs that survive the crash of a minority, those that survive liars, the total orders that need no leader and
-/// no log, the run's own protocol, and against an adversary the logs that outlast it.
-fn all(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
-    let among = |families: &'static [Family]| families.iter().flat_map(|family| family.protocols());
-    let others =
-        among(&[Family::Liars, Family::WithoutCrashes]).filter(|other| other.model().leadership != LeaderModel::Fixed);
-    let randomised = among(if has_adversary(scenario) { &[Family::Coins] } else { &[] });
-    let mut all: Vec<_> = comparison::protocols().collect();
-    for protocol in others.chain([scenario.protocol]).chain(randomised) {
-        all.extend((!all.contains(&protocol)).then_some(protocol));
+/// Returns the protocols to compare, without duplicates:
+///
+/// 1. the logs that tolerate the crash of a minority;
+/// 2. the Byzantine-tolerant protocols and those that assume no crashes, except any with a fixed leader;
+/// 3. the scenario's own protocol;
+/// 4. the randomised protocols, if the scenario has an adversary, because they still make progress against it.
+fn candidates(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
+    let members = |families: &'static [Family]| families.iter().flat_map(|family| family.protocols());
+    let other_fault_models = members(&[Family::Liars, Family::WithoutCrashes])
+        .filter(|protocol| protocol.model().leadership != LeaderModel::Fixed);
+    let randomised = members(if has_adversary(scenario) { &[Family::Coins] } else { &[] });
+    let mut protocols: Vec<_> = comparison::protocols().collect();
+    for protocol in other_fault_models.chain([scenario.protocol]).chain(randomised) {
+        if !protocols.contains(&protocol) {
+            protocols.push(protocol);
+        }
     }
-    all
+    protocols
 }
 
+/// Returns `false` if the scenario has Byzantine nodes ("liars") and the protocol does not model them.
 fn can_run(protocol: &AnyProtocol, scenario: &Scenario) -> bool {
     protocol.allows_liars() || liars::of(scenario).is_none()
 }
 
-/// Returns the protocols that are not run, because their nodes cannot be made to lie.
+/// Returns the protocols that cannot run the scenario.
 pub(super) fn left_out(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
-    all(scenario).into_iter().filter(|protocol| !can_run(protocol, scenario)).collect()
+    candidates(scenario).into_iter().filter(|protocol| !can_run(protocol, scenario)).collect()
 }
 
-/// Returns the scenario on each protocol that can run it. An error is one sentence.
+/// Adapts the scenario to each protocol that can run it. An error is a message for the user.
 pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, String> {
-    let possible = all(scenario).into_iter().filter(|protocol| can_run(protocol, scenario));
-    possible.map(|protocol| moved(scenario, protocol)).collect()
+    let possible = candidates(scenario).into_iter().filter(|protocol| can_run(protocol, scenario));
+    possible.map(|protocol| adapt(scenario, protocol)).collect()
 }
 
-/// Returns the scenario as a comparison runs it on a protocol: what happens to its leader happens to that protocol's own leader,
-/// or to another node if it has none. An error is one sentence.
+/// Adapts a scenario to another protocol. Faults of the leader apply to that protocol's own leader, or to a substitute
+/// node if it has none. An error is a message for the user.
 pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    let other = moved(scenario, protocol)?;
-    Ok(match liars::lying_leader(scenario) {
-        Some(liar) => liars::moved_to_leader(other, liar),
-        None => other,
+    let adapted = adapt(scenario, protocol)?;
+    Ok(match liars::byzantine_leader(scenario) {
+        Some(leader) => liars::moved_to_leader(adapted, leader),
+        None => adapted,
     })
 }
 
-/// Does the same but for a lying leader, who is known only once the seed is.
-fn moved(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    let mut other = comparison::on_protocol(scenario, protocol)?;
+/// Works like [`with_same_faults`], but does not move a Byzantine fault, because the leader depends on the seed.
+fn adapt(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+    let mut adapted = comparison::on_protocol(scenario, protocol)?;
     if matches!(protocol.model().leadership, LeaderModel::None | LeaderModel::Unknown) {
-        name_stand_ins(&mut other);
+        substitute_leader(&mut adapted);
     }
-    Ok(other)
+    Ok(adapted)
 }
 
-/// Gives the faults of "the leader" to the last node that is up and that no step names, if there is one. "A follower" is the
-/// first node where none leads.
-fn name_stand_ins(scenario: &mut Scenario) {
-    let names = |verb: &Verb, node| verb.map_nodes(|named| if named == node { Err(()) } else { Ok(named) }).is_err();
-    let is_named = |node: NodeId| scenario.script.iter().any(|step| names(&step.verb, node));
-    let free: Vec<NodeId> = (1..scenario.nodes).rev().map(NodeId).filter(|node| !is_named(*node)).collect();
-    let (last, mut crashed) = (NodeId(scenario.nodes - 1), 0_usize);
+/// Replaces the role `LEADER` in the script with specific nodes, for a protocol that has no leader.
+///
+/// The substitute is the highest-numbered node that is still up and that no step mentions, or else the last node.
+/// Node 0 is reserved, because the role "follower" resolves to it when no node leads.
+fn substitute_leader(scenario: &mut Scenario) {
+    let is_mentioned = |node: NodeId| scenario.script.iter().any(|step| mentions(&step.verb, node));
+    let substitutes: Vec<NodeId> = (1..scenario.nodes).rev().map(NodeId).filter(|node| !is_mentioned(*node)).collect();
+    let last_node = NodeId(scenario.nodes - 1);
+    let mut crashed_count = 0_usize;
     for step in &mut scenario.script {
-        crashed = crashed.saturating_sub(matches!(step.verb, Verb::Restart { node: LEADER, .. }).into());
-        let stand_in = free.get(crashed).copied().unwrap_or(last);
-        crashed += usize::from(matches!(step.verb, Verb::Crash { node: LEADER }));
-        let Ok(verb) = step.verb.map_nodes(|node| Ok::<_, Infallible>(if node == LEADER { stand_in } else { node }));
+        if matches!(step.verb, Verb::Restart { node: LEADER, .. }) {
+            crashed_count = crashed_count.saturating_sub(1);
+        }
+        let substitute = substitutes.get(crashed_count).copied().unwrap_or(last_node);
+        if matches!(step.verb, Verb::Crash { node: LEADER }) {
+            crashed_count += 1;
+        }
+        let Ok(verb) = step.verb.map_nodes(|node| Ok::<_, Infallible>(if node == LEADER { substitute } else { node }));
         step.verb = verb;
     }
+}
+
+/// Returns whether a script step refers to `node`.
+fn mentions(verb: &Verb, node: NodeId) -> bool {
+    // `map_nodes` visits the step's nodes and stops at the first error.
+    verb.map_nodes(|visited| if visited == node { Err(()) } else { Ok(visited) }).is_err()
 }
 
 #[cfg(test)]
@@ -79,15 +98,15 @@ mod tests {
     use consensus_engine::protocols::registry;
 
     #[test]
-    fn each_crash_of_the_leader_takes_down_another_node_where_none_leads() {
+    fn each_leader_crash_hits_a_different_node_in_a_leaderless_protocol() {
         let mut scenario = setup::opening();
         let restart = Verb::Restart { node: LEADER, disk_lost: false };
         for (at, verb) in [(1000, Verb::Crash { node: LEADER }), (2000, Verb::Crash { node: LEADER }), (3000, restart)]
         {
             setup::insert(&mut scenario, at, verb);
         }
-        let other = with_same_faults(&scenario, registry::find("ben-or-log").unwrap()).unwrap();
-        let verbs: Vec<Verb> = other.script.into_iter().map(|step| step.verb).collect();
+        let adapted = with_same_faults(&scenario, registry::find("ben-or-log").unwrap()).unwrap();
+        let verbs: Vec<Verb> = adapted.script.into_iter().map(|step| step.verb).collect();
         let [n3, n4] = [3, 4].map(NodeId);
         assert_eq!(
             verbs,

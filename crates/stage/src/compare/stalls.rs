@@ -1,61 +1,62 @@
-//! Why a run of a comparison commits nothing.
+//! Explains the stalls in a comparison of runs. While a run commits nothing, an observer polls it for the reason, and
+//! divides the stall into *spells*: intervals with a single reason. Times are in µs.
 
 use crate::state::run;
 use consensus_engine::diagnosis::diagnose;
 use consensus_engine::protocol::{LeaderModel, LivenessCondition, NodeId};
 use consensus_engine::simulation::World;
 
-/// A time in which a run commits nothing, µs.
+/// An interval in which a run commits nothing.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Stall {
     pub from: u64,
     pub to: u64,
-    /// What was true for the longest part of that time, or at its end if the run has not recovered.
+    /// The main reason: that of the longest spell, or of the last spell if the run has not recovered.
     pub reason: Reason,
-    /// The number of events up to a moment at which it was true.
+    /// The event count at a moment when the main reason applied.
     pub event: u32,
-    /// The reasons that explain it, in their order: the longest, each that is a stall by itself, and the last one if the run
-    /// has not recovered. A stall counts from the last commit, so it can begin before its reason.
+    /// The significant spells in time order: the longest, any that is long enough to be a stall itself, and the last if
+    /// the run has not recovered. The stall starts at the last commit, which can be before its first spell.
     pub spells: Vec<Spell>,
     /// Whether the run has not recovered, and will not until something is changed.
     pub is_lasting: bool,
 }
 
-/// A part of a stall throughout which one reason is true, µs.
+/// An interval of a stall during which the reason stays the same.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Spell {
     pub from: u64,
     pub to: u64,
     pub reason: Reason,
-    /// The number of events up to the last moment at which it was seen to be true.
+    /// The event count when this reason was last observed.
     pub event: u32,
 }
 
-/// A claim about a run that commits nothing. Of several, the first one that is true is given.
+/// Why a run commits nothing. If several reasons apply, only the most fundamental is reported.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum Reason {
-    /// The diagnosis has found an obstacle that lasts until something is changed. This is its sentence.
+    /// The run cannot progress without an intervention. Holds the engine's explanation.
     Stuck(String),
     /// An adversary chooses the delays.
     Adversary,
     /// No running node leads.
     NoLeader,
-    /// This node leads the highest epoch, and reaches no quorum of nodes that take part.
+    /// This node leads the highest epoch, but cannot reach a quorum.
     NoQuorum(NodeId),
-    /// The network is before GST.
+    /// The network has not reached its global stabilisation time (GST).
     Unstable,
     /// This node leads the highest epoch, and has entries that it has not committed.
     Uncommitted(NodeId),
     /// This node leads the highest epoch, and has committed its whole log.
     NoRequest(NodeId),
-    /// The log has no leader, and no node has ended its open epoch.
+    /// The log is leaderless, and no node has finished the current epoch.
     OpenEpoch,
     /// No node leads, and each delivery needs a message from every node.
     AwaitsAll,
-    /// This node leads the highest epoch, and lies.
+    /// This node leads the highest epoch, and is Byzantine.
     Lies(NodeId),
 }
 
@@ -64,11 +65,13 @@ impl Reason {
         if let Some(diagnosis) = diagnose(world).filter(|cause| cause.stuck) {
             return Reason::Stuck(diagnosis.why);
         }
+        if world.is_held_up() {
+            return Reason::Adversary;
+        }
         let summary = |node| Some((node, world.cluster().summary(node)?));
         let leaders = run::running(world).iter().filter_map(summary).filter(|(_, summary)| summary.leads);
         let has_quorum = |node| world.network().neighbors(node, run::taking_part(world)).len() >= world.quorum();
         match leaders.max_by_key(|(_, summary)| summary.epoch) {
-            _ if world.is_held_up() => Reason::Adversary,
             None if world.scenario().protocol.is_leaderless_log() => Reason::OpenEpoch,
             None if world.scenario().protocol.liveness_condition == LivenessCondition::AllNodes => Reason::AwaitsAll,
             None => Reason::NoLeader,
@@ -81,36 +84,37 @@ impl Reason {
     }
 }
 
-/// The time between two looks at a run, µs.
-const LOOK_US: u64 = 20_000;
-/// A run stands still if it commits nothing for so long, µs.
-pub(super) const STILL_US: u64 = 200_000;
+/// The minimum time between two polls of a run.
+const POLL_INTERVAL_US: u64 = 20_000;
+/// A run counts as stalled if it commits nothing for longer than this.
+pub(super) const STALL_THRESHOLD_US: u64 = 200_000;
 
-/// The reasons that were true since the last commit of a run.
+/// Collects the spells since a run's last commit.
 #[derive(Default)]
-pub(super) struct Observations {
+pub(super) struct StallObserver {
     spells: Vec<Spell>,
-    /// The time of the last look or commit, µs.
-    looked_at: u64,
+    /// The time of the last poll or commit.
+    polled_at: u64,
 }
 
-impl Observations {
-    /// Forgets all reasons: the run has committed a command at `now`, µs.
+impl StallObserver {
+    /// Discards all spells, because the run has committed a command at `now`.
     pub fn restart(&mut self, now: u64) {
-        *self = Observations { spells: Vec::new(), looked_at: now };
+        *self = StallObserver { spells: Vec::new(), polled_at: now };
     }
 
-    /// Looks at the run, unless the last look was a moment ago.
-    pub fn look(&mut self, world: &World) {
-        if world.now() >= self.looked_at + LOOK_US {
-            self.note(world, world.now());
+    /// Records the current reason if the poll interval has passed.
+    pub fn poll(&mut self, world: &World) {
+        if world.now() >= self.polled_at + POLL_INTERVAL_US {
+            self.record(world, world.now());
         }
     }
 
-    /// Notes the reason that is true at `now`, µs.
-    fn note(&mut self, world: &World, now: u64) {
-        let (reason, event) = (Reason::of(world), world.events());
-        self.looked_at = now;
+    /// Extends the last spell to `now`, and starts a new spell if the reason has changed.
+    fn record(&mut self, world: &World, now: u64) {
+        let reason = Reason::of(world);
+        let event = world.events();
+        self.polled_at = now;
         if let Some(last) = self.spells.last_mut() {
             last.to = now;
         }
@@ -120,22 +124,26 @@ impl Observations {
         }
     }
 
-    /// Returns the stall that ends with the present event of `world`. `recovers`: that event commits a command.
-    pub fn stall(&mut self, (from, to): (u64, u64), world: &World, recovers: bool) -> Stall {
+    /// Returns the stall that ends with the latest event of `world`. `recovers` says whether that event commits a
+    /// command.
+    pub fn finish_stall(&mut self, (from, to): (u64, u64), world: &World, recovers: bool) -> Stall {
         if !recovers || self.spells.is_empty() {
-            self.note(world, world.now().min(to));
+            self.record(world, world.now().min(to));
         }
         let mut spells = std::mem::take(&mut self.spells);
         let last = spells.len() - 1;
         spells[last].to = to;
         let length = |spell: &Spell| spell.to - spell.from;
-        let longest = (0..=last).max_by_key(|place| length(&spells[*place])).unwrap_or(last);
-        let (Spell { reason, event, .. }, longest) =
-            (spells[if recovers { longest } else { last }].clone(), spells[longest].event);
-        spells.retain(|spell| [event, longest].contains(&spell.event) || length(spell) > STILL_US);
-        // An adversary only slows down a protocol without a leader.
+        let longest = (0..=last).max_by_key(|index| length(&spells[*index])).unwrap_or(last);
+        let longest_event = spells[longest].event;
+        let main = if recovers { longest } else { last };
+        let Spell { reason, event, .. } = spells[main].clone();
+        spells
+            .retain(|spell| spell.event == event || spell.event == longest_event || length(spell) > STALL_THRESHOLD_US);
+        // An adversary can block a leader-based protocol forever, but can only slow down a leaderless one.
         let has_leader = world.scenario().protocol.model().leadership != LeaderModel::None;
-        let is_lasting = !recovers && (matches!(reason, Reason::Stuck(_)) || reason == Reason::Adversary && has_leader);
+        let is_blocked = matches!(reason, Reason::Stuck(_)) || (reason == Reason::Adversary && has_leader);
+        let is_lasting = !recovers && is_blocked;
         Stall { from, to, reason, event, spells, is_lasting }
     }
 }

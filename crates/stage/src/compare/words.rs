@@ -1,4 +1,6 @@
-//! Several runs with the same faults.
+//! Labels and summaries for the comparison screen, which runs several protocols, networks or variants under the same
+//! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
+//! the length of the time axis.
 
 use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, liars};
 use crate::details::words::guarantee;
@@ -9,14 +11,19 @@ use consensus_engine::protocol::{LeaderModel, NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{FOLLOWER, LEADER, Model, Verb};
 use indexmap::IndexMap;
 
+// Buttons and tabs.
 pub const OPEN: &str = "Compare with other protocols";
 pub const BACK: &str = "Back to the run";
 pub const KINDS: &str = "What differs?";
 pub const CHOICES: &str = "Which fault?";
+
+// The chart's legend. A pair is a bold term and its explanation.
 pub const SOLID: (&str, &str) = ("Solid:", "entries are committed.");
 pub const DOTTED: (&str, &str) = ("Dotted:", "none are.");
 pub const STILL: &str = "Time stalled:";
 pub const DOTS: &str = "each dot is a run with different random delays. The ring is the run drawn on the left.";
+
+// Captions and status messages.
 pub const FAULTS: &str = "The faults, scheduled in every run";
 pub const WAIT: &str = "One moment …";
 pub const WATCH: &str = "Click a name to watch that run.";
@@ -26,8 +33,9 @@ pub const LEFT_OUT: &str = "Not run: Byzantine nodes are not modelled for this p
 pub const VIOLATION: &str = "violation";
 
 /// The guarantees whose violation means that two nodes have different logs.
-const FORKS: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
+const LOG_AGREEMENT_PROPERTIES: [Name; 2] = [Name::StateMachineSafety, Name::TotalOrder];
 
+/// Returns the label of the tab for a kind of comparison.
 pub fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Protocols => "protocols",
@@ -36,6 +44,7 @@ pub fn kind(kind: Kind) -> &'static str {
     }
 }
 
+/// Returns the label of a fault that the user can choose.
 pub fn choice(choice: FaultChoice) -> &'static str {
     match choice {
         FaultChoice::Own => "as in your run",
@@ -48,35 +57,40 @@ pub fn choice(choice: FaultChoice) -> &'static str {
     }
 }
 
-/// The name of a run, and what is special about it.
+/// Returns the name of a bar, and a note on what distinguishes it, including any Byzantine nodes.
 pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     let (name, note) = name_and_note(bar, kind);
-    let Some(liars) = liars::of(&bar.scenario) else { return (name, note) };
-    let (lie, from) =
-        (if liars.nodes.len() == 1 { "is Byzantine" } else { "are Byzantine" }, period(liars.from_us, 0, 0));
-    let is_late = bar.scenario.stop.at_us.is_some_and(|end| liars.from_us >= end);
+    let Some(byzantine) = liars::of(&bar.scenario) else { return (name, note) };
+    let predicate = if byzantine.nodes.len() == 1 { "is Byzantine" } else { "are Byzantine" };
+    let since = open_period(byzantine.from_us);
+    let is_late = bar.scenario.stop.at_us.is_some_and(|end| byzantine.from_us >= end);
     let late = if is_late { ", after the end of this comparison" } else { "" };
-    (name, format!("{} {lie} {from}{late}. {note}", nodes(liars.nodes)).trim_end().to_owned())
+    let note = format!("{} {predicate} {since}{late}. {note}", nodes(byzantine.nodes));
+    (name, note.trim_end().to_owned())
 }
 
 fn name_and_note(bar: &Bar, kind: Kind) -> (String, String) {
     let scenario = &bar.scenario;
-    let (title, word) = (scenario.protocol.title.to_owned(), scenario.protocol.epoch_word());
+    let title = scenario.protocol.title.to_owned();
+    let epoch_word = scenario.protocol.epoch_word();
     match kind {
         Kind::Protocols if scenario.protocol.model().leadership == LeaderModel::None => {
-            let grows = match scenario.protocol.problem {
+            let progress_note = match scenario.protocol.problem {
                 Problem::Replication => "The log grows by one epoch at a time.",
                 _ => "Each delivery waits for every node.",
             };
-            (title, format!("This protocol has no leader, so the leader’s faults apply to another node. {grows}"))
+            (
+                title,
+                format!("This protocol has no leader, so the leader’s faults apply to another node. {progress_note}"),
+            )
         }
         Kind::Protocols => {
-            let who = crate::protocols::view(scenario.protocol).succession;
-            (title, format!("{who} Each new leader has a new {word}."))
+            let succession = crate::protocols::view(scenario.protocol).succession;
+            (title, format!("{succession} Each new leader has a new {epoch_word}."))
         }
         Kind::Networks => {
             let model = scenario.network.model;
-            let is_late = model == Model::Synchronous && scenario.script.iter().any(|step| holds_up(&step.verb));
+            let is_late = model == Model::Synchronous && scenario.script.iter().any(|step| delays_messages(&step.verb));
             let promise =
                 if is_late { "On time, except for the faults above" } else { crate::setup::words::promises(model)[0] };
             (upper(crate::setup::words::model(model)), promise.to_owned())
@@ -89,7 +103,7 @@ fn name_and_note(bar: &Bar, kind: Kind) -> (String, String) {
 }
 
 /// Returns whether a step keeps messages from being handled on time.
-fn holds_up(verb: &Verb) -> bool {
+fn delays_messages(verb: &Verb) -> bool {
     use Verb::*;
     matches!(
         verb,
@@ -97,7 +111,7 @@ fn holds_up(verb: &Verb) -> bool {
     )
 }
 
-/// What becomes of a run.
+/// How a run copes with the faults.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Outcome {
     Violates,
@@ -123,7 +137,8 @@ impl Outcome {
         }
     }
 
-    fn words(self) -> Option<&'static str> {
+    /// Returns the verb phrase for this outcome, or `None` if there is nothing to report.
+    fn phrase(self) -> Option<&'static str> {
         Some(match self {
             Outcome::Violates => "violates a guarantee",
             Outcome::StaysStalled => "stays stalled",
@@ -135,34 +150,35 @@ impl Outcome {
     }
 }
 
-/// What the comparison shows, and what it means. It calls no stall lasting, because only the stall's reason tells that.
+/// Returns a title and an explanation that summarise a comparison. It never calls a stall permanent, because a
+/// `Comparison` does not hold the reasons for its stalls.
 pub fn headline(comparison: &Comparison, kind: Kind) -> (String, &'static str) {
     headline_with(comparison, &[], kind)
 }
 
-/// Returns each bar with its outcome. `stalls` are those of each bar.
+/// Pairs each bar with its outcome. `stalls` is indexed by bar.
 fn outcomes<'a>(comparison: &'a Comparison, stalls: &[Vec<Stall>]) -> Vec<(&'a Bar, Outcome)> {
     let outcome = |(index, bar)| (bar, Outcome::of(bar, stalls.get(index).map_or(&[], Vec::as_slice), comparison.span));
     comparison.bars.iter().enumerate().map(outcome).collect()
 }
 
-/// Returns the indexes of the bars that the title of a comparison of protocols is about: those with the worst outcome that it names.
+/// Returns the indexes of the bars that the title names in a comparison of protocols: those with the worst outcome.
 pub(super) fn subjects(comparison: &Comparison, stalls: &[Vec<Stall>]) -> Vec<usize> {
     let outcomes = outcomes(comparison, stalls);
-    let with = |wanted| (0..outcomes.len()).filter(|index| outcomes[*index].1 == wanted).collect::<Vec<_>>();
-    let named = [Outcome::Violates, Outcome::StaysStalled, Outcome::EndsStalled];
-    named.into_iter().map(with).find(|indexes| !indexes.is_empty()).unwrap_or_default()
+    let indexes_with = |wanted| (0..outcomes.len()).filter(|index| outcomes[*index].1 == wanted).collect::<Vec<_>>();
+    let worst_first = [Outcome::Violates, Outcome::StaysStalled, Outcome::EndsStalled];
+    worst_first.into_iter().map(indexes_with).find(|indexes| !indexes.is_empty()).unwrap_or_default()
 }
 
-/// Does the same as [`headline`], with the stalls of each bar.
+/// Works like [`headline`], but uses each bar's stalls to recognise permanent ones.
 pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind: Kind) -> (String, &'static str) {
     let Comparison { bars, span, .. } = comparison;
     let outcomes = outcomes(comparison, stalls);
     let title = match kind {
-        Kind::Networks => in_networks(&outcomes),
-        _ => violations(bars, kind).unwrap_or_else(|| standstills(&outcomes, *span, kind)),
+        Kind::Networks => networks_title(&outcomes),
+        _ => violations_title(bars, kind).unwrap_or_else(|| stalls_title(&outcomes, *span, kind)),
     };
-    let lead = match kind {
+    let explanation = match kind {
         Kind::Protocols if bars.iter().any(|bar| liars::of(&bar.scenario).is_some()) => {
             "If your run’s leader is Byzantine, so is each leader here, and each of its two copies gets a command. PBFT is safe \
              while fewer than a third of the nodes are Byzantine; the others assume that none is."
@@ -176,41 +192,46 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
         Kind::Networks => "The same protocol and the same faults. Only the network differs.",
         Kind::Rule => "The same faults on the correct protocol, and on a variant that skips one rule.",
     };
-    (title, lead)
+    (title, explanation)
 }
 
 /// Says which runs stall, and whether they recover.
-fn standstills(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
+fn stalls_title(outcomes: &[(&Bar, Outcome)], span: u64, kind: Kind) -> String {
     let names = |wanted: Outcome| -> Vec<String> {
         outcomes.iter().filter(|(_, outcome)| *outcome == wanted).map(|(run, _)| bar(run, kind).0).collect()
     };
-    let (lasting, open) = (names(Outcome::StaysStalled), names(Outcome::EndsStalled));
-    let (all, stood) = (number(outcomes.len()), outcomes.len() - names(Outcome::NeverStalls).len());
-    let recover = outcomes.iter().all(|(bar, _)| bar.gaps.last().is_none_or(|(_, to)| *to < span));
-    let ending = |count: usize| if count == 1 { "s" } else { "" };
-    match stood {
-        _ if !lasting.is_empty() => format!("{} stay{} stalled.", joined(&lasting), ending(lasting.len())),
-        _ if !open.is_empty() => format!("Still stalled at the end: {}.", joined(&open)),
-        0 => format!("All {all} run without stalling."),
-        _ if stood < outcomes.len() => {
-            format!("{} of {all} stall{} for a while.", upper(&number(stood)), ending(stood))
-        }
-        _ if recover => format!("All {all} stall, and all {all} recover."),
-        _ => format!("All {all} stall for a while."),
+    let lasting = names(Outcome::StaysStalled);
+    let stalled_at_end = names(Outcome::EndsStalled);
+    let total = number(outcomes.len());
+    let stalled_count = outcomes.len() - names(Outcome::NeverStalls).len();
+    let all_recover = outcomes.iter().all(|(bar, _)| bar.gaps.last().is_none_or(|(_, to)| *to < span));
+    let verb_suffix = |count: usize| if count == 1 { "s" } else { "" };
+    if !lasting.is_empty() {
+        format!("{} stay{} stalled.", joined(&lasting), verb_suffix(lasting.len()))
+    } else if !stalled_at_end.is_empty() {
+        format!("Still stalled at the end: {}.", joined(&stalled_at_end))
+    } else if stalled_count == 0 {
+        format!("All {total} run without stalling.")
+    } else if stalled_count < outcomes.len() {
+        format!("{} of {total} stall{} for a while.", upper(&number(stalled_count)), verb_suffix(stalled_count))
+    } else if all_recover {
+        format!("All {total} stall, and all {total} recover.")
+    } else {
+        format!("All {total} stall for a while.")
     }
 }
 
-/// Names the protocol of a comparison of networks, and what goes wrong in which of them.
-fn in_networks(outcomes: &[(&Bar, Outcome)]) -> String {
-    let clause = |alike: &[(&Bar, Outcome)]| {
+/// Says what goes wrong in which network. Adjacent networks with the same outcome share a clause.
+fn networks_title(outcomes: &[(&Bar, Outcome)]) -> String {
+    let clause = |group: &[(&Bar, Outcome)]| {
         let name = |(bar, _): &(&Bar, _)| format!("the {}", crate::setup::words::model(bar.scenario.network.model));
-        let networks = match alike.len() {
+        let networks = match group.len() {
             all if all == outcomes.len() => format!("all {} networks", number(all)),
-            _ => format!("{} network", joined(&Vec::from_iter(alike.iter().map(name)))),
+            _ => format!("{} network", joined(&Vec::from_iter(group.iter().map(name)))),
         };
-        Some(format!("{} in {networks}", alike[0].1.words()?))
+        Some(format!("{} in {networks}", group[0].1.phrase()?))
     };
-    let clauses: Vec<String> = outcomes.chunk_by(|a, b| a.1 == b.1).filter_map(clause).collect();
+    let clauses: Vec<String> = outcomes.chunk_by(|(_, left), (_, right)| left == right).filter_map(clause).collect();
     let title = outcomes.first().map_or("", |(bar, _)| bar.scenario.protocol.title);
     match clauses[..] {
         [] => format!("{title} runs without stalling in all {} networks.", number(outcomes.len())),
@@ -219,18 +240,22 @@ fn in_networks(outcomes: &[(&Bar, Outcome)]) -> String {
 }
 
 /// Says which runs violate a guarantee, if any does.
-fn violations(bars: &[Bar], kind: Kind) -> Option<String> {
+fn violations_title(bars: &[Bar], kind: Kind) -> Option<String> {
     let names = |violated: bool| {
-        let alike = bars.iter().filter(|run| run.violated.is_some() == violated);
-        alike.map(|run| bar(run, kind).0).collect::<Vec<_>>()
+        let group = bars.iter().filter(|run| run.violated.is_some() == violated);
+        group.map(|run| bar(run, kind).0).collect::<Vec<_>>()
     };
-    let (first, (broken, kept)) = (bars.iter().find_map(|run| run.violated)?, (names(true), names(false)));
-    if kind != Kind::Protocols || broken.len() == 1 {
-        return Some(format!("{}: {} is violated.", broken[0], guarantee(first)));
+    let first_violation = bars.iter().find_map(|run| run.violated)?;
+    let violating = names(true);
+    let safe = names(false);
+    if kind != Kind::Protocols || violating.len() == 1 {
+        return Some(format!("{}: {} is violated.", violating[0], guarantee(first_violation)));
     }
-    let forks = bars.iter().filter_map(|run| run.violated).all(|name| FORKS.map(Name::text).contains(&name));
-    let but = if kept.is_empty() { String::new() } else { format!(", but not in {}", joined(&kept)) };
-    Some(format!("{} in {}{but}.", if forks { "The logs diverge" } else { "A guarantee is violated" }, joined(&broken)))
+    let logs_diverge =
+        bars.iter().filter_map(|run| run.violated).all(|name| LOG_AGREEMENT_PROPERTIES.map(Name::text).contains(&name));
+    let exceptions = if safe.is_empty() { String::new() } else { format!(", but not in {}", joined(&safe)) };
+    let problem = if logs_diverge { "The logs diverge" } else { "A guarantee is violated" };
+    Some(format!("{problem} in {}{exceptions}.", joined(&violating)))
 }
 
 /// Returns when a run violates a guarantee, and which one. `at` is in µs.
@@ -246,18 +271,18 @@ pub fn missed_fault(fault: &Fault) -> (String, String) {
     (format!("{when}:"), format!("No running node leads at this moment, so none {happens}."))
 }
 
-/// A fault, in a few words.
+/// Returns the short label of a fault.
 pub fn fault(verb: &Verb) -> String {
     match *verb {
         Verb::Partition { ref groups } => partition(groups),
-        Verb::Cut { from, to } => format!("link {} → {} is cut", who(from), who(to)),
-        Verb::SlowLink { from, to, .. } => format!("link {} → {} is slow", who(from), who(to)),
-        Verb::Crash { node } => format!("{} crashes", who(node)),
-        Verb::Restart { node, disk_lost: false } => format!("{} restarts", who(node)),
-        Verb::Restart { node, .. } => format!("{} restarts without its disk", who(node)),
-        Verb::Pause { node } => format!("{} is paused", who(node)),
-        Verb::Slow { node, .. } => format!("{} is slow", who(node)),
-        Verb::Skew { node, .. } => format!("{}’s clock changes", who(node)),
+        Verb::Cut { from, to } => format!("link {} → {} is cut", node_name(from), node_name(to)),
+        Verb::SlowLink { from, to, .. } => format!("link {} → {} is slow", node_name(from), node_name(to)),
+        Verb::Crash { node } => format!("{} crashes", node_name(node)),
+        Verb::Restart { node, disk_lost: false } => format!("{} restarts", node_name(node)),
+        Verb::Restart { node, .. } => format!("{} restarts without its disk", node_name(node)),
+        Verb::Pause { node } => format!("{} is paused", node_name(node)),
+        Verb::Slow { node, .. } => format!("{} is slow", node_name(node)),
+        Verb::Skew { node, .. } => format!("{}’s clock changes", node_name(node)),
         Verb::Drop { .. } => "messages are lost".to_owned(),
         Verb::Duplicate { .. } => "messages are duplicated".to_owned(),
         Verb::Delay { .. } => "messages are delayed".to_owned(),
@@ -267,8 +292,8 @@ pub fn fault(verb: &Verb) -> String {
     }
 }
 
-/// A node or a role, as a script names it.
-fn who(node: NodeId) -> String {
+/// Returns the name of a node, or of a role such as "the leader".
+fn node_name(node: NodeId) -> String {
     match node {
         LEADER => "the leader".to_owned(),
         FOLLOWER => "a follower".to_owned(),
@@ -276,11 +301,12 @@ fn who(node: NodeId) -> String {
     }
 }
 
-/// Names the smaller side of a partition, if there are two sides and it has few nodes.
+/// Describes a partition. If it has two sides and one is small, names the nodes on that side.
 fn partition(groups: &[NodeSet]) -> String {
+    const MAX_NAMED_NODES: usize = 3;
     match groups.iter().min_by_key(|group| group.len()) {
-        Some(side) if groups.len() <= 2 && side.len() <= 3 => {
-            format!("{} {} cut off", joined(&side.iter().map(who).collect::<Vec<_>>()), are(*side))
+        Some(side) if groups.len() <= 2 && side.len() <= MAX_NAMED_NODES => {
+            format!("{} {} cut off", joined(&side.iter().map(node_name).collect::<Vec<_>>()), are(*side))
         }
         _ => "the network is partitioned".to_owned(),
     }
@@ -293,7 +319,7 @@ pub fn later_faults(comparison: &Comparison) -> Option<String> {
     (later > 0).then(|| format!("{faults} left out: the comparison ends at {}.", seconds(comparison.span)))
 }
 
-/// The faults for those who cannot see the picture.
+/// Describes the faults for screen readers.
 pub fn faults_described(comparison: &Comparison) -> String {
     let shown = comparison.faults.iter().filter(|fault| fault.from < comparison.span);
     let lines = shown
@@ -301,15 +327,15 @@ pub fn faults_described(comparison: &Comparison) -> String {
     lines.collect::<Vec<_>>().join(" ")
 }
 
-/// Returns each reason of a run's stalls once: when that reason was true, and the reason.
+/// Returns one pair for each distinct reason of a run's stalls: the periods in which it applied, and its description.
 pub fn stalls(stalls: &[Stall], span: u64) -> Vec<(String, String)> {
     let mut times: IndexMap<String, Vec<String>> = IndexMap::new();
     for stall in stalls {
         for spell in &stall.spells {
-            // "From 5.1 s on" would say that it lasts.
+            // Only a permanent stall gets an open-ended period such as "from 5.1 s on".
             let when = period(spell.from, spell.to, if stall.is_lasting { span } else { u64::MAX });
-            let cut = if spell.to >= span && !stall.is_lasting { " (end of the run)" } else { "" };
-            times.entry(reason(&spell.reason)).or_default().push(when + cut);
+            let suffix = if spell.to >= span && !stall.is_lasting { " (end of the run)" } else { "" };
+            times.entry(reason(&spell.reason)).or_default().push(when + suffix);
         }
     }
     times.into_iter().map(|(reason, times)| (format!("{}:", upper(&joined(&times))), reason)).collect()
@@ -330,21 +356,29 @@ fn reason(reason: &Reason) -> String {
     }
 }
 
-/// A moment or a period, as in "2.2 to 3.3 s".
+/// Formats a period, as in "from 2.2 to 3.3 s" or "at 2.2 s". One that reaches `span` is open-ended.
 fn period(from: u64, to: u64, span: u64) -> String {
-    let tenths = |us: u64| format!("{:.1}", us as f64 / 1e6);
-    match to {
-        _ if to >= span => format!("from {} s on", tenths(from)),
-        _ if tenths(from) == tenths(to) => format!("at {} s", tenths(from)),
-        _ => format!("from {} to {} s", tenths(from), tenths(to)),
+    if to >= span {
+        return open_period(from);
     }
+    let [from, to] = [from, to].map(rounded_seconds);
+    if from == to { format!("at {from} s") } else { format!("from {from} to {to} s") }
 }
 
+fn open_period(from: u64) -> String {
+    format!("from {} s on", rounded_seconds(from))
+}
+
+fn rounded_seconds(us: u64) -> String {
+    format!("{:.1}", us as f64 / 1e6)
+}
+
+/// Formats a time in whole seconds, rounding down.
 pub fn seconds(us: u64) -> String {
     format!("{} s", us / 1_000_000)
 }
 
-/// The text for those who cannot see the picture.
+/// Describes a bar for screen readers.
 pub fn described(bar: &Bar) -> String {
     let longest = bar.gaps.iter().map(|(from, to)| to - from).max().unwrap_or(0);
     let entries = format!("{} {}", bar.confirmed, if bar.confirmed == 1 { "entry" } else { "entries" });

@@ -1,4 +1,5 @@
-//! The buttons below the headline: its suggestions, a repair of whatever they leave broken, and the step that disturbs the network.
+//! Chooses the buttons below the headline, the text that summarises the current state of a run. They are the headline's
+//! suggested actions, a repair for the remaining faults, and a button that disturbs the network.
 
 mod repairs;
 pub mod words;
@@ -16,12 +17,12 @@ pub use repairs::{Repair, repairs};
 pub struct Controls {
     /// The headline's suggestions, without the step that disturbs the network.
     pub suggestions: Vec<Suggestion>,
-    /// The repair of the faults that no suggestion ends.
+    /// The repair for the faults that no suggestion already repairs.
     pub repair: Option<Repair>,
     /// The Byzantine nodes. No intervention repairs them: the run must go back to before their fault.
     pub byzantine: NodeSet,
-    /// The step that makes the network unstable or adds an adversary. It is offered on the first screen of every protocol,
-    /// and later while the headline suggests it.
+    /// The step that makes the network unstable or adds an adversary. It is offered in a fresh run without faults, and
+    /// otherwise only while the headline suggests it.
     pub disturbance: Option<Verb>,
 }
 
@@ -30,7 +31,7 @@ impl Controls {
     pub fn of(world: &World, headline: &Headline) -> Controls {
         let offered = headline.suggestion.iter().chain(&headline.second).cloned();
         let (disturbing, suggestions): (Vec<_>, Vec<_>) = offered.partition(Suggestion::disturbs_network);
-        let is_first_screen = world.interventions().is_empty()
+        let is_fresh_run = world.interventions().is_empty()
             && headline.broken.is_none()
             && !restart::is_authored(world.scenario())
             && !restart::has_faults(world.scenario());
@@ -38,7 +39,7 @@ impl Controls {
             repair: remaining_repair(world, &suggestions),
             suggestions,
             byzantine: world.lying(),
-            disturbance: if is_first_screen || !disturbing.is_empty() { disturbance(world) } else { None },
+            disturbance: if is_fresh_run || !disturbing.is_empty() { disturbance(world) } else { None },
         }
     }
 }
@@ -48,11 +49,12 @@ pub fn disturbance(world: &World) -> Option<Verb> {
     steps::destabilize(world).or_else(|| steps::start_adversary(world))
 }
 
-/// Returns one repair for the faults that the suggestions leave. If they leave several kinds, it repairs everything.
+/// Returns a single repair for the faults that no suggestion repairs. If several kinds of fault remain, it repairs all
+/// faults at once.
 fn remaining_repair(world: &World, suggestions: &[Suggestion]) -> Option<Repair> {
     let all = repairs(world);
     let all_actions: Vec<Action> = all.iter().flat_map(|repair| repair.actions.clone()).collect();
-    // A suggestion that also causes a new fault, such as a partition after a restart, is no repair.
+    // A suggestion does not count as a repair if it also causes a new fault, such as a partition after a restart.
     let is_suggested = |repair: &Repair| {
         suggestions.iter().any(|suggestion| match &suggestion.what {
             Try::Act(actions) => is_subset(&repair.actions, actions) && is_subset(actions, &all_actions),

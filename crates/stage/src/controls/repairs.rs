@@ -1,4 +1,5 @@
-//! The lasting faults of a world, and the interventions that end them.
+//! Finds the faults that are still in effect in a run, such as crashed nodes and partitions, and the actions that
+//! repair them. The page offers these repairs as buttons.
 
 use super::words;
 use crate::interventions;
@@ -17,10 +18,13 @@ pub struct Repair {
 }
 
 impl Repair {
-    /// Returns `None` if there are no actions.
+    /// Creates a repair, or returns `None` if there are no actions.
     fn new(label: impl Into<String>, actions: impl IntoIterator<Item = Action>) -> Option<Repair> {
         let actions: Vec<Action> = actions.into_iter().collect();
-        (!actions.is_empty()).then(|| Repair { label: label.into(), actions })
+        if actions.is_empty() {
+            return None;
+        }
+        Some(Repair { label: label.into(), actions })
     }
 
     fn of_verb(verb: Verb) -> Repair {
@@ -33,7 +37,7 @@ pub fn repairs(world: &World) -> Vec<Repair> {
     if !accepts_actions(world) {
         return Vec::new();
     }
-    let heal = (!world.network().whole()).then_some(Verb::Heal);
+    let heal = if world.network().whole() { None } else { Some(Verb::Heal) };
     // Held messages come first, because healing can break their connection and lose them.
     let repairs = [
         release_messages(world),
@@ -49,25 +53,25 @@ pub fn repairs(world: &World) -> Vec<Repair> {
 }
 
 fn release_messages(world: &World) -> Option<Repair> {
-    // Under a manual scheduler every message waits, and that is no fault.
+    // With manual delivery, every message is held by design.
     if world.network().manual() {
         return None;
     }
-    let held = world.oldest_first(|flight| flight.held);
-    let actions: Vec<Action> = held.map(|(_, flight)| Action::ReleaseMessage { id: flight.id }).collect();
+    let held = world.oldest_first(|message| message.held);
+    let actions: Vec<Action> = held.map(|(_, message)| Action::ReleaseMessage { id: message.id }).collect();
     Repair::new(words::release(actions.len()), actions)
 }
 
 fn remove_slowdowns(world: &World) -> Option<Repair> {
     let network = world.network();
-    // No link leads from a node to itself, so only the node's own slowdown counts there.
+    // `slowness(node, node)` involves no link, so it gives the node's own slowdown.
     let nodes = run::nodes(world).filter(|node| network.slowness(*node, *node) > 0);
     let links = network.slow_links().iter().map(|&(from, to, _)| Verb::SlowLink { from, to, by_us: 0 });
     let verbs: Vec<Verb> = nodes.map(|node| Verb::Slow { node, by_us: 0 }).chain(links).collect();
     Repair::new(words::remove_slowdowns(verbs.len()), verbs.into_iter().map(Action::Step))
 }
 
-/// Resets the rates that exceed the network's bound on drift. A jump of a clock is no lasting fault.
+/// Resets the clock rates that exceed the network's drift bound. A one-time clock jump needs no repair.
 fn correct_clocks(world: &World) -> Option<Repair> {
     let max_ppm = world.network().config().drift_ppm;
     let drifts = |node: &NodeId| world.clock(*node, world.now()).is_some_and(|(_, ppm)| ppm.unsigned_abs() > max_ppm);

@@ -11,13 +11,13 @@ pub const START_AGAIN_HINT: &str = "Start without your changes. The protocol, th
 pub const REPLAY: &str = "Replay the same faults";
 pub(super) const STOP_DRIFT: &str = "Stop the clock drift";
 
-/// The descriptions of the changes that replace a run with another version of it.
+// What the Undo button calls the changes that replace the whole run.
 pub(crate) const REPLAYED_FAULTS: &str = "replay the faults";
 pub(crate) const ADDED_BYZANTINE: &str = "Byzantine fault";
 pub(crate) const REMOVED_BYZANTINE: &str = "make it honest";
 pub(crate) const CHANGED_AUDIENCES: &str = "who hears each copy";
 
-/// The largest number of nodes that a label names. It counts more than these.
+/// The maximum number of nodes that a label lists by name. A larger set is shown as a count.
 const MAX_NAMED_NODES: usize = 3;
 
 /// Returns the label of the button that undoes a change, as in "Undo: crash n2".
@@ -38,7 +38,8 @@ pub(super) fn remove_slowdowns(slowdowns: usize) -> &'static str {
     if slowdowns == 1 { "Remove the slowdown" } else { "Remove the slowdowns" }
 }
 
-/// Describes the interventions of one click, briefly enough for a phone: "crash n2", "restart n2 and partition".
+/// Describes the actions of one click for the Undo button, briefly enough for a phone: "crash n2", "restart n2 and
+/// partition".
 pub(crate) fn change(actions: &[Action]) -> String {
     let restarted_node = |action: &Action| match action {
         Action::Step(Verb::Restart { node, disk_lost: false }) => Some(*node),
@@ -49,7 +50,7 @@ pub(crate) fn change(actions: &[Action]) -> String {
     if !restarted.is_empty() {
         parts.push(for_nodes("restart", restarted));
     }
-    parts.extend(actions.iter().filter(|action| restarted_node(action).is_none()).map(brief));
+    parts.extend(actions.iter().filter(|action| restarted_node(action).is_none()).map(describe_action));
     parts.dedup();
     match &parts[..] {
         [_] | [_, _] => joined(&parts),
@@ -58,9 +59,9 @@ pub(crate) fn change(actions: &[Action]) -> String {
     }
 }
 
-fn brief(action: &Action) -> String {
+fn describe_action(action: &Action) -> String {
     let text = match action {
-        Action::Step(verb) => return brief_verb(verb),
+        Action::Step(verb) => return describe_step(verb),
         Action::DeliverMessage { .. } => "deliver a message",
         Action::HoldMessage { .. } => "hold a message",
         Action::ReleaseMessage { .. } => "release a message",
@@ -72,7 +73,7 @@ fn brief(action: &Action) -> String {
     text.to_owned()
 }
 
-fn brief_verb(verb: &Verb) -> String {
+fn describe_step(verb: &Verb) -> String {
     match verb {
         Verb::Propose { value, .. } | Verb::ProposeOnce { value, .. } => format!("send {value}"),
         Verb::Restart { node, disk_lost: true } => format!("wipe and restart {node}"),

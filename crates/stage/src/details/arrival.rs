@@ -1,14 +1,14 @@
-//! Why a message in flight will not arrive when it was due.
+//! Finds and describes the fault that delays or blocks a message in flight, for the panel that lists the messages.
 
 use super::messages::MessageLine;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Action;
 use consensus_engine::simulation::World;
 
-/// The notice after the visitor has dropped a message on a link that keeps order.
+/// The notice shown after the user drops a message on an ordered, TCP-like link.
 pub const RETRANSMISSION_NOTICE: &str = "Dropped. The link retransmits it, as TCP does, so it arrives later.";
 
-/// Returns whether the visitor has dropped message `id`, and its link retransmits it.
+/// Returns whether the user has dropped message `id`, and its link retransmits it.
 pub fn is_retransmitted(world: &World, id: u32) -> bool {
     let drop = Action::DropMessage { id };
     world.network().in_order() && world.interventions().iter().any(|intervention| intervention.action == drop)
@@ -18,16 +18,17 @@ pub fn is_retransmitted(world: &World, id: u32) -> bool {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Obstacle {
-    /// This node is down. It is the receiver, or the sender on a connection, which breaks when either end crashes.
+    /// This node is down. It is the receiver or, on an ordered link, the sender: a crash at either end breaks the
+    /// connection.
     Crashed(NodeId),
     PausedReceiver,
     CutLink,
-    /// The visitor has dropped the message, and its link retransmits it.
+    /// The user has dropped the message, and its link retransmits it.
     Retransmission,
 }
 
 impl Obstacle {
-    /// Returns the obstacle that a message meets first. A held message has none, because it is not due at any time.
+    /// Returns the first obstacle that applies to a message. A held message has none, because it has no arrival time.
     pub fn of(world: &World, message: &MessageLine) -> Option<Obstacle> {
         if message.held {
             None
@@ -44,7 +45,7 @@ impl Obstacle {
         }
     }
 
-    /// Returns the state of the message for a list.
+    /// Returns a short status for the message list.
     pub fn label(self, MessageLine { to, in_ms, .. }: &MessageLine) -> String {
         match self {
             Obstacle::Crashed(node) => format!("undeliverable: {node} is down"),

@@ -1,11 +1,12 @@
-//! The words around a message. What it says comes from its protocol's view.
+//! Protocol-independent text for the panel that shows one message in flight.
 
 pub const YES: &str = "yes";
 pub const NO: &str = "no";
-/// The value of a field that carries no command, or names no position.
+/// Shown for a field that holds no command or no log index.
 pub const NONE: &str = "none";
 
-/// Says when a message arrives, and that the visitor can change that.
+/// Says when a message will arrive. `held` means that the user holds it back, and `manual` that the user delivers all
+/// messages by hand.
 pub fn arrives(held: bool, manual: bool, in_ms: u64) -> String {
     match (held, manual) {
         (_, true) => "It waits until you deliver it. You are the network.".to_owned(),
@@ -14,7 +15,7 @@ pub fn arrives(held: bool, manual: bool, in_ms: u64) -> String {
     }
 }
 
-/// Names the kind of a message.
+/// Returns the caption that gives the name of the message type in the protocol's paper.
 pub fn paper(kind: &str) -> String {
     format!("The protocol calls this message {kind}. The names of its fields are on the right.")
 }

@@ -1,4 +1,5 @@
-//! The messages in flight as a list: the accessible equivalent of the canvas.
+//! Describes the messages in flight as text, for a list that is the accessible alternative to the animation. Each field
+//! has both a plain-language label and its name from the protocol's paper.
 
 use crate::colour;
 use crate::details::message_words as words;
@@ -11,32 +12,32 @@ use consensus_engine::protocol::{NodeId, NodeRole};
 use consensus_engine::simulation::{InFlight, World};
 
 /// The largest number of listed messages.
-const LISTED: usize = 100;
+const MAX_LISTED_MESSAGES: usize = 100;
 
 /// A message in flight.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageLine {
     pub id: u32,
-    /// Its name in the paper.
+    /// The name of the message type in the protocol's paper.
     pub kind: &'static str,
     pub from: NodeId,
     pub to: NodeId,
-    /// Whether it is held until it is released.
+    /// Whether the message is held back until the user releases it.
     pub held: bool,
     /// The time until it arrives, ms.
     pub in_ms: u64,
-    /// The role in which its sender sent it, if the sentence names one.
+    /// The sender's role at the time of sending, if `sentence` mentions it.
     pub role: Option<NodeRole>,
-    /// The positions that it names, and the commands that the sentence and the fields show there.
+    /// The log indexes that the message refers to, with the commands at those indexes.
     pub places: Places,
-    /// What it says, in a sentence.
+    /// A one-sentence description of the message.
     pub sentence: String,
     pub fields: Vec<Field>,
 }
 
 impl MessageLine {
-    /// Returns its kind and its fields by their meaning, as in "Accept · Ballot: 5 · Value: red". A field that only its
-    /// protocol has a name for keeps that name.
+    /// Returns the message type and its fields, as in "Accept · Ballot: 5 · Value: red". A field without a label
+    /// appears under its name from the paper.
     pub fn summary(&self) -> String {
         let field = |field: &Field| match field.label {
             "" => format!(" · {}", field.paper),
@@ -49,29 +50,29 @@ impl MessageLine {
 /// A field of a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Field {
-    /// What it means; empty if only the paper has a name for it.
+    /// The plain-language name, or an empty string if the field has none.
     pub label: &'static str,
     pub value: String,
     /// The commands that it carries, with their colours.
     pub commands: Vec<(String, Option<u8>)>,
-    /// Its name and value in the words of the paper.
+    /// The field in the paper's notation, such as "term = 2".
     pub paper: String,
 }
 
-/// The list.
+/// A list of messages in flight, limited in length.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Messages {
     /// The messages, oldest first, or by receiver.
     pub lines: Vec<MessageLine>,
-    /// Whether the messages are listed by receiver. That is so with the manual scheduler.
+    /// Whether the messages are grouped by receiver, as they are when the user delivers them by hand.
     pub inboxes: bool,
     /// The number of messages that are not listed.
     pub more: usize,
 }
 
 impl Messages {
-    /// Returns the messages in flight at the moment `shown`, µs.
-    pub fn of(world: &World, shown: u64) -> Messages {
+    /// Lists the messages in flight. Arrival times are relative to `now_us`.
+    pub fn of(world: &World, now_us: u64) -> Messages {
         let inboxes = world.network().manual();
         let in_flight: Vec<_> = if inboxes {
             let nodes = run::nodes(world);
@@ -79,27 +80,31 @@ impl Messages {
         } else {
             world.oldest_first(|_| true).collect()
         };
-        let more = in_flight.len().saturating_sub(LISTED);
-        let lines = in_flight.into_iter().take(LISTED).map(|(slot, flight)| line(world, shown, slot, flight));
+        let more = in_flight.len().saturating_sub(MAX_LISTED_MESSAGES);
+        let lines = in_flight
+            .into_iter()
+            .take(MAX_LISTED_MESSAGES)
+            .map(|(slot, flight)| describe_message(world, now_us, slot, flight));
         Messages { lines: lines.collect(), inboxes, more }
     }
 
     /// Returns those of the messages `ids` that are still in flight, the oldest first.
-    pub fn among(world: &World, shown: u64, ids: &[u32]) -> Vec<MessageLine> {
+    pub fn among(world: &World, now_us: u64, ids: &[u32]) -> Vec<MessageLine> {
         let found = world.oldest_first(|flight| ids.contains(&flight.id));
-        found.map(|(slot, flight)| line(world, shown, slot, flight)).collect()
+        found.map(|(slot, flight)| describe_message(world, now_us, slot, flight)).collect()
     }
 
-    /// Returns one message, if it is still in flight.
-    pub fn only(world: &World, shown: u64, id: u32) -> Messages {
-        Messages { lines: Messages::among(world, shown, &[id]), inboxes: world.network().manual(), more: 0 }
+    /// Returns a list with only the message `id`, or an empty list if it is no longer in flight.
+    pub fn only(world: &World, now_us: u64, id: u32) -> Messages {
+        Messages { lines: Messages::among(world, now_us, &[id]), inboxes: world.network().manual(), more: 0 }
     }
 }
 
-fn line(world: &World, shown: u64, slot: u32, flight: &InFlight) -> MessageLine {
+/// Describes one message. `slot` is the index at which the simulation stores its contents.
+fn describe_message(world: &World, now_us: u64, slot: u32, flight: &InFlight) -> MessageLine {
     let protocol = world.scenario().protocol;
     let sent = Sent::of(world, slot, flight);
-    let speech = (protocols::view(protocol).message)(&sent).unwrap_or_else(|| neutral::message(&sent));
+    let description = (protocols::view(protocol).message)(&sent).unwrap_or_else(|| neutral::message(&sent));
     let fields = world.cluster().message_fields(slot, &|value| name_value(value, world));
     MessageLine {
         id: flight.id,
@@ -107,34 +112,36 @@ fn line(world: &World, shown: u64, slot: u32, flight: &InFlight) -> MessageLine 
         from: flight.from,
         to: flight.to,
         held: flight.held,
-        in_ms: flight.arrives_at.saturating_sub(shown) / 1000,
-        role: speech.role.map(|(role, _)| role),
+        in_ms: flight.arrives_at.saturating_sub(now_us) / 1000,
+        role: description.role.map(|(role, _)| role),
         places: sent.places,
-        sentence: speech.sentence(flight.from),
-        fields: fields.into_iter().map(|(name, text)| field(&sent, slot, name, text)).collect(),
+        sentence: description.sentence(flight.from),
+        fields: fields.into_iter().map(|(name, text)| describe_field(&sent, slot, name, text)).collect(),
     }
 }
 
-/// The largest number of commands that stand behind the name of a field.
-const SPELLED_OUT: usize = 2;
+/// The maximum number of commands that `Field::paper` lists. More are shown as a count.
+const MAX_INLINE_COMMANDS: usize = 2;
 
-/// Returns the field `name`, which the protocol prints as `text`.
-fn field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field {
+/// Describes the field `name`, whose value the protocol prints as `text`.
+fn describe_field(sent: &Sent<'_>, slot: u32, name: &str, text: String) -> Field {
     let world = sent.world;
     let (label, kind) = (protocols::view(world.scenario().protocol).field)(name).unwrap_or(("", FieldKind::Plain));
     let carried = &sent.contents.commands;
-    let place = |place: Place| if place.position == 0 { words::NONE.to_owned() } else { place.words(world) };
+    let describe_index = |index: Place| if index.position == 0 { words::NONE.to_owned() } else { index.words(world) };
     let mut field = Field { label, value: String::new(), commands: Vec::new(), paper: format!("{name} = {text}") };
     field.value = match kind {
         FieldKind::Plain => text,
         FieldKind::Answer => if world.cluster().positive(slot) { words::YES } else { words::NO }.to_owned(),
-        FieldKind::Stored => place(sent.places.stored),
-        FieldKind::Committed => place(sent.places.committed),
+        FieldKind::Stored => describe_index(sent.places.stored),
+        FieldKind::Committed => describe_index(sent.places.committed),
         FieldKind::Commands if carried.is_empty() => words::NONE.to_owned(),
         FieldKind::Commands => {
-            let cells = carried.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
-            field.commands = cells.map(|own| (facts::name(world, own), colour::colour(own, world.values()))).collect();
-            if carried.len() > SPELLED_OUT {
+            let commands = carried.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
+            field.commands = commands
+                .map(|command| (facts::name(world, command), colour::colour(command, world.values())))
+                .collect();
+            if carried.len() > MAX_INLINE_COMMANDS {
                 field.paper = format!("{name} ({})", count(carried.len(), "command", "commands"));
             }
             sent.commands()
@@ -152,7 +159,7 @@ mod tests {
     use std::collections::BTreeSet;
 
     #[test]
-    fn a_message_is_a_sentence() {
+    fn messages_are_described_in_sentences() {
         let mut session = Session::new(setup::opening()).unwrap();
         let mut sentences = BTreeSet::new();
         while session.world().now() < 2 * setup::OPENING_US && session.step() {
@@ -165,7 +172,7 @@ mod tests {
     }
 
     #[test]
-    fn no_protocol_has_a_message_without_words() {
+    fn every_protocol_describes_all_its_messages() {
         for entry in library::LIBRARY {
             let mut session = Session::new(entry.scenario().unwrap()).unwrap();
             for _ in 0..400 {

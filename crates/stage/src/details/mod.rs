@@ -1,4 +1,4 @@
-//! What opens beside the stage: a node, the messages in flight, the guarantees.
+//! The contents of the side panels, which show details of a node, the messages in flight or the protocol's guarantees.
 
 #[doc(hidden)]
 pub mod arrival;
@@ -12,18 +12,18 @@ pub mod words;
 
 use consensus_engine::protocol::NodeId;
 
-/// What a visitor can open beside the stage.
+/// A side panel that the user can open.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Details {
     /// The state of a node.
     Node(NodeId),
-    /// A message on its way.
+    /// The message in flight with this id.
     Message(u32),
-    /// All messages on their way.
+    /// All messages in flight.
     Messages,
     /// The properties and the broken assumptions.
     Properties,
-    /// The events.
+    /// The searchable list of the run's events.
     Events,
     /// The pseudocode, with the steps of one node or of all nodes.
     Algorithm(Option<NodeId>),

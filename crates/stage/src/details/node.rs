@@ -1,4 +1,4 @@
-//! The state of one node.
+//! Collects what the side panel shows about one node: its variables, timers, last event and newest log entries.
 
 use crate::details::node_words;
 use crate::protocols::{self, facts::Subject};
@@ -15,12 +15,12 @@ pub use super::timer::PendingTimer;
 /// A variable of the protocol.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Variable {
-    /// Its name in the paper.
+    /// The variable's name in the protocol's paper.
     pub name: &'static str,
     pub value: String,
-    /// Its value as data, if the protocol gives that.
+    /// The value in structured form, if the protocol provides one.
     pub datum: Option<Datum>,
-    /// What that says, in a sentence, if there is one.
+    /// A sentence that explains the value, if there is one.
     pub sentence: Option<String>,
     /// Whether the last event of the node has changed it.
     pub changed: bool,
@@ -35,7 +35,8 @@ pub struct LastEvent {
     pub rule: Option<&'static str>,
 }
 
-/// The world before the last event of the inspected node: branch, event and world.
+/// Caches the simulation state before the inspected node's last event, because restoring it takes a replay.
+/// The cache key is the run's branch and the event number.
 #[derive(Default)]
 pub struct WorldBefore(Option<((usize, u32), Rc<World>)>);
 
@@ -43,7 +44,7 @@ pub struct WorldBefore(Option<((usize, u32), Rc<World>)>);
 #[derive(Clone, Debug, PartialEq)]
 pub struct NodeDetail {
     pub id: NodeId,
-    /// The reason why it is not up, in a sentence.
+    /// Why the node is down, or `None` if it is up.
     pub not_up: Option<&'static str>,
     pub role: &'static str,
     pub last: Option<LastEvent>,
@@ -57,7 +58,7 @@ pub struct NodeDetail {
     pub pending: Vec<PendingTimer>,
     /// Whether its disk is writing.
     pub writing: bool,
-    /// What it waits for, in words.
+    /// Descriptions of what the node is waiting for.
     pub waits: Vec<String>,
     /// The state of its state machine.
     pub state: String,
@@ -65,104 +66,133 @@ pub struct NodeDetail {
     pub newest: Vec<(String, Option<u8>, bool)>,
 }
 
-/// The number of commands that are shown, and of the entries in which they are searched: some have no effect.
-const NEWEST: usize = 6;
-const COUNTED: u64 = 200;
+/// The maximum number of commands shown from the end of the log.
+const MAX_SHOWN_COMMANDS: usize = 6;
+/// How many log entries are searched for those commands. No-ops are skipped.
+const MAX_SEARCHED_ENTRIES: u64 = 200;
 
 impl NodeDetail {
-    /// Returns the state of a node.
+    /// Describes node `id` at the session's current event.
     pub fn of(session: &Session, id: NodeId, before: &mut WorldBefore) -> NodeDetail {
         let world = session.world();
-        let show = |value| name_value(value, world);
-        let last = last(world, id).map(|event| {
+        let last = last_event(world, id).map(|event| {
             let text = session::describe(world, &world.trace().events[event as usize]);
             LastEvent { event, text, rule: algorithm::last_line(&before.get(session, event)) }
         });
-        let earlier = last.as_ref().map(|last| before.get(session, last.event));
-        let was = earlier.map(|world| world.cluster().variables(id, &show));
-        let (mut durable, mut volatile) = (Vec::new(), Vec::new());
-        let words = protocols::view(world.scenario().protocol);
-        let named = |position: u64| {
-            let command = command_at(world, id, position).filter(|command| !command.is_noop())?;
-            Some((colour::name(command, world.values()), colour::colour(command, world.values())))
-        };
-        let view = world.cluster().summary(id);
-        let (end, committed) = view.as_ref().map_or((0, 0), |view| (view.last, view.committed.min(view.last)));
-        let first = end.saturating_sub(COUNTED);
-        let commands: Vec<_> = (first + 1..=end).filter_map(|position| Some((position, named(position)?))).collect();
-        let data = world.cluster().data(id);
-        for field in world.cluster().variables(id, &show) {
-            let list = if field.durable { &mut durable } else { &mut volatile };
-            // After a restart all variables are new: that is no change worth showing.
-            let known = was.iter().flatten().find(|was| was.name == field.name && was.durable == field.durable);
-            let changed = known.is_some_and(|was| was.value != field.value);
-            let datum = data.iter().find(|(name, _)| *name == field.name).map(|(_, datum)| datum.clone());
-            let sentence = datum.as_ref().and_then(|datum| (words.variable)(field.name, datum, &Subject { world, id }));
-            let meaning = words.meanings.iter().find(|(name, _)| *name == field.name);
-            let sentence = sentence.or_else(|| Some(node_words::meaning(meaning?.1, &field.value)));
-            let name = algorithm::identifiers::identifier(world.scenario().protocol, field.name);
-            list.push(Variable { name, value: field.value, datum, sentence, changed });
-        }
-        let protocol = world.scenario().protocol;
-        let name = |timer: u8| protocol.timers().get(usize::from(timer)).copied().unwrap_or("?");
-        let by_time = !world.network().manual() && !world.paused(id);
-        let pending = |(timer, _, at): (u8, u64, u64)| {
-            let mut timer = PendingTimer {
-                name: name(timer),
-                purpose: world.cluster().timer_purpose(id, timer),
-                due_us: by_time.then(|| at.saturating_sub(world.now())),
-                sentence: String::new(),
-            };
-            timer.sentence = node_words::timer(&timer, words.election);
-            timer
-        };
-        let application = world.application(id);
-        let newest = commands.len().saturating_sub(NEWEST);
-        let newest = commands.into_iter().skip(newest);
-        // The state machine is in the memory: a node that is down has none.
+        let previous_world = last.as_ref().map(|last| before.get(session, last.event));
+        let (durable, volatile) = variables(world, previous_world.as_deref(), id);
+
+        // A node that is down has no summary, and has lost its state machine along with its memory.
+        let summary = world.cluster().summary(id);
+        let is_up = summary.is_some();
         let state =
-            if view.is_some() { name_commands(&application.state(world.values()), world) } else { String::new() };
-        let next = view.as_ref().and_then(|view| world.cluster().holders(id, view.committed + 1));
-        let needs_own_entry = next.is_some_and(|quorum| !quorum.suffices);
+            if is_up { name_commands(&world.application(id).state(world.values()), world) } else { String::new() };
+        let commit_index = summary.as_ref().map(|summary| summary.committed);
+        let last_index = summary.as_ref().map_or(0, |summary| summary.last);
+        let timers = world.timers(id).map(|(timer, _, at)| (timer_name(world, timer), at.saturating_sub(world.now())));
         NodeDetail {
             id,
-            not_up: view.is_none().then(|| details::words::not_up(world.started(id))),
-            role: view.map_or("", |view| view.role),
+            not_up: if is_up { None } else { Some(details::words::not_up(world.started(id))) },
+            role: summary.map_or("", |summary| summary.role),
             last,
             durable,
             volatile,
-            timers: world.timers(id).map(|(timer, _, at)| (name(timer), at.saturating_sub(world.now()))).collect(),
-            pending: world.timers(id).map(pending).collect(),
+            timers: timers.collect(),
+            pending: world.timers(id).map(|(timer, _, at)| pending_timer(world, id, timer, at)).collect(),
             writing: world.writing(id),
-            waits: world
-                .cluster()
-                .waits(id)
-                .iter()
-                .map(|wait| node_words::wait(wait, protocol.position_word))
-                .chain(needs_own_entry.then(|| node_words::own_entry(protocol.epoch_word())))
-                .collect(),
+            waits: describe_waits(world, id, commit_index),
             state,
-            newest: newest.map(|(position, (name, colour))| (name, colour, position <= committed)).collect(),
+            newest: newest_commands(world, id, last_index, commit_index.unwrap_or(0)),
         }
     }
 }
 
-/// The number of events in which the last one of a node is searched.
-const SEARCHED_EVENTS: usize = 100_000;
+/// Returns a node's durable and volatile variables, marking those that have changed since `previous_world`.
+fn variables(world: &World, previous_world: Option<&World>, id: NodeId) -> (Vec<Variable>, Vec<Variable>) {
+    let protocol = world.scenario().protocol;
+    let protocol_view = protocols::view(protocol);
+    let show = |value| name_value(value, world);
+    let old_fields = previous_world.map(|previous| previous.cluster().variables(id, &show));
+    let data = world.cluster().data(id);
+    let mut durable = Vec::new();
+    let mut volatile = Vec::new();
+    for field in world.cluster().variables(id, &show) {
+        // A variable that did not exist before, as after a restart, does not count as changed.
+        let old_field = old_fields.iter().flatten().find(|old| old.name == field.name && old.durable == field.durable);
+        let changed = old_field.is_some_and(|old| old.value != field.value);
+
+        let datum = data.iter().find(|(name, _)| *name == field.name).map(|(_, datum)| datum.clone());
+        let custom_sentence =
+            datum.as_ref().and_then(|datum| (protocol_view.variable)(field.name, datum, &Subject { world, id }));
+        let sentence = custom_sentence.or_else(|| {
+            let (_, meaning) = protocol_view.meanings.iter().find(|(name, _)| *name == field.name)?;
+            Some(node_words::meaning(meaning, &field.value))
+        });
+
+        let name = algorithm::identifiers::identifier(protocol, field.name);
+        let list = if field.durable { &mut durable } else { &mut volatile };
+        list.push(Variable { name, value: field.value, datum, sentence, changed });
+    }
+    (durable, volatile)
+}
+
+/// Returns the last commands in a node's log, each with its name, its colour and whether it is committed.
+fn newest_commands(world: &World, id: NodeId, last_index: u64, commit_index: u64) -> Vec<(String, Option<u8>, bool)> {
+    let describe = |index: u64| {
+        let command = command_at(world, id, index).filter(|command| !command.is_noop())?;
+        Some((colour::name(command, world.values()), colour::colour(command, world.values()), index <= commit_index))
+    };
+    let first_index = last_index.saturating_sub(MAX_SEARCHED_ENTRIES) + 1;
+    let mut commands: Vec<_> = (first_index..=last_index).filter_map(describe).collect();
+    commands.split_off(commands.len().saturating_sub(MAX_SHOWN_COMMANDS))
+}
+
+fn timer_name(world: &World, timer: u8) -> &'static str {
+    world.scenario().protocol.timers().get(usize::from(timer)).copied().unwrap_or("?")
+}
+
+fn pending_timer(world: &World, id: NodeId, timer: u8, fires_at: u64) -> PendingTimer {
+    let fires_on_time = !world.network().manual() && !world.paused(id);
+    let mut pending = PendingTimer {
+        name: timer_name(world, timer),
+        purpose: world.cluster().timer_purpose(id, timer),
+        due_us: fires_on_time.then(|| fires_at.saturating_sub(world.now())),
+        sentence: String::new(),
+    };
+    pending.sentence = node_words::timer(&pending, protocols::view(world.scenario().protocol).election);
+    pending
+}
+
+/// Describes what a node is waiting for. `commit_index` is `None` if the node is down.
+fn describe_waits(world: &World, id: NodeId, commit_index: Option<u64>) -> Vec<String> {
+    let protocol = world.scenario().protocol;
+    let mut descriptions: Vec<String> =
+        world.cluster().waits(id).iter().map(|wait| node_words::wait(wait, protocol.position_word)).collect();
+    // A Raft leader cannot commit an entry from an earlier term by counting its replicas.
+    let next_entry_holders = commit_index.and_then(|index| world.cluster().holders(id, index + 1));
+    if next_entry_holders.is_some_and(|holders| !holders.suffices) {
+        descriptions.push(node_words::own_entry(protocol.epoch_word()));
+    }
+    descriptions
+}
+
+/// How far back to search for a node's last event.
+const MAX_SEARCHED_EVENTS: usize = 100_000;
 
 /// Returns the number of the last event of a node.
-fn last(world: &World, id: NodeId) -> Option<u32> {
+fn last_event(world: &World, id: NodeId) -> Option<u32> {
     let events = &world.trace().events;
-    let own = |at: &usize| events[*at].node == id && events[*at].kind.local();
-    (0..events.len()).rev().take(SEARCHED_EVENTS).find(own).map(|at| at as u32)
+    let is_local = |index: &usize| events[*index].node == id && events[*index].kind.local();
+    (0..events.len()).rev().take(MAX_SEARCHED_EVENTS).find(is_local).map(|index| index as u32)
 }
 
 impl WorldBefore {
     /// Returns the world before an event.
     fn get(&mut self, session: &Session, event: u32) -> Rc<World> {
         let key = (session.branch(), event);
-        self.0.take_if(|(known, _)| *known != key);
-        self.0.get_or_insert_with(|| (key, Rc::new(session.at(event)))).1.clone()
+        self.0.take_if(|(cached_key, _)| *cached_key != key);
+        let (_, world) = self.0.get_or_insert_with(|| (key, Rc::new(session.at(event))));
+        Rc::clone(world)
     }
 }
 

@@ -1,17 +1,17 @@
-//! The timers and the waits of a node in words. What its variables say comes from its protocol's view.
+//! Protocol-independent text for a node's side panel: its timers, its variables and what it is waiting for.
 
 use super::timer::PendingTimer;
 use crate::english::{count, nodes};
 use consensus_engine::protocol::{TimerPurpose, Wait};
 
-/// What a crash would do. The page does not show it, but it is released.
+/// A note on the effect of a crash. The page does not use it, but it is part of the released API.
 pub const FORGETS: &str = "If it crashes now, its memory is lost.";
 
-/// Says what a node does when a timer fires. `election` is what its protocol does for [`TimerPurpose::Election`].
-pub fn timer(timer: &PendingTimer, election: &str) -> String {
+/// Says what a node does when a timer fires. `election_action` is the protocol's phrase for [`TimerPurpose::Election`].
+pub fn timer(timer: &PendingTimer, election_action: &str) -> String {
     let when = timer.due_us.map_or_else(String::new, |us| format!(" in {} ms", us / 1000));
     let action = match timer.purpose {
-        TimerPurpose::Election => election,
+        TimerPurpose::Election => election_action,
         TimerPurpose::QuorumCheck => "checks that a quorum still answers",
         TimerPurpose::Heartbeat => "sends heartbeats",
         TimerPurpose::Retransmit => "repeats unanswered messages",
@@ -22,13 +22,13 @@ pub fn timer(timer: &PendingTimer, election: &str) -> String {
     format!("If this timer fires{when}, the node {action}.")
 }
 
-/// Says what a variable means, and its value. `value` is the text that the protocol prints.
+/// Formats a variable as "meaning: value." Strips the braces from a set, and shows an empty value as "none".
 pub(super) fn meaning(meaning: &str, value: &str) -> String {
     let value = value.strip_prefix('{').and_then(|set| set.strip_suffix('}')).unwrap_or(value);
     format!("{meaning}: {}.", if matches!(value, "" | "[]" | "–") { "none" } else { value })
 }
 
-/// Says what a node waits for. `position_word` is what its protocol calls a position.
+/// Says what a node waits for. `position_word` is the protocol's term for a log index, such as "slot".
 pub fn wait(wait: &Wait, position_word: &str) -> String {
     match wait {
         Wait::Quorum { what, have, need, .. } => {
@@ -41,7 +41,8 @@ pub fn wait(wait: &Wait, position_word: &str) -> String {
     }
 }
 
-/// Says what a leader waits for that has only entries of older epochs. `epoch_word` is what its protocol calls an epoch.
+/// Says that a leader needs an entry of its own epoch before it can commit older ones. `epoch_word` is the protocol's
+/// term for an epoch, such as "term".
 pub(super) fn own_entry(epoch_word: &str) -> String {
     format!("a new command, because it commits older entries only together with one of its own {epoch_word}")
 }

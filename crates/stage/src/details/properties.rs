@@ -1,4 +1,5 @@
-//! The properties with their status, and the broken assumptions.
+//! Collects what the Guarantees panel shows: the status of each safety and liveness property, and the assumptions of
+//! the protocol's fault and timing model that the run has broken.
 
 use crate::claims::verdict::breach;
 use crate::claims::{LiarClaim, Statement, Verdict};
@@ -12,7 +13,7 @@ use consensus_engine::report;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{NoHonestQuorum, TooManyLiars, World};
 
-/// A property.
+/// A property and its status in this run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct PropertyLine {
     pub name: &'static str,
@@ -22,14 +23,14 @@ pub struct PropertyLine {
     pub status: &'static str,
     /// The event that decided the status.
     pub event: Option<u32>,
-    /// The reason of the status.
+    /// The reason for the status.
     pub why: Option<String>,
 }
 
-/// A broken assumption.
+/// An assumption of the protocol's model that does not hold in this run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokenAssumption {
-    /// The assumption.
+    /// The assumption as a sentence, such as "A quorum is honest and up."
     pub sentence: &'static str,
     /// What has happened instead, as a clause.
     pub breach: &'static str,
@@ -37,7 +38,7 @@ pub struct BrokenAssumption {
     pub at: u64,
     /// The event that broke it.
     pub event: u32,
-    /// The kind of that event, in words.
+    /// A short description of the cause.
     pub by: String,
     /// Whether safety properties may depend on it.
     pub safety: bool,
@@ -49,12 +50,12 @@ pub struct Properties {
     /// The properties: violated ones first, unpromised ones last.
     pub lines: Vec<PropertyLine>,
     pub broken: Vec<BrokenAssumption>,
-    /// The sentence that the run is outside the protocol's model, if it is.
+    /// A sentence explaining that the run is outside the protocol's model, if it is.
     pub outside: Option<String>,
 }
 
 impl Properties {
-    /// Returns the properties at the cursor.
+    /// Returns the properties and broken assumptions at the session's current event.
     pub fn of(session: &Session, diagnosis: Option<&Diagnosis>) -> Properties {
         let world = session.world();
         let properties = world.properties(diagnosis.and_then(Diagnosis::stuck_why));
@@ -66,52 +67,78 @@ impl Properties {
         };
         let mut lines = Vec::from_iter(properties.into_iter().map(|property| PropertyLine::of(property, world)));
         lines.sort_by_key(rank);
-        let of_ledger = world.ledger().broken().iter();
-        let mut broken = Vec::from_iter(
-            of_ledger.map(|own| BrokenAssumption::new(own.assumption, own.at_us, own.event, own.by.clone())),
-        );
-        if let Some(lapse) =
-            BrokenAssumption::of_lapse(world).filter(|lapse| broken.iter().all(|old| old.event != lapse.event))
-        {
-            // The ledger learns of it later, if at all: when a message arrives late.
-            broken.retain(|old| old.sentence != lapse.sentence || old.event < lapse.event);
-            if broken.iter().all(|old| old.sentence != lapse.sentence) {
-                broken.insert(broken.partition_point(|old| old.event < lapse.event), lapse);
-            }
-        }
-        let timing = world.timing_breaches().into_iter().map(|breach| BrokenAssumption {
-            sentence: breach.assumption.sentence(),
-            breach: breach.assumption.breach(),
-            at: 0,
-            event: 0,
-            by: breach.by.to_owned(),
-            safety: false,
-        });
-        broken.splice(..0, timing);
-        let liars = world.too_many_liars();
-        let outside =
-            violation::outside_model(world).map(|assumption| Statement::from(Verdict::OutsideModel(assumption)));
-        let outside = outside.or(liars.as_ref().map(|liars| LiarClaim::OutsideModel(liars.breach).into()));
-        if let Some(TooManyLiars { sentence, breach, by, at_us: at, .. }) = liars {
-            let event = crate::setup::liars::honest_events(world);
-            let place = broken.partition_point(|old| old.event < event);
-            broken.insert(place, BrokenAssumption { sentence, breach, at, event, by, safety: true });
-        }
-        if let Some(NoHonestQuorum { sentence, breach, by, at_us: at, event, .. }) = world.no_honest_quorum().cloned() {
-            let place = broken.partition_point(|old| old.event < event);
-            broken.insert(place, BrokenAssumption { sentence, breach, at, event, by, safety: false });
-        }
-        Properties { lines, broken, outside: outside.map(|claim| claim.sentence(world.scenario().protocol)) }
+        Properties { lines, broken: broken_assumptions(world), outside: outside_model_notice(world) }
     }
+}
+
+/// Returns the broken assumptions, ordered by the event that broke them.
+fn broken_assumptions(world: &World) -> Vec<BrokenAssumption> {
+    let recorded = world.ledger().broken().iter();
+    let mut broken: Vec<_> = recorded
+        .map(|entry| BrokenAssumption::new(entry.assumption, entry.at_us, entry.event, entry.by.clone()))
+        .collect();
+    if let Some(lapse) = BrokenAssumption::of_lapse(world) {
+        merge_lapse(&mut broken, lapse);
+    }
+
+    // Timing breaches are not tied to an event, so they come first.
+    let timing = world.timing_breaches().into_iter().map(|breach| BrokenAssumption {
+        sentence: breach.assumption.sentence(),
+        breach: breach.assumption.breach(),
+        at: 0,
+        event: 0,
+        by: breach.by.to_owned(),
+        safety: false,
+    });
+    broken.splice(..0, timing);
+
+    // More nodes are Byzantine than the protocol tolerates.
+    if let Some(TooManyLiars { sentence, breach, by, at_us: at, .. }) = world.too_many_liars() {
+        let event = crate::setup::liars::honest_events(world);
+        insert_by_event(&mut broken, BrokenAssumption { sentence, breach, at, event, by, safety: true });
+    }
+    if let Some(NoHonestQuorum { sentence, breach, by, at_us: at, event, .. }) = world.no_honest_quorum().cloned() {
+        insert_by_event(&mut broken, BrokenAssumption { sentence, breach, at, event, by, safety: false });
+    }
+    broken
+}
+
+/// Adds a *lapse*, a fault that suspends the model's timing bounds, unless its event is already listed.
+///
+/// The simulation records such a fault only when a message arrives late, if at all. Of two entries for the same
+/// assumption, the earlier one is kept.
+fn merge_lapse(broken: &mut Vec<BrokenAssumption>, lapse: BrokenAssumption) {
+    if broken.iter().any(|listed| listed.event == lapse.event) {
+        return;
+    }
+    broken.retain(|listed| listed.sentence != lapse.sentence || listed.event < lapse.event);
+    if broken.iter().all(|listed| listed.sentence != lapse.sentence) {
+        insert_by_event(broken, lapse);
+    }
+}
+
+fn insert_by_event(broken: &mut Vec<BrokenAssumption>, assumption: BrokenAssumption) {
+    let index = broken.partition_point(|listed| listed.event < assumption.event);
+    broken.insert(index, assumption);
+}
+
+/// Explains why the run is outside the protocol's model, or returns `None` if it is not.
+fn outside_model_notice(world: &World) -> Option<String> {
+    let statement: Statement = match violation::outside_model(world) {
+        Some(assumption) => Verdict::OutsideModel(assumption).into(),
+        None => LiarClaim::OutsideModel(world.too_many_liars()?.breach).into(),
+    };
+    Some(statement.sentence(world.scenario().protocol))
 }
 
 impl BrokenAssumption {
     fn new(assumption: Assumption, at: u64, event: u32, by: String) -> BrokenAssumption {
-        let (sentence, safety) = (assumption.sentence(), assumption.safety());
+        let sentence = assumption.sentence();
+        let safety = assumption.safety();
         BrokenAssumption { sentence, breach: breach(assumption), at, event, by, safety }
     }
 
-    /// Returns the first fault that has suspended the bounds of the model.
+    /// Returns the assumption broken by the first fault that suspended the model's timing bounds.
     fn of_lapse(world: &World) -> Option<BrokenAssumption> {
         let (lapse, assumption) = safety::first_breach(world)?;
         let broken =
@@ -136,7 +163,7 @@ mod tests {
     use consensus_engine::scenario::Scenario;
 
     #[test]
-    fn a_liar_and_a_crash_break_an_assumption_of_progress() {
+    fn a_byzantine_node_and_a_crash_break_a_liveness_assumption() {
         let file = r#"{"version": 1, "protocol": "pbft", "nodes": 4, "network": {"model": "synchronous"},
             "settings": {"liars": 1}, "script": [{"at_ms": 1, "do": "crash", "node": 3}], "stop": {"at_ms": 100}}"#;
         let mut session = Session::new(Scenario::from_json(file).unwrap()).unwrap();

@@ -1,9 +1,10 @@
-//! What opens beside the stage.
+//! Labels and messages for the side panels, which show a node, the messages in flight, the events or the guarantees.
 
 use crate::protocols::neutral;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::{MessageKind, NodeId};
 
+// Headings and notes.
 pub const LABEL: &str = "Details";
 pub const PROPERTIES: &str = "Guarantees";
 pub const MESSAGES: &str = "Messages in flight";
@@ -12,13 +13,17 @@ pub const EVENTS: &str = "Events";
 pub const ASSUMPTIONS: &str = "Broken assumptions";
 pub const NONE_BROKEN: &str =
     "None: this run stays within its network model, and has only faults that the protocol tolerates.";
-/// Before an assumption that is broken.
+/// The prefix of a broken assumption.
 pub const ASSUMED: &str = "Assumed: ";
+
+// The state of a node. A pair is a heading and its subheading.
 pub const DURABLE: (&str, &str) = ("On its disk", "survives a crash");
 pub const VOLATILE: (&str, &str) = ("In its memory", "lost in a crash");
 pub const WAITS: &str = "It waits for";
 pub const STATE: &str = "State machine";
 pub const WRITING: &str = "A disk write is in progress. A crash now would lose the newest change.";
+
+// Messages in flight, and the buttons that act on them.
 pub const NO_MESSAGES: &str = "No message is in flight.";
 pub const ARRIVED: &str = "The message is no longer in flight.";
 pub const DELIVER: &str = "Deliver it now";
@@ -28,11 +33,14 @@ pub const DELAY: &str = "Delay it by 100 ms";
 pub const DUPLICATE: &str = "Send it twice";
 pub const DROP: &str = "Drop it";
 pub const TAKE_OVER: &str = "Deliver all messages by hand";
+
+// Events.
 pub const NO_EVENTS: &str = "No event has happened yet.";
 pub const FIND: &str = "Search events";
 pub const LAST: &str = "Last event";
 pub const CHANGED: &str = " (changed by the last event)";
 
+// The buttons that act on a node.
 pub const CRASH: &str = "Crash it";
 pub const PAUSE: &str = "Pause it";
 pub const RESUME: &str = "Resume it";
@@ -47,44 +55,48 @@ pub const LINKS: &str = "Its links";
 pub const SEE_AS: &str = "See only what it knows";
 pub const SEE_ALL: &str = "See everything again";
 
+// The links of a node.
 pub const LINKS_NOTE: &str = "Each direction can be cut or slowed down.";
-/// On links that keep order.
+/// Replaces [`LINKS_NOTE`] if the links deliver messages in order.
 pub const CONNECTIONS_NOTE: &str =
     "Nodes talk over connections, as with TCP: a cut stops both directions. Each direction can be slowed down.";
 pub const CUT: &str = "Cut";
 pub const JOIN: &str = "Reconnect";
 pub const SLOW_LINK: &str = "+200 ms";
 
+// The partition dialog.
 pub const PARTITION: &str = "Partition the network";
 pub const PARTITION_NOTE: &str = "Only nodes of the same group reach each other.";
 pub const APPLY: &str = "Partition it";
 pub const GROUPS: [&str; 3] = ["A", "B", "C"];
 pub const ONE_GROUP: &str = "Move at least one node to another group.";
 
-/// Returns the name of a guarantee, in words where its paper has only a code for it.
+/// Returns the display name of a guarantee, spelling out the Paxos invariant P2c.
 pub fn guarantee(name: &str) -> &str {
     if name == Name::P2c.text() { "Proposals respect earlier ballots (P2c)" } else { name }
 }
 
-/// The words that only the page uses.
+/// Text for the web page. It is not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use crate::details::properties::PropertyLine;
     use consensus_engine::properties::Name;
     use consensus_engine::protocol::Problem;
 
-    /// Returns the status of a guarantee. Of one that is not promised, it first says what has happened in this run.
+    /// Returns the status label of a property. If the protocol does not promise it, the label also says whether it has
+    /// held in this run.
     pub fn status(line: &PropertyLine, problem: Problem) -> &'static str {
-        // Progress that is not promised is not judged.
-        let is_judged = Name::of(line.name).is_some_and(|name| !name.liveness(problem));
+        // A liveness property is checked only if the protocol promises it.
+        let is_checked = Name::of(line.name).is_some_and(|name| !name.liveness(problem));
         match (line.status, line.event) {
             ("not promised", Some(_)) => "violated in this run; not promised",
-            ("not promised", None) if is_judged => "holds so far; not promised",
+            ("not promised", None) if is_checked => "holds so far; not promised",
             (status, _) => status,
         }
     }
 }
 
+/// Explains why a node is down.
 pub fn not_up(started: bool) -> &'static str {
     if started { "It has crashed: its memory is lost, but its disk is not." } else { "It has not started yet." }
 }
@@ -97,45 +109,49 @@ pub fn group_of(node: NodeId) -> String {
     format!("Group of {node}")
 }
 
+/// Returns the label of the button that fires a timer.
 pub fn fire(timer: &str) -> String {
     format!("Let its {timer} timer fire")
 }
 
-/// Describes the arrival of a message of an unknown protocol.
+/// Describes the arrival of a message when the protocol is not known. Guesses from its name whether it is a vote.
 pub fn arrival(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool) -> String {
     arrival_of(from, to, kind, positive, neutral::is_named_as_vote(kind))
 }
 
-/// Describes the arrival of a message. The answer comes before the long name, because the end of a line may be cut off.
+/// Describes the arrival of a message. "Yes" or "no" precedes the message's name, because the line may be truncated.
 pub(crate) fn arrival_of(from: NodeId, to: NodeId, kind: &MessageKind, positive: bool, is_vote: bool) -> String {
     let yes = if is_vote { "yes: " } else { "" };
     let answer = if positive { yes } else { "no: " };
     format!("{from} → {to} {answer}{}", kind.name)
 }
 
-/// A node that becomes the leader in an event, before the words for that event.
+/// Returns the prefix for an event in which `node` becomes the leader.
 pub fn elects(node: NodeId) -> String {
     format!("{node} is elected: ")
 }
 
-/// The command that a client sends, behind the words for that event.
+/// Returns the suffix for an event in which a client sends the command `name`.
 pub fn with_command(name: &str) -> String {
     format!(" for {name}")
 }
 
-/// A command that is committed in an event, before the words for that event.
+/// Returns the prefix for an event that commits the command `name`.
 pub fn confirms(name: &str) -> String {
     format!("{name} is committed: ")
 }
 
+/// Says how many of the searched events match.
 pub fn found(rows: u32, searched: u32) -> String {
     format!("{rows} of {searched}")
 }
 
+/// Returns the heading of the messages addressed to `node`.
 pub fn inbox(node: NodeId) -> String {
     format!("To {node}")
 }
 
+/// Returns the label of a button that jumps to an event.
 pub fn jump(event: u32) -> String {
     format!("event {event}")
 }
@@ -144,6 +160,7 @@ pub fn jump_to(name: &str, event: u32) -> String {
     format!("{name}: go to event {event}")
 }
 
+/// Says what broke an assumption, and when. `at` is in µs.
 pub fn broken_by(by: &str, at: u64) -> String {
     format!("{by}, at {}", crate::english::short_seconds(at))
 }
@@ -152,6 +169,7 @@ pub fn message(kind: &str, from: NodeId, to: NodeId) -> String {
     format!("{kind} {from} → {to}")
 }
 
+/// Returns the short status of a message in flight.
 pub fn arrives(held: bool, in_ms: u64) -> String {
     if held { "waits".to_owned() } else { format!("due in {in_ms} ms") }
 }

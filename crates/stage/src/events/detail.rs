@@ -1,4 +1,5 @@
-//! The details of an event: what led to it, and for a commit its quorum.
+//! Describes the event that the user has selected: the size of its causal past and future, the pseudocode line that it
+//! ran, and the quorum behind it if it commits an entry.
 
 use crate::state::node_log::NodeLog;
 use crate::{algorithm, protocols};
@@ -6,10 +7,10 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, MilestoneKind};
 
-/// The number of events in which the answers of a quorum are searched.
-const SEARCHED_EVENTS: u32 = 4000;
+/// How far back from a commit to search for the messages of its quorum.
+const MAX_SEARCHED_EVENTS: u32 = 4000;
 
-/// An event.
+/// The details of one event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct EventDetail {
     pub number: u32,
@@ -18,8 +19,8 @@ pub struct EventDetail {
     pub cone: (usize, usize),
     /// The line of pseudocode at which the handler ended.
     pub rule: Option<&'static str>,
-    /// For a commit: the node itself, the nodes that had the entry when they last wrote to it, and the arrivals of those
-    /// messages.
+    /// For a commit: the committing node and the peers that had the entry when they sent it their latest message, along
+    /// with the events in which those messages arrived.
     pub quorum: Option<(NodeSet, Vec<u32>)>,
 }
 
@@ -28,55 +29,64 @@ impl EventDetail {
     pub fn of(session: &Session, number: u32) -> Option<EventDetail> {
         let head = session.head();
         let cone = session.cone(number)?;
-        let count = |side: &dyn Fn(u32) -> bool| (0..head.events()).filter(|at| side(*at)).count();
+        let count = |is_included: &dyn Fn(u32) -> bool| (0..head.events()).filter(|event| is_included(*event)).count();
+        // The causal past includes the event itself, which is not counted.
         Some(EventDetail {
             number,
             text: session.line(number)?,
-            cone: (count(&|at| cone.past(at)) - 1, count(&|at| cone.future(at))),
+            cone: (count(&|event| cone.past(event)) - 1, count(&|event| cone.future(event))),
             rule: algorithm::last_line(&session.at(number)),
             quorum: quorum(session, number),
         })
     }
 }
 
-/// Returns the nodes that had an entry when it was committed, as far as the committing node knew.
+/// Computes [`EventDetail::quorum`] for event `number`. Returns `None` if the event commits nothing, or if the protocol
+/// uses no majorities or is written in JavaScript.
 fn quorum(session: &Session, number: u32) -> Option<(NodeSet, Vec<u32>)> {
     let protocol = session.scenario().protocol;
     if !protocol.liveness_condition.majority() || crate::state::origin::is_script(protocol) {
         return None;
     }
     let trace = session.head().trace();
-    // An event may commit several positions: the last one represents them all.
-    let marks = trace.milestones.iter().rev().skip_while(|mark| mark.event > number);
-    let mut marks = marks.take_while(|mark| mark.event == number);
-    let (node, position) = marks.find_map(|mark| match mark.kind {
-        MilestoneKind::Delivered { position } => Some((mark.node, position)),
+    // An event may commit several entries. The last one represents them all.
+    let milestones = trace.milestones.iter().rev().skip_while(|milestone| milestone.event > number);
+    let mut milestones = milestones.take_while(|milestone| milestone.event == number);
+    let (node, position) = milestones.find_map(|milestone| match milestone.kind {
+        MilestoneKind::Delivered { position } => Some((milestone.node, position)),
         _ => None,
     })?;
     let entry_after = |event: u32, node| NodeLog::of(&session.at(event + 1), node)?.entry(position);
     let committed = entry_after(number, node)?;
     let identity = protocols::identity(protocol);
-    // The node knows what each other node had when it sent its latest message. Links need not keep the order.
+    let latest = latest_messages(session, node, number);
+    let mut nodes = NodeSet::of(node);
+    let mut arrivals = Vec::new();
+    for peer in NodeId::all(latest.len()) {
+        let Some((sent, arrival)) = latest[peer.index()] else { continue };
+        if entry_after(sent, peer).is_some_and(|entry| identity.matches(entry, committed)) {
+            nodes.insert(peer);
+            arrivals.push(arrival);
+        }
+    }
+    Some((nodes, arrivals))
+}
+
+/// Returns, for each peer, the send and arrival events of the newest message that `node` has received from it by
+/// event `until`. Messages are compared by their send event, because links may reorder them.
+fn latest_messages(session: &Session, node: NodeId, until: u32) -> Vec<Option<(u32, u32)>> {
+    let trace = session.head().trace();
     let mut latest: Vec<Option<(u32, u32)>> = vec![None; usize::from(session.scenario().nodes)];
-    for at in number.saturating_sub(SEARCHED_EVENTS)..=number {
-        let event = trace.events[at as usize];
+    for number in until.saturating_sub(MAX_SEARCHED_EVENTS)..=until {
+        let event = trace.events[number as usize];
         if event.kind != EventKind::Arrive || event.node != node || event.peer == node {
             continue;
         }
         let Some(message) = trace.messages.get(event.data as usize) else { continue };
-        let slot = &mut latest[event.peer.index()];
-        *slot = (*slot).max(Some((message.sent, at)));
+        let peer = event.peer.index();
+        latest[peer] = latest[peer].max(Some((message.sent, number)));
     }
-    let mut nodes = NodeSet::of(node);
-    let mut told = Vec::new();
-    for peer in NodeId::all(latest.len()) {
-        let Some((sent, at)) = latest[peer.index()] else { continue };
-        if entry_after(sent, peer).is_some_and(|entry| identity.matches(entry, committed)) {
-            nodes.insert(peer);
-            told.push(at);
-        }
-    }
-    Some((nodes, told))
+    latest
 }
 
 #[cfg(test)]
@@ -93,15 +103,16 @@ mod tests {
             let n = usize::from(scenario.nodes);
             let mut session = Session::new(scenario).unwrap();
             session.play(5_000_000, 3000);
-            let marks = &session.head().trace().milestones;
-            let commits = marks.iter().filter(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }));
+            let milestones = &session.head().trace().milestones;
+            let commits =
+                milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
             let mut seen = 0;
             for commit in commits.take(40) {
                 let selected = EventDetail::of(&session, commit.event).unwrap();
-                let (nodes, told) = selected.quorum.expect("a commit");
+                let (nodes, arrivals) = selected.quorum.expect("a commit");
                 assert!(nodes.contains(commit.node) && nodes.len() >= majority(n), "{}: {nodes:?}", selected.text);
                 let past = session.past(commit.event).unwrap();
-                assert!(told.iter().all(|event| past.contains(event)));
+                assert!(arrivals.iter().all(|event| past.contains(event)));
                 seen += 1;
             }
             assert!(seen > 0);

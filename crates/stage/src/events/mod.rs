@@ -1,4 +1,7 @@
-//! The visible part of the list of events, and the search.
+//! Builds the scrollable list of a run's events, and searches their descriptions.
+//!
+//! A run can be very long, so only the rows near the scroll position are rendered, and a search proceeds in batches.
+//! The *cursor* is the point of the run that the page currently shows.
 
 pub mod detail;
 pub mod outcome;
@@ -9,13 +12,14 @@ use consensus_engine::session::{Session, describe};
 use consensus_engine::simulation::{EventKind, World};
 use outcome::Outcome;
 
-/// The number of rendered lines, and how many of them are above the visible part.
-const LINES: u32 = 64;
-const LINES_ABOVE: u32 = 16;
-/// The number of events that a search reads for each view.
-const SEARCH_EVENTS: u32 = 4000;
+/// The number of lines rendered at a time.
+const RENDERED_LINES: u32 = 64;
+/// How many of the rendered lines are above the first visible one.
+const LINES_ABOVE_VIEWPORT: u32 = 16;
+/// The number of events that one call of [`Search::advance`] examines.
+const SEARCH_BATCH_SIZE: u32 = 4000;
 
-/// An event.
+/// One event in the list.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LogLine {
     pub number: u32,
@@ -24,7 +28,7 @@ pub struct LogLine {
     pub text: String,
 }
 
-/// The visible part of the list.
+/// The rendered part of the event list. During a search, the list holds only the matches.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Log {
     pub lines: Vec<LogLine>,
@@ -40,12 +44,15 @@ pub struct Log {
     pub searched: Option<u32>,
 }
 
-/// A search of the events. It goes on from view to view.
+/// An incremental, case-insensitive search through the descriptions of the events.
 #[derive(Default)]
 pub struct Search {
     query: String,
+    /// The branch of the run being searched. The search restarts if it changes.
     branch: usize,
+    /// The number of events examined so far.
     searched: u32,
+    /// The numbers of the matching events.
     hits: Vec<u32>,
 }
 
@@ -55,35 +62,37 @@ impl Search {
         *self = Search { query: query.trim().to_ascii_lowercase(), ..Search::default() };
     }
 
-    /// Searches further events; returns false if none were left.
+    /// Searches the next batch of events. Returns `false` if none were left.
     pub fn advance(&mut self, session: &Session) -> bool {
-        let (branch, head) = (session.branch(), session.head());
+        let branch = session.branch();
+        let head = session.head();
         if self.branch != branch {
-            (self.branch, self.searched) = (branch, 0);
+            self.branch = branch;
+            self.searched = 0;
             self.hits.clear();
         }
         if self.query.is_empty() {
             return false;
         }
-        let end = head.events().min(self.searched + SEARCH_EVENTS);
+        let end = head.events().min(self.searched + SEARCH_BATCH_SIZE);
         for number in self.searched..end {
-            let Some(text) = text(head, number) else { break };
+            let Some(text) = describe_event(head, number) else { break };
             if text.to_ascii_lowercase().contains(&self.query) {
                 self.hits.push(number);
             }
         }
-        let more = end > self.searched;
+        let made_progress = end > self.searched;
         self.searched = end;
-        more
+        made_progress
     }
 }
 
-/// Returns an event in words, with the commands that a client sends or that a node delivers.
-fn text(world: &World, number: u32) -> Option<String> {
+/// Describes an event, including any command that it sends or delivers.
+fn describe_event(world: &World, number: u32) -> Option<String> {
     let trace = world.trace();
     let event = trace.events.get(number as usize)?;
     let mut text = match event.kind {
-        // The list is narrow, and who has sent what to whom matters most.
+        // The list is narrow, so an arrival shows only the sender, the receiver and the message type.
         EventKind::Arrive => {
             let protocol = world.scenario().protocol;
             let kind = &protocol.message_kinds()[usize::from(event.aux)];
@@ -93,36 +102,37 @@ fn text(world: &World, number: u32) -> Option<String> {
         }
         _ => describe(world, event),
     };
-    let show = |command| colour::name(command, world.values());
     if event.kind == EventKind::Ask {
         let history = world.clients().history();
-        let place = history.partition_point(|operation| operation.invoked.1 < number);
-        let operation = history.get(place).filter(|operation| operation.invoked.1 == number);
-        text += &operation.map_or_else(String::new, |operation| details::words::with_command(&show(operation.command)));
+        let index = history.partition_point(|operation| operation.invoked.1 < number);
+        if let Some(operation) = history.get(index).filter(|operation| operation.invoked.1 == number) {
+            text += &details::words::with_command(&colour::name(operation.command, world.values()));
+        }
     }
-    let results: String = Outcome::of(world, number).into_iter().map(|outcome| outcome.words(world)).collect();
-    Some(results + &text)
+    let prefix: String = Outcome::of(world, number).into_iter().map(|outcome| outcome.words(world)).collect();
+    Some(prefix + &text)
 }
 
 impl Log {
-    /// Returns the list around row `top`.
+    /// Returns the lines to render when `top` is the first visible row.
     pub fn of(session: &Session, top: u32, search: &Search) -> Log {
-        let (head, cursor) = (session.head(), session.world().events());
+        let head = session.head();
+        let cursor = session.world().events();
         let searching = !search.query.is_empty();
         let hits = &search.hits;
         let rows = if searching { hits.len() as u32 } else { head.events() };
-        let before = if searching { hits.partition_point(|hit| *hit < cursor) as u32 } else { cursor };
-        let first = top.saturating_sub(LINES_ABOVE).min(rows.saturating_sub(LINES));
+        let rows_before_cursor = if searching { hits.partition_point(|hit| *hit < cursor) as u32 } else { cursor };
+        let first = top.saturating_sub(LINES_ABOVE_VIEWPORT).min(rows.saturating_sub(RENDERED_LINES));
         let line = |row: u32| {
             let number = if searching { *hits.get(row as usize)? } else { row };
             let event = head.trace().events.get(number as usize)?;
-            Some(LogLine { number, at: event.at, text: text(head, number)? })
+            Some(LogLine { number, at: event.at, text: describe_event(head, number)? })
         };
         Log {
-            lines: (first..rows.min(first + LINES)).filter_map(line).collect(),
+            lines: (first..rows.min(first + RENDERED_LINES)).filter_map(line).collect(),
             first,
             rows,
-            present: before.checked_sub(1),
+            present: rows_before_cursor.checked_sub(1),
             cursor,
             searched: searching.then_some(search.searched),
         }
@@ -141,7 +151,10 @@ mod tests {
         session.seek(9_000);
         let mut search = Search::default();
         let log = Log::of(&session, 5000, &search);
-        assert_eq!((log.rows, log.present, log.lines.len()), (session.head().events(), Some(8999), LINES as usize));
+        assert_eq!(
+            (log.rows, log.present, log.lines.len()),
+            (session.head().events(), Some(8999), RENDERED_LINES as usize)
+        );
         assert!(log.lines.iter().any(|line| line.number == 5000));
 
         search.start(" Election timer ");

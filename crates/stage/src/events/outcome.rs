@@ -1,4 +1,5 @@
-//! What an event achieves: an election, or the first delivery at a position.
+//! Finds the notable results of an event, which the event list puts before its description: the election of a leader,
+//! or the first delivery of a log entry.
 
 use crate::state::deliveries::delivery;
 use crate::state::run;
@@ -6,12 +7,13 @@ use crate::{colour, details};
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::simulation::{MilestoneKind, World};
 
-/// Something that an event achieves.
+/// A notable result of an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Outcome {
     /// A node becomes the leader of a replicated log.
     Elected(NodeId),
-    /// A node is the first to deliver at a position. The command is unknown if the node has forgotten it in a restart.
+    /// A node is the first to deliver the entry at index `position`. `command` is `None` if a restart has erased the
+    /// record of that delivery.
     Delivered { node: NodeId, position: u64, command: Option<Command> },
 }
 
@@ -19,24 +21,21 @@ impl Outcome {
     /// Returns what event `number` of `world` has achieved.
     pub fn of(world: &World, number: u32) -> Vec<Outcome> {
         let milestones = &world.trace().milestones;
-        let marks = milestones.from(milestones.partition_point(|mark| mark.event < number));
-        let log = run::is_log(world);
-        let outcomes = marks.take_while(|mark| mark.event == number).filter_map(|mark| match mark.kind {
-            MilestoneKind::Elected { .. } if log => Some(Outcome::Elected(mark.node)),
-            MilestoneKind::Delivered { position } => {
-                let own = delivery(world, mark.node, position).filter(|delivery| delivery.event == number);
-                // As long as no guarantee is violated, all deliveries at one position of a log are equal.
-                let agreed = log && world.monitor().violated().is_none();
-                let of_others = || run::nodes(world).find_map(|node| delivery(world, node, position));
-                let command = if agreed { own.or_else(of_others) } else { own }.map(|delivery| delivery.command);
-                Some(Outcome::Delivered { node: mark.node, position, command })
-            }
-            _ => None,
-        });
+        let from_event = milestones.from(milestones.partition_point(|milestone| milestone.event < number));
+        let is_log = run::is_log(world);
+        let outcomes =
+            from_event.take_while(|milestone| milestone.event == number).filter_map(|milestone| match milestone.kind {
+                MilestoneKind::Elected { .. } if is_log => Some(Outcome::Elected(milestone.node)),
+                MilestoneKind::Delivered { position } => {
+                    let command = delivered_command(world, milestone.node, position, number);
+                    Some(Outcome::Delivered { node: milestone.node, position, command })
+                }
+                _ => None,
+            });
         outcomes.collect()
     }
 
-    /// Returns the words that stand before those for the event.
+    /// Returns the prefix for the event's description, such as "n2 is elected: ". It is empty for a no-op.
     pub fn words(self, world: &World) -> String {
         let protocol = world.scenario().protocol;
         let (node, position, name) = match self {
@@ -54,4 +53,16 @@ impl Outcome {
             Problem::Broadcast => format!("{node} delivers {}: ", name.as_deref().unwrap_or("a message")),
         }
     }
+}
+
+/// Returns the command that `node` delivered at `position` in `event`, if it can still be determined.
+fn delivered_command(world: &World, node: NodeId, position: u64, event: u32) -> Option<Command> {
+    if let Some(recorded) = delivery(world, node, position).filter(|recorded| recorded.event == event) {
+        return Some(recorded.command);
+    }
+    // In a log without violations, all nodes deliver the same command at each index, so any node's record will do.
+    if !run::is_log(world) || world.monitor().violated().is_some() {
+        return None;
+    }
+    run::nodes(world).find_map(|other| delivery(world, other, position)).map(|recorded| recorded.command)
 }

@@ -1,10 +1,14 @@
 //! The entries of the glossary. `docs/glossary.md` is generated from them.
+//!
+//! `Entry::new` takes a section, an id, the term and its definition. `forms` lists the spellings that are linked to the
+//! entry in the page's text. `only_near` restricts those links to texts that contain one of the given words. `page`
+//! refers to the manual, and `not_simulated` cites the paper on a technique that the playground lacks.
 
 use super::Entry;
 use super::Section::{Broadcast, Logs, Networks, OneValue, Properties, Protocols, Runs, Testing};
 
-/// Words that show that a sentence speaks of Paxos.
-const PAXOS: &[&str] = &["paxos", "ballot", "proposer", "acceptor", "accepted"];
+/// Words that indicate that a text is about Paxos.
+const PAXOS_CONTEXT: &[&str] = &["paxos", "ballot", "proposer", "acceptor", "accepted"];
 
 /// The part of the manual that maps "chosen" and "committed" to the terms of each paper.
 const STATUS_TABLE: &str = "glossary.md#stored-chosen-committed";
@@ -296,7 +300,7 @@ pub const ENTRIES: &[Entry] = &[
          at most once in it. Each entry carries the term in which it was created.",
     )
     .forms(&["term", "terms"])
-    .near(&[
+    .only_near(&[
         "raft",
         "leader",
         "leads",
@@ -319,7 +323,7 @@ pub const ENTRIES: &[Entry] = &[
          change replaces the primary and carries every chosen entry into the new view.",
     )
     .forms(&["view", "views"])
-    .near(&["viewstamped", "primary", "replica", "backup", "view change", "view number"]),
+    .only_near(&["viewstamped", "primary", "replica", "backup", "view change", "view number"]),
     Entry::new(
         Protocols,
         "primary",
@@ -360,7 +364,7 @@ pub const ENTRIES: &[Entry] = &[
          chosen, then committed. Different entries can hold the same command, because clients retry.",
     )
     .forms(&["entry", "entries"])
-    .near(&["log", "commit", "leader", "follower", "term", "primary", "index"]),
+    .only_near(&["log", "commit", "leader", "follower", "term", "primary", "index"]),
     Entry::new(
         Logs,
         "position",
@@ -385,7 +389,9 @@ pub const ENTRIES: &[Entry] = &[
          must store it, or a later entry, in that entry's own term.",
     )
     .forms(&["chosen"])
-    .near(&["paxos", "ballot", "proposer", "acceptor", "accepted", "commit", "entry", "entries", "slot", "majority"])
+    .only_near(&[
+        "paxos", "ballot", "proposer", "acceptor", "accepted", "commit", "entry", "entries", "slot", "majority",
+    ])
     .page("Each paper's condition and terms", STATUS_TABLE),
     Entry::new(
         Logs,
@@ -430,7 +436,7 @@ pub const ENTRIES: &[Entry] = &[
          command at that number in that view.",
     )
     .forms(&["prepared"])
-    .near(&["pbft", "replica"]),
+    .only_near(&["pbft", "replica"]),
     Entry::new(
         Logs,
         "state-machine-replication",
@@ -462,7 +468,7 @@ pub const ENTRIES: &[Entry] = &[
          Paxos, a node decides when it learns that a value is chosen.",
     )
     .forms(&["decided", "decide", "decides", "undecided"])
-    .near(&[
+    .only_near(&[
         "decided",
         "value",
         "consensus",
@@ -482,7 +488,7 @@ pub const ENTRIES: &[Entry] = &[
          phases, and each phase ends when messages from n − f nodes have arrived.",
     )
     .forms(&["round", "rounds"])
-    .near(&["floodset", "ben-or", "coin", "crash", "value", "decide"]),
+    .only_near(&["floodset", "ben-or", "coin", "crash", "value", "decide"]),
     Entry::new(
         OneValue,
         "ballot",
@@ -515,7 +521,7 @@ pub const ENTRIES: &[Entry] = &[
          the value that the acceptor accepted in its highest ballot so far, if there is one.",
     )
     .forms(&["promise", "promises", "promised"])
-    .near(PAXOS),
+    .only_near(PAXOS_CONTEXT),
     Entry::new(
         OneValue,
         "accepted",
@@ -524,7 +530,7 @@ pub const ENTRIES: &[Entry] = &[
          value need not be chosen, and a later ballot may replace it.",
     )
     .forms(&["accepted", "acceptance", "acceptances"])
-    .near(&["paxos", "ballot", "proposer", "acceptor", "chosen", "promise"]),
+    .only_near(&["paxos", "ballot", "proposer", "acceptor", "chosen", "promise"]),
     Entry::new(
         OneValue,
         "livelock",

@@ -1,4 +1,4 @@
-//! Where each term can be seen: a run, and a lesson.
+//! Maps each glossary entry to a scenario that demonstrates the term and a lesson that teaches it.
 
 use super::words;
 
@@ -6,8 +6,8 @@ use super::words;
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Example {
-    /// The name of a shipped scenario. `None`: no scenario shows the term, but the run on the lesson's page does. For a
-    /// technique that is not simulated, the lesson teaches the nearest topic.
+    /// The name of a bundled scenario, or `None` if only the lesson demonstrates the term. For a technique that is not
+    /// simulated, the lesson covers the closest topic.
     pub scenario: Option<&'static str>,
     /// For a term about the playground itself: the tool that shows it, to be opened on this scenario.
     pub tool: Option<Tool>,
@@ -15,7 +15,7 @@ pub struct Example {
     pub lesson: Option<(&'static str, usize)>,
     /// What to look for, if the scenario's own description does not say it. It can be empty.
     pub note: &'static str,
-    /// The moment at which to open the run, µs, if it is not the scenario's own.
+    /// The time at which to open the run, in µs, or `None` for the scenario's default.
     pub opens_at_us: Option<u64>,
 }
 
@@ -27,7 +27,7 @@ pub enum Tool {
     Check,
     /// The comparison with other protocols.
     Compare,
-    /// The dialog with the link.
+    /// The dialog for sharing a link to the run.
     Share,
     /// The map of protocols and networks, which plays random runs of its own.
     Map,
@@ -35,7 +35,10 @@ pub enum Tool {
     Lookahead,
 }
 
-/// The id of an entry, its scenario, its lesson and the page of that lesson.
+/// The pre-vote example opens shortly before the disconnected node times out.
+const PRE_VOTE_OPENS_AT_US: u64 = 1_200_000;
+
+/// Rows of (entry id, scenario name, lesson id, lesson page). An empty string means that there is none.
 const EXAMPLES: &[(&str, &str, &str, u8)] = &[
     ("run", "raft-first-run", "the-answer-came-first", 0),
     ("event", "paxos-one-value", "", 0),
@@ -145,7 +148,7 @@ const EXAMPLES: &[(&str, &str, &str, u8)] = &[
 
 /// Returns the example of the entry with this id.
 pub(super) fn of(id: &str) -> Option<Example> {
-    let (_, scenario, lesson, page) = *EXAMPLES.iter().find(|(own, ..)| *own == id)?;
+    let (_, scenario, lesson, page) = *EXAMPLES.iter().find(|(entry_id, ..)| *entry_id == id)?;
     let tool = match id {
         "model-checking" | "state" | "bound" | "reduction" => Some(Tool::Check),
         "storm" => Some(Tool::Compare),
@@ -154,9 +157,8 @@ pub(super) fn of(id: &str) -> Option<Example> {
         "valence" => Some(Tool::Lookahead),
         _ => None,
     };
-    let lesson = (!lesson.is_empty()).then_some((lesson, page.into()));
-    // Shortly before the node that is cut off times out.
-    let opens_at_us = (id == "pre-vote").then_some(1_200_000);
-    let scenario = (!scenario.is_empty()).then_some(scenario);
-    Some(Example { scenario, tool, lesson, note: words::look_for(id), opens_at_us })
+    let scenario = if scenario.is_empty() { None } else { Some(scenario) };
+    let lesson = if lesson.is_empty() { None } else { Some((lesson, page.into())) };
+    let opens_at_us = if id == "pre-vote" { Some(PRE_VOTE_OPENS_AT_US) } else { None };
+    Some(Example { scenario, tool, lesson, note: words::example_note(id), opens_at_us })
 }

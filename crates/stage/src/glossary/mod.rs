@@ -1,4 +1,5 @@
-//! The glossary: the field's terms with their meanings, and where a sentence uses them.
+//! Defines the glossary of distributed systems terms, and finds those terms in a text so that the page can link them to
+//! their definitions.
 
 mod entries;
 mod examples;
@@ -47,11 +48,11 @@ pub struct Entry {
     pub id: &'static str,
     pub term: &'static str,
     pub meaning: &'static str,
-    /// The title and the file of the page in `docs/` that says more.
+    /// The title and file name of a page in `docs/` with more detail.
     pub page: Option<(&'static str, &'static str)>,
-    /// The words that are marked in a sentence. Everyday words such as "node" have none.
+    /// The spellings that are linked to this entry in a text. Empty for very common terms such as "node".
     forms: &'static [&'static str],
-    /// For a term that is an everyday word, too: it is marked only if the text contains one of these.
+    /// Context words for a term that also has an everyday meaning. It is linked only if the text contains one of them.
     near: &'static [&'static str],
     /// For a related technique that the playground does not simulate: the paper that describes it.
     reading: Option<&'static str>,
@@ -66,7 +67,7 @@ impl Entry {
         Entry { forms, ..self }
     }
 
-    const fn near(self, near: &'static [&'static str]) -> Entry {
+    const fn only_near(self, near: &'static [&'static str]) -> Entry {
         Entry { near, ..self }
     }
 
@@ -78,7 +79,7 @@ impl Entry {
         Entry { reading: Some(reading), ..self }
     }
 
-    /// Returns, for a technique that the playground does not simulate, the sentences that say so and name its paper.
+    /// Returns a note that cites the technique's paper if the playground does not simulate it.
     pub fn further_reading(&self) -> Option<String> {
         self.reading.map(words::not_simulated)
     }
@@ -88,29 +89,30 @@ impl Entry {
         examples::of(self.id).expect("every entry has an example")
     }
 
-    /// Returns the other words under which the term is known.
+    /// Returns the term's alternative spellings and synonyms.
     #[doc(hidden)]
     pub fn other_names(&self) -> impl Iterator<Item = &'static str> {
         self.forms.iter().copied().chain(words::synonyms(self.id).split_terminator(", "))
     }
 
-    /// Returns whether the term or one of its other names contains `query`, in any case.
+    /// Returns whether the term or one of its other names contains `query`, ignoring case.
     pub fn is_called(&self, query: &str) -> bool {
         let query = query.trim().to_lowercase();
         self.other_names().chain([self.term]).any(|name| name.to_lowercase().contains(&query))
     }
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Helpers for the web page. They are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use super::{ENTRIES, Entry, Section, words};
 
-    /// Returns all entries under their headings. The techniques that are not simulated come last, under their own.
+    /// Groups the entries by heading. The techniques that are not simulated form a separate, final group.
     pub fn chapters() -> Vec<(&'static str, Vec<&'static Entry>)> {
         let is_related = |entry: &&Entry| entry.reading.is_some();
-        let chapter =
-            |section: Section| (words::section(section), section.entries().filter(|own| !is_related(own)).collect());
+        let chapter = |section: Section| {
+            (words::section(section), section.entries().filter(|entry| !is_related(entry)).collect())
+        };
         let related = (words::RELATED, ENTRIES.iter().filter(is_related).collect());
         Section::ALL.into_iter().map(chapter).chain([related]).collect()
     }
@@ -128,20 +130,21 @@ pub struct Piece<'a> {
     pub entry: Option<&'static Entry>,
 }
 
-/// Splits `text` at the first appearance of each term. Terms that appear in `before`, the text that the reader has just
-/// read, are left unmarked. The pieces add up to `text`.
+/// Splits `text` into pieces, marking the first occurrence of each term. Terms that occur in `before`, the text that
+/// the reader has just read, stay unmarked. Concatenating the pieces gives `text`.
 pub fn mark<'a>(text: &'a str, before: &str) -> Vec<Piece<'a>> {
-    let mut seen: Vec<&Entry> = appearances(before, before).into_iter().map(|(_, entry)| entry).collect();
-    let (mut pieces, mut done) = (Vec::new(), 0);
-    for (range, entry) in appearances(text, &format!("{before} {text}")) {
+    let mut seen: Vec<&Entry> = occurrences(before, before).into_iter().map(|(_, entry)| entry).collect();
+    let mut pieces = Vec::new();
+    let mut consumed = 0;
+    for (range, entry) in occurrences(text, &format!("{before} {text}")) {
         if !seen.contains(&entry) {
             seen.push(entry);
-            pieces.push(Piece { text: &text[done..range.start], entry: None });
-            done = range.end;
+            pieces.push(Piece { text: &text[consumed..range.start], entry: None });
+            consumed = range.end;
             pieces.push(Piece { text: &text[range], entry: Some(entry) });
         }
     }
-    pieces.push(Piece { text: &text[done..], entry: None });
+    pieces.push(Piece { text: &text[consumed..], entry: None });
     pieces.retain(|piece| !piece.text.is_empty());
     pieces
 }
@@ -151,34 +154,38 @@ pub fn terms(text: &str) -> Vec<&'static Entry> {
     mark(text, "").into_iter().filter_map(|piece| piece.entry).collect()
 }
 
-/// Returns where `text` has terms. Of two that begin with the same word, the longer one counts.
-fn appearances(text: &str, context: &str) -> Vec<(Range<usize>, &'static Entry)> {
+/// Returns the byte range and entry of each term in `text`, preferring the longest match. `context` is the text that is
+/// searched for an entry's context words.
+fn occurrences(text: &str, context: &str) -> Vec<(Range<usize>, &'static Entry)> {
     let context = context.to_lowercase();
-    let fits = |entry: &Entry| entry.near.is_empty() || entry.near.iter().any(|word| context.contains(word));
+    let fits_context = |entry: &Entry| entry.near.is_empty() || entry.near.iter().any(|word| context.contains(word));
     let mut found: Vec<(Range<usize>, &'static Entry)> = Vec::new();
     for (start, _) in text.char_indices() {
-        if text[..start].ends_with(is_in_word) || found.last().is_some_and(|(last, _)| start < last.end) {
+        let is_inside_word = text[..start].ends_with(is_word_char);
+        let is_inside_match = found.last().is_some_and(|(last, _)| start < last.end);
+        if is_inside_word || is_inside_match {
             continue;
         }
         let forms = ENTRIES.iter().flat_map(|entry| entry.forms.iter().map(move |form| (*form, entry)));
-        let here = forms.filter(|(form, entry)| begins_with(&text[start..], form) && fits(entry));
-        if let Some((form, entry)) = here.max_by_key(|(form, _)| form.len()) {
+        let candidates = forms.filter(|(form, entry)| begins_with(&text[start..], form) && fits_context(entry));
+        if let Some((form, entry)) = candidates.max_by_key(|(form, _)| form.len()) {
             found.push((start..start + form.len(), entry));
         }
     }
     found
 }
 
-/// Hyphens and underscores join words: neither `commit-older-term` nor `check_quorum` contains a term.
-fn is_in_word(letter: char) -> bool {
-    letter.is_alphanumeric() || matches!(letter, '-' | '_')
+/// Returns whether a character is part of a word. Hyphens and underscores are, so that identifiers such as
+/// `commit-older-term` and `check_quorum` contain no terms.
+fn is_word_char(character: char) -> bool {
+    character.is_alphanumeric() || matches!(character, '-' | '_')
 }
 
 /// Returns whether `text` begins with the whole words of `form`. Only the case of the first letter may differ, so that
 /// "cap" is not CAP and the message COMMIT is not "commit".
 fn begins_with(text: &str, form: &str) -> bool {
     let Some((head, rest)) = text.split_at_checked(form.len()) else { return false };
-    head.eq_ignore_ascii_case(form) && head.as_bytes()[1..] == form.as_bytes()[1..] && !rest.starts_with(is_in_word)
+    head.eq_ignore_ascii_case(form) && head.as_bytes()[1..] == form.as_bytes()[1..] && !rest.starts_with(is_word_char)
 }
 
 #[cfg(test)]
@@ -226,7 +233,7 @@ mod tests {
             assert_eq!(find(entry.id), Some(entry));
             for form in entry.forms {
                 let context = entry.near.first().copied().unwrap_or_default();
-                assert_eq!(appearances(form, context), [(0..form.len(), entry)], "{form}");
+                assert_eq!(occurrences(form, context), [(0..form.len(), entry)], "{form}");
             }
         }
     }

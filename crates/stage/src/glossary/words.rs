@@ -1,11 +1,11 @@
-//! The words around the glossary.
+//! Labels for the glossary, notes on its example runs, and synonyms for its search.
 
 use super::{Section, Tool};
 
 pub const TITLE: &str = "Glossary";
 pub const FIND: &str = "Find a term";
 pub const NOT_FOUND: &str = "The glossary has no such term.";
-/// Introduces the terms that a group of cards uses.
+/// The label before a list of related glossary terms.
 pub const TERMS: &str = "Terms:";
 
 /// Returns the heading of a section.
@@ -25,14 +25,14 @@ pub fn section(section: Section) -> &'static str {
 /// The heading of the techniques that the playground does not simulate.
 pub(super) const RELATED: &str = "Related techniques";
 
-pub(super) fn not_simulated(reading: &str) -> String {
-    format!("It is not simulated here. Further reading: {reading}.")
+pub(super) fn not_simulated(citation: &str) -> String {
+    format!("It is not simulated here. Further reading: {citation}.")
 }
 
-/// The button that opens the run of an entry.
+/// The label of the button that opens an entry's example run.
 pub const SEE_RUN: &str = "See it in a run";
 
-/// Returns the button that opens a tool in place of a run.
+/// Returns the label of the button that opens a tool as an entry's example.
 pub fn see_tool(tool: Tool) -> &'static str {
     match tool {
         Tool::Check => "See it in the checker",
@@ -43,13 +43,13 @@ pub fn see_tool(tool: Tool) -> &'static str {
     }
 }
 
-/// Returns the button that opens the lesson of an entry.
+/// Returns the label of the button that opens an entry's lesson.
 pub fn lesson(title: &str) -> String {
     format!("Lesson: {title}")
 }
 
-/// Returns what to look for in the run of an entry.
-pub(super) fn look_for(id: &str) -> &'static str {
+/// Returns a hint on what to watch in the example run of entry `id`, or an empty string if none is needed.
+pub(super) fn example_note(id: &str) -> &'static str {
     match id {
         "pre-vote" => {
             "n0 no longer hears the leader, and sends PreVote. n2 still hears the leader and refuses, so n0 starts no \
@@ -89,7 +89,7 @@ pub(super) fn look_for(id: &str) -> &'static str {
     }
 }
 
-/// Returns words under which a learner may look for an entry, and which are not marked in sentences.
+/// Returns comma-separated search keywords for entry `id`. They are not linked in the page's text.
 pub(super) fn synonyms(id: &str) -> &'static str {
     match id {
         "election" => "leader election, split vote",
