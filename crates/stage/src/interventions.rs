@@ -1,4 +1,4 @@
-//! Interventions in words, and the change that ends a stall.
+//! Labels for interventions: the actions with which a visitor changes a run, such as crashing a node.
 
 use crate::details;
 use crate::english::{lower, nodes};
@@ -9,32 +9,38 @@ use consensus_engine::scenario::{Action, Pattern, Verb};
 /// The button that ends all partitions.
 pub const HEAL: &str = "Heal the network";
 
-/// The suggestion to crash the leader.
-pub fn crash_the(word: &str) -> String {
-    format!("Crash the {word}")
+/// Returns the label for crashing the leader. `role` is the protocol's name for it, such as "primary".
+pub fn crash_the(role: &str) -> String {
+    format!("Crash the {role}")
 }
 
-/// The suggestion to restart crashed nodes.
+/// Returns the label for restarting the `crashed` nodes.
 pub fn restart(crashed: NodeSet) -> String {
     format!("Restart {}", nodes(crashed))
 }
 
-/// The change that ends a stall.
+/// Returns one label for all steps of a stall's remedy, or an empty string if the diagnosis has no remedy.
 pub fn change(diagnosis: &Diagnosis) -> String {
     let restarted = diagnosis.change.iter().map(|verb| match verb {
         Verb::Restart { node, disk_lost: false } => Some(*node),
         _ => None,
     });
-    if let Some(all) = restarted.collect::<Option<Vec<NodeId>>>().filter(|all| all.len() > 1) {
-        return restart(all.into_iter().collect());
+    // A remedy that consists only of restarts lists the nodes after a single "Restart".
+    if let Some(crashed) = restarted.collect::<Option<Vec<NodeId>>>()
+        && crashed.len() > 1
+    {
+        return restart(crashed.into_iter().collect());
     }
-    let mut words: Vec<String> = diagnosis.change.iter().map(verb).collect();
-    words.extend(diagnosis.release.first().map(|_| RELEASE.to_owned()));
-    match &words[..] {
-        [] => diagnosis.restart_with.map_or("", |_| LONGER_TIMEOUTS).to_owned(),
-        [one] => one.clone(),
-        [first, most @ .., last] => {
-            let rest: String = most.iter().map(|words| [", ", &lower(words)].concat()).collect();
+    let mut labels: Vec<String> = diagnosis.change.iter().map(verb).collect();
+    if !diagnosis.release.is_empty() {
+        labels.push(RELEASE.to_owned());
+    }
+    match &labels[..] {
+        [] if diagnosis.restart_with.is_some() => LONGER_TIMEOUTS.to_owned(),
+        [] => String::new(),
+        [label] => label.clone(),
+        [first, middle @ .., last] => {
+            let rest: String = middle.iter().map(|label| [", ", &lower(label)].concat()).collect();
             format!("{first}{rest} and {}", lower(last))
         }
     }
@@ -46,7 +52,7 @@ const RELEASE: &str = "Release it";
 /// The label for a new run whose timeouts outlast its delays.
 const LONGER_TIMEOUTS: &str = "Start again with longer timeouts";
 
-/// A script verb in words.
+/// Returns the label for one step of a scenario's script.
 pub fn verb(verb: &Verb) -> String {
     match verb {
         Verb::Propose { node, value } | Verb::ProposeOnce { node, value } => format!("Write {value} to {node}"),
@@ -81,10 +87,10 @@ pub fn verb(verb: &Verb) -> String {
     }
 }
 
-/// An intervention in words.
+/// Returns the label for an intervention.
 pub fn action(action: &Action) -> String {
-    let (word, id) = match action {
-        Action::Step(done) => return verb(done),
+    let (label, id) = match action {
+        Action::Step(step) => return verb(step),
         Action::DeliverMessage { id } => (details::words::DELIVER, id),
         Action::HoldMessage { id } => (details::words::HOLD, id),
         Action::ReleaseMessage { id } => (details::words::RELEASE, id),
@@ -93,5 +99,5 @@ pub fn action(action: &Action) -> String {
         Action::DropMessage { id } => (details::words::DROP, id),
         Action::TakeOver { .. } => return details::words::TAKE_OVER.to_owned(),
     };
-    format!("{word} message {id}")
+    format!("{label} message {id}")
 }

@@ -1,4 +1,4 @@
-//! The words of the page itself: its links, buttons, dialogs and notices.
+//! User-facing text that belongs to no particular panel: the page's links, buttons, dialogs and notices.
 
 /// The name of the page.
 pub const NAME: &str = "Consensus playground";
@@ -11,7 +11,7 @@ pub mod top {
     pub const SHARE: &str = "Share";
 }
 
-/// The headline and what can be done.
+/// The labels around the headline, including the actions that a visitor can apply to a node.
 pub mod act {
     pub const OR: &str = "or";
     pub const SETTLE: &str = "Deliver everything";
@@ -24,25 +24,25 @@ pub mod act {
     pub const LABEL: &str = "What is happening";
     pub const IN_FULL: &str = "Open in full";
 
-    /// What to do after one of the actions above was chosen.
+    /// Returns the prompt to pick the node to which `action` applies.
     pub fn choose(action: &str) -> String {
         format!("{action} which node? Click it.")
     }
 }
 
-/// What a frame answers to the page around it.
+/// The errors and labels of a playground that is embedded in another site's page.
 pub mod host {
     pub const OTHER_FILE: &str = "a frame shows one scenario, lesson or challenge, and no collection or saved progress";
     pub const BACK_TO_ITEM: &str = "Back to the original";
     pub const END_OF_LESSON: &str = "This is the end of the lesson.";
 
-    /// Says that no scenario of the playground has this name.
+    /// Returns the error for a name that matches no built-in scenario.
     pub fn unknown_scenario(name: &str) -> String {
         format!("no scenario called \"{name}\" comes with the playground; use src for your own file")
     }
 }
 
-/// Dialogs.
+/// The text of the dialogs for sharing, settings and keyboard shortcuts.
 pub mod dialog {
     pub const CLOSE: &str = "Close";
     pub const SHARE: &str = "Share this run";
@@ -71,6 +71,7 @@ pub mod dialog {
     pub const KEYS_ON: &str = "Enable these shortcuts";
     pub const UNTIL: &str = "Play until";
     pub const LOOKAHEAD: &str = "Show which decisions are still possible";
+    /// Each keyboard shortcut and its effect. A *beat* is one narrated step of a run.
     pub const KEY_LIST: [(&str, &str); 12] = [
         ("Space", "play or pause"),
         ("←  →", "one beat back or forward"),
@@ -87,7 +88,7 @@ pub mod dialog {
     ];
 }
 
-/// The panel after a crash of the page.
+/// The panel that appears when the page's own code panics.
 pub mod panic_panel {
     pub const TITLE: &str = "The playground has crashed";
     pub const NOTE: &str = "This is our mistake. The link below plays the run up to the moment of the crash.";
@@ -95,54 +96,57 @@ pub mod panic_panel {
     pub const RELOAD: &str = "Start again";
 }
 
-/// The label of the line about a broken variant.
+/// The label of the line that names the rule that a deliberately broken protocol variant omits.
 pub const RULE_LEFT_OUT: &str = "The missing rule";
-/// A run starts with another protocol or number of nodes, with or without what happened to the one before.
+/// The notice that a new run replays the faults of the previous one.
 pub const FAULTS_STAY: &str = "The same faults as before follow at the same times.";
+/// The notice that a change of setup has started a new run without the visitor's faults.
 pub const WITHOUT_FAULTS: &str =
     "This is a new run, without your changes. The browser’s Back button returns to the old run.";
-/// Before the rule that a broken variant omits.
+/// The prefix of the rule that a broken variant omits.
 pub const LEFT_OUT: &str = "This variant skips a rule. The correct rule is: ";
 
-/// A property is violated.
+/// Returns the notice that the property `name` is violated.
 pub fn broken(name: &str) -> String {
     format!("Violated: {name}")
 }
 
-/// The run is stalled, for the given cause.
+/// Returns the notice that the run is stalled because of `cause`.
 pub fn stalled(cause: &str) -> String {
     format!("No progress: {cause}.")
 }
 
-/// An intervention had no effect because the run has ended.
+/// Shown when an intervention has no effect because the run has ended.
 pub const ENDED: &str = "The run has ended. Step back to change it.";
-/// The browser could not read a file.
+/// Shown when the browser cannot read a file.
 pub const NOT_READ: &str = "The file could not be read.";
-/// There is no previous mark.
+/// Shown when there is no earlier milestone, such as an election or a fault, to jump to.
 #[doc(hidden)]
 pub const NO_MARK: &str = "No important event comes before this one. Press Home to go to the start.";
-/// The search for the next mark has given up, and the cursor is where it did.
+/// Shown when the search for the next milestone reaches its limit. The run stays where the search stopped.
 #[doc(hidden)]
 pub const NO_MARK_YET: &str = "No important event has happened for a long time. Press Space to play on.";
-/// The next stop of a clicker is too far away.
+/// Shown when a presenter steps forward on a slide, but nothing new follows soon.
 pub const NO_STOP_NEAR: &str = "Nothing new happens soon. Press Space to play on.";
-/// The run has no further beat, because it is stalled.
+/// Shown when there is no further narrated step because the run is stalled.
 #[doc(hidden)]
 pub const STALLED: &str = "The run is stalled until you change it.";
-/// A step forward or back was not possible: the run has ended, it waits for a person, or it has just begun.
+/// Shown on stepping forward at the end of the run.
 pub const AT_END: &str = "The run has ended. Step back to see it again.";
+/// Shown on stepping forward when only a manual action can continue the run.
 pub const AT_REST: &str = "Nothing more happens by itself. Step back to see it again.";
+/// Shown on stepping back at the start of the run.
 pub const AT_START: &str = "This is the start of the run.";
 
-/// What no node can know about the others.
+/// Explains, in the view of a single node, that it cannot know why other nodes are silent.
 pub const CANNOT_TELL: &str = "It cannot tell whether they are slow, disconnected or crashed.";
 
-/// A new run has started.
+/// Returns the notice that a new run has started: its title, or its setup if it has no title.
 pub fn new_run(title: &str, protocol: &str, nodes: u8, seed: u64) -> String {
     if title.is_empty() { format!("A new run: {protocol}, {nodes} nodes, seed {seed}.") } else { format!("{title}.") }
 }
 
-/// The run of a link has been opened.
+/// Returns the notice that a shared link has been opened at the given event.
 pub fn opened(event: u32) -> String {
     format!("Opened the linked run after {event} events.")
 }

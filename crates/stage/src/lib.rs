@@ -3,15 +3,19 @@
 //! # Where to start
 //!
 //! 1. [`player`] plays, pauses and seeks, and returns a [`view`] for each frame.
-//! 2. [`state`] reads the facts of a moment from the simulation, and [`protocols`] adds each protocol's terms and picture.
-//! 3. [`headline`] chooses the [`claims`] that explain the moment, and [`beats`] narrates the run step by step.
-//! 4. [`stage`] lays out the nodes, their logs and the moving messages.
+//! 2. [`state`] reads the facts of a moment from the simulation, and [`protocols`] adds each protocol's terminology
+//!    and visualisation.
+//! 3. [`headline`] builds the text above the nodes from [`claims`], which are testable statements about the run.
+//!    [`beats`] divides the run into narrated steps.
+//! 4. [`stage`] lays out the main picture: the nodes, their logs and the moving messages.
 //!
-//! Most other modules are a panel or a dialog of the page. Each has the name of its component, and keeps its text in `words`.
+//! Most other modules provide the data of one panel or dialog. Each is named after its UI component, and keeps its
+//! user-facing text in a `words` submodule.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-presentation`, which re-exports its stable items.
+//! This crate is internal and can change in any release. Use `consensus-presentation`, which re-exports its stable
+//! items.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 pub mod algorithm;

@@ -1,5 +1,7 @@
-//! The moment for which a scenario was written. The page opens shortly before it, and says what to watch
-//! until the moment has passed.
+//! Introduces a scenario's key moment: the part of the run that its author wants to show, such as a partition.
+//!
+//! Playback starts ("opens") shortly before that moment. Until it has passed, the headline above the nodes shows the
+//! author's hint on what to watch.
 
 use crate::claims::{Claim, LogClaim};
 use crate::headline::Headline;
@@ -8,53 +10,54 @@ use crate::state::origin;
 use consensus_engine::scenario::{Scenario, Scheduler};
 use consensus_engine::session::Session;
 
-/// The time from the opening of a scenario until its moment has passed, µs. Under a manual scheduler, a message takes 1 ms.
-const LASTS_US: u64 = 500_000;
-const LASTS_MANUAL_US: u64 = 30_000;
+/// The time from the opening of a scenario until its key moment has passed, µs.
+const DURATION_US: u64 = 500_000;
+/// That duration under the other schedulers, µs. It is shorter because a manually delivered message takes only 1 ms.
+const MANUAL_DURATION_US: u64 = 30_000;
 
-/// Returns the time at which the moment of the scenario has passed, µs.
+/// Returns the time at which the key moment has passed, µs.
 fn passed_at(scenario: &Scenario) -> u64 {
     let random = scenario.network.scheduler == Scheduler::Random;
-    scenario.opens_at_us.unwrap_or(0) + if random { LASTS_US } else { LASTS_MANUAL_US }
+    scenario.opens_at_us.unwrap_or(0) + if random { DURATION_US } else { MANUAL_DURATION_US }
 }
 
-/// Steps to the moment at which the scenario opens: at the earliest when all nodes have started, since there is nothing to
-/// see before that.
+/// Advances a new session to the scenario's opening time, and at least until all nodes have started, since there is
+/// nothing to see before that.
 pub fn open(session: &mut Session) {
     let opens_at = session.scenario().opens_at_us.unwrap_or(0);
     for _ in 0..session.scenario().nodes {
         session.step();
     }
     session.advance(opens_at);
-    // Under a manual scheduler, an event can take place later than the earliest possible time.
+    // Under a manual scheduler, an event can happen later than predicted, so the last step may have overshot.
     if session.world().now() > opens_at {
         session.back();
     }
 }
 
-/// Returns whether the scenario has opened and its moment has not passed yet, in a run that the visitor has not changed. `shown`
-/// is the time on the page, µs.
+/// Returns whether the hint applies: the displayed time `shown` (µs) is within the key moment, and the visitor has not
+/// changed the run.
 pub fn lasts(session: &Session, shown: u64) -> bool {
     let scenario = session.scenario();
     let opened = scenario.opens_at_us.is_some_and(|at| (at..=passed_at(scenario)).contains(&shown));
-    let has_story = !scenario.watch.is_empty() || origin::is_broken_variant(scenario);
-    opened && has_story && session.interventions().is_empty()
+    let has_hint = !scenario.watch.is_empty() || origin::is_broken_variant(scenario);
+    opened && has_hint && session.interventions().is_empty()
 }
 
-/// Keeps the author's title over a run that the visitor has not changed, until a property is violated. Below it stands what to
-/// watch while the moment lasts, and what is going on at other times.
+/// Replaces the headline's title with the scenario's, until the visitor intervenes or a property is violated. The text
+/// below it is the author's hint during the key moment, and describes the current state at other times.
 pub fn introduce(headline: &mut Headline, session: &Session, shown: u64) {
     introduce_with(headline, session, lasts(session, shown));
 }
 
-/// Does the same as [`introduce`]. `story`: whether what to watch stands below the title.
-pub(crate) fn introduce_with(headline: &mut Headline, session: &Session, story: bool) {
+/// Works like [`introduce`], but lets the caller decide whether the hint is shown.
+pub(crate) fn introduce_with(headline: &mut Headline, session: &Session, show_hint: bool) {
     let scenario = session.scenario();
     if scenario.title.is_empty() || headline.broken.is_some() || !session.interventions().is_empty() {
         return;
     }
-    let live = std::mem::replace(&mut headline.title, scenario.title.clone());
-    if story {
+    let generated_title = std::mem::replace(&mut headline.title, scenario.title.clone());
+    if show_hint {
         let (first, rest) = first_sentence(&scenario.watch);
         headline.lead = if scenario.watch.is_empty() {
             (String::new(), SOON_BROKEN.to_owned())
@@ -62,17 +65,18 @@ pub(crate) fn introduce_with(headline: &mut Headline, session: &Session, story: 
             (first.to_owned(), rest.to_owned())
         };
         headline.announcement.clone_from(&scenario.title);
-        // The scenario has its own trouble.
+        // Do not suggest a crash: the script injects its own faults.
         if !scenario.script.is_empty() && headline.suggestion.as_ref().is_some_and(|suggestion| suggestion.crashes()) {
-            (headline.suggestion, headline.second) = (None, None);
+            headline.suggestion = None;
+            headline.second = None;
         }
     } else if !matches!(headline.account.title[..], [Claim::Log(LogClaim::Opening(_))]) {
         let (stress, body) = std::mem::take(&mut headline.lead);
-        headline.lead = (live, format!("{stress} {body}").trim().to_owned());
+        headline.lead = (generated_title, format!("{stress} {body}").trim().to_owned());
     }
 }
 
-/// Returns the first sentence of a text, and the others.
+/// Splits a text into its first sentence and the rest.
 pub fn first_sentence(text: &str) -> (&str, &str) {
     let end = text.match_indices(['.', '?', '!']).map(|(at, _)| at + 1).find(|end| text[*end..].starts_with(' '));
     let (first, rest) = text.split_at(end.unwrap_or(text.len()));
@@ -96,7 +100,7 @@ mod tests {
     }
 
     #[test]
-    fn the_story_of_a_broken_variant_is_not_told_of_the_correct_one() {
+    fn the_hint_of_a_broken_variant_is_not_shown_for_the_correct_one() {
         let broken = session("raft-commit-older-term");
         let opens_at = broken.scenario().opens_at_us.unwrap();
         assert!(lasts(&broken, opens_at));
@@ -116,13 +120,13 @@ mod tests {
         Headline::clone(&view.headline)
     }
 
-    /// The longest time from the opening of a scenario to an election, a delivery, a fault or a violation, µs, and the same
-    /// under a manual scheduler. On the page, both take less than ten seconds.
+    /// The longest time from the opening of a scenario to an election, a delivery, a fault or a violation, µs, under
+    /// the random and the manual scheduler. On the page, both take less than ten seconds.
     const SOON_US: u64 = 120_000;
     const SOON_MANUAL_US: u64 = 10_000;
 
-    /// Returns the numbers of elections, faults and violations, and of the deliveries on all nodes.
-    fn happened(session: &Session) -> (usize, usize) {
+    /// Returns the number of milestones (such as elections, faults and violations) and of deliveries on all nodes.
+    fn activity(session: &Session) -> (usize, usize) {
         let world = session.world();
         let delivered =
             NodeId::all(usize::from(world.scenario().nodes)).map(|node| world.application(node).delivered.len());
@@ -140,10 +144,10 @@ mod tests {
                 continue;
             };
             let soon = if scenario.network.scheduler == Scheduler::Random { SOON_US } else { SOON_MANUAL_US };
-            let before = happened(&session);
-            let inside = session.next_at().is_some_and(|next| next >= opens_at);
+            let before = activity(&session);
+            let has_next_event = session.next_at().is_some_and(|next| next >= opens_at);
             session.advance(opens_at + soon);
-            if !inside || happened(&session) == before && session.diagnosis().is_none() {
+            if !has_next_event || activity(&session) == before && session.diagnosis().is_none() {
                 late.push(format!("{} at {} ms", shipped.stem, opens_at / 1000));
             }
         }
@@ -160,9 +164,9 @@ mod tests {
                 milestones.iter().any(|milestone| matches!(milestone.kind, MilestoneKind::Violated { .. }))
             };
             let opens_at = session.scenario().opens_at_us.unwrap_or(0);
-            let least = if session.scenario().network.scheduler == Scheduler::Random { 40_000 } else { 4_000 };
+            let min_lead_us = if session.scenario().network.scheduler == Scheduler::Random { 40_000 } else { 4_000 };
             while !broken(&session) && session.next_at().is_some() && session.step() {}
-            if session.world().now() < opens_at + least {
+            if session.world().now() < opens_at + min_lead_us {
                 early.push(format!("{}: {} to {} µs", shipped.stem, opens_at, session.world().now()));
             }
         }
@@ -173,7 +177,8 @@ mod tests {
     fn the_title_is_the_headline_until_the_run_is_changed() {
         let mut session = session("raft-split-brain");
         let scenario = session.scenario().clone();
-        let (opens_at, passed) = (scenario.opens_at_us.unwrap(), passed_at(&scenario));
+        let opens_at = scenario.opens_at_us.unwrap();
+        let passed = passed_at(&scenario);
         let watch = first_sentence(&scenario.watch).0;
         assert_eq!(headline(&mut session, opens_at).lead.0, watch);
         session.advance(passed);
@@ -206,11 +211,12 @@ mod tests {
     #[test]
     fn a_violation_is_the_headline_as_soon_as_it_happens() {
         let mut session = session("raft-commit-older-term");
-        let (opens_at, own) = (session.scenario().opens_at_us.unwrap(), session.scenario().title.clone());
-        assert_eq!(title(&mut session, opens_at), own);
+        let opens_at = session.scenario().opens_at_us.unwrap();
+        let scenario_title = session.scenario().title.clone();
+        assert_eq!(title(&mut session, opens_at), scenario_title);
         assert!(session.step_until(100, |world| world.monitor().violated().is_some()));
         let now = session.world().now();
-        assert_ne!(title(&mut session, now), own);
+        assert_ne!(title(&mut session, now), scenario_title);
     }
 
     #[test]

@@ -1,30 +1,31 @@
-//! What one node knows: about each other node no more than what is in the causal past of the messages that it received. A
-//! slow node and a crashed one look the same to it.
+//! Shows a run from one node's point of view. That node, the *viewer*, sees each other node as it was after its latest
+//! event in the viewer's causal past. A slow node and a crashed one therefore look the same.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use std::rc::Rc;
 
-/// The worlds in which a node knows the others. They are kept from view to view.
+/// A cache of the past simulation states that the viewer knows of, so that they are not replayed for every frame.
 #[derive(Default)]
 pub struct KnownWorlds {
+    /// The branch of the run's history for which the cache is valid.
     branch: usize,
     /// For each node its last known event, and the world after it.
     worlds: Vec<Option<(u32, Rc<World>)>>,
 }
 
-/// The knowledge of one node, or everything.
+/// Access to the nodes' states, either as one node knows them or as they really are.
 pub struct Perspective<'a> {
     world: &'a World,
-    /// The node whose knowledge this is, and the worlds in which it knows the others.
+    /// The viewer and the past states that it knows of, or `None` for the global view.
     viewer: Option<(NodeId, &'a KnownWorlds)>,
 }
 
 /// The age of what is known about a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LastSeen {
-    /// Its present state is known.
+    /// Its current state is known.
     Now,
     /// Its state some milliseconds ago is known.
     Ago(u64),
@@ -33,12 +34,12 @@ pub enum LastSeen {
 }
 
 impl<'a> Perspective<'a> {
-    /// Returns the perspective that knows everything.
+    /// Returns the global view, in which every node's current state is visible.
     pub fn everything(world: &'a World) -> Perspective<'a> {
         Perspective { world, viewer: None }
     }
 
-    /// Returns the perspective of a node, or the one that knows everything.
+    /// Returns the perspective of `viewer`, or the global view for `None`. Updates the cache `known`.
     pub fn of(session: &'a Session, viewer: Option<NodeId>, known: &'a mut KnownWorlds) -> Perspective<'a> {
         let Some(viewer) = viewer else { return Perspective::everything(session.world()) };
         if known.branch != session.branch() {
@@ -59,12 +60,12 @@ impl<'a> Perspective<'a> {
         self.viewer.map(|(viewer, _)| viewer)
     }
 
-    /// Returns the present world.
+    /// Returns the current world.
     pub fn world(&self) -> &'a World {
         self.world
     }
 
-    /// Returns the world in which `node` is known; `None` if nothing is known about it.
+    /// Returns the simulation state from which to read `node`, or `None` if the viewer knows nothing about it.
     pub fn at(&self, node: NodeId) -> Option<&'a World> {
         match self.viewer {
             Some((viewer, known)) if viewer != node => {
@@ -100,8 +101,8 @@ mod tests {
 
     /// Returns what n1 knows about n0: its role, and the length of its log.
     fn seen(session: &Session) -> Option<(&'static str, u64)> {
-        let mut memory = KnownWorlds::default();
-        let perspective = Perspective::of(session, Some(NodeId(1)), &mut memory);
+        let mut cache = KnownWorlds::default();
+        let perspective = Perspective::of(session, Some(NodeId(1)), &mut cache);
         perspective
             .at(NodeId(0))
             .and_then(|world| world.cluster().summary(NodeId(0)))

@@ -1,4 +1,4 @@
-//! The headline of Ben-Or.
+//! Builds the headline (the text above the nodes) for Ben-Or's randomised consensus protocol.
 
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Situation, Summary};
@@ -6,18 +6,18 @@ use super::{decision, words};
 use crate::claims::RoundClaim;
 use crate::protocols::ben_or::votes::Votes;
 
-/// Tells about the last round, or what the decision has taken.
+/// Summarises the votes of the latest round or, after a decision, how many rounds and coin tosses it took.
 pub(crate) fn summary(situation: Situation<'_>, votes: &Votes) -> Summary {
     let toss_again = Suggestion::new(words::TOSS_AGAIN, Try::NextSeed);
     let Some(&(round, [zeros, ones])) = votes.rounds.last() else {
-        return decision::summary(situation).suggesting([toss_again]);
+        return decision::summary(situation).with_suggestions([toss_again]);
     };
     let rule = RoundClaim::CoinRule { proposals: situation.world.faults().unwrap_or(0) + 1 };
     let summary = match decision::decided(situation) {
-        Some(decided) => decided.stressing(Some(RoundClaim::Took { rounds: round, coins: votes.coins })),
+        Some(decided) => decided.with_emphasis(Some(RoundClaim::Took { rounds: round, coins: votes.coins })),
         None => Summary::titled(RoundClaim::Reports { round, zeros, ones })
-            .saying(situation.correct().then_some(rule))
-            .saying_faults(situation),
+            .with_body(situation.is_correct_protocol().then_some(rule))
+            .with_faults(situation),
     };
-    summary.suggesting([toss_again])
+    summary.with_suggestions([toss_again])
 }

@@ -1,4 +1,5 @@
-//! The summary of a replicated log that has no leader.
+//! Builds the headline (the text above the nodes) for a replicated log whose protocol has no leader, such as the logs
+//! built on FloodSet and Ben-Or.
 
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
@@ -12,39 +13,60 @@ use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::{Model, Verb};
 use consensus_engine::simulation::World;
 
+/// Summarises the run. The title names a network problem or a fault if there is one, and otherwise the log's progress.
 pub(super) fn summary(situation: Situation<'_>) -> Summary {
     let Situation { world, cluster } = situation;
-    let (claims, running) = (OrderClaim::about(world), run::running(situation.world));
-    let mut news = situation.cut().into_iter().chain(situation.absences()).map(Statement::from);
-    let title = match network::trouble(world) {
-        Some(trouble) => trouble.into(),
-        None => news.next().unwrap_or_else(|| match Faults::of(world).last() {
-            None => LogClaim::Opening(cluster.nodes.len()).into(),
-            Some(_) => LogClaim::Committed(world.frontier()).into(),
-        }),
+    let mut fault_claims = situation.cut().into_iter().chain(situation.unavailable_nodes()).map(Statement::from);
+    let title: Statement = if let Some(disruption) = network::disruption(world) {
+        disruption.into()
+    } else if let Some(fault) = fault_claims.next() {
+        fault
+    } else if Faults::of(world).last().is_some() {
+        LogClaim::Committed(world.frontier()).into()
+    } else {
+        LogClaim::Opening(cluster.nodes.len()).into()
     };
-    let repair = Suggestion::heal(world).or(Suggestion::resume(world));
-    let spare = running.len() > world.quorum().max(cluster.nodes.len() - world.faults().unwrap_or(0));
-    let crash = running.iter().last().filter(|node| spare && world.started(*node)).map(|node| Verb::Crash { node });
-    let restart = if world.scenario().protocol.restarts { Suggestion::restart(cluster.crashed()) } else { None };
-    let summary =
-        Summary::titled(title).stressing(claims.into_iter().last()).saying(news).suggesting(in_its_network(world));
-    let suggestion = repair.or(crash.map(Suggestion::verb)).or(restart);
-    if situation.follows_script() { summary } else { summary.suggesting(suggestion) }
+    let summary = Summary::titled(title)
+        .with_emphasis(OrderClaim::about(world).into_iter().last())
+        .with_body(fault_claims)
+        .with_suggestions(suggest_synchronous_run(world));
+    if situation.follows_script() { summary } else { summary.with_suggestions(next_action(situation)) }
 }
 
-/// Says why two logs differ although no node has crashed, if the protocol knows a reason.
-pub(super) fn unequal_sets(world: &World) -> Option<OrderClaim> {
-    let scenario = world.scenario();
-    let all_ran = world.up().len() == usize::from(scenario.nodes) && !world.ledger().is_broken(Assumption::CrashStop);
-    let reason = crate::protocols::view(scenario.protocol).fork.clone()?;
-    (all_ran && is_correct_built_in(scenario)).then_some(reason)
+/// Suggests the first of these that applies: repair a cut or a pause, crash a spare node, or restart the crashed ones.
+fn next_action(situation: Situation<'_>) -> Option<Suggestion> {
+    let Situation { world, cluster } = situation;
+    if let Some(repair) = Suggestion::heal(world).or(Suggestion::resume(world)) {
+        return Some(repair);
+    }
+    let running = run::running(world);
+    let min_running = world.quorum().max(cluster.nodes.len() - world.faults().unwrap_or(0));
+    if running.len() > min_running
+        && let Some(node) = running.iter().last()
+        && world.started(node)
+    {
+        return Some(Suggestion::verb(Verb::Crash { node }));
+    }
+    if world.scenario().protocol.restarts { Suggestion::restart(cluster.crashed()) } else { None }
 }
 
-/// Returns the way to a synchronous run, for a log that needs synchrony and does not have it.
-pub(super) fn in_its_network(world: &World) -> Option<Suggestion> {
+/// Explains why two logs diverged although no node has crashed, if the protocol's view provides a reason.
+pub(super) fn divergence_reason(world: &World) -> Option<OrderClaim> {
     let scenario = world.scenario();
-    let lacks = rests_on_bounds(scenario.protocol) && scenario.network.model != Model::Synchronous;
-    (lacks && scenario.protocol.is_leaderless_log())
-        .then(|| Suggestion::new(words::IN_ITS_NETWORK, Try::Open("floodset-log-last-survivor")))
+    let all_up = world.up().len() == usize::from(scenario.nodes);
+    let has_restarted = world.ledger().is_broken(Assumption::CrashStop);
+    if !all_up || has_restarted || !is_correct_built_in(scenario) {
+        return None;
+    }
+    crate::protocols::view(scenario.protocol).fork.clone()
+}
+
+/// Suggests a synchronous scenario, if the log's safety requires synchrony and this run has another network model.
+pub(super) fn suggest_synchronous_run(world: &World) -> Option<Suggestion> {
+    let scenario = world.scenario();
+    let lacks_synchrony = rests_on_bounds(scenario.protocol) && scenario.network.model != Model::Synchronous;
+    if !lacks_synchrony || !scenario.protocol.is_leaderless_log() {
+        return None;
+    }
+    Some(Suggestion::new(words::OPEN_SYNCHRONOUS_RUN, Try::Open("floodset-log-last-survivor")))
 }

@@ -1,5 +1,8 @@
-//! The headline: what is going on, in a title and a sentence or two, and what to try next. It is a `Summary` made of
-//! [claims](crate::claims) before it is text.
+//! The headline is the text above the nodes: a title, a sentence or two about the state of the run, and suggestions
+//! for what to try next.
+//!
+//! It is built in two steps. `Summary::of` selects [claims](crate::claims), which are statements about the run in a
+//! form that tests can verify, and [`Headline::of`] renders them as text. The submodules handle each kind of run.
 
 mod ben_or;
 mod broadcast;
@@ -40,30 +43,31 @@ use consensus_engine::simulation::EndReason;
 use faults::Faults;
 use summary::{Situation, Summary};
 
-/// The headline.
+/// The rendered text and the suggestions for one moment of a run.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Headline {
     pub title: String,
     /// The sentences under the title; the first one is bold.
     pub lead: (String, String),
-    /// Large numbers and values under the title, for a run that speaks for itself.
+    /// Key figures, shown in large type under the title.
     pub facts: Vec<Fact>,
-    /// The one thing to try next.
+    /// The main suggestion for what to try next.
     pub suggestion: Option<Suggestion>,
-    /// Another thing to try.
+    /// An alternative suggestion.
     pub second: Option<Suggestion>,
-    /// The guarantee that is violated, and the event that did it.
+    /// The name of the violated guarantee, and the index of the event that violated it.
     pub broken: Option<(&'static str, u32)>,
     /// The cause of a stall, in a few words that do not change while it lasts.
     pub stalled: Option<&'static str>,
-    /// What a screen reader is told when it changes. It leaves out what changes with every delivery.
+    /// The text that a screen reader announces whenever it changes. Counters that change with every delivery are
+    /// omitted.
     pub announcement: String,
-    /// The claims behind these words.
+    /// The claims from which the text was rendered.
     pub account: Account,
 }
 
 impl Headline {
-    /// Returns the headline of the present moment.
+    /// Returns the headline of the current moment.
     pub fn of(
         session: &Session,
         perspective: &Perspective<'_>,
@@ -74,27 +78,32 @@ impl Headline {
         broken: Option<&BrokenGuarantee>,
     ) -> Headline {
         let summary = Summary::of(session, perspective, cluster, logs, picture, diagnosis, broken);
-        let say = |claims: &[Statement]| {
+        let render = |claims: &[Statement]| {
             claims.iter().map(|claim| claim.sentence(session.scenario().protocol)).collect::<Vec<_>>().join(" ")
         };
-        let restless = |claim: &Statement| {
+        let is_counter = |claim: &Statement| {
             matches!(
                 claim,
                 Statement::Broadcast(BroadcastClaim::Delivered { .. }) | Statement::Log(LogClaim::Committed(_))
             )
         };
         Headline {
-            title: say(&summary.title),
-            lead: (say(summary.stress.as_slice()), say(&summary.body)),
+            title: render(&summary.title),
+            lead: (render(summary.stress.as_slice()), render(&summary.body)),
             facts: summary.facts.clone(),
             suggestion: summary.suggestions.first().cloned(),
             second: summary.suggestions.get(1).cloned(),
             broken: broken.map(|guarantee| (guarantee.name, guarantee.event)),
-            stalled: summary.stall.as_ref().map(|stall| &stall.diagnosis).or(diagnosis).map(|found| found.cause),
+            stalled: summary
+                .stall
+                .as_ref()
+                .map(|stall| &stall.diagnosis)
+                .or(diagnosis)
+                .map(|diagnosis| diagnosis.cause),
             announcement: match broken {
-                Some(guarantee) => say(&[Verdict::Violated(guarantee.name).into()]),
-                None if summary.title.iter().any(restless) => String::new(),
-                None => say(&summary.title),
+                Some(guarantee) => render(&[Verdict::Violated(guarantee.name).into()]),
+                None if summary.title.iter().any(is_counter) => String::new(),
+                None => render(&summary.title),
             },
             account: summary.into(),
         }
@@ -102,7 +111,7 @@ impl Headline {
 }
 
 impl Summary {
-    /// Returns the claims and the suggestions of the present moment.
+    /// Returns the claims and the suggestions of the current moment.
     pub fn of(
         session: &Session,
         perspective: &Perspective<'_>,
@@ -114,117 +123,141 @@ impl Summary {
     ) -> Summary {
         let world = session.world();
         let situation = Situation { world, cluster };
-        match (perspective.viewer(), broken, world.ended()) {
-            (Some(viewer), ..) => knowledge(situation, viewer),
-            (_, None, _) if world.failure().is_some() => Summary::titled(Verdict::Failed)
-                .saying(world.failure().map(|failure| Verdict::Because(failure.sentence))),
-            (_, Some(guarantee), _) => violated(situation, guarantee),
-            (.., Some(EndReason::Unmet(why))) => {
-                let goal = world.scenario().protocol.source().and_then(|_| consensus_workbench::unmet_goal(world));
-                Summary::titled(Verdict::Unmet).saying([Verdict::Because(goal.unwrap_or_else(|| why.clone()))])
-            }
-            _ if origin::is_script(world.scenario().protocol) => program::summary(situation, picture),
-            _ => network::with_hindsight(session.head(), ongoing(situation, logs, picture, diagnosis)),
+        if let Some(viewer) = perspective.viewer() {
+            return knowledge(situation, viewer);
         }
+        if let Some(guarantee) = broken {
+            return violated(situation, guarantee);
+        }
+        if let Some(failure) = world.failure() {
+            return Summary::titled(Verdict::Failed).with_body([Verdict::Because(failure.sentence)]);
+        }
+        if let Some(EndReason::Unmet(why)) = world.ended() {
+            let is_user_program = world.scenario().protocol.source().is_some();
+            let goal = if is_user_program { consensus_workbench::unmet_goal(world) } else { None };
+            return Summary::titled(Verdict::Unmet).with_body([Verdict::Because(goal.unwrap_or_else(|| why.clone()))]);
+        }
+        if origin::is_script(world.scenario().protocol) {
+            return program::summary(situation, picture);
+        }
+        network::without_refuted_gst(session.head(), ongoing(situation, logs, picture, diagnosis))
     }
 }
 
-/// Tells what one node knows.
+/// Summarises what `viewer` knows about the other nodes.
 fn knowledge(situation: Situation<'_>, viewer: NodeId) -> Summary {
     let others = situation.cluster.nodes.iter().filter(|node| node.id != viewer);
-    let news: Vec<_> = others.map(|node| (node.id, node.last_seen)).collect();
-    let silence = match network::model(situation.world) {
+    let last_seen: Vec<_> = others.map(|node| (node.id, node.last_seen)).collect();
+    let meaning_of_silence = match network::model(situation.world) {
         Some(bounded @ NetworkClaim::Bounded { .. }) => Statement::from(bounded),
         _ => NodeClaim::CannotTell.into(),
     };
-    let claims = if news.is_empty() { Vec::new() } else { vec![NodeClaim::LastNews(news).into(), silence] };
+    let claims =
+        if last_seen.is_empty() { Vec::new() } else { vec![NodeClaim::LastNews(last_seen).into(), meaning_of_silence] };
     Summary::titled(NodeClaim::Knows(viewer))
-        .saying(claims)
-        .suggesting([Suggestion::new(details::words::SEE_ALL, Try::SeeAll)])
+        .with_body(claims)
+        .with_suggestions([Suggestion::new(details::words::SEE_ALL, Try::SeeAll)])
 }
 
-/// Tells how a guarantee was broken, and why that was possible.
+/// Explains how a guarantee was violated, and why that was possible.
 fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     let world = situation.world;
     let summary = match &guarantee.disagreement {
-        Some(found) => {
-            let told = found.told && run::is_log(world);
-            Summary::titled(Verdict::Disagree { position: found.place, sides: found.sides.clone() })
-                .stressing(Some(Verdict::Violated(guarantee.name)))
-                .saying(told.then(|| Verdict::Answered(found.sides[0].1.clone())))
-                .saying(leaderless::unequal_sets(world))
+        Some(fork) => {
+            let client_was_answered = fork.told && run::is_log(world);
+            Summary::titled(Verdict::Disagree { position: fork.place, sides: fork.sides.clone() })
+                .with_emphasis(Some(Verdict::Violated(guarantee.name)))
+                .with_body(client_was_answered.then(|| Verdict::Answered(fork.sides[0].1.clone())))
+                .with_body(leaderless::divergence_reason(world))
         }
         None => Summary::titled(Verdict::Violated(guarantee.name))
-            .saying([Verdict::Because(name_commands(&guarantee.why, world))]),
+            .with_body([Verdict::Because(name_commands(&guarantee.why, world))]),
     };
-    // Before two nodes disagree, there is more to come.
-    let play =
-        (guarantee.disagreement.is_none() && world.scripted()).then(|| Suggestion::new(words::PLAY_ON, Try::Play));
-    let restore =
-        origin::is_broken_variant(world.scenario()).then(|| Suggestion::new(words::RESTORE, Try::RestoreRule));
-    let explain = guarantee.disagreement.as_ref().and_then(|fork| liars::back_to_lie(world, fork));
-    let explain = explain.unwrap_or(Suggestion::new(words::SEE_HOW, Try::Explain(guarantee.event)));
-    let summary = summary
-        .saying(guarantee.outside.map(Verdict::OutsideModel))
-        .suggesting(play)
-        .suggesting(restore)
-        .suggesting([explain])
-        .suggesting(leaderless::in_its_network(world));
-    liars::blame(world, summary)
+    let mut suggestions = Vec::new();
+    // If no two nodes disagree yet, the rest of the script shows the effect of the violation.
+    if guarantee.disagreement.is_none() && world.scripted() {
+        suggestions.push(Suggestion::new(words::PLAY_ON, Try::Play));
+    }
+    if origin::is_broken_variant(world.scenario()) {
+        suggestions.push(Suggestion::new(words::RESTORE, Try::RestoreRule));
+    }
+    let equivocation = guarantee.disagreement.as_ref().and_then(|fork| liars::rewind_to_equivocation(world, fork));
+    suggestions.push(equivocation.unwrap_or(Suggestion::new(words::SEE_HOW, Try::Explain(guarantee.event))));
+    suggestions.extend(leaderless::suggest_synchronous_run(world));
+    let summary = summary.with_body(guarantee.outside.map(Verdict::OutsideModel)).with_suggestions(suggestions);
+    liars::add_byzantine_cause(world, summary)
 }
 
 /// Describes a run that has broken no guarantee.
 fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
     let world = situation.world;
-    // Late messages hold up nothing while no node has anything to send.
-    let is_idle = || broadcast::silence(situation).is_some() || decision::without_proposers(situation).is_some();
+    // Late messages are not to blame for a lack of progress while no node has anything to send.
+    let is_idle =
+        || broadcast::why_clients_are_idle(situation).is_some() || decision::without_proposers(situation).is_some();
     match Stall::of(world, diagnosis) {
-        Some(stall) if stall.diagnosis.stuck || !is_idle() => network::offer(world, stall::summary(situation, stall)),
+        Some(stall) if stall.diagnosis.stuck || !is_idle() => {
+            network::add_suggestion(world, stall::summary(situation, stall))
+        }
         _ if !world.lying().is_empty() => liars::summary(situation, diagnosis),
-        _ => network::offer(world, progressing(situation, logs, picture, diagnosis)),
+        _ => network::add_suggestion(world, progressing(situation, logs, picture, diagnosis)),
     }
 }
 
 /// Describes a run that has no stall with a lasting cause.
 fn progressing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
     let world = situation.world;
-    let (decided, trouble) = (run::has_decided(world), network::trouble(world));
-    // While messages are late, the network is the cause, and its remedy is offered.
-    let own_cause = if trouble.is_none() { diagnosis } else { None };
-    let reason = own_cause.filter(|cause| !cause.stuck && !decided && is_hidden(cause.kind));
-    let reason = reason.map(|cause| Verdict::Because(name_commands(&cause.why, world)));
-    let outside = violation::outside_model(world).map(Verdict::OutsideModel);
-    let explained = |summary: Summary| {
-        let remedy = if summary.suggestions.is_empty() { own_cause.and_then(Suggestion::remedy) } else { None };
-        summary.stressing(reason).suggesting(remedy)
+    let decided = run::has_decided(world);
+    let disruption = network::disruption(world);
+    let is_log = matches!(picture, Picture::Lists) && run::is_log(world);
+    let mut summary = if let Picture::Orders(orders) = picture {
+        broadcast::summary(situation, orders)
+    } else if !is_log {
+        single_decision(situation, picture, diagnosis)
+    } else if world.scenario().protocol.is_leaderless_log() {
+        leaderless::summary(situation)
+    } else {
+        log::summary(situation, logs)
     };
-    let summary = match picture {
-        Picture::Orders(orders) => broadcast::summary(situation, orders),
-        Picture::Lists if run::is_log(world) => {
-            let is_leaderless = world.scenario().protocol.is_leaderless_log();
-            let summary = if is_leaderless { leaderless::summary(situation) } else { log::summary(situation, logs) };
-            return explained(summary).saying(outside);
+    // While the network is disrupted, that is the cause to report, and the caller suggests its remedy.
+    if disruption.is_none()
+        && let Some(diagnosis) = diagnosis
+    {
+        if !diagnosis.stuck && !decided && needs_explanation(diagnosis.kind) {
+            summary = summary.with_emphasis(Some(Verdict::Because(name_commands(&diagnosis.why, world))));
         }
-        _ => decision::without_proposers(situation).unwrap_or_else(|| match picture {
-            Picture::Attempts(attempts) => {
-                let summary = paxos::summary(situation, attempts, Faults::of(world).harmless(world));
-                decision::sum_up_duel(situation, diagnosis, summary)
-            }
-            Picture::Knowledge(known) => floodset::summary(situation, known),
-            Picture::Votes(votes) => ben_or::summary(situation, votes),
-            _ => decision::summary(situation),
-        }),
-    };
-    let mut summary = explained(summary);
-    if trouble.is_some() && !decided {
-        summary = summary.stressing(trouble).saying(network::late(world));
+        if summary.suggestions.is_empty() {
+            summary = summary.with_suggestions(Suggestion::remedy(diagnosis));
+        }
     }
-    let is_calm = !decided && outside.is_none() && situation.absences().is_empty() && situation.cut().is_none();
-    summary.saying(outside).saying(if is_calm { network::model(world) } else { None })
+    let outside = violation::outside_model(world).map(Verdict::OutsideModel);
+    if is_log || decided {
+        return summary.with_body(outside);
+    }
+    if disruption.is_some() {
+        summary = summary.with_emphasis(disruption).with_body(network::late_messages(world));
+    }
+    let is_fault_free = outside.is_none() && situation.unavailable_nodes().is_empty() && situation.cut().is_none();
+    if is_fault_free { summary.with_body(network::model(world)) } else { summary.with_body(outside) }
 }
 
-/// Returns whether the cause of a stall shows neither in the roles of the nodes nor in the links between them.
-fn is_hidden(cause: Cause) -> bool {
+/// Summarises a run of a protocol that decides a single value.
+fn single_decision(situation: Situation<'_>, picture: &Picture, diagnosis: Option<&Diagnosis>) -> Summary {
+    if let Some(summary) = decision::without_proposers(situation) {
+        return summary;
+    }
+    match picture {
+        Picture::Attempts(attempts) => {
+            let faultless = Faults::of(situation.world).no_crash_or_loss(situation.world);
+            decision::explain_duel(situation, diagnosis, paxos::summary(situation, attempts, faultless))
+        }
+        Picture::Knowledge(known) => floodset::summary(situation, known),
+        Picture::Votes(votes) => ben_or::summary(situation, votes),
+        _ => decision::summary(situation),
+    }
+}
+
+/// Returns whether a cause must be stated in text, because the picture of the nodes and links does not reveal it.
+fn needs_explanation(cause: Cause) -> bool {
     matches!(
         cause,
         Cause::ShortTimeouts

@@ -1,4 +1,6 @@
-//! What the network does to a run: delays, GST and the adversary.
+//! Selects the headline's claims and suggestions about the network: late messages, the leaders that they depose, and
+//! the adversary that chooses delays. Δ is the bound on delays, and GST (global stabilisation time) is the time from
+//! which that bound holds.
 
 use super::faults::{Faults, has_slowdown};
 use super::suggestion::Suggestion;
@@ -12,12 +14,12 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, LeadershipInterval, MessageStatus, MilestoneKind, World};
 
-/// The number of last messages among which late ones are searched.
+/// How many recent messages are searched for a late one.
 const RECENT_MESSAGES: usize = 4000;
 
-/// Returns who or what makes messages late at present: an adversary, or the time before GST. If that stalls the run,
-/// the summary of the stall says so instead.
-pub(super) fn trouble(world: &World) -> Option<NetworkClaim> {
+/// Returns what currently makes messages late: an adversary, or an unstable network before GST. If that stalls the
+/// run, the summary of the stall reports it instead.
+pub(super) fn disruption(world: &World) -> Option<NetworkClaim> {
     if world.network().manual() {
         return None;
     }
@@ -27,11 +29,13 @@ pub(super) fn trouble(world: &World) -> Option<NetworkClaim> {
     world.is_unstable().then_some(NetworkClaim::Unstable { stalled: false })
 }
 
-/// Returns what the model promises about delays, while that is the whole truth.
+/// Returns what the network model guarantees about delays, unless a fault or the scheduler overrides it.
 pub(super) fn model(world: &World) -> Option<NetworkClaim> {
     let config = world.network().config();
+    if config.scheduler != Scheduler::Random || disruption(world).is_some() {
+        return None;
+    }
     match config.model {
-        _ if config.scheduler != Scheduler::Random || trouble(world).is_some() => None,
         Model::Synchronous | Model::PartiallySynchronous if has_slowdown(world) => None,
         Model::Synchronous => {
             world.lapses(world.now()).is_empty().then_some(NetworkClaim::Bounded { delta: config.delta_us })
@@ -43,25 +47,25 @@ pub(super) fn model(world: &World) -> Option<NetworkClaim> {
     }
 }
 
-/// Removes the news of GST from a summary of the past, if the run has shown by its newest event, `head`, that GST came later.
-pub(super) fn with_hindsight(head: &World, mut summary: Summary) -> Summary {
-    let is_withdrawn = |claim: &Statement| match claim {
+/// Removes claims about GST from the summary of a past moment if `head`, the newest state of the run, refutes them.
+pub(super) fn without_refuted_gst(head: &World, mut summary: Summary) -> Summary {
+    let is_refuted = |claim: &Statement| match claim {
         Statement::Network(NetworkClaim::Stabilized { at, .. } | NetworkClaim::Since { at, .. }) => {
             head.gst(head.now()) != Some(*at)
         }
         _ => false,
     };
-    summary.title.retain(|claim| !is_withdrawn(claim));
-    summary.stress.take_if(|claim| is_withdrawn(claim));
-    summary.body.retain(|claim| !is_withdrawn(claim));
+    summary.title.retain(|claim| !is_refuted(claim));
+    summary.stress.take_if(|claim| is_refuted(claim));
+    summary.body.retain(|claim| !is_refuted(claim));
     if summary.title.is_empty() {
         summary.title.extend(summary.stress.take());
     }
     summary
 }
 
-/// Returns how many messages are late, if any is and the protocol's safety rests on timely ones.
-pub(super) fn late(world: &World) -> Option<NetworkClaim> {
+/// Counts the late messages in flight, if there are any and the protocol's safety depends on timely delivery.
+pub(super) fn late_messages(world: &World) -> Option<NetworkClaim> {
     if !rests_on_bounds(world.scenario().protocol) {
         return None;
     }
@@ -69,13 +73,16 @@ pub(super) fn late(world: &World) -> Option<NetworkClaim> {
     (late > 0).then_some(NetworkClaim::Late(late))
 }
 
-/// Returns how many commands of clients were committed after `at`, if any was.
-pub(super) fn since(world: &World, at: u64) -> Option<NetworkClaim> {
+/// Counts the client commands that were committed after the time `at` (µs), if there are any.
+pub(super) fn commits_since(world: &World, at: u64) -> Option<NetworkClaim> {
     let applications = run::nodes(world).map(|node| world.application(node));
-    let furthest = applications.max_by_key(|own| own.position).filter(|own| own.position == world.frontier())?;
+    let furthest = applications.max_by_key(|application| application.position)?;
+    if furthest.position != world.frontier() {
+        return None;
+    }
     let trace = world.trace();
-    let later = trace.milestones.iter().rev().take_while(|mark| trace.events[mark.event as usize].at > at);
-    let positions = later.filter_map(|mark| match mark.kind {
+    let later = trace.milestones.iter().rev().take_while(|milestone| trace.events[milestone.event as usize].at > at);
+    let positions = later.filter_map(|milestone| match milestone.kind {
         MilestoneKind::Delivered { position } => Some(position),
         _ => None,
     });
@@ -85,12 +92,12 @@ pub(super) fn since(world: &World, at: u64) -> Option<NetworkClaim> {
     (commands > 0).then_some(NetworkClaim::Since { at, commands })
 }
 
-/// Returns the last leader that was deposed or is challenged for no other reason than time.
+/// Names the latest leader that was deposed or is challenged only because of a timeout, without any fault.
 pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<NetworkClaim> {
     let Situation { world, cluster } = situation;
     let config = world.network().config();
-    let settled = world.network().whole() && run::running(situation.world) == world.up();
-    if !settled || config.scheduler != Scheduler::Random || config.loss_ppm > 0 {
+    let no_cut_or_pause = world.network().whole() && run::running(situation.world) == world.up();
+    if !no_cut_or_pause || config.scheduler != Scheduler::Random || config.loss_ppm > 0 {
         return None;
     }
     let mut leaderships = world.leaderships().iter().rev();
@@ -107,18 +114,19 @@ pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<Net
     if !suspected && leadership.to.is_some_and(|to| last_event_at(world, leader, to) == Some(EventKind::Fire)) {
         return Some(NetworkClaim::GaveUp { leader });
     }
-    // Within Δ only a timeout that was running before can end a leadership, and then this leader was never known there.
-    let possible = slowest.is_some() || config.model == Model::Asynchronous;
-    possible.then_some(NetworkClaim::TakenForDead { leader, slowest })
+    // If all its messages arrived within Δ, the timer that deposed this leader was already running on a node that had
+    // never heard of it. That node did not suspect this leader.
+    let delay_is_cause = slowest.is_some() || config.model == Model::Asynchronous;
+    delay_is_cause.then_some(NetworkClaim::TakenForDead { leader, slowest })
 }
 
-/// Returns the kind of the last event of a node at a time.
+/// Returns the kind of the last event of `node` at the time `at` (µs), or `None` if there is none or it is ambiguous.
 pub(super) fn last_event_at(world: &World, node: NodeId, at: u64) -> Option<EventKind> {
     let events = world.trace().events.iter().rev().take_while(|event| event.at >= at);
-    let mut own = events.filter(|event| event.node == node && event.at == at && event.kind.local());
-    let last = own.next()?;
+    let mut node_events = events.filter(|event| event.node == node && event.at == at && event.kind.local());
+    let last = node_events.next()?;
     // Of several events at one instant, the trace does not tell which one had the effect.
-    own.all(|event| event.kind == last.kind).then_some(last.kind)
+    node_events.all(|event| event.kind == last.kind).then_some(last.kind)
 }
 
 /// Returns the longest time for which a message of a leader was in flight, µs.
@@ -126,8 +134,8 @@ fn slowest_message(world: &World, leadership: &LeadershipInterval) -> Option<u64
     let trace = world.trace();
     let time = |event: u32| trace.events[event as usize].at;
     let messages = trace.messages.iter().rev().take_while(|message| time(message.sent) >= leadership.from);
-    let own = messages.filter(|message| message.from == leadership.node && message.to != message.from);
-    let as_leader = own.filter(|message| leadership.to.is_none_or(|to| time(message.sent) < to));
+    let from_leader = messages.filter(|message| message.from == leadership.node && message.to != message.from);
+    let as_leader = from_leader.filter(|message| leadership.to.is_none_or(|to| time(message.sent) < to));
     let delays = as_leader.filter_map(|message| match message.status {
         MessageStatus::InFlight => Some(world.now() - time(message.sent)),
         MessageStatus::Arrived => Some(time(message.ended) - time(message.sent)),
@@ -136,40 +144,43 @@ fn slowest_message(world: &World, leadership: &LeadershipInterval) -> Option<u64
     delays.max()
 }
 
-/// Returns the elections of a run without faults, if late messages are their cause.
+/// Returns the claim that late messages have caused repeated elections, if the run has had no other fault.
 pub(super) fn late_elections(situation: Situation<'_>, faults: &Faults) -> Option<NetworkClaim> {
     let Situation { world, cluster } = situation;
     let epoch = cluster.nodes.iter().map(|node| node.epoch).max()?;
     // The first ballot of a node can be as high as twice the number of nodes.
-    let again = world.leaderships().len() > 1 || epoch > 2 * cluster.nodes.len() as u64;
+    let has_reelections = world.leaderships().len() > 1 || epoch > 2 * cluster.nodes.len() as u64;
+    if !has_reelections || faults.last().is_some() || !faults.no_crash_or_loss(world) {
+        return None;
+    }
     // Only a message that was sent before the last election can be its cause.
     let trace = world.trace();
     let elected_at = world.leaderships().last().filter(|last| last.epoch == epoch).map_or(u64::MAX, |last| last.from);
-    let messages = trace.messages.partition_point(|message| trace.events[message.sent as usize].at <= elected_at);
-    let late = || (messages.saturating_sub(RECENT_MESSAGES)..messages).rev().any(|id| world.was_late(id as u32));
-    (again && faults.last().is_none() && faults.harmless(world) && late())
-        .then_some(NetworkClaim::LateElections { epoch })
+    let sent_count = trace.messages.partition_point(|message| trace.events[message.sent as usize].at <= elected_at);
+    let recent_ids = sent_count.saturating_sub(RECENT_MESSAGES)..sent_count;
+    let any_was_late = recent_ids.rev().any(|id| world.was_late(id as u32));
+    any_was_late.then_some(NetworkClaim::LateElections { epoch })
 }
 
-/// Adds the way to end the network's trouble, or to start some.
-pub(super) fn offer(world: &World, mut summary: Summary) -> Summary {
+/// Adds the suggestion to end the network's disruption, or to start one if the run is uneventful.
+pub(super) fn add_suggestion(world: &World, mut summary: Summary) -> Summary {
     let Some(step) = setup::network_step(world).map(Suggestion::verb) else { return summary };
     // A decision is final, whatever the network does afterwards.
     let decided = run::has_decided(world);
     let is_stuck =
         summary.stall.is_some() || matches!(summary.title[..], [Statement::Decision(DecisionClaim::ProposersDown(_))]);
-    match trouble(world) {
+    match disruption(world) {
         Some(_) if summary.suggestions.contains(&step) => {}
         Some(_) if !decided && !is_stuck => summary.suggestions.insert(0, step),
         Some(_) => summary.suggestions.push(step),
-        None if !decided && !is_stuck && is_quiet(world, &summary) => summary.suggestions.push(step),
+        None if !decided && !is_stuck && is_uneventful(world, &summary) => summary.suggestions.push(step),
         None => {}
     }
     summary
 }
 
 /// Returns whether a run has nothing else to show: it has had no fault, and a log is not electing its leader.
-fn is_quiet(world: &World, summary: &Summary) -> bool {
-    let elects = run::is_log(world) && summary.suggestions.is_empty();
-    !elects && Faults::of(world).last().is_none() && world.lapse_cause(world.now()).is_none()
+fn is_uneventful(world: &World, summary: &Summary) -> bool {
+    let is_electing = run::is_log(world) && summary.suggestions.is_empty();
+    !is_electing && Faults::of(world).last().is_none() && world.lapse_cause(world.now()).is_none()
 }

@@ -1,73 +1,83 @@
-//! The headline of Paxos.
+//! Builds the headline (the text above the nodes) for single-decree Paxos. An `Attempt` is one proposer's ballot.
 
 use super::suggestion::{Suggestion, Try};
 use super::summary::{Fact, Situation, Summary};
 use super::{decision, words};
 use crate::claims::{DecisionClaim, NodeClaim, PaxosClaim};
 use crate::protocols::paxos::attempts::{Attempt, Attempts};
-use consensus_engine::protocol::NodeSet;
+use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Action, Scheduler, Verb};
 use consensus_engine::simulation::{EventKind, World};
 
-/// The variant whose proposers do not repeat a value that was accepted before.
-const OWN_VALUE: &str = "own-value";
+/// The broken variant whose proposers ignore previously accepted values.
+const OWN_VALUE_VARIANT: &str = "own-value";
 
 /// The scenario in which an adversary prevents every decision.
-const NO_DECISION: &str = "paxos-adversary";
+const ADVERSARY_SCENARIO: &str = "paxos-adversary";
 
-/// The number of events that a decision gets before the run ends.
+/// How many events must remain before the run's event limit, so that a ballot has room to finish.
 const DECISION_EVENTS: u64 = 500;
 
-/// Tells about the last ballot, or the one that chose the value. `faultless`: no node has crashed and no message was lost.
+/// Summarises the ballot that chose the value, or else the latest ballot. `faultless` means that no node has crashed
+/// and no message was lost.
 pub(crate) fn summary(situation: Situation<'_>, attempts: &Attempts, faultless: bool) -> Summary {
     let Situation { world, cluster } = situation;
-    let yielded = attempts.shown().find(|attempt| attempt.gave_up() && situation.correct());
-    let insist = yielded.map(|attempt| Suggestion::new(insist(attempt), Try::BreakRule(OWN_VALUE, attempt.began)));
+    let try_own_value = suggest_own_value(situation, attempts);
     if let Some(decided) = decision::decided(situation) {
         let (label, name) = match world.scenario().network.scheduler {
             Scheduler::Adversary => (words::WITH_COINS, "ben-or-coin"),
-            Scheduler::Random | Scheduler::Manual => (words::NEVER, NO_DECISION),
+            Scheduler::Random | Scheduler::Manual => (words::NEVER, ADVERSARY_SCENARIO),
         };
-        let why = attempts.chosen().and_then(|chosen| reason(situation, chosen));
-        return decided.stressing(why).suggesting([insist.unwrap_or(Suggestion::new(label, Try::Open(name)))]);
+        let why = attempts.chosen().and_then(|chosen| value_origin(situation, chosen));
+        return decided
+            .with_emphasis(why)
+            .with_suggestions([try_own_value.unwrap_or(Suggestion::new(label, Try::Open(name)))]);
     }
     if world.network().adversarial() && faultless {
         return starved(world, attempts);
     }
     let Some(attempt) = attempts.chosen().or(attempts.shown().last()) else {
-        let never = (!world.network().manual()).then(|| Suggestion::new(words::NEVER, Try::Open(NO_DECISION)));
-        return decision::summary(situation).suggesting(never);
+        let try_adversary =
+            (!world.network().manual()).then(|| Suggestion::new(words::NEVER, Try::Open(ADVERSARY_SCENARIO)));
+        return decision::summary(situation).with_suggestions(try_adversary);
     };
     let Attempt { proposer, ballot, .. } = *attempt;
     let summary = match attempt.proposes.as_ref().map(|value| value.text.to_string()) {
         Some(value) if attempt.chosen => Summary::titled(PaxosClaim::Chosen { ballot, value: value.clone() })
-            .saying(situation.is_safe().then_some(PaxosClaim::Binding { ballot, value })),
+            .with_body(situation.is_safe().then_some(PaxosClaim::Binding { ballot, value })),
         _ if cluster.crashed().contains(proposer) && world.frontier() == 0 => {
-            let others = cluster.crashed().difference(NodeSet::of(proposer));
-            let crashed = NodeClaim::Crashed(NodeSet::of(proposer));
-            let summary = Summary::titled(crashed).and(DecisionClaim::Undecided).saying([DecisionClaim::Goal]);
-            return summary.saying((!others.is_empty()).then_some(NodeClaim::Crashed(others))).saying(situation.cut());
+            return proposer_crashed(situation, proposer);
         }
         Some(value) => match &attempt.wanted {
-            Some(wanted) if attempt.gave_up() && situation.correct() => {
+            Some(wanted) if attempt.gave_up() && situation.is_correct_protocol() => {
                 Summary::titled(PaxosClaim::Yields { proposer, ballot, wanted: wanted.text.to_string(), value })
-                    .saying(reason(situation, attempt))
+                    .with_body(value_origin(situation, attempt))
             }
             _ => Summary::titled(PaxosClaim::Proposes { proposer, ballot, value })
-                .saying([overlooked(situation, attempt).unwrap_or(PaxosClaim::AcceptRule(situation.quorum()))]),
+                .with_body([ignored_value(situation, attempt).unwrap_or(PaxosClaim::AcceptRule(situation.quorum()))]),
         },
         None => Summary::titled(PaxosClaim::Prepares { proposer, ballot })
-            .saying([PaxosClaim::PromiseRule(situation.quorum())]),
+            .with_body([PaxosClaim::PromiseRule(situation.quorum())]),
     };
     let crash = cluster.crashed().is_empty().then(|| Suggestion::verb(Verb::Crash { node: proposer }));
-    let heal = situation.cut().map(|_| Suggestion::verb(Verb::Heal));
-    summary.saying_faults(situation).suggesting(insist.or(heal).or(crash))
+    let heal = situation.cut().is_some().then(|| Suggestion::verb(Verb::Heal));
+    summary.with_faults(situation).with_suggestions(try_own_value.or(heal).or(crash))
 }
 
-/// Says why a ballot has its value.
-fn reason(situation: Situation<'_>, attempt: &Attempt) -> Option<PaxosClaim> {
-    if !situation.correct() {
-        return overlooked(situation, attempt);
+/// Summarises an undecided run whose latest proposer has crashed.
+fn proposer_crashed(situation: Situation<'_>, proposer: NodeId) -> Summary {
+    let also_crashed = situation.cluster.crashed().difference(NodeSet::of(proposer));
+    Summary::titled(NodeClaim::Crashed(NodeSet::of(proposer)))
+        .and_title(DecisionClaim::Undecided)
+        .with_body([DecisionClaim::Goal])
+        .with_body((!also_crashed.is_empty()).then_some(NodeClaim::Crashed(also_crashed)))
+        .with_body(situation.cut())
+}
+
+/// Explains whether the proposer adopted its value from a promise or was free to choose it.
+fn value_origin(situation: Situation<'_>, attempt: &Attempt) -> Option<PaxosClaim> {
+    if !situation.is_correct_protocol() {
+        return ignored_value(situation, attempt);
     }
     let Attempt { proposer, ballot, .. } = *attempt;
     let value = attempt.proposes.as_ref()?.text.to_string();
@@ -77,41 +87,52 @@ fn reason(situation: Situation<'_>, attempt: &Attempt) -> Option<PaxosClaim> {
     })
 }
 
-fn overlooked(situation: Situation<'_>, attempt: &Attempt) -> Option<PaxosClaim> {
-    let (&Attempt { proposer, ballot, .. }, (acceptor, value)) = (attempt, attempt.ignored()?);
-    let insists = situation.world.scenario().variant == OWN_VALUE;
-    insists.then(|| PaxosClaim::Overlooks { proposer, ballot, acceptor, value: value.text.to_string() })
+/// Names an accepted value that the proposer ignored, in the broken variant that does so.
+fn ignored_value(situation: Situation<'_>, attempt: &Attempt) -> Option<PaxosClaim> {
+    if situation.world.scenario().variant != OWN_VALUE_VARIANT {
+        return None;
+    }
+    let Attempt { proposer, ballot, .. } = *attempt;
+    let (acceptor, value) = attempt.ignored()?;
+    Some(PaxosClaim::Overlooks { proposer, ballot, acceptor, value: value.text.to_string() })
 }
 
-/// Returns the label of the button that lets a proposer ignore the value that it has heard of.
-fn insist(attempt: &Attempt) -> String {
+/// Suggests replaying, with the broken variant, a ballot whose proposer had to give up its own value.
+fn suggest_own_value(situation: Situation<'_>, attempts: &Attempts) -> Option<Suggestion> {
+    if !situation.is_correct_protocol() {
+        return None;
+    }
+    let attempt = attempts.shown().find(|attempt| attempt.gave_up())?;
     let wanted = attempt.wanted.as_ref().map_or("its value", |value| &*value.text);
-    format!("Let {} insist on {wanted}", attempt.proposer)
+    let label = format!("Let {} insist on {wanted}", attempt.proposer);
+    Some(Suggestion::new(label, Try::BreakRule(OWN_VALUE_VARIANT, attempt.began)))
 }
 
-/// An adversary keeps the run from deciding.
+/// Summarises a run in which an adversary prevents a decision without losing any message.
 fn starved(world: &World, attempts: &Attempts) -> Summary {
     let arrived = world.trace().events.iter().filter(|event| event.kind == EventKind::Arrive);
     let arrived = arrived.filter(|event| event.node != event.peer).count();
     let mut facts = vec![Fact::Number(arrived, words::DELIVERED), Fact::Number(attempts.count, words::ATTEMPTS)];
     if attempts.possible.len() > 1 {
-        let words = if attempts.possible.len() == 2 { words::BOTH_POSSIBLE } else { words::POSSIBLE };
-        facts.push(Fact::Values(attempts.possible.clone(), words));
+        let caption = if attempts.possible.len() == 2 { words::BOTH_POSSIBLE } else { words::POSSIBLE };
+        facts.push(Fact::Values(attempts.possible.clone(), caption));
     }
     let why = match world.ended() {
         Some(_) => DecisionClaim::Abandoned { ballots: attempts.count },
         None => DecisionClaim::Strategy,
     };
-    Summary { facts, ..Summary::titled(DecisionClaim::Starved) }.saying([why]).suggesting(finish(world, attempts))
+    Summary { facts, ..Summary::titled(DecisionClaim::Starved) }
+        .with_body([why])
+        .with_suggestions(suggest_finishing(world, attempts))
 }
 
-/// Returns the change that ends such a run: one node begins a ballot, and all messages arrive before any other does.
-fn finish(world: &World, attempts: &Attempts) -> Option<Suggestion> {
+/// Suggests taking over from the adversary: one node starts a ballot, and all messages arrive before the next ballot.
+fn suggest_finishing(world: &World, attempts: &Attempts) -> Option<Suggestion> {
     let node = world.up().iter().find(|node| attempts.wants[node.index()].is_some())?;
     let steps = [Verb::Fire { node, timer: 0 }, Verb::Settle].map(Action::Step);
     let actions = std::iter::once(Action::TakeOver { seed: 1 }).chain(steps).collect();
-    let last = world.scenario().stop.max_events().saturating_sub(DECISION_EVENTS);
-    let event = last.min(world.events().into()) as u32;
+    let latest_start = world.scenario().stop.max_events().saturating_sub(DECISION_EVENTS);
+    let event = latest_start.min(world.events().into()) as u32;
     let label = if event < world.events() { words::GO_BACK_AND_FINISH } else { words::FINISH };
     Some(Suggestion::new(label, Try::ActAt(event, actions)))
 }

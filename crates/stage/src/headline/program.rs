@@ -1,4 +1,5 @@
-//! The summary of a run whose protocol a visitor has written.
+//! Builds the headline (the text above the nodes) for a protocol that the visitor has written in JavaScript. Its
+//! algorithm is unknown, so the headline reports only what can be observed.
 
 use super::suggestion::Suggestion;
 use super::summary::{Situation, Summary};
@@ -10,11 +11,11 @@ use consensus_engine::protocol::{NodeSet, Problem};
 use consensus_engine::simulation::World;
 use consensus_workbench::broken_rule;
 
-/// Tells what has been delivered, who leads, and which faults last.
+/// Summarises what has been delivered, who leads, and which faults are active.
 pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
     let Situation { world, cluster } = situation;
     let leaders: NodeSet = cluster.leaders().iter().map(|leader| leader.id).collect();
-    let leads = match leaders.len() {
+    let leader_claim = match leaders.len() {
         0 | 1 => leaders.iter().next().map(LogClaim::Leads),
         _ => Some(LogClaim::SeveralLead(leaders)),
     };
@@ -24,24 +25,28 @@ pub(crate) fn summary(situation: Situation<'_>, picture: &Picture) -> Summary {
             Some(decided) => Summary::titled_all(decided.title),
             None => Summary::titled(decision::undecided(world)),
         },
-        _ => Summary::titled_all(leads).and(LogClaim::Committed(world.frontier())),
+        _ => Summary::titled_all(leader_claim).and_title(LogClaim::Committed(world.frontier())),
     };
     summary
-        .stressing(breach(world).or_else(|| missing_progress(world)).map(Verdict::Because))
-        .saying_faults(situation)
-        .suggesting(Suggestion::heal(world))
-        .suggesting(Suggestion::restart(cluster.crashed()))
+        .with_emphasis(breach(world).or_else(|| missing_progress(world)).map(Verdict::Because))
+        .with_faults(situation)
+        .with_suggestions(Suggestion::heal(world))
+        .with_suggestions(Suggestion::restart(cluster.crashed()))
 }
 
-/// Says which local rule a run has broken.
+/// Returns a sentence about the per-node rule that the program has violated, if any.
 #[doc(hidden)]
 pub fn breach(world: &World) -> Option<String> {
-    Some(broken_rule(world)?.1 + ".")
+    let (_, description) = broken_rule(world)?;
+    Some(description + ".")
 }
 
-/// Says which progress a run that has ended still owes.
+/// Returns a sentence about the required progress that a finished run has failed to make, if any.
 #[doc(hidden)]
 pub fn missing_progress(world: &World) -> Option<String> {
-    let has_ended = world.ended().is_some() && world.failure().is_none();
-    if has_ended { Some(consensus_workbench::missing_progress(world)?.1 + ".") } else { None }
+    if world.ended().is_none() || world.failure().is_some() {
+        return None;
+    }
+    let (_, description) = consensus_workbench::missing_progress(world)?;
+    Some(description + ".")
 }

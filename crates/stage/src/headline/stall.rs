@@ -1,5 +1,5 @@
-//! The summary of a stalled run: who waits for what, the root cause, and what would end it. It makes no claim that changes
-//! while the cause lasts.
+//! Builds the headline (the text above the nodes) for a stalled run: who waits for what, the root cause, and what
+//! would end the stall. The text stays the same for as long as the cause does.
 
 use super::faults::Faults;
 use super::suggestion::{Suggestion, Try};
@@ -18,46 +18,47 @@ pub(super) fn summary(situation: Situation<'_>, stall: Stall) -> Summary {
     let summary = match &stall.cause {
         RootCause::Blocked(diagnosis) => blocked(situation, diagnosis),
         cause => Summary::titled(StallClaim::Stalled { cause: cause.clone(), title: stall.explanation.title.clone() })
-            .stressing(quote(world, &stall.explanation.reason))
-            .saying(quote(world, &stall.explanation.waiting))
-            .saying(violation::outside_model(world).map(Verdict::OutsideModel)),
+            .with_emphasis(quote(world, &stall.explanation.reason))
+            .with_body(quote(world, &stall.explanation.waiting))
+            .with_body(violation::outside_model(world).map(Verdict::OutsideModel)),
     };
-    let names_liars = matches!(stall.cause, RootCause::Byzantine(_)) || world.lying().is_empty();
+    // A Byzantine root cause already names those nodes.
+    let mention_byzantine = !world.lying().is_empty() && !matches!(stall.cause, RootCause::Byzantine(_));
     let summary = summary
-        .saying((!names_liars).then(|| LiarClaim::Lie(world.lying())))
-        .saying(quote(world, &stall.explanation.ending))
-        .suggesting(way_out(situation, &stall))
-        .suggesting(unstoppable_log(world, &stall.cause));
+        .with_body(mention_byzantine.then(|| LiarClaim::Lie(world.lying())))
+        .with_body(quote(world, &stall.explanation.ending))
+        .with_suggestions(suggest_remedy(situation, &stall))
+        .with_suggestions(suggest_randomised_log(world, &stall.cause));
     Summary { stall: Some(stall), ..summary }
 }
 
-/// Passes on a sentence of the engine, unless it is empty.
+/// Wraps a sentence from the engine's diagnosis in a claim, unless it is empty.
 fn quote(world: &World, sentence: &str) -> Option<Verdict> {
     (!sentence.is_empty()).then(|| Verdict::Because(name_commands(sentence, world)))
 }
 
-/// Explains why nothing can be delivered without a change.
+/// Explains why nothing can be delivered until the visitor intervenes.
 fn blocked(situation: Situation<'_>, diagnosis: &Diagnosis) -> Summary {
     let world = situation.world;
     if let Some(summary) = broadcast::blocked(situation, diagnosis) {
         return summary;
     }
     let taking_part = run::taking_part(world);
-    // Where all send to all, it is not enough that one node reaches a quorum.
-    let is_torn = origin::commits_all_to_all(world.scenario().protocol)
+    // An all-to-all protocol can be blocked although one node reaches a quorum. "Too few nodes" would then be wrong.
+    let quorum_lacks_links = origin::commits_all_to_all(world.scenario().protocol)
         && world.largest_neighborhood(taking_part).len() >= world.quorum();
-    if diagnosis.kind != Cause::NoQuorum || is_torn {
-        return Summary::titled(Verdict::Stuck(diagnosis.kind)).saying(quote(world, &diagnosis.why));
+    if diagnosis.kind != Cause::NoQuorum || quorum_lacks_links {
+        return Summary::titled(Verdict::Stuck(diagnosis.kind)).with_body(quote(world, &diagnosis.why));
     }
     Summary::titled(NodeClaim::NoQuorum)
-        .stressing(Some(NodeClaim::TooFew { taking_part: taking_part.len(), quorum: situation.quorum() }))
-        .saying_faults(situation)
-        .saying((!taking_part.is_empty()).then_some(StallClaim::AwaitQuorum(taking_part)))
-        .saying(diagnosis.change.is_empty().then_some(NodeClaim::Irrecoverable))
+        .with_emphasis(Some(NodeClaim::TooFew { taking_part: taking_part.len(), quorum: situation.quorum() }))
+        .with_faults(situation)
+        .with_body((!taking_part.is_empty()).then_some(StallClaim::AwaitQuorum(taking_part)))
+        .with_body(diagnosis.change.is_empty().then_some(NodeClaim::Irrecoverable))
 }
 
-/// Returns the change that ends a stall, or else a repair that can help.
-fn way_out(situation: Situation<'_>, stall: &Stall) -> Option<Suggestion> {
+/// Suggests the diagnosed remedy. Without one, suggests going back to before a fatal crash, or a general repair.
+fn suggest_remedy(situation: Situation<'_>, stall: &Stall) -> Option<Suggestion> {
     let world = situation.world;
     if let Some(remedy) = Suggestion::remedy(&stall.diagnosis) {
         return Some(remedy);
@@ -69,9 +70,11 @@ fn way_out(situation: Situation<'_>, stall: &Stall) -> Option<Suggestion> {
     Suggestion::heal(world).or(Suggestion::resume(world)).or(Suggestion::restart(situation.cluster.crashed()))
 }
 
-/// Returns the way to the randomised log, for a log that an adversary stalls.
-fn unstoppable_log(world: &World, cause: &RootCause) -> Option<Suggestion> {
+/// Suggests the randomised Ben-Or log, which no adversary can stall, if an adversary has stalled a leader-based log.
+fn suggest_randomised_log(world: &World, cause: &RootCause) -> Option<Suggestion> {
     let has_leader = run::is_log(world) && !world.scenario().protocol.is_leaderless_log();
-    (has_leader && *cause == RootCause::Adversary)
-        .then(|| Suggestion::new(words::UNSTOPPABLE, Try::Open("ben-or-log-adversary")))
+    if !has_leader || *cause != RootCause::Adversary {
+        return None;
+    }
+    Some(Suggestion::new(words::OPEN_RANDOMISED_LOG, Try::Open("ben-or-log-adversary")))
 }

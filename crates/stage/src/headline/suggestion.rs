@@ -1,4 +1,4 @@
-//! What the headline offers to try.
+//! The buttons below the headline that suggest what to try next, such as "Crash the leader".
 
 use super::words;
 use crate::protocols::view::Demonstration;
@@ -8,7 +8,7 @@ use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
 
-/// Something to try.
+/// A button's label, and the action that a click performs.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Suggestion {
     pub label: String,
@@ -22,7 +22,7 @@ pub enum Try {
     Act(Vec<Action>),
     /// Goes to an event, and executes these interventions there.
     ActAt(u32, Vec<Action>),
-    /// Starts the scenario again with a longer timeout, and with the others as long as its delays need.
+    /// Restarts the scenario with this longer timeout, and raises the other timeouts to suit the network's delays.
     RestartWith((&'static str, SettingValue)),
     /// Goes to an event.
     Seek(u32),
@@ -36,7 +36,7 @@ pub enum Try {
     Play,
     /// Goes to an event, and continues from there with another variant of the protocol.
     BreakRule(&'static str, u32),
-    /// Play the same steps with the correct protocol.
+    /// Replays the same steps with the correct protocol.
     RestoreRule,
     /// Starts a scenario that comes with the playground.
     Open(&'static str),
@@ -53,11 +53,12 @@ impl Suggestion {
         Suggestion { label: label.into(), what }
     }
 
+    /// Returns the suggestion to execute several script steps.
     pub(crate) fn act(label: impl Into<String>, verbs: impl IntoIterator<Item = Verb>) -> Suggestion {
         Suggestion::new(label, Try::Act(verbs.into_iter().map(Action::Step).collect()))
     }
 
-    /// Returns the suggestion to execute one verb.
+    /// Returns the suggestion to execute one script step, with its standard label.
     pub(crate) fn verb(verb: Verb) -> Suggestion {
         Suggestion::act(interventions::verb(&verb), [verb])
     }
@@ -77,7 +78,7 @@ impl Suggestion {
         (!crashed.is_empty()).then(|| Suggestion::act(interventions::restart(crashed), restarts(crashed)))
     }
 
-    /// Returns the suggestion to give a node a value of its own.
+    /// Returns the suggestion to let `node` propose or broadcast a value.
     pub(crate) fn propose(world: &World, node: NodeId) -> Suggestion {
         let protocol = world.scenario().protocol;
         let value = protocol.values.first().unwrap_or(&"green");
@@ -96,22 +97,20 @@ impl Suggestion {
         let verbs = diagnosis.change.iter().map(|verb| Action::Step(verb.clone()));
         let actions: Vec<Action> =
             verbs.chain(diagnosis.release.iter().map(|id| Action::ReleaseMessage { id: *id })).collect();
-        let what = match diagnosis.restart_with {
-            Some(setting) if actions.is_empty() => Try::RestartWith(setting),
-            _ if actions.is_empty() => return None,
-            _ => Try::Act(actions),
-        };
+        let what = if actions.is_empty() { Try::RestartWith(diagnosis.restart_with?) } else { Try::Act(actions) };
         Some(Suggestion::new(interventions::change(diagnosis), what))
     }
 
     /// Returns whether it makes the network unstable or adds an adversary.
     pub fn disturbs_network(&self) -> bool {
-        matches!(&self.what, Try::Act(all) if matches!(all[..], [Action::Step(Verb::Destabilize(_) | Verb::StartAdversary)]))
+        let Try::Act(actions) = &self.what else { return false };
+        matches!(actions[..], [Action::Step(Verb::Destabilize(_) | Verb::StartAdversary)])
     }
 
     /// Returns whether it lets the network stabilise or stops the adversary.
     pub fn calms_network(&self) -> bool {
-        matches!(&self.what, Try::Act(all) if matches!(all[..], [Action::Step(Verb::Stabilize | Verb::StopAdversary)]))
+        let Try::Act(actions) = &self.what else { return false };
+        matches!(actions[..], [Action::Step(Verb::Stabilize | Verb::StopAdversary)])
     }
 
     /// Returns whether it crashes a node.
@@ -121,6 +120,7 @@ impl Suggestion {
     }
 }
 
+/// Returns the steps that restart `nodes` with their disks intact.
 pub(super) fn restarts(nodes: NodeSet) -> impl Iterator<Item = Verb> {
     nodes.iter().map(|node| Verb::Restart { node, disk_lost: false })
 }

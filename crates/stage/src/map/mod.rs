@@ -1,15 +1,18 @@
-//! The map: every protocol in every network, with what theory promises and what real runs did.
+//! Computes the *map*: a table of every protocol in every network model, which compares the guarantees of theory with
+//! simulated runs. Each run is drawn as a curve of its progress over time.
 //!
-//! A click opens the theorem, and for each protocol of the row the runs with the seeds 1 to 20 and one run to watch. In
-//! these runs, three clients send seven commands each. A run counts as stalled if a running node still lacks something
-//! after 8 s. Single decisions and broadcasts get 30 s against the adversary. A log gets 60 s, unless the adversary holds
-//! up its leaders.
+//! A click on a cell shows the relevant theorem and, for each protocol of the row, the runs with seeds 1 to 20 and one
+//! example to watch. In these runs, three clients send seven commands each. A run counts as stalled if a running node
+//! still lacks a command, a decision or a message after 8 s. Single decisions and broadcasts get 30 s against the
+//! adversary, which chooses the delays. A log gets 60 s, unless the adversary delays its leaders.
 //!
-//! | fault | when and where |
-//! |---|---|
-//! | One node crashes | at 2.18 s, or at 110 ms for a single decision: the leader, the sequencer, or else n0. It is n1 for FloodSet and its log, and for a single decision against the adversary. The column of the Byzantine leader has no crash. |
-//! | adversary | from 2.2 s on, or from the start for a single decision |
-//! | Byzantine leader | from 2.16 s on; curves and verdicts count honest nodes |
+//! The faults are injected as follows:
+//!
+//! - **A crash** happens at 2.18 s, or at 110 ms for a single decision. It hits the leader, the sequencer, or else n0.
+//!   It hits n1 for FloodSet and its log, and for a single decision against the adversary.
+//! - **The adversary** starts at 2.2 s, or at once for a single decision.
+//! - **A Byzantine leader** (a *liar* in the API) equivocates from 2.16 s on. Its column has no crash, and its curves
+//!   and verdicts count only honest nodes.
 
 mod example;
 mod released_words;
@@ -19,7 +22,7 @@ pub mod words;
 
 pub use example::Point;
 
-/// The table that the page shows. It is not offered to programs.
+/// The table that the page shows. It is not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     pub use super::table::{Column, Outcome, Row, Section, Square, Verdict};
@@ -41,38 +44,40 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{Options, Period, World};
 use std::rc::Rc;
 
-/// The number of nodes in each run, and the number of runs in each cell.
+/// The number of nodes in each run.
 pub const NODES: u8 = 5;
+/// The number of runs in each cell, one per seed.
 pub const SEEDS: u64 = 20;
 /// The time within which a run must finish, µs.
 pub const LIMIT_US: u64 = 8_000_000;
-/// The number of commands of each client. Without trouble they take half of that time.
+/// The number of commands that each client sends. Without faults, they take half of [`LIMIT_US`].
 const OPERATIONS: u32 = 7;
 /// The time that the curve of a single decision shows, µs.
 const DECISION_US: u64 = 2_000_000;
-/// The number of moments on a curve, without the start.
+/// The number of samples on a curve, not counting the one at time 0.
 pub const SAMPLES: u64 = 40;
-/// The time of the crash, µs: after the first proposer has sent its value, or just after a run with clients opens.
+/// The time of the crash in a single decision, µs: after the first proposer has sent its value.
 const CRASH_OF_PROPOSER_US: u64 = 110_000;
+/// The time of the crash in a run with clients, µs: just after playback starts.
 const CRASH_US: u64 = setup::OPENING_US + 30_000;
 
-/// The time that a cluster gets after GST to find the leader that will lie, µs.
+/// The time allowed after GST (global stabilisation time) to elect the leader that becomes Byzantine, µs.
 const SETTLING_US: u64 = 1_000_000;
-/// The time from which the leader lies in a network without GST, µs.
-const LIE_US: u64 = setup::OPENING_US + 10_000;
+/// The time at which the leader becomes Byzantine in a network without GST, µs.
+const BYZANTINE_FROM_US: u64 = setup::OPENING_US + 10_000;
 
-/// The time that a single decision and a broadcast get against the adversary, µs. It delays each message of Ben-Or and of the
-/// broadcasts by a second, and a slow run must not count as stalled.
+/// The time limit for a single decision or a broadcast against the adversary, µs. The adversary delays each message of
+/// Ben-Or and of the broadcasts by a second, and a slow run must not count as stalled.
 const ADVERSARY_LIMIT_US: u64 = 30_000_000;
-/// The time that a slow log gets, µs.
+/// The extended time limit for a log that may be slow rather than stalled, µs.
 const SLOW_LIMIT_US: u64 = 60_000_000;
-/// The time at which the adversary comes to a run with clients, µs. A single decision has it from the start.
+/// The time at which the adversary starts in a run with clients, µs.
 const ADVERSARY_US: u64 = setup::OPENING_US + 50_000;
 
 /// The problems that the protocols solve.
 pub const PROBLEMS: [Problem; 3] = [Problem::Replication, Problem::Consensus, Problem::Broadcast];
 
-/// A protocol in a network.
+/// One combination of a protocol and a network model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
     pub protocol: &'static AnyProtocol,
@@ -81,31 +86,32 @@ pub struct Cell {
     pub crash: bool,
 }
 
-/// The runs of a cell: with random delays, or against the adversary.
+/// The configuration of a cell's runs, including whether they have an adversary or a Byzantine leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Trial {
     cell: Cell,
     adversary: bool,
-    /// Whether the leader begins to lie.
+    /// Whether the leader becomes Byzantine.
     liar: bool,
 }
 
-/// What the runs of a cell did.
+/// The results of a cell's runs, one per seed.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Results {
     pub runs: Vec<Run>,
-    /// The time at which the network is unstable.
+    /// The period during which the network is unstable.
     pub unstable: Option<Period>,
 }
 
-/// What one run did.
+/// The result of one run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Run {
-    /// At even steps of time: the commands that every running node has delivered, or the nodes that have decided.
+    /// The progress at regular intervals: how many commands every running node has delivered, or how many nodes have
+    /// decided.
     pub curve: Vec<u64>,
     /// The first of the protocol's safety properties that was violated.
     pub violated: Option<&'static str>,
-    /// Whether, at the time limit, every running node had all that the protocol owes it.
+    /// Whether every running node had made all required progress by the time limit.
     pub finished: bool,
 }
 
@@ -126,7 +132,7 @@ impl Cell {
         span(self.protocol.problem)
     }
 
-    /// Returns the number that its curves reach if all goes well.
+    /// Returns the maximum progress, which a curve reaches if all goes well.
     pub fn most(self) -> u64 {
         let clients = setup::in_network(self.protocol, self.model, NODES, 1).clients;
         clients.map_or(NODES.into(), |clients| u64::from(clients.count) * u64::from(OPERATIONS))
@@ -137,7 +143,7 @@ impl Cell {
         self.crash.then_some(if self.protocol.problem == Problem::Consensus { CRASH_OF_PROPOSER_US } else { CRASH_US })
     }
 
-    /// Returns its runs. Only the asynchronous model allows the `adversary`.
+    /// Returns the trial for this cell. `adversary` is ignored unless the model is asynchronous.
     pub fn trial(self, adversary: bool) -> Trial {
         Trial { cell: self, adversary: adversary && self.model == Model::Asynchronous, liar: false }
     }
@@ -149,7 +155,7 @@ impl Trial {
         self.cell
     }
 
-    /// Returns the same runs with a two-faced leader, if `liar` says so and the protocol allows it.
+    /// Returns this trial with or without a Byzantine leader. `liar` is ignored if the protocol does not support one.
     pub fn with_liar(self, liar: bool) -> Trial {
         Trial { liar: liar && self.cell.protocol.allows_liars(), ..self }
     }
@@ -171,20 +177,25 @@ impl Trial {
         unstable.or(self.adversary_from().map(|from| (from, self.span())))
     }
 
-    /// Returns the run of one seed, with clients that never stop.
+    /// Returns the scenario for `seed`, with this trial's faults and with clients that never stop.
     fn scenario(self, seed: u64) -> Scenario {
         let mut scenario = setup::in_network(self.cell.protocol, self.cell.model, NODES, seed);
-        let lie_at = lie_at(&scenario);
-        let liar = self.liar.then(|| victim(&scenario, lie_at));
+        let byzantine_from = byzantine_from(&scenario);
+        let liar = self.liar.then(|| fault_target(&scenario, byzantine_from));
         if let Some(at) = self.cell.crash_at() {
-            // A lone proposer has no rival whose ballots the adversary could play off against its own.
-            let duels = self.adversary && self.cell.protocol.problem == Problem::Consensus;
-            let node = if duels { NodeId(1) } else { victim(&scenario, at) };
-            let node = liar.map_or(node, |liar| NodeId((liar.0 + NODES - 1) % NODES));
+            let node = if let Some(liar) = liar {
+                // Crash the node that precedes the Byzantine one, so that the two faults hit different nodes.
+                NodeId((liar.0 + NODES - 1) % NODES)
+            } else if self.adversary && self.cell.protocol.problem == Problem::Consensus {
+                // Spare the proposers: the adversary needs two of them, so that their ballots preempt each other.
+                NodeId(1)
+            } else {
+                fault_target(&scenario, at)
+            };
             setup::insert(&mut scenario, at, Verb::Crash { node });
         }
         if let Some(liar) = liar {
-            setup::liars::add(&mut scenario, liar, lie_at / 1000);
+            setup::liars::add(&mut scenario, liar, byzantine_from / 1000);
         }
         if let Some(at) = self.adversary_from() {
             setup::insert(&mut scenario, at, Verb::StartAdversary);
@@ -201,28 +212,31 @@ impl Trial {
         let mut world = start(scenario, true)?;
         let sample = |step| {
             advance(&mut world, self.span() * step / SAMPLES);
-            height(&world)
+            measure_progress(&world)
         };
         let curve = (0..=SAMPLES).map(sample).collect();
         let is_slowed = self.adversary && self.cell.protocol.problem != Problem::Replication;
         advance(&mut world, if is_slowed { ADVERSARY_LIMIT_US } else { LIMIT_US });
-        // A deadline is no stall, so a log that may only be slow gets more time.
-        while (self.cell.protocol.is_leaderless_log() || run::is_log(&world) && !self.adversary && world.can_progress())
-            && height(&world) < self.cell.most()
-            && world.now() < SLOW_LIMIT_US
-            && world.step()
-        {}
+        while self.needs_more_time(&world) && world.step() {}
         let properties = world.properties(None);
         let violated =
             properties.iter().find(|property| !property.liveness && matches!(property.status, Status::Violated { .. }));
-        let is_owed =
-            |own: &Property| own.liveness && !matches!(own.status, Status::Holds | Status::NotPromised { .. });
+        let is_unmet = |property: &Property| {
+            property.liveness && !matches!(property.status, Status::Holds | Status::NotPromised { .. })
+        };
         let finished = match self.cell.protocol.problem {
-            Problem::Replication => height(&world) == self.cell.most(),
-            // Some messages of a crashed node are not owed to the others.
-            Problem::Consensus | Problem::Broadcast => !properties.iter().any(is_owed),
+            Problem::Replication => measure_progress(&world) == self.cell.most(),
+            // Counting would be wrong here: the others need not deliver every message of a crashed node.
+            Problem::Consensus | Problem::Broadcast => !properties.iter().any(is_unmet),
         };
         Some((Run { curve, violated: violated.map(|property| property.name), finished }, world))
+    }
+
+    /// Returns whether an unfinished log may only be slow, and so should run on instead of counting as stalled.
+    fn needs_more_time(self, world: &World) -> bool {
+        let may_be_slow =
+            self.cell.protocol.is_leaderless_log() || (run::is_log(world) && !self.adversary && world.can_progress());
+        may_be_slow && measure_progress(world) < self.cell.most() && world.now() < SLOW_LIMIT_US
     }
 }
 
@@ -243,39 +257,41 @@ pub fn protocols(problem: Problem) -> impl Iterator<Item = &'static AnyProtocol>
     registry::ALL.iter().copied().filter(move |info| info.problem == problem)
 }
 
-/// Returns the time that the curves of a group show, µs.
+/// Returns the length of the time axis for the protocols that solve `problem`, µs.
 pub fn span(problem: Problem) -> u64 {
     if problem == Problem::Consensus { DECISION_US } else { LIMIT_US }
 }
 
-/// Returns the time that the curves of a group show against the adversary, µs.
+/// Returns the length of the time axis for runs against the adversary, µs.
 fn adversary_span(problem: Problem) -> u64 {
     if problem == Problem::Consensus { ADVERSARY_LIMIT_US } else { LIMIT_US }
 }
 
-/// Returns the time from which the leader lies, µs. An unstable network would depose it before its lies arrive.
-fn lie_at(scenario: &Scenario) -> u64 {
+/// Returns the time at which the leader becomes Byzantine, µs. That is after GST, since an unstable network would
+/// depose the leader before its conflicting messages arrive.
+fn byzantine_from(scenario: &Scenario) -> u64 {
     let gst = scenario.script.iter().find(|step| step.verb == Verb::Stabilize).and_then(|step| step.at_us);
-    gst.map_or(LIE_US, |gst| gst + SETTLING_US)
+    gst.map_or(BYZANTINE_FROM_US, |gst| gst + SETTLING_US)
 }
 
-/// Returns the node that crashes at the time `at`, µs.
-fn victim(scenario: &Scenario, at: u64) -> NodeId {
-    let leader = || {
-        let mut world = if scenario.protocol.problem == Problem::Replication {
-            start(scenario.clone(), false)?
-        } else {
-            return None;
-        };
-        advance(&mut world, at - 1);
-        world.node_named(LEADER, NodeState::Up).ok()
-    };
-    // Without n0, which alone has the least value, a protocol that rests on Δ could not show what it loses with it.
-    let other = NodeId((scenario.protocol.timing == TimingModel::Synchronous).into());
-    scenario.protocol.needed_node(&scenario.settings).or_else(leader).unwrap_or(other)
+/// Returns the node that a fault at the time `at` (µs) should hit: the sequencer, the leader, or else a fixed node.
+fn fault_target(scenario: &Scenario, at: u64) -> NodeId {
+    // Only n0 has the smallest value. A synchronous protocol needs it to show that late messages cause disagreement.
+    let fallback = if scenario.protocol.timing == TimingModel::Synchronous { NodeId(1) } else { NodeId(0) };
+    scenario.protocol.needed_node(&scenario.settings).or_else(|| leader_before(scenario, at)).unwrap_or(fallback)
 }
 
-/// Returns the start of a run without a trace.
+/// Simulates a replicated log, and returns its leader just before the time `at` (µs).
+fn leader_before(scenario: &Scenario, at: u64) -> Option<NodeId> {
+    if scenario.protocol.problem != Problem::Replication {
+        return None;
+    }
+    let mut world = start(scenario.clone(), false)?;
+    advance(&mut world, at - 1);
+    world.node_named(LEADER, NodeState::Up).ok()
+}
+
+/// Returns the initial state of a run that records no trace. `properties` turns on the checking of properties.
 fn start(scenario: Scenario, properties: bool) -> Option<World> {
     Some(Session::with(scenario, Vec::new(), Options { trace: false, properties }).ok()?.world().clone())
 }
@@ -285,8 +301,8 @@ fn advance(world: &mut World, at: u64) {
     while world.next_at().is_some_and(|next| next <= at) && world.step() {}
 }
 
-/// Returns the height of the curve at this moment.
-fn height(world: &World) -> u64 {
+/// Returns the number of nodes that have decided, or of commands that every honest running node has applied.
+fn measure_progress(world: &World) -> u64 {
     let applied = |node| world.application(node).applied;
     match run::problem(world) {
         Problem::Consensus => {
@@ -302,8 +318,10 @@ fn height(world: &World) -> u64 {
 pub struct Map {
     /// All cells, each with its results once they are complete.
     pub cells: Vec<(Cell, Option<Rc<Results>>)>,
-    /// The cell that is being computed, its next seed, and its runs so far.
-    next: (usize, u64),
+    /// The index of the cell that is being computed.
+    cell_index: usize,
+    next_seed: u64,
+    /// The finished runs of that cell.
     runs: Vec<Run>,
     adversary: bool,
     liar: bool,
@@ -313,7 +331,7 @@ impl Map {
     /// Returns a map without results.
     pub fn new(crash: bool) -> Map {
         let cells = Cell::all(crash).map(|cell| (cell, None)).collect();
-        Map { cells, next: (0, 1), runs: Vec::new(), adversary: false, liar: false }
+        Map { cells, cell_index: 0, next_seed: 1, runs: Vec::new(), adversary: false, liar: false }
     }
 
     /// Returns a map without results, in whose asynchronous column an adversary chooses the delays.
@@ -321,7 +339,7 @@ impl Map {
         Map { adversary: true, ..Map::new(crash) }
     }
 
-    /// Returns the same map with a two-faced leader. It has only the protocols that allow liars.
+    /// Returns this map with a Byzantine leader, keeping only the protocols that support one.
     pub fn with_liar(mut self) -> Map {
         self.cells.retain(|(cell, _)| cell.protocol.allows_liars());
         Map { liar: true, ..self }
@@ -329,14 +347,17 @@ impl Map {
 
     /// Computes one run. Returns whether there is more to do.
     pub fn advance(&mut self) -> bool {
-        let (place, seed) = self.next;
-        let Some((cell, results)) = self.cells.get_mut(place) else { return false };
-        let (run, world) = cell.trial(self.adversary).with_liar(self.liar).run(seed).unzip();
+        let Some((cell, results)) = self.cells.get_mut(self.cell_index) else { return false };
+        let trial = cell.trial(self.adversary).with_liar(self.liar);
+        let (run, world) = trial.run(self.next_seed).unzip();
         self.runs.extend(run);
-        self.next = if seed < SEEDS { (place, seed + 1) } else { (place + 1, 1) };
-        if seed == SEEDS {
+        if self.next_seed < SEEDS {
+            self.next_seed += 1;
+        } else {
             let unstable = world.and_then(|world| world.unstable_periods().next());
             *results = Some(Rc::new(Results { runs: std::mem::take(&mut self.runs), unstable }));
+            self.cell_index += 1;
+            self.next_seed = 1;
         }
         true
     }

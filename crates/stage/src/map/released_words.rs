@@ -1,4 +1,5 @@
-//! Words of earlier releases. The page does not use them.
+//! Text that earlier releases showed on the map, the table of protocols against network models. The page no longer
+//! uses it, but it remains part of the public API.
 
 use super::{ADVERSARY_LIMIT_US, Cell, LIMIT_US, NODES, SEEDS, SLOW_LIMIT_US, adversary_span, span};
 use crate::english::number;
@@ -14,12 +15,12 @@ pub const LIAR_NOTE: &str = "The leader becomes Byzantine, after GST if there is
 pub const WITH_ADVERSARY: &str = "with an adversary";
 pub const BACK: &str = "Back to the run";
 
-/// The name of a cell, for a screen reader that comes to it by the Tab key.
+/// Returns the accessible name of a cell, which a screen reader announces when the cell gets the focus.
 pub fn name(cell: Cell) -> String {
     format!("{}, {}: ", cell.protocol.title, crate::setup::words::model(cell.model))
 }
 
-/// What the cells show.
+/// Returns the introduction above the table.
 pub fn lead() -> String {
     format!(
         "Each cell shows what theory promises, and what {SEEDS} runs on {} nodes did, each with its own seed. Choose a cell to \
@@ -28,7 +29,7 @@ pub fn lead() -> String {
     )
 }
 
-/// The words of the cells, and the assumptions behind the promises.
+/// Returns the footnotes, which define "safe" and "stalled" and list the assumptions of the guarantees.
 pub fn notes() -> [String; 4] {
     [
         "Safe: no safety property of the protocol is violated. Best-effort, reliable, FIFO and causal broadcast promise no \
@@ -53,7 +54,7 @@ pub fn notes() -> [String; 4] {
     ]
 }
 
-/// What the curves of a group show.
+/// Returns the legend of the progress curves for the protocols that solve `problem`.
 pub fn curves(problem: Problem) -> String {
     let what = match problem {
         Problem::Replication => "commands that every running node has applied",
@@ -63,7 +64,7 @@ pub fn curves(problem: Problem) -> String {
     format!("Curves: {what}, over {} s", span(problem) / 1_000_000)
 }
 
-/// Returns what the curves of a group show while the asynchronous column has the adversary.
+/// Returns the legend of [`curves`], and adds the longer time axis of runs against the adversary if it differs.
 pub fn curves_with_adversary(problem: Problem) -> String {
     match adversary_span(problem) {
         same if same == span(problem) => curves(problem),

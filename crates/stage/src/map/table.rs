@@ -1,12 +1,13 @@
-//! The table of the map. Protocols with the same promises share a row, and each square has one verdict and one run.
+//! The structure of the map, the table of protocols against network models. Protocols with the same theoretical
+//! guarantees share a row. Each table cell, a [`Square`], shows the progress curve of one run and a verdict on it.
 
-use super::{Cell, Map, SAMPLES, Trial, advance, height, start};
+use super::{Cell, Map, SAMPLES, Trial, advance, measure_progress, start};
 use crate::setup::{Family, Liveness, MODELS, Promise, Safety};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Model;
 
-/// What the runs of a column meet.
+/// The network conditions and faults of one column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Column {
     Synchronous,
@@ -15,7 +16,7 @@ pub enum Column {
     Random,
     /// An asynchronous network whose delays an adversary chooses.
     Adversary,
-    /// A synchronous network and a two-faced leader. No node crashes.
+    /// A synchronous network and a Byzantine leader that equivocates. No node crashes.
     Liar,
 }
 
@@ -32,7 +33,7 @@ impl Column {
     }
 }
 
-/// The problem that a part of the table is about.
+/// A group of rows whose protocols solve the same problem.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Section {
     TotalOrder,
@@ -44,10 +45,10 @@ impl Section {
     pub const ALL: [Section; 3] = [Section::TotalOrder, Section::OneValue, Section::WeakerOrder];
 }
 
-/// The protocols of one family to which theory promises the same in every column.
+/// The protocols of one family that have the same guarantees in every column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Row {
-    /// The first of them. The row's curves are its runs.
+    /// The protocol that represents the row, and whose runs the curves show.
     pub first: &'static AnyProtocol,
 }
 
@@ -58,12 +59,13 @@ impl Row {
         rows.filter(|row| row.protocols().next() == Some(row.first))
     }
 
+    /// Returns all protocols that share this row.
     pub fn protocols(self) -> impl Iterator<Item = &'static AnyProtocol> {
-        let theory = |protocol: &AnyProtocol| {
+        let guarantees = |protocol: &AnyProtocol| {
             let promises = MODELS.map(|model| Promise::of(protocol, model));
             (promises.map(|promise| (promise.safety, promise.progress)), protocol.allows_liars())
         };
-        Family::of(self.first).protocols().filter(move |other| theory(other) == theory(self.first))
+        Family::of(self.first).protocols().filter(move |other| guarantees(other) == guarantees(self.first))
     }
 
     pub fn section(self) -> Section {
@@ -74,14 +76,17 @@ impl Row {
         }
     }
 
-    /// Returns its square in a column, or `None` if that needs a liar and its nodes cannot be made to lie.
+    /// Returns this row's square in `column`, or `None` in the Byzantine column if the protocol does not support that.
     pub fn square(self, column: Column, crash: bool) -> Option<Square> {
-        let lies = column == Column::Liar;
-        (!lies || self.first.allows_liars()).then_some(Square { row: self, column, crash: crash && !lies })
+        let is_byzantine = column == Column::Liar;
+        if is_byzantine && !self.first.allows_liars() {
+            return None;
+        }
+        Some(Square { row: self, column, crash: crash && !is_byzantine })
     }
 }
 
-/// A row in a column.
+/// The intersection of a row and a column.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Square {
     pub row: Row,
@@ -107,38 +112,40 @@ pub enum Verdict {
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
     pub verdict: Verdict,
-    /// The progress at even steps of time, as in [`Run`](super::Run). It ends at a violation.
+    /// The progress at regular intervals, as in [`Run`](super::Run). The curve ends at a violation.
     pub curve: Vec<u64>,
-    /// The progress that fills the picture.
+    /// The upper end of the curve's vertical axis.
     pub top: u64,
 }
 
 impl Square {
-    /// Returns the runs of one of its protocols.
+    /// Returns the configuration that runs `protocol` under this square's conditions.
     pub fn trial(self, protocol: &'static AnyProtocol) -> Trial {
         let cell = Cell { protocol, model: self.column.model(), crash: self.crash };
         cell.trial(self.column == Column::Adversary).with_liar(self.column == Column::Liar)
     }
 
-    /// Returns what theory promises without a liar.
+    /// Returns the theoretical guarantees, assuming that no node is Byzantine.
     pub fn promise(self) -> Promise {
         Promise::of(self.row.first, self.column.model())
     }
 
-    /// Plays the example of its first protocol. The clients never stop, so a flat curve is a stall.
+    /// Simulates the example run of the row's first protocol. The clients never stop, so a flat curve is a stall.
     pub fn outcome(self) -> Option<Outcome> {
         let trial = self.trial(self.row.first);
-        let (mut world, mut curve) = (start(trial.example(), true)?, Vec::new());
+        let mut world = start(trial.example(), true)?;
+        let mut curve = Vec::new();
         for step in 0..=SAMPLES {
             advance(&mut world, trial.span() * step / SAMPLES);
             if world.monitor().violated().is_some() {
                 break;
             }
-            curve.push(height(&world));
+            curve.push(measure_progress(&world));
         }
         let last = *curve.last()?;
-        let decides = self.row.first.problem == Problem::Consensus;
-        let progresses = if decides { last >= world.up().len() as u64 } else { last > curve[curve.len() / 2] };
+        let is_single_decision = self.row.first.problem == Problem::Consensus;
+        let progresses =
+            if is_single_decision { last >= world.up().len() as u64 } else { last > curve[curve.len() / 2] };
         let Promise { safety, progress, .. } = self.promise();
         let verdict = match (world.monitor().violated(), progresses) {
             (Some(_), _) => Verdict::Diverges,
@@ -146,12 +153,12 @@ impl Square {
             (None, true) if progress == Liveness::NotPromised || safety == Safety::NoAgreement => Verdict::Observed,
             (None, true) => Verdict::Promised,
         };
-        // The counted commands take half of the time.
-        let top = trial.cell.most() * if decides { 1 } else { 2 };
+        // The fixed workload that `most` counts takes half the time axis, so clients that never stop reach twice that.
+        let top = trial.cell.most() * if is_single_decision { 1 } else { 2 };
         Some(Outcome { verdict, curve, top: top.max(last) })
     }
 
-    /// Returns the runs of all seeds for each of its protocols, still to be computed.
+    /// Returns a [`Map`] that will compute the runs of all seeds for each protocol of the row.
     pub fn all_runs(self) -> Map {
         let cells = self.row.protocols().map(|protocol| (self.trial(protocol).cell, None)).collect();
         Map {

@@ -1,4 +1,5 @@
-//! The labels of the map's table, and the theorem behind each square.
+//! The text of the map, the table of protocols against network models: its labels, and for each table cell (a
+//! [`Square`]) the theoretical result that explains it.
 
 use super::table::{Column, Row, Section, Square, Verdict};
 use super::{ADVERSARY_LIMIT_US, LIMIT_US, NODES, SEEDS, SLOW_LIMIT_US};
@@ -15,7 +16,7 @@ pub const THEORY: &str = "Theory";
 pub const KEY: &str = "A curve shows the progress of the slowest running node. A cross marks the crash of the leader or the sequencer, \
                        if there is one. Shading marks an unstable network or an active adversary.";
 
-/// Returns the name of a column, its short form, and what its runs meet.
+/// Returns a column's heading, its abbreviation, and a note on its network conditions.
 pub fn column(column: Column) -> [&'static str; 3] {
     match column {
         Column::Synchronous => ["Synchronous", "Sync.", "always on time"],
@@ -26,6 +27,7 @@ pub fn column(column: Column) -> [&'static str; 3] {
     }
 }
 
+/// Returns the heading of a group of rows.
 pub fn section(section: Section) -> &'static str {
     match section {
         Section::TotalOrder => "Total order",
@@ -39,7 +41,7 @@ pub fn row(row: Row) -> String {
     row.protocols().map(|protocol| protocol.title).collect::<Vec<_>>().join(", ")
 }
 
-/// Returns the assumption with which a row buys its guarantee.
+/// Returns the assumption on which a row's guarantee depends.
 pub fn assumption(row: Row) -> &'static str {
     let Some(promise) = row.square(Column::Synchronous, false).map(Square::promise) else { return "" };
     match (promise.progress, promise.needs) {
@@ -52,7 +54,7 @@ pub fn assumption(row: Row) -> &'static str {
     }
 }
 
-/// Returns the sign of a verdict, its word, and what limits that word.
+/// Returns a verdict's symbol, its label, and a qualifier, which may be empty.
 pub fn verdict(square: Square, verdict: Verdict) -> [&'static str; 3] {
     let progress = match square.row.section() {
         Section::TotalOrder => "grows",
@@ -74,9 +76,10 @@ pub fn situation(square: Square) -> String {
     format!("{name}: {note}{}", if square.crash { ", one crash" } else { "" })
 }
 
-/// Returns the result of theory that explains a square.
+/// Returns the theoretical result that explains the outcome in a square.
 pub fn theorem(square: Square) -> &'static str {
-    let (protocol, promise) = (square.row.first, square.promise());
+    let protocol = square.row.first;
+    let promise = square.promise();
     match (square.column, promise.safety, promise.progress) {
         (Column::Liar, ..) if protocol.tolerates_liars() => {
             "With at least 3f + 1 nodes, any two quorums share an honest node, so f Byzantine nodes cannot make the logs diverge. The honest nodes \
@@ -135,7 +138,7 @@ pub fn runs() -> String {
     format!("{SEEDS} runs on {} nodes", number(NODES.into()))
 }
 
-/// Returns what the counts of a square's runs mean.
+/// Returns the note that explains the workload and the time limits of a square's runs.
 pub fn limits() -> String {
     let [usual, adversary, slow] = [LIMIT_US, ADVERSARY_LIMIT_US, SLOW_LIMIT_US].map(|us| us / 1_000_000);
     format!(

@@ -1,4 +1,5 @@
-//! The map of protocols and networks.
+//! The text for the cells of the map, the table of protocols against network models: a protocol's guarantees, the
+//! results of its runs, and the link to an example run.
 
 use super::{Cell, Point, Results, Trial};
 use crate::setup::{Liveness, Needs, Promise, Safety};
@@ -12,9 +13,9 @@ pub const OPEN: &str = "Map of all protocols and networks";
 pub const PROTOCOL: &str = "Protocol";
 pub const RUNNING: &str = "Running …";
 
-/// What theory promises, in two sentences.
+/// Describes a protocol's safety and liveness guarantees in one or two sentences.
 pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
-    let does = match info.problem {
+    let verb = match info.problem {
         Problem::Replication => "Commits",
         Problem::Consensus => "Decides",
         Problem::Broadcast => "Delivers",
@@ -28,7 +29,9 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Safety::NoAgreement if info.problem == Problem::Replication => {
             return "Not safe: the logs can diverge.".to_owned();
         }
-        Safety::WithinBounds => return format!("Safe, and decides after f + 1 rounds, {}.", needs(promise.needs)),
+        Safety::WithinBounds => {
+            return format!("Safe, and decides after f + 1 rounds, {}.", crash_condition(promise.needs));
+        }
         Safety::NoAgreement => return "Not safe: nodes can decide different values.".to_owned(),
     };
     // The only node that has a value may crash before it has sent it.
@@ -42,29 +45,34 @@ pub fn promise(info: &ProtocolInfo, promise: Promise) -> String {
         Liveness::WithTimeouts => "",
         Liveness::WithTimeoutsAfterGst => " after GST",
         Liveness::ProbabilityOne => {
-            return format!("{safety} {does} with probability 1 if fewer than half crash{proposer}.");
+            return format!("{safety} {verb} with probability 1 if fewer than half crash{proposer}.");
         }
     };
-    let needs = if info.tolerates_liars() { "if more than two thirds stay up" } else { needs(promise.needs) };
-    format!("{safety} {does}{when} {needs}{proposer}.")
+    let condition =
+        if info.tolerates_liars() { "if more than two thirds stay up" } else { crash_condition(promise.needs) };
+    format!("{safety} {verb}{when} {condition}{proposer}.")
 }
 
-/// What theory promises for the runs of a cell.
+/// Describes the guarantees for a trial, taking a Byzantine leader into account.
 pub fn promise_of(trial: Trial) -> String {
     let Cell { protocol, crash, .. } = trial.cell;
-    match trial.cell.promise() {
-        usual if !trial.liar => promise(protocol, usual),
-        _ if !protocol.tolerates_liars() => "Not safe: it assumes that no node is Byzantine.".to_owned(),
-        _ if crash => "Safe against equivocation. Progress is not promised with a crash as well.".to_owned(),
-        Promise { progress: Liveness::WithTimeouts, .. } => "Safe against equivocation, and commits.".to_owned(),
-        Promise { progress: Liveness::WithTimeoutsAfterGst, .. } => {
-            "Safe against equivocation, and commits after GST.".to_owned()
-        }
+    if !trial.liar {
+        return promise(protocol, trial.cell.promise());
+    }
+    if !protocol.tolerates_liars() {
+        return "Not safe: it assumes that no node is Byzantine.".to_owned();
+    }
+    if crash {
+        return "Safe against equivocation. Progress is not promised with a crash as well.".to_owned();
+    }
+    match trial.cell.promise().progress {
+        Liveness::WithTimeouts => "Safe against equivocation, and commits.".to_owned(),
+        Liveness::WithTimeoutsAfterGst => "Safe against equivocation, and commits after GST.".to_owned(),
         _ => "Safe against equivocation. Progress is not promised.".to_owned(),
     }
 }
 
-/// What a click on a cell plays.
+/// Returns the label of the link to a trial's example run.
 pub fn point_of(trial: Trial) -> &'static str {
     if trial.liar { "Watch the leader equivocate" } else { point(trial.point()) }
 }
@@ -81,7 +89,8 @@ fn broadcast_guarantee(info: &ProtocolInfo) -> &'static str {
     promised.map_or("A crashing sender may reach only some nodes.", |(_, guarantee)| guarantee)
 }
 
-fn needs(needs: Needs) -> &'static str {
+/// Returns the clause that says which nodes must stay up for progress.
+fn crash_condition(needs: Needs) -> &'static str {
     match needs {
         Needs::SenderAndReceiver => "if sender and receiver stay up",
         Needs::Sequencer => "if sequencer, sender and receiver stay up",
@@ -91,7 +100,8 @@ fn needs(needs: Needs) -> &'static str {
     }
 }
 
-/// How many runs were safe or violated a property, and how many finished or stalled. A flag is set if some went wrong.
+/// Returns the counts for safety and for progress, such as "20 safe" and "3 of 20 stalled". Each text comes with a flag
+/// that is true if any run failed in that respect.
 pub fn results(results: &Results) -> [(String, bool); 2] {
     let all = results.runs.len();
     let count = |bad: usize, good_word: &str, bad_word: &str| match bad {
@@ -102,7 +112,7 @@ pub fn results(results: &Results) -> [(String, bool); 2] {
     [count(results.violated(), "safe", "violated"), count(results.stalled(), "finished", "stalled")]
 }
 
-/// What a click plays.
+/// Returns the label of the link to an example run that demonstrates `point`.
 pub fn point(point: Point) -> &'static str {
     match point {
         Point::OnTime => "Watch it run on time",

@@ -1,4 +1,4 @@
-//! Cuts single nodes off and connects them again. Every other partition stays as it is.
+//! Builds the script steps that isolate a single node or reconnect it, while preserving all other partitions and cuts.
 
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -6,49 +6,52 @@ use consensus_engine::scenario::{Action, Verb};
 use consensus_engine::simulation::World;
 use std::iter::once;
 
-/// Returns the groups of the present partition; a single one if there is none. The nodes that were never cut off come last.
+/// Returns the groups of the current partition, or a single group if there is none. The nodes that were never cut off
+/// come last.
 pub fn groups(world: &World) -> Vec<NodeSet> {
     let all = run::nodes(world);
-    let group = |node| all.clone().filter(|other| !world.network().is_parted(node, *other)).collect::<NodeSet>();
-    let mut groups: Vec<NodeSet> =
-        all.clone().filter(|node| group(*node).iter().next() == Some(*node)).map(group).collect();
-    // The network forgets the order in which the visitor's last partition has listed them.
-    let listed = world.interventions().iter().rev().find_map(|done| match &done.action {
+    let group_of = |node| all.clone().filter(|other| !world.network().is_parted(node, *other)).collect::<NodeSet>();
+    let first_members = all.clone().filter(|node| group_of(*node).iter().next() == Some(*node));
+    let mut groups: Vec<NodeSet> = first_members.map(group_of).collect();
+    // The network does not store the order of the groups, so take it from the visitor's last partition.
+    let listed = world.interventions().iter().rev().find_map(|intervention| match &intervention.action {
         Action::Step(Verb::Partition { groups }) => Some(groups),
         _ => None,
     });
     groups.sort_by_key(|group| {
-        listed.and_then(|listed| listed.iter().position(|own| own == group)).unwrap_or(usize::MAX)
+        listed.and_then(|listed| listed.iter().position(|other| other == group)).unwrap_or(usize::MAX)
     });
     groups
 }
 
 /// Returns the step that cuts `node` off from all other nodes.
 pub fn cut_off(world: &World, node: NodeId) -> Verb {
-    Verb::Partition { groups: once(NodeSet::of(node)).chain(without(groups(world), node)).collect() }
+    Verb::Partition { groups: once(NodeSet::of(node)).chain(without_node(groups(world), node)).collect() }
 }
 
-/// Returns the steps that connect `node` to the largest group of other nodes; none if it is connected to that group.
+/// Returns the steps that connect `node` to the largest group of other nodes, or no steps if it is already connected.
 pub fn reconnect(world: &World, node: NodeId) -> Vec<Verb> {
-    let (network, all) = (world.network(), run::nodes(world));
-    let mut groups = without(groups(world), node);
-    let Some(joined) = groups.iter_mut().max_by_key(|group| group.len()) else { return Vec::new() };
-    let links = joined.iter().flat_map(|other| [(node, other), (other, node)]);
+    let network = world.network();
+    let all = run::nodes(world);
+    let mut groups = without_node(groups(world), node);
+    let Some(largest) = groups.iter_mut().max_by_key(|group| group.len()) else { return Vec::new() };
+    let links = largest.iter().flat_map(|other| [(node, other), (other, node)]);
     let joins: Vec<Verb> =
         links.filter(|(from, to)| network.is_cut(*from, *to)).map(|(from, to)| Verb::Join { from, to }).collect();
-    if !joined.iter().any(|other| network.is_parted(node, other)) {
+    if !largest.iter().any(|other| network.is_parted(node, other)) {
         return joins;
     }
-    joined.insert(node);
-    let cuts = all.clone().flat_map(|from| all.clone().filter(move |to| network.is_cut(from, *to))).count();
-    if groups.len() == 1 && cuts == joins.len() {
+    largest.insert(node);
+    let cut_count = all.clone().flat_map(|from| all.clone().filter(move |to| network.is_cut(from, *to))).count();
+    // If no partition and no cut link would remain, a single step is enough.
+    if groups.len() == 1 && cut_count == joins.len() {
         return vec![Verb::Heal];
     }
     once(Verb::Partition { groups }).chain(joins).collect()
 }
 
-/// Returns the groups that are left without `node`.
-fn without(mut groups: Vec<NodeSet>, node: NodeId) -> Vec<NodeSet> {
+/// Removes `node` from `groups`, and drops a group that becomes empty.
+fn without_node(mut groups: Vec<NodeSet>, node: NodeId) -> Vec<NodeSet> {
     groups.iter_mut().for_each(|group| group.remove(node));
     groups.retain(|group| !group.is_empty());
     groups
@@ -72,8 +75,9 @@ mod tests {
     }
 
     /// Returns the nodes that reach no other node.
-    fn alone(session: &Session) -> Vec<u8> {
-        let (network, up) = (session.world().network(), session.world().up());
+    fn isolated_nodes(session: &Session) -> Vec<u8> {
+        let network = session.world().network();
+        let up = session.world().up();
         up.iter().filter(|node| network.neighbors(*node, up).len() == 1).map(|node| node.0).collect()
     }
 
@@ -84,9 +88,9 @@ mod tests {
             for node in [first, second] {
                 assert!(session.perform(cut_off(session.world(), NodeId(node))));
             }
-            assert!(alone(&session).contains(&first) && alone(&session).contains(&second));
+            assert!(isolated_nodes(&session).contains(&first) && isolated_nodes(&session).contains(&second));
             connect(&mut session, first);
-            assert_eq!(alone(&session), [second]);
+            assert_eq!(isolated_nodes(&session), [second]);
             connect(&mut session, second);
             assert!(session.world().network().whole());
             assert_eq!(reconnect(session.world(), NodeId(first)), []);
@@ -100,7 +104,8 @@ mod tests {
         session.perform(Verb::Cut { from: NodeId(0), to: NodeId(2) });
         session.perform(cut_off(session.world(), NodeId(0)));
         connect(&mut session, 0);
-        let (network, up) = (session.world().network(), session.world().up());
+        let network = session.world().network();
+        let up = session.world().up();
         assert_eq!(network.neighbors(NodeId(0), up), up);
         assert!(network.blocked(NodeId(3), NodeId(4)));
     }

@@ -1,4 +1,5 @@
-//! What the network of a run is doing: the delays of its last messages, its clocks, and how late messages move.
+//! Computes what the page shows about the network: recent message delays, the nodes' clocks, and the animation of late
+//! messages. Δ is the network model's bound on delays, and a parameter `shown` is the displayed simulation time in µs.
 
 pub mod cuts;
 pub(crate) mod models;
@@ -18,8 +19,8 @@ use consensus_engine::simulation::{InFlight, MessageStatus, World};
 
 /// The number of messages whose delays are shown.
 pub const RECENT: usize = 48;
-/// The number of last messages among which they are looked for.
-const SEARCHED: usize = 400;
+/// How many of the latest messages are searched for delays to show.
+const MAX_SEARCHED_MESSAGES: usize = 400;
 
 /// The network at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -36,13 +37,13 @@ pub struct NetworkStatus {
 /// What the model promises about delays at one moment.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Bound {
-    /// Messages are to arrive within Δ, µs.
+    /// Messages must arrive within this Δ, µs.
     Holds(u64),
     /// The network is unstable, or a fault makes messages late, so this Δ does not hold, µs.
     Suspended(u64),
-    /// The model has none.
+    /// The model has no bound.
     None,
-    /// The model has none, and an adversary chooses the delays.
+    /// The model has no bound, and an adversary chooses the delays.
     Adversary,
 }
 
@@ -56,7 +57,7 @@ pub struct Delay {
 /// The clock of a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct NodeClock {
-    /// What it shows, µs.
+    /// The clock's reading, µs.
     pub shows_us: u64,
     /// By how much it is ahead of the true time, µs.
     pub ahead_us: i64,
@@ -65,7 +66,7 @@ pub struct NodeClock {
 }
 
 impl NetworkStatus {
-    /// Returns the status at the moment `shown`, µs. `None` if messages wait for a manual delivery: then delays mean nothing.
+    /// Returns the status at the time `shown`, or `None` under manual delivery, where delays are meaningless.
     pub fn of(world: &World, shown: u64) -> Option<NetworkStatus> {
         let config = world.network().config();
         let shown = shown.max(world.now());
@@ -97,9 +98,11 @@ impl NetworkStatus {
 
 /// Returns the delays of the last messages that have arrived or are overdue.
 fn recent_delays(world: &World, shown: u64) -> Vec<Delay> {
-    let (trace, late_after) = (world.trace(), world.network().late_after());
+    let trace = world.trace();
+    let late_after = world.network().late_after();
     let time = |event: u32| trace.events[event as usize].at;
-    let between_nodes = trace.messages.iter().rev().take(SEARCHED).filter(|message| message.from != message.to);
+    let between_nodes =
+        trace.messages.iter().rev().take(MAX_SEARCHED_MESSAGES).filter(|message| message.from != message.to);
     let delays = between_nodes.filter_map(|message| match message.status {
         MessageStatus::Arrived => Some(time(message.ended) - time(message.sent)),
         MessageStatus::InFlight if world.network().blocked(message.from, message.to) => None,
@@ -117,56 +120,74 @@ pub fn overdue(world: &World, flight: &InFlight, shown: u64) -> Option<u64> {
     (world.is_late(flight) && age > world.network().late_after()).then_some(age)
 }
 
-/// The part of its way that a late message never exceeds before its last moments.
-const CREEPS_TO: f64 = 0.85;
+/// The fraction of its path that a late message approaches until just before it arrives.
+const MAX_CRAWL_FRACTION: f64 = 0.85;
 
-/// Returns how far a message has come at the moment `shown`, from 0 to 1. A late message slows down and creeps, so that its
-/// place does not tell when it will arrive. That can still change.
+/// Returns how far along its path a message is drawn at the time `shown`, from 0 to 1. A late message slows to a crawl,
+/// so that its position does not reveal its arrival time, which can still change.
 pub fn progress(world: &World, flight: &InFlight, shown: u64) -> f64 {
     let age = shown.saturating_sub(flight.sent_at) as f64;
     if flight.held || !world.is_late(flight) {
         return (age / flight.arrives_at.saturating_sub(flight.sent_at).max(1) as f64).min(1.0);
     }
     let late_after = world.network().late_after() as f64;
-    let crept = CREEPS_TO * age / (age + 2.0 * late_after);
-    let left = flight.arrives_at.saturating_sub(shown) as f64;
-    crept + (1.0 - crept) * (1.0 - 2.0 * left / late_after).max(0.0)
+    let crawled = MAX_CRAWL_FRACTION * age / (age + 2.0 * late_after);
+    // The message covers the rest of its path in the last `late_after / 2` µs.
+    let remaining_us = flight.arrives_at.saturating_sub(shown) as f64;
+    let final_approach = (1.0 - 2.0 * remaining_us / late_after).max(0.0);
+    crawled + (1.0 - crawled) * final_approach
 }
 
-/// The factors by which time passes faster at least: while all that matters is late, while a run recovers from that, and while
-/// some messages are late.
-const ALL_LATE: f64 = 10.0;
-/// A log without a leader takes many rounds for a command, and an adversary delays each of them.
-const MANY_ROUNDS: f64 = 16.0;
-const RECOVERING: f64 = 4.0;
-const SOME_LATE: f64 = 2.0;
-/// A run recovers for at most this time, µs, and until one of its last operations has an answer.
+/// The playback speedup while all relevant messages are late.
+const ALL_LATE_SPEEDUP: f64 = 10.0;
+/// The speedup for a leaderless log under an adversary, which delays each of the many rounds that a command takes.
+const LEADERLESS_SPEEDUP: f64 = 16.0;
+/// The speedup while a run recovers from late messages, or an adversary delays only some of them.
+const RECOVERY_SPEEDUP: f64 = 4.0;
+/// The speedup while some messages are randomly late.
+const SOME_LATE_SPEEDUP: f64 = 2.0;
+/// The longest time for which a run counts as recovering, µs.
 const RECOVERY_US: u64 = 1_000_000;
+/// How many of the latest client operations are searched for an answer that ends the recovery.
 const RECENT_OPERATIONS: usize = 8;
 
-/// Returns the factor by which time must pass faster than the chosen speed. That speed suits messages that are on time: a late
-/// one would take a minute.
+/// Returns the minimum factor by which to speed up playback, or 0 for no minimum. The chosen speed suits timely
+/// messages, and a late one would take a minute at that speed.
 pub fn least_pace(world: &World) -> f64 {
-    let network = world.network();
-    let adversary_stopped = world.adversary_periods().last().and_then(|period| period.to);
-    let recovers = world.stabilized_at().max(adversary_stopped).is_some_and(|at| {
-        // The first commands after it are worth watching at the usual speed.
-        let mut answers =
-            world.clients().history().iter().rev().take(RECENT_OPERATIONS).filter_map(|operation| operation.answered);
-        world.now() < at + RECOVERY_US && answers.all(|(when, ..)| when < at)
-    });
-    let only_late = || {
-        let mut news = flights(world).filter(|message| message.news != News::No).peekable();
-        news.peek().is_some() && news.all(|message| world.is_late(message.flight))
-    };
-    match network.lateness() {
-        _ if network.manual() => 0.0,
-        Some(_) if world.is_unstable() => ALL_LATE,
-        _ if world.is_held_up() && world.scenario().protocol.is_leaderless_log() => MANY_ROUNDS,
-        _ if world.is_held_up() && only_late() => ALL_LATE,
-        _ if world.is_held_up() || recovers => RECOVERING,
-        Some(_) if only_late() => ALL_LATE,
-        Some(_) => SOME_LATE,
-        None => 0.0,
+    if world.network().manual() {
+        return 0.0;
     }
+    let has_late_delays = world.network().lateness().is_some();
+    if has_late_delays && world.is_unstable() {
+        return ALL_LATE_SPEEDUP;
+    }
+    if world.is_held_up() {
+        if world.scenario().protocol.is_leaderless_log() {
+            return LEADERLESS_SPEEDUP;
+        }
+        return if all_relevant_messages_are_late(world) { ALL_LATE_SPEEDUP } else { RECOVERY_SPEEDUP };
+    }
+    if is_recovering(world) {
+        return RECOVERY_SPEEDUP;
+    }
+    if !has_late_delays {
+        return 0.0;
+    }
+    if all_relevant_messages_are_late(world) { ALL_LATE_SPEEDUP } else { SOME_LATE_SPEEDUP }
+}
+
+/// Returns whether the network has recently become timely and no client has been answered since. The first commands
+/// after that are worth watching at the normal speed.
+fn is_recovering(world: &World) -> bool {
+    let adversary_stopped = world.adversary_periods().last().and_then(|period| period.to);
+    let Some(timely_since) = world.stabilized_at().max(adversary_stopped) else { return false };
+    let recent_operations = world.clients().history().iter().rev().take(RECENT_OPERATIONS);
+    let mut answers = recent_operations.filter_map(|operation| operation.answered);
+    world.now() < timely_since + RECOVERY_US && answers.all(|(answered_at, ..)| answered_at < timely_since)
+}
+
+/// Returns whether messages with new information are in flight, and all of them are late.
+fn all_relevant_messages_are_late(world: &World) -> bool {
+    let mut relevant = flights(world).filter(|message| message.news != News::No).peekable();
+    relevant.peek().is_some() && relevant.all(|message| world.is_late(message.flight))
 }

@@ -2,11 +2,12 @@
 
 use consensus_engine::scenario::Model;
 
-/// The name of a model with its article, as in "over a synchronous network".
+/// Returns the indefinite article for a model's name, with a trailing space, as in "over a synchronous network".
 pub fn article(model: Model) -> &'static str {
     if model == Model::Asynchronous { "an " } else { "a " }
 }
 
+/// Returns the model's name as a lowercase adjective.
 pub fn model(model: Model) -> &'static str {
     match model {
         Model::Synchronous => "synchronous",

@@ -1,14 +1,16 @@
-//! What theory promises for a protocol in a network model. It speaks of the correct protocol, of links that lose nothing,
-//! and of nodes that fail by crashing.
+//! The theoretical safety and liveness guarantees of each protocol in each network model. They assume the correct
+//! protocol, lossless links, and nodes that fail only by crashing.
+//!
+//! Δ is the bound on delays, GST is the time from which that bound holds, and f is the number of tolerated faults.
 
 use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Model;
 
-// The released name of this type.
+// Earlier releases exported `Liveness` under this name.
 pub use self::Liveness as Progress;
 
-/// What is promised.
+/// The guarantees of one protocol in one network model.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Promise {
     pub safety: Safety,
@@ -24,7 +26,7 @@ pub enum Safety {
     Always,
     /// As long as the bounds of the synchronous model hold, and at most f nodes crash.
     WithinBounds,
-    /// Agreement rests on a bound that this model does not have.
+    /// Agreement is not guaranteed: it depends on a delay bound that this model does not have.
     NoAgreement,
 }
 
@@ -43,7 +45,7 @@ pub enum Liveness {
     WithTimeouts,
     /// After GST, if the timeouts are long enough for Δ.
     WithTimeoutsAfterGst,
-    /// With probability 1, by coins.
+    /// With probability 1, through randomisation.
     ProbabilityOne,
     /// Some runs never make progress.
     NotPromised,
@@ -62,7 +64,7 @@ pub enum Needs {
     AllNodes,
 }
 
-/// What a protocol loses outside its model.
+/// The guarantees that a protocol loses in a weaker network model than it assumes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Lost {
     Progress,
@@ -80,7 +82,7 @@ impl Promise {
             LivenessCondition::AllButF => Needs::AllButF,
             LivenessCondition::AllNodes => Needs::AllNodes,
         };
-        let uses_coins = registry::model(info).randomised;
+        let is_randomised = registry::model(info).randomised;
         let (safety, progress) = match (info.timing, model) {
             (TimingModel::Synchronous, Model::Synchronous) => (Safety::WithinBounds, Liveness::FixedRounds),
             (TimingModel::Synchronous, _) => (Safety::NoAgreement, Liveness::NotPromised),
@@ -89,7 +91,7 @@ impl Promise {
                 (Safety::Always, Liveness::WithTimeoutsAfterGst)
             }
             (TimingModel::PartiallySynchronous, Model::Asynchronous) => (Safety::Always, Liveness::NotPromised),
-            (TimingModel::Asynchronous, _) if uses_coins => (Safety::Always, Liveness::ProbabilityOne),
+            (TimingModel::Asynchronous, _) if is_randomised => (Safety::Always, Liveness::ProbabilityOne),
             (TimingModel::Asynchronous, Model::Synchronous) => (Safety::Always, Liveness::Bounded),
             (TimingModel::Asynchronous, Model::PartiallySynchronous) => (Safety::Always, Liveness::BoundedAfterGst),
             (TimingModel::Asynchronous, Model::Asynchronous) => (Safety::Always, Liveness::Eventually),
@@ -112,13 +114,13 @@ mod tests {
     use super::*;
     use crate::setup::MODELS;
 
-    /// The results of the papers, written down for each protocol by name.
+    /// The expected values are the results of each protocol's paper.
     #[test]
     fn each_protocol_is_promised_what_its_paper_proves() {
         use Liveness::*;
         for info in registry::ALL {
             let always = [Safety::Always; 3];
-            let wanted = match info.id {
+            let expected = match info.id {
                 "floodset" | "floodset-log" => (
                     [Safety::WithinBounds, Safety::NoAgreement, Safety::NoAgreement],
                     [FixedRounds, NotPromised, NotPromised],
@@ -137,8 +139,9 @@ mod tests {
                 _ => continue,
             };
             let promises = MODELS.map(|model| Promise::of(info, model));
-            let found = (promises.map(|own| own.safety), promises.map(|own| own.progress), promises[0].needs);
-            assert_eq!(found, wanted, "{}", info.id);
+            let actual =
+                (promises.map(|promise| promise.safety), promises.map(|promise| promise.progress), promises[0].needs);
+            assert_eq!(actual, expected, "{}", info.id);
         }
     }
 }

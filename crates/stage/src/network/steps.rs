@@ -1,46 +1,53 @@
-//! The steps with which a visitor makes messages late, and lets them be on time again.
+//! Builds the script steps with which a visitor disrupts the network's timing or restores it: destabilising and
+//! stabilising a partially synchronous network, and starting and stopping an adversary in an asynchronous one.
 
 use consensus_engine::protocol::{Problem, SettingKind, SettingValue};
 use consensus_engine::scenario::{Lateness, Model, Scenario, Scheduler, Verb, bounds};
 use consensus_engine::simulation::World;
 
-/// In an unstable network, messages outlast at least this timeout, ms. It exceeds every default, so that all protocols meet the
-/// same delays, and no message of the usual unstable period arrives before GST.
+/// The minimum timeout that delays in an unstable network must exceed, ms. It is above every protocol's default, so
+/// all protocols see the same delays, and no message of the default unstable period arrives before that period ends.
 const UNSTABLE_TIMEOUT_MS: u64 = 800;
-/// In the asynchronous network, late messages outlast at least this timeout, ms. For the replicated logs it is the longest
-/// default of all four.
+/// The minimum timeout that late messages of a replicated log must exceed in an asynchronous network, ms. It is the
+/// longest default timeout of those protocols.
 const LOG_TIMEOUT_MS: u64 = 600;
+/// The minimum timeout that late messages of any other protocol must exceed in an asynchronous network, ms.
 const OTHER_TIMEOUT_MS: u64 = 200;
 
-/// Returns delays for all messages that exceed Δ and the timeouts of the protocol.
+/// Returns a setting that delays every message beyond both the delay bound Δ and the protocol's timeouts.
 pub fn beyond_timeouts(scenario: &Scenario) -> Lateness {
     let timeouts = scenario.protocol.settings.iter().filter_map(|setting| {
-        let given = scenario.settings.iter().find(|(name, _)| *name == setting.name);
-        match (setting.kind, given) {
+        let configured = scenario.settings.iter().find(|(name, _)| *name == setting.name);
+        match (setting.kind, configured) {
             (_, Some((_, SettingValue::Range(_, high)))) => Some(*high),
             (SettingKind::Timeout { default: (_, high), .. }, _) => Some(high),
             _ => None,
         }
     });
-    let least = match (scenario.network.model, scenario.protocol.problem) {
+    let min_timeout_ms = match (scenario.network.model, scenario.protocol.problem) {
         (Model::Asynchronous, Problem::Replication) => LOG_TIMEOUT_MS,
         (Model::Asynchronous, _) => OTHER_TIMEOUT_MS,
         _ => UNSTABLE_TIMEOUT_MS,
     };
-    let longest = timeouts.fold(least.max(2 * scenario.network.delta_us / 1000), u64::max);
-    let us = |ms: u64| ms.min(bounds::DELAY_MS) * 1000;
-    Lateness { share_ppm: bounds::MILLION, min_us: us(longest + longest / 4), max_us: us(2 * longest) }
+    let round_trip_ms = 2 * scenario.network.delta_us / 1000;
+    let longest_ms = timeouts.fold(min_timeout_ms.max(round_trip_ms), u64::max);
+    let capped_us = |ms: u64| ms.min(bounds::DELAY_MS) * 1000;
+    Lateness {
+        share_ppm: bounds::MILLION,
+        min_us: capped_us(longest_ms + longest_ms / 4),
+        max_us: capped_us(2 * longest_ms),
+    }
 }
 
-/// Returns whether steps can change the delays of a run at this moment.
-fn takes_steps(world: &World, model: Model) -> bool {
+/// Returns whether the run uses `model` and has random delays between nodes, which a step can change.
+fn can_change_delays(world: &World, model: Model) -> bool {
     let config = world.network().config();
     config.model == model && config.scheduler == Scheduler::Random && world.scenario().nodes > 1
 }
 
 /// Returns the step that makes a stable, partially synchronous network unstable.
 pub fn destabilize(world: &World) -> Option<Verb> {
-    let possible = takes_steps(world, Model::PartiallySynchronous) && !world.is_unstable();
+    let possible = can_change_delays(world, Model::PartiallySynchronous) && !world.is_unstable();
     possible.then(|| Verb::Destabilize(beyond_timeouts(world.scenario())))
 }
 
@@ -51,7 +58,7 @@ pub fn stabilize(world: &World) -> Option<Verb> {
 
 /// Returns the step that lets an adversary hold up progress in an asynchronous network.
 pub fn start_adversary(world: &World) -> Option<Verb> {
-    (takes_steps(world, Model::Asynchronous) && !world.is_held_up()).then_some(Verb::StartAdversary)
+    (can_change_delays(world, Model::Asynchronous) && !world.is_held_up()).then_some(Verb::StartAdversary)
 }
 
 /// Returns the step that stops the adversary.
@@ -59,7 +66,7 @@ pub fn stop_adversary(world: &World) -> Option<Verb> {
     (world.is_held_up() && !world.network().manual()).then_some(Verb::StopAdversary)
 }
 
-/// Returns the one of these four steps that is possible at this moment.
+/// Returns the step that currently applies to disrupt or restore the network, if any.
 pub fn network_step(world: &World) -> Option<Verb> {
     [destabilize, stabilize, start_adversary, stop_adversary].into_iter().find_map(|step| step(world))
 }

@@ -1,11 +1,12 @@
-//! Whether a run is about delays or clocks. The page shows Δ, GST and clock faces only then.
+//! Decides whether message delays or clocks matter in a run. The page shows the delay bound Δ, the global
+//! stabilisation time and the nodes' clocks only if they do. A *lapse* is a period in which the timing bounds fail.
 
 use crate::state::run;
 use consensus_engine::scenario::{Model, Verb, default_network};
 use consensus_engine::simulation::{LapseCause, World};
 
-/// Returns whether delays are a subject of a run. A partially synchronous network whose messages are on time is a mere backdrop,
-/// also while a node is crashed, paused or cut off.
+/// Returns whether delays matter in this run. They do not in a partially synchronous network whose messages are on
+/// time, even while a node is crashed, paused or cut off.
 pub fn is_about_delays(world: &World) -> bool {
     let scenario = world.scenario();
     let is_delay = |cause| !matches!(cause, LapseCause::Cut | LapseCause::Pause(_) | LapseCause::LostMessage);
@@ -15,10 +16,10 @@ pub fn is_about_delays(world: &World) -> bool {
         || world.lapses(world.now()).iter().any(|lapse| is_delay(lapse.cause))
 }
 
-/// Returns whether clocks are a subject of a run: one was changed, or they drift by more than usual.
+/// Returns whether clocks matter in this run: a clock was changed, or drifts by more than the default.
 pub fn is_about_clocks(world: &World) -> bool {
-    let usual = default_network(Model::PartiallySynchronous).drift_ppm;
-    let drifts = |node| world.clock(node, world.now()).is_some_and(|(_, ppm)| ppm.unsigned_abs() > usual);
+    let default_drift = default_network(Model::PartiallySynchronous).drift_ppm;
+    let drifts = |node| world.clock(node, world.now()).is_some_and(|(_, ppm)| ppm.unsigned_abs() > default_drift);
     run::nodes(world).any(drifts)
         || world.lapses(world.now()).iter().any(|lapse| matches!(lapse.cause, LapseCause::Clock(_)))
 }

@@ -1,4 +1,6 @@
-//! Whether a run still has the network that it is named after, and what its protocol promises there.
+//! Determines whether a run still meets the timing bounds of its network model, and which guarantees remain if not.
+//!
+//! A *lapse* is a period in which a fault suspends the bounds. GST is the time from which they hold for good.
 
 use super::promise::{Lost, Promise};
 use crate::state::{origin, safety};
@@ -6,7 +8,7 @@ use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{Lapse, LapseCause, World};
 
-/// How a run stands to the bounds of its model. Times are in µs.
+/// Whether a run meets the timing bounds of its model. Times are in µs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Timing {
@@ -14,10 +16,10 @@ pub enum Timing {
     Kept,
     /// A person has taken over the delivery of messages, so nothing enforces the bounds.
     Unenforced,
-    /// The model is synchronous, and the run has not been since `at`. No repair undoes that.
+    /// The model is synchronous, but the run violated its bounds at the time `at`. No repair undoes that.
     Ended { cause: LapseCause, at: u64 },
-    /// The model is partially synchronous, and its bounds do not hold: because of a fault, or else because the network is
-    /// unstable. `withdrawn` is the time that looked like GST until that fault.
+    /// The model is partially synchronous, and its bounds do not hold: because of a fault, or else because the network
+    /// is unstable. `withdrawn` is the time that looked like GST until that fault.
     BeforeGst { cause: Option<LapseCause>, withdrawn: Option<u64> },
     /// The bounds have held again since this time, which is GST unless a later fault suspends them.
     AfterGst(u64),
@@ -28,44 +30,59 @@ impl Timing {
     pub fn of(world: &World, shown: u64) -> Timing {
         let lapses = world.lapses(shown);
         let taken_over = world.network().manual() && world.scenario().network.scheduler == Scheduler::Random;
-        match (world.network().config().model, lapses.first(), world.lapse_cause(shown)) {
-            (Model::Asynchronous, ..) => Timing::Kept,
-            (Model::Synchronous, Some(first), _) => Timing::Ended { cause: first.cause, at: first.from },
-            _ if taken_over => Timing::Unenforced,
-            (_, _, cause) if world.is_unstable() => Timing::BeforeGst { cause, withdrawn: None },
-            (_, _, cause @ Some(_)) => Timing::BeforeGst { cause, withdrawn: withdrawn_gst(world, &lapses) },
-            _ => world.gst(shown).map_or(Timing::Kept, Timing::AfterGst),
+        let model = world.network().config().model;
+        if model == Model::Asynchronous {
+            return Timing::Kept;
         }
+        if model == Model::Synchronous
+            && let Some(first) = lapses.first()
+        {
+            return Timing::Ended { cause: first.cause, at: first.from };
+        }
+        if taken_over {
+            return Timing::Unenforced;
+        }
+        let cause = world.lapse_cause(shown);
+        if world.is_unstable() {
+            return Timing::BeforeGst { cause, withdrawn: None };
+        }
+        if cause.is_some() {
+            return Timing::BeforeGst { cause, withdrawn: withdrawn_gst(world, &lapses) };
+        }
+        world.gst(shown).map_or(Timing::Kept, Timing::AfterGst)
     }
 }
 
 /// Returns the time that looked like GST when the last lapse began.
 fn withdrawn_gst(world: &World, lapses: &[Lapse]) -> Option<u64> {
     let (last, earlier) = lapses.split_last()?;
-    world.stabilized_at().max(earlier.last().and_then(|lapse| lapse.to)).filter(|gst| *gst < last.from)
+    let previous_lapse_end = earlier.last().and_then(|lapse| lapse.to);
+    world.stabilized_at().max(previous_lapse_end).filter(|gst| *gst < last.from)
 }
 
-/// What a protocol still promises in a network that gives it less than it needs.
+/// The guarantees that remain when the network is weaker than the protocol or the model assumes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Outlook {
-    /// Its safety does not rest on the bounds that the run has lost.
+    /// The protocol's safety does not depend on the violated bounds.
     Safe,
-    /// It is safe, but needs timeouts for progress, and the model has no bound.
+    /// The protocol is safe, but its progress depends on timeouts, and the model has no delay bound.
     SafeWithoutProgress,
-    /// The model has no bound for its timeouts, and the safety of this variant is not proven.
+    /// Progress is not guaranteed, and neither is the safety of this protocol variant.
     WithoutProgress,
-    /// Its safety rests on this assumption, which the run has broken.
+    /// The protocol's safety depends on this assumption, which the run has violated.
     Unsafe(Assumption),
 }
 
 impl Outlook {
-    /// Returns the outlook of a run, or `None` if its network takes no promise away. A single node needs no network.
+    /// Returns the outlook of a run, or `None` if the network weakens no guarantee. It is also `None` for a single node
+    /// and for a user-written protocol.
     pub fn of(world: &World, timing: Timing) -> Option<Outlook> {
         let scenario = world.scenario();
         let lost = Promise::of(scenario.protocol, scenario.network.model).lost();
-        let has_model = scenario.nodes > 1 && !origin::is_script(scenario.protocol);
-        if !has_model || lost.is_none() && !matches!(timing, Timing::Ended { .. }) {
+        let theory_applies = scenario.nodes > 1 && !origin::is_script(scenario.protocol);
+        let is_weakened = lost.is_some() || matches!(timing, Timing::Ended { .. });
+        if !theory_applies || !is_weakened {
             return None;
         }
         let safe = origin::is_correct_built_in(scenario) && world.monitor().violated().is_none();

@@ -1,4 +1,6 @@
-//! The state of the network, beside the sentence that names it.
+//! The user-facing text about a run's network: its model, its delays and its clocks.
+//!
+//! Δ is the bound on delays, GST is the time from which it holds, and a *lapse* is a period in which it is violated.
 
 use super::models;
 use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
@@ -19,7 +21,8 @@ pub const PARTITION_HINT: &str = "Divide the nodes into groups";
 
 /// Returns the name of a run's network: its article, its adjective, and the words after "network".
 pub fn name(model: Model, timing: Timing) -> [&'static str; 3] {
-    let (article, adjective) = (models::article(model), models::model(model));
+    let article = models::article(model);
+    let adjective = models::model(model);
     match timing {
         Timing::Ended { .. } => [article, "no longer synchronous", "."],
         Timing::BeforeGst { .. } => [article, adjective, ", before GST."],
@@ -27,7 +30,7 @@ pub fn name(model: Model, timing: Timing) -> [&'static str; 3] {
     }
 }
 
-/// Returns what has become of the bounds, if anything has.
+/// Describes when and why the timing bounds failed or were restored. Returns `None` if they have always held.
 pub fn timing(timing: Timing) -> Option<String> {
     Some(match timing {
         Timing::Kept => return None,
@@ -69,7 +72,7 @@ pub(crate) fn impersonal_lapse(cause: LapseCause) -> &'static str {
     }
 }
 
-/// Returns the cause of a lapse in a word or two, as it stands in place of the bound.
+/// Returns a short label for the cause of a lapse, which is shown instead of Δ.
 pub fn lapse_label(cause: LapseCause) -> String {
     match cause {
         LapseCause::Cut => "link cut".to_owned(),
@@ -82,34 +85,33 @@ pub fn lapse_label(cause: LapseCause) -> String {
     }
 }
 
-/// Returns the note below the name of the network: a warning if safety is at stake, and plain words. Before and after GST
-/// there is none, since a partially synchronous run is within its model at both times.
+/// Returns the note below the network's name: a warning if safety is at risk, and an explanation. GST alone causes no
+/// note, since a partially synchronous run is within its model both before and after GST.
 pub fn note(
     protocol: &ProtocolInfo,
     timing: Timing,
     outlook: Option<Outlook>,
 ) -> Option<(Option<&'static str>, String)> {
-    let event = if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };
+    let timing_text =
+        if matches!(timing, Timing::Ended { .. } | Timing::Unenforced) { self::timing(timing) } else { None };
     let title = protocol.title;
     let promise = match outlook {
         Some(Outlook::Unsafe(assumption)) => {
             let outside = format!("{title} is outside its model: {}.", breach(assumption));
-            let is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
-            return Some((
-                Some(at_stake(assumption, protocol)),
-                if is_cause { event.unwrap_or(outside) } else { outside },
-            ));
+            let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
+            let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
+            return Some((Some(at_stake(assumption, protocol)), explanation));
         }
         Some(Outlook::Safe) => Some(format!("{title} is still safe.")),
         Some(Outlook::SafeWithoutProgress) => Some("Still safe; progress is not promised.".to_owned()),
         Some(Outlook::WithoutProgress) => Some("Progress is not promised in this network.".to_owned()),
         None => None,
     };
-    let sentences: Vec<String> = event.into_iter().chain(promise).collect();
+    let sentences: Vec<String> = timing_text.into_iter().chain(promise).collect();
     (!sentences.is_empty()).then(|| (None, sentences.join(" ")))
 }
 
-/// The bound, as it stands beside the delays.
+/// Returns the label of the delay bound, shown beside the chart of delays.
 pub fn bound(bound: Bound) -> String {
     match bound {
         Bound::Holds(us) => format!("Δ = {}", short_seconds(us)),
@@ -119,7 +121,7 @@ pub fn bound(bound: Bound) -> String {
     }
 }
 
-/// The picture of the delays, in sentences.
+/// Returns a text description of the chart of delays.
 pub fn delays(status: &NetworkStatus) -> String {
     let promise = match status.bound {
         Bound::Holds(us) => format!("The bound on delays, Δ, is {}.", short_seconds(us)),
@@ -134,17 +136,20 @@ pub fn delays(status: &NetworkStatus) -> String {
     )
 }
 
-/// The clocks, as it stands beside their faces.
+/// Returns the label beside the clock icons.
 pub fn clocks(status: &NetworkStatus) -> &'static str {
-    match (status.clocks.len(), status.clocks_are_perfect(), status.clocks_drift()) {
-        (0, ..) => "no node can rely on its clock",
-        (_, true, _) => "perfect clocks",
-        (.., true) => "clocks drift",
-        _ => "clocks differ",
+    if status.clocks.is_empty() {
+        "no node can rely on its clock"
+    } else if status.clocks_are_perfect() {
+        "perfect clocks"
+    } else if status.clocks_drift() {
+        "clocks drift"
+    } else {
+        "clocks differ"
     }
 }
 
-/// What a clock shows, by how much it is ahead, and its drift.
+/// Formats a clock's reading, its offset from the true time, and its drift.
 pub fn clock(clock: &NodeClock) -> [String; 3] {
     let sign = |negative: bool| if negative { '−' } else { '+' };
     let ahead = clock.ahead_us.unsigned_abs();
@@ -155,7 +160,7 @@ pub fn clock(clock: &NodeClock) -> [String; 3] {
     ]
 }
 
-/// The button for a step, behind the sentence that ends in "network".
+/// Returns the label of the button that disrupts or restores the network. It follows a sentence that ends in "network".
 pub fn step(verb: &Verb) -> &'static str {
     match verb {
         Verb::Destabilize(_) => "Make it unstable",
@@ -165,7 +170,7 @@ pub fn step(verb: &Verb) -> &'static str {
     }
 }
 
-/// The words beside the message that has been in flight for longest.
+/// Returns the label of the message that has been in flight longest, with its age rounded down to 10 ms.
 pub fn overdue(us: u64) -> String {
     format!("late: {} in flight", short_seconds(us / 10_000 * 10_000))
 }

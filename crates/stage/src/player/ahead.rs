@@ -1,4 +1,5 @@
-//! Looks a moment ahead of the run. A command is drawn on its way from its client before its node has it.
+//! Predicts client requests by simulating a copy of the run slightly ahead of playback. A request first appears in the
+//! trace when it reaches its node, but the page animates it travelling there before that.
 
 use crate::colour;
 use consensus_engine::session::Session;
@@ -6,28 +7,36 @@ use consensus_engine::simulation::{EventKind, Values, World};
 
 pub use crate::stage::scene::Request;
 
-/// A copy of the run that is a moment ahead of it.
+/// How many of the latest client operations are searched for the one that a request belongs to.
+const MAX_SEARCHED_OPERATIONS: usize = 100;
+
+/// A copy of the run that is slightly ahead of playback, and the upcoming requests found in it.
 #[derive(Default)]
 pub struct Ahead {
     world: Option<World>,
-    /// The branch, the number of its interventions, and the last event that the copy began with or has followed.
-    origin: (usize, usize, u32),
+    /// The session's branch at the last update.
+    branch: usize,
+    /// The session's number of interventions at the last update.
+    intervention_count: usize,
+    /// The session's number of executed events at the last update.
+    cursor: u32,
     requests: Vec<Request>,
 }
 
 impl Ahead {
-    /// Follows the run up to `until` µs.
+    /// Advances the copy to the time `until` (µs). Takes a fresh copy first if the session has changed or jumped.
     pub fn follow(&mut self, session: &Session, until: u64) {
-        let (branch, events) = (session.branch(), session.world().events());
-        let interventions = session.interventions().len();
-        let (old_branch, old_interventions, old_events) = self.origin;
-        let same = (branch, interventions) == (old_branch, old_interventions);
-        let near = self.world.as_ref().is_some_and(|world| (old_events..=world.events()).contains(&events));
-        if !same || !near {
+        let cursor = session.world().events();
+        let intervention_count = session.interventions().len();
+        let is_same_run = session.branch() == self.branch && intervention_count == self.intervention_count;
+        let covers_cursor = self.world.as_ref().is_some_and(|world| (self.cursor..=world.events()).contains(&cursor));
+        if !is_same_run || !covers_cursor {
             self.world = Some(session.world().clone());
             self.requests.clear();
         }
-        self.origin = (branch, interventions, events);
+        self.branch = session.branch();
+        self.intervention_count = intervention_count;
+        self.cursor = cursor;
         let Some(world) = &mut self.world else { return };
         while world.next_at().is_some_and(|at| at <= until) && world.step() {
             self.requests.extend(request(world));
@@ -36,7 +45,7 @@ impl Ahead {
         self.requests.retain(|request| request.at > now);
     }
 
-    /// Returns the names of all values up to the commands on their way.
+    /// Returns the table of value names, including those of the upcoming requests.
     pub fn values(&self) -> Option<&Values> {
         self.world.as_ref().map(World::values)
     }
@@ -49,11 +58,15 @@ impl Ahead {
 
 /// Returns the command that has arrived at a node in the last event.
 fn request(world: &World) -> Option<Request> {
-    let event = world.trace().events.last().filter(|event| event.kind == EventKind::Ask && event.aux & 2 == 0)?;
-    let mut operations = world.clients().history().iter().rev().take(100);
-    let operation = operations.find(|operation| operation.command.client.0 == event.data)?;
-    let (command, values) = (operation.command, world.values());
-    let (name, colour) = (colour::name(command, values), colour::colour(command, values));
+    let event = world.trace().events.last()?;
+    if event.kind != EventKind::Ask || event.is_unheard_request() {
+        return None;
+    }
+    let client = event.data;
+    let mut operations = world.clients().history().iter().rev().take(MAX_SEARCHED_OPERATIONS);
+    let command = operations.find(|operation| operation.command.client.0 == client)?.command;
+    let name = colour::name(command, world.values());
+    let colour = colour::colour(command, world.values());
     Some(Request { node: event.node, command, name, colour, at: event.at })
 }
 

@@ -1,4 +1,5 @@
-//! Shows the algorithm, and moves the cursor by its steps and lines.
+//! Lets the pseudocode panel drive the player like a debugger: step from one handler call to the next, or run to a
+//! line. A *step* is an event in which a node runs a handler, and the *cursor* is the current position in the run.
 
 use super::Player;
 use crate::algorithm::{self, Access, Algorithm, Reason};
@@ -7,21 +8,23 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::protocol::pseudocode::Rule;
 use consensus_engine::session::Session;
 
-/// The number of events within which a line must apply. An adversary takes far longer for each event.
+/// The maximum number of events to search for a step or a line.
 const SEARCHED_EVENTS: u32 = 20_000;
+/// The limit under the adversarial scheduler, whose events take far longer to compute.
 const SEARCHED_ADVERSARY_EVENTS: u32 = 300;
 
-/// Where a line applies, seen from the cursor.
+/// Where the search found an event that executes a pseudocode line, relative to the cursor.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum LineFound {
     Later,
-    /// It does not apply again soon, but it did before.
+    /// The line is not executed again soon, but it was before.
     Earlier,
-    /// The cursor has stayed where it was.
+    /// No such event was found, and the cursor has not moved.
     Nowhere,
 }
 
 impl Player {
+    /// Returns how much of the pseudocode the current challenge lets the visitor see and change.
     fn access(&self) -> Access {
         match &self.task.challenge {
             None => Access::Full,
@@ -30,17 +33,17 @@ impl Player {
         }
     }
 
-    /// Returns the node whose steps are shown. A node's own view of the run has no steps of other nodes.
-    fn followed(&self, node: Option<NodeId>) -> Option<NodeId> {
+    /// Returns the node whose steps are shown. If the run is seen from one node's perspective, that overrides `node`.
+    fn followed_node(&self, node: Option<NodeId>) -> Option<NodeId> {
         self.options.perspective.or(node)
     }
 
-    /// Returns the pseudocode with the last step, of `node` if one is given. Returns `None` if the protocol has no pseudocode.
+    /// Returns the pseudocode with the last step (of `node`, if given), or `None` if the protocol has no pseudocode.
     pub fn algorithm(&self, node: Option<NodeId>) -> Option<Algorithm> {
-        Algorithm::of(&self.session, self.followed(node), self.access())
+        Algorithm::of(&self.session, self.followed_node(node), self.access())
     }
 
-    /// Returns why the node of `event` did what it did, as far as a challenge lets that be seen.
+    /// Returns the reasons for a node's actions in `event`, except those that the current challenge hides.
     pub fn reasons(&self, event: u32) -> Vec<Reason> {
         let step = Algorithm::at(&self.session, Some(event), self.access()).and_then(|algorithm| algorithm.step);
         step.map_or_else(Vec::new, |step| step.reasons)
@@ -48,14 +51,14 @@ impl Player {
 
     /// Goes to the next event in which a handler runs, at `node` if one is given. Without one, the cursor stays.
     pub fn next_step_of(&mut self, node: Option<NodeId>) {
-        let node = self.followed(node);
+        let node = self.followed_node(node);
         self.navigate(|session| {
             let start = session.world().events();
-            for number in start..start + limit(session) {
+            for event in start..start + search_limit(session) {
                 if session.next_at().is_none() || !session.step() {
                     break;
                 }
-                if algorithm::handled_at(session.world(), number, node) {
+                if algorithm::handled_at(session.world(), event, node) {
                     return;
                 }
             }
@@ -65,7 +68,7 @@ impl Player {
 
     /// Goes back to the step before the one that is shown, of `node` if one is given.
     pub fn previous_step_of(&mut self, node: Option<NodeId>) {
-        let node = self.followed(node);
+        let node = self.followed_node(node);
         self.navigate(|session| {
             let shown = algorithm::last_handled(session.world(), node);
             if let Some(event) = shown.and_then(|shown| algorithm::handled_before(session.world(), shown, node)) {
@@ -74,22 +77,27 @@ impl Player {
         });
     }
 
-    /// Goes to the next event in which the line `id` applies, at `node` if one is given, or else to an earlier one. A line that
-    /// is struck out applies where the node departs from it.
+    /// Goes to the next event that executes the line `id` (at `node`, if given), or else to an earlier one. If a broken
+    /// variant omits the line, the search is for an event in which the node deviates from it.
     pub fn run_to_line(&mut self, id: &str, node: Option<NodeId>) -> LineFound {
-        let (node, scenario) = (self.followed(node), self.session.scenario());
-        let code = if self.access() == Access::Concealed { None } else { scenario.protocol.pseudocode() };
+        if self.access() == Access::Concealed {
+            return LineFound::Nowhere;
+        }
+        let node = self.followed_node(node);
+        let scenario = self.session.scenario();
+        let code = scenario.protocol.pseudocode();
         let Some((_, line)) = code.and_then(|code| code.lines().find(|(_, line)| line.id() == id)) else {
             return LineFound::Nowhere;
         };
-        let struck = line.variants().any(|variant| variant == scenario.variant);
-        let wanted = |rule: &Rule| line.has(rule) && (!struck || rule.variant.is_some());
+        let is_omitted = line.variants().any(|variant| variant == scenario.variant);
+        let wanted = |rule: &Rule| line.has(rule) && (!is_omitted || rule.variant.is_some());
         self.navigate(|session| {
-            let (start, limit) = (session.world().events(), limit(session));
-            if seek_rule(session, start + limit, node, wanted) {
+            let start = session.world().events();
+            let search_limit = search_limit(session);
+            if seek_rule(session, start + search_limit, node, wanted) {
                 return LineFound::Later;
             }
-            session.seek(start.saturating_sub(limit));
+            session.seek(start.saturating_sub(search_limit));
             if seek_rule(session, start, node, wanted) {
                 return LineFound::Earlier;
             }
@@ -99,11 +107,11 @@ impl Player {
     }
 }
 
-fn limit(session: &Session) -> u32 {
+fn search_limit(session: &Session) -> u32 {
     if session.world().network().adversarial() { SEARCHED_ADVERSARY_EVENTS } else { SEARCHED_EVENTS }
 }
 
-/// Moves the cursor behind the next event before `end` that applies a `wanted` rule. Returns whether there is one.
+/// Moves the cursor just after the next event before `end` that applies a `wanted` rule. Returns whether there is one.
 fn seek_rule(session: &mut Session, end: u32, node: Option<NodeId>, wanted: impl Fn(&Rule) -> bool) -> bool {
     while let Some(event) = session.next_applying(end.saturating_sub(session.world().events()), &wanted) {
         session.seek(event + 1);

@@ -1,4 +1,6 @@
-//! The visitor's changes to a run: making several as one, undoing them, starting again, and replaying them after another choice.
+//! Tracks the visitor's changes to a run, to support Undo, Start again, and replaying the same faults in a new setup.
+//!
+//! A change is either a group of *interventions*, such as crashes, or a *revision*, which replaces the scenario itself.
 
 use super::Player;
 use crate::controls::words;
@@ -7,7 +9,7 @@ use crate::setup::{self, OPENING_US};
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
 use consensus_engine::session::Session;
 
-/// What the player remembers about the changes to its run. A link keeps none of it, so its interventions are undone one by one.
+/// The undo history. A shared link does not store it, so the interventions of a linked run are undone one by one.
 #[derive(Clone, Default)]
 pub(super) struct ChangeLog {
     /// The runs that [`Player::revise`] has replaced, the oldest first.
@@ -16,14 +18,15 @@ pub(super) struct ChangeLog {
     groups: Vec<Vec<Intervention>>,
     /// The faults of an earlier run, which the visitor has left by choosing another protocol, size or network.
     earlier_faults: Option<FaultSchedule>,
-    /// The present scenario with those faults, if they are possible in it.
+    /// The current scenario with those faults, if they are possible in it.
     replay: Option<Scenario>,
 }
 
+/// A replacement of the run, with what is needed to undo it.
 #[derive(Clone)]
 struct Revision {
     replaced: Recording,
-    /// The interventions with which its successor began.
+    /// The interventions with which the new run began.
     inherited: Vec<Intervention>,
     description: &'static str,
 }
@@ -35,7 +38,7 @@ enum LastChange<'a> {
 }
 
 impl Player {
-    /// Opens another version of the present run, as [`Player::open`] does. [`Player::undo`] comes back from it.
+    /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::open`], this can be undone.
     pub fn revise(&mut self, recording: Recording) -> Result<(), String> {
         let description = match (self.session.scenario().setup().has_liars(), recording.scenario.setup().has_liars()) {
             (false, true) => words::ADDED_BYZANTINE,
@@ -45,6 +48,7 @@ impl Player {
         self.revise_by(description, |player| player.open(recording))
     }
 
+    /// Replaces the run by calling `open`, and records a revision. Opening clears the undo history, so it is restored.
     fn revise_by(
         &mut self,
         description: &'static str,
@@ -63,7 +67,7 @@ impl Player {
         !self.changes.revisions.is_empty()
     }
 
-    /// Takes back the interventions of the last click, or the last revision if no intervention has followed it.
+    /// Undoes the interventions of the last click, or the last revision if no intervention has followed it.
     pub fn undo(&mut self) {
         match self.last_change() {
             Some(LastChange::Revision(revision)) => {
@@ -102,7 +106,7 @@ impl Player {
         self.changes.revisions.first().map_or(self.session.scenario(), |revision| &revision.replaced.scenario)
     }
 
-    /// Starts a run, and skips its silent beginning unless the scenario says when it opens.
+    /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
     fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), String> {
         self.start(scenario)?;
         if *scenario == setup::opening() {
@@ -119,11 +123,11 @@ impl Player {
 pub enum Outcome {
     Changed,
     NoEffect,
-    /// The present challenge forbids one of the interventions, for this reason. Those before it were executed.
+    /// The current challenge forbids one of the interventions, for this reason. Those before it were executed.
     Forbidden(String),
 }
 
-/// Executes interventions at the cursor as one change, as far as the present challenge allows.
+/// Executes interventions at the cursor as one change, as far as the current challenge allows.
 pub fn act_together(player: &mut Player, actions: &[Action]) -> Outcome {
     let before = player.session.world().interventions().len();
     let mut outcome = Outcome::NoEffect;
@@ -154,28 +158,29 @@ pub fn undo_label(player: &Player) -> Option<String> {
     Some(words::undo(&description))
 }
 
-/// Returns whether [`start_again`] leads to another run than the present one.
+/// Returns whether [`start_again`] would give a run that differs from the current one.
 pub fn can_start_again(player: &Player) -> bool {
     let scenario = player.session.scenario();
-    player.last_change().is_some() || !restart::is_authored(scenario) && restart::has_faults(scenario)
+    player.last_change().is_some() || (!restart::is_authored(scenario) && restart::has_faults(scenario))
 }
 
-/// Starts the run again without faults. An authored scenario keeps those of its script. An error is one sentence.
+/// Restarts the run without faults, except those that the scenario's author scripted. An error is a user-facing
+/// message.
 pub fn start_again(player: &mut Player) -> Result<(), String> {
     let original = player.original_scenario();
     let scenario = if restart::is_authored(original) { original.clone() } else { restart::without_faults(original) };
     player.start_at_opening(&scenario)
 }
 
-/// Starts the run that `change` makes of the present scenario, without faults, and remembers the faults for [`replay_faults`].
-/// An error is one sentence.
+/// Applies `change` to the current scenario and starts the result without faults, saving them for [`replay_faults`].
+/// An error is a user-facing message.
 pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), String> {
     let next = change(&restart::without_faults(player.original_scenario()));
-    let own_faults = FaultSchedule::of(player.session.recording());
+    let current_faults = FaultSchedule::of(player.session.recording());
     // A visitor can change the protocol and then the network, and still replay the faults from before both.
     let earlier_faults = match player.last_change() {
-        None => own_faults.or_else(|| player.changes.earlier_faults.clone()),
-        Some(_) => own_faults,
+        None => current_faults.or_else(|| player.changes.earlier_faults.clone()),
+        Some(_) => current_faults,
     };
     player.start_at_opening(&next)?;
     player.changes.replay = earlier_faults.as_ref().and_then(|faults| faults.applied_to(&next));
@@ -188,7 +193,7 @@ pub fn can_replay_faults(player: &Player) -> bool {
     player.changes.replay.is_some() && player.last_change().is_none()
 }
 
-/// Starts the present run again with the faults of the previous one, if there are any. An error is one sentence.
+/// Restarts the current run with the faults of the previous one, if there are any. An error is a user-facing message.
 pub fn replay_faults(player: &mut Player) -> Result<(), String> {
     let Some(scenario) = player.changes.replay.clone() else { return Ok(()) };
     player.revise_by(words::REPLAYED_FAULTS, |player| player.start(&scenario))

@@ -1,4 +1,5 @@
-//! Follows the visitor's command: the headline tells its progress, and the run pauses when it is complete.
+//! Tracks a client command that the visitor has sent: the headline reports its progress, and playback pauses when it
+//! completes.
 
 use super::Player;
 use super::pace::SLOW;
@@ -6,8 +7,8 @@ use crate::command::{self, CommandView};
 use crate::view::View;
 use std::rc::Rc;
 
-/// The least factor by which time passes faster while the visitor waits for a crashed node.
-const UNTIL_TIMEOUT: f64 = 5.0;
+/// The minimum playback speedup while the visitor's request to a crashed node waits for its timeout.
+const TIMEOUT_SPEEDUP: f64 = 5.0;
 
 impl Player {
     /// Returns what the last view shows about commands.
@@ -16,16 +17,21 @@ impl Player {
         self.commands.clone()
     }
 
-    /// Returns whether a command may take over the headline and the pace. Lessons and challenges have their own.
+    /// Returns whether a command may control the headline and the playback speed. It may not in a lesson or a
+    /// challenge.
     fn follows_commands(&self) -> bool {
         self.watch.is_empty() && self.task.challenge.is_none() && command::is_followed(self.session.world())
     }
 
-    /// Computes what is shown about commands. A node's own view has none of it: it tells what the node cannot know.
+    /// Updates the command view, and writes the command's progress into the headline. The view is empty from a single
+    /// node's perspective, where it would reveal what that node cannot know.
     pub(super) fn show_commands(&mut self, view: &mut View) {
-        let (shown, everything) = (self.shown(), self.options.perspective.is_none());
-        self.commands =
-            Rc::new(if everything { self.follower.view(&self.session, shown) } else { CommandView::default() });
+        let shown = self.shown();
+        let commands = match self.options.perspective {
+            None => self.follower.view(&self.session, shown),
+            Some(_) => CommandView::default(),
+        };
+        self.commands = Rc::new(commands);
         if self.commands.progress.is_some() && self.follows_commands() && self.told().is_empty() {
             command::tell(Rc::make_mut(&mut view.headline), &self.commands, self.session.world());
         }
@@ -33,12 +39,15 @@ impl Player {
 
     /// Returns the event in which the visitor has sent a command, while that command is under way.
     pub(super) fn command_start(&self) -> Option<u32> {
-        self.commands.progress.as_ref().filter(|progress| !progress.is_complete())?;
+        if self.commands.progress.as_ref()?.is_complete() {
+            return None;
+        }
         let (event, _) = command::input::sent(self.session.world()).next_back()?;
         (self.beginning()..self.session.world().events()).contains(&event).then_some(event)
     }
 
-    /// Takes note of an intervention. A command is sent at the time of the last event, so the page shows that time.
+    /// Updates the command view after an intervention. A command is sent at the time of the last event, so the
+    /// displayed time goes back to that event.
     pub(super) fn follow_intervention(&mut self, is_command: bool) {
         self.commands = Rc::new(self.follower.view(&self.session, self.shown as u64));
         if is_command && self.commands.progress.is_some() && self.follows_commands() {
@@ -46,14 +55,15 @@ impl Player {
         }
     }
 
-    /// Returns whether the last event has completed the visitor's command. Time stops there, unless it passes too fast to follow.
+    /// Returns whether to pause because the last event completed the visitor's command. Fast playback does not pause.
     pub(super) fn has_completed_command(&mut self) -> bool {
         self.speed <= SLOW && self.follower.completes(&self.session) && self.follows_commands()
     }
 
-    /// Returns the least factor by which time passes faster for the sake of the visitor's command.
-    pub(super) fn least_pace_for_command(&self) -> f64 {
-        let waits = self.commands.client.as_ref().is_some_and(|client| client.is_visitor && client.is_stranded);
-        if waits && self.speed <= SLOW && self.follows_commands() { UNTIL_TIMEOUT } else { 0.0 }
+    /// Returns the minimum playback speedup that the visitor's command calls for, or 0 for no minimum.
+    pub(super) fn min_speedup_for_command(&self) -> f64 {
+        let awaits_timeout =
+            self.commands.client.as_ref().is_some_and(|client| client.is_visitor && client.is_stranded);
+        if awaits_timeout && self.speed <= SLOW && self.follows_commands() { TIMEOUT_SPEEDUP } else { 0.0 }
     }
 }

@@ -1,27 +1,37 @@
-//! Moves the cursor to any place in the run, computed or not, for a page that embeds the playground.
+//! Seeks to any event or time of a run, simulating further if necessary. Pages that embed the playground use this to
+//! control it and to restore a visitor's state.
 
 use super::Player;
 use consensus_engine::scenario::Recording;
 use std::mem::take;
 
 impl Player {
-    /// Returns whether a recording is one of the present run, at whatever moment.
+    /// Returns whether `recording` has the current scenario and interventions, regardless of its playback position.
     pub fn has_run_of(&self, recording: &Recording) -> bool {
         *self.session.scenario() == recording.scenario && self.session.interventions() == recording.interventions
     }
 
-    /// Goes to where a visitor has left the present run, or a run that they have made of it. The present task goes on, and
-    /// what it waits for counts if it has held on the way. An error is one sentence.
+    /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or
+    /// challenge continues, and conditions that are met during the replay count. An error is a user-facing message.
     pub fn return_to(&mut self, recording: Recording) -> Result<(), String> {
-        let (here, left_at) = (u64::from(self.session.world().events()), recording.left_at_us);
-        let there = recording.cursor.unwrap_or(u64::MAX);
-        let (task, watch, slide) = (take(&mut self.task), take(&mut self.watch), take(&mut self.slide));
-        let opened = self.open(Recording { cursor: Some(here.min(there)), left_at_us: None, ..recording });
-        (self.task, self.watch, self.slide) = (task, watch, slide);
+        let current_event = u64::from(self.session.world().events());
+        let target_event = recording.cursor.unwrap_or(u64::MAX);
+        let left_at = recording.left_at_us;
+
+        // `open` resets these fields, so keep them aside.
+        let task = take(&mut self.task);
+        let watch = take(&mut self.watch);
+        let slide = take(&mut self.slide);
+        let opened =
+            self.open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
+        self.task = task;
+        self.watch = watch;
+        self.slide = slide;
         opened?;
-        self.watch.forget();
-        while u64::from(self.session.world().events()) < there && self.session.step() {
-            self.watch.look(&self.session);
+
+        self.watch.invalidate();
+        while u64::from(self.session.world().events()) < target_event && self.session.step() {
+            self.watch.poll(&self.session);
         }
         self.shown = self.session.world().now() as f64;
         self.show_at(left_at.unwrap_or(0));
@@ -35,16 +45,16 @@ impl Player {
 
     /// Goes to the time `at`, µs, or to the end of the run if that is earlier.
     pub fn jump_to_time(&mut self, at: u64) {
-        let goes_on = self.navigate(|session| {
+        let has_next_event = self.navigate(|session| {
             session.seek_time(at);
             session.advance(at);
-            // Under a manual scheduler, an event can take place later than the earliest possible time.
+            // Under a manual scheduler, an event can happen later than predicted, so the last step may have overshot.
             if session.world().now() > at {
                 session.back();
             }
             session.next_at().is_some()
         });
-        if goes_on {
+        if has_next_event {
             self.shown = self.shown.max(at as f64);
         }
     }

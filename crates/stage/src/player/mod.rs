@@ -1,4 +1,8 @@
-//! Plays a run: the cursor, the speed, and the moment that the page shows. It knows no browser.
+//! Plays a simulated run like a media player, independently of the browser: play, pause, seek and change speed.
+//!
+//! The *cursor* is the number of events executed so far. Playback is either continuous or moves by *beats*, the
+//! narrated steps that make up a *story*. An *intervention* is a visitor's change to the run, such as a crash.
+//! The submodules add further methods to [`Player`]. Errors are one-sentence messages for the visitor.
 
 mod advance;
 pub mod ahead;
@@ -18,7 +22,7 @@ mod watch;
 
 pub use crate::timeline::{goal, status};
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the page only. They are not part of the stable API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
@@ -44,23 +48,24 @@ use goal::{Goal, RunUntil};
 use pace::Pace;
 use status::PlaybackStatus;
 use std::rc::Rc;
-use telling::StoryCursor;
+use telling::Narrator;
 use watch::Watch;
 
 /// The speeds on offer, in virtual seconds per second.
 pub const SPEEDS: [f64; 9] = [0.002, 0.005, 0.01, 0.02, 0.05, 0.1, 0.2, 1.0, 10.0];
-/// The place in [`SPEEDS`] of the speed at which the page opens, and of the one for runs in which a script delivers one message
-/// after the other: a message takes half a second then.
-const OPENING_SPEED: usize = 3;
-const MANUAL_SPEED: usize = 0;
-/// The beginning of a run that may be skipped: this many commands, or this time, µs.
+/// The index in [`SPEEDS`] of the initial speed.
+const DEFAULT_SPEED_INDEX: usize = 3;
+/// The index in [`SPEEDS`] of the speed under the manual scheduler, at which a message takes half a second.
+const MANUAL_SPEED_INDEX: usize = 0;
+/// The number of committed commands after which [`Player::skip_beginning`] stops.
 const BEGINNING_COMMANDS: u64 = 5;
+/// The longest time that [`Player::skip_beginning`] skips, µs.
 const BEGINNING_US: u64 = 3_000_000;
-/// The longest time until the run answers a question, s.
-const ANSWER_S: f64 = 12.0;
-/// The number of events within which the conditions of a lesson must hold.
-const HURRY_EVENTS: u32 = 100_000;
-/// The time by which a run goes on at least after an intervention, µs, so that its consequences can be seen.
+/// The longest real time that a learner should wait for the run to answer a lesson's question, s.
+const MAX_ANSWER_WAIT_S: f64 = 12.0;
+/// The maximum number of events that [`Player::hurry`] executes.
+const MAX_SKIPPED_EVENTS: u32 = 100_000;
+/// The minimum time for which a run continues after an intervention, so that its consequences can be seen, µs.
 const EXTENSION_US: u64 = 10_000_000;
 
 /// A run that is being played. Its owner calls [`Player::advance`] once for each frame.
@@ -72,16 +77,18 @@ pub struct Player {
     /// Virtual seconds per second.
     speed: f64,
     /// The speed to which the page returns after a lesson or a challenge.
-    own_speed: Option<f64>,
+    saved_speed: Option<f64>,
     pace: Pace,
-    /// The time until the next delivery in a run of an adversary, ms.
+    /// The real time until the next delivery under the adversarial scheduler, ms.
     until_delivery: f64,
     pause: DeliveryPause,
+    /// Predicts client requests, so that they can be animated before they arrive.
     ahead: Ahead,
-    /// The moment that the page shows, µs. It lies at or after the last event.
+    /// The displayed simulation time, µs. It is at or after the last event.
     shown: f64,
     options: ViewOptions,
     cache: ViewCache,
+    /// Tracks the progress of the visitor's command.
     follower: Follower,
     /// What the last view has shown about commands.
     commands: Rc<CommandView>,
@@ -89,11 +96,11 @@ pub struct Player {
     /// What a lesson or a challenge waits for.
     watch: Watch,
     task: Task,
-    /// The event and the frontier at which the run towards the goal began.
+    /// The cursor and the highest delivered log index when [`Player::run_until`] was called.
     goal_start: (u32, u64),
     slide: stops::SlideState,
-    /// The story by whose beats the run is moving.
-    telling: Option<StoryCursor>,
+    /// The position in the story while the run moves by beats, or `None` in continuous playback.
+    narrator: Option<Narrator>,
     changes: ChangeLog,
     /// The real time of the last frame, ms.
     last_frame: Option<f64>,
@@ -110,8 +117,8 @@ struct Task {
     asked_at: Option<u32>,
 }
 
-/// The pause after a delivery in a run of an adversary. Hardly any time passes there, so what the events before it have sent
-/// moves during the pause.
+/// The real-time pause after a delivery under the adversarial scheduler. The simulated clock hardly moves there, so
+/// newly sent messages are animated during this pause instead.
 #[derive(Clone, Copy, Debug, Default)]
 struct DeliveryPause {
     /// The number of events before and after the delivery.
@@ -122,15 +129,15 @@ struct DeliveryPause {
 }
 
 impl Player {
-    /// Takes over a session. The run is paused. `clock` returns the real time, ms.
+    /// Creates a paused player for `session`. `clock` returns the real time, ms.
     pub fn new(session: Session, options: ViewOptions, clock: fn() -> f64) -> Player {
         Player {
             clock,
             shown: session.world().now() as f64,
             session,
             playing: false,
-            speed: SPEEDS[OPENING_SPEED],
-            own_speed: None,
+            speed: SPEEDS[DEFAULT_SPEED_INDEX],
+            saved_speed: None,
             pace: Pace::default(),
             until_delivery: 0.0,
             pause: DeliveryPause::default(),
@@ -144,18 +151,18 @@ impl Player {
             task: Task::default(),
             goal_start: (0, 0),
             slide: Default::default(),
-            telling: None,
+            narrator: None,
             changes: ChangeLog::default(),
             last_frame: None,
         }
     }
 
-    /// Returns the session.
+    /// Returns the run that is being played, with its history and branches.
     pub fn session(&self) -> &Session {
         &self.session
     }
 
-    /// Returns the moment that the page shows, µs. It lies at or after the last event.
+    /// Returns the displayed simulation time, µs. It is at or after the last event.
     pub fn shown(&self) -> u64 {
         self.shown as u64
     }
@@ -165,22 +172,22 @@ impl Player {
         self.speed
     }
 
-    /// Returns the view of the present moment. It fills caches, and leaves the run as it is.
+    /// Returns the view of the current moment. It fills caches, and leaves the run as it is.
     pub fn view(&mut self) -> View {
         let Player { playing, speed, run_until, .. } = *self;
-        let quiet = playing && self.telling.is_none() && (self.pace.quiet() || self.fast_forwards());
+        let quiet = playing && self.narrator.is_none() && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
-        let story =
+        let show_hint =
             self.told().is_empty() && (!self.slide.presented || self.session.world().events() <= self.beginning());
         let focus = self.told().last().and_then(|beat| beat.position);
-        let mut view = View::with_story(&mut self.session, status, self.options, &mut self.cache, story, focus);
+        let mut view = View::with_story(&mut self.session, status, self.options, &mut self.cache, show_hint, focus);
         self.show_commands(&mut view);
         if self.shows_caption() {
             self.show_caption(Rc::make_mut(&mut view.headline));
         }
         if let Some(beat) = self.told().last() {
             beats::headline::tell(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
-            // The stage shows one count at a time.
+            // Show only one quorum count at a time: the beat's replaces the log's.
             if beat.support.is_some() {
                 Rc::make_mut(&mut view.logs).holders.clear();
             }
@@ -195,7 +202,7 @@ impl Player {
         before != self.options
     }
 
-    /// Continues the search of the events, if they are open; returns whether there were more to search.
+    /// Continues the search in the event list, if that panel is open. Returns whether there was more to search.
     pub fn continue_search(&mut self) -> bool {
         self.options.details == Some(Details::Events) && self.cache.search.advance(&self.session)
     }
@@ -205,8 +212,7 @@ impl Player {
         self.cache.search.start(query);
     }
 
-    /// Starts a run, and goes to the moment at which its scenario opens. If that is not possible, the present run stays,
-    /// and the error is one sentence.
+    /// Starts a run, and goes to its scenario's opening time. On an error, the current run is kept.
     pub fn start(&mut self, scenario: &Scenario) -> Result<(), String> {
         let mut session = Session::new(scenario.checked()?)?;
         moment::open(&mut session);
@@ -214,8 +220,7 @@ impl Player {
         Ok(())
     }
 
-    /// Opens the run of a recording at its cursor, and pauses. If that is not possible, the present run stays, and the
-    /// error is one sentence.
+    /// Opens the run of a recording at its cursor, and pauses. On an error, the current run is kept.
     pub fn open(&mut self, recording: Recording) -> Result<(), String> {
         let left_at = recording.left_at_us;
         let session = Session::open(recording)?;
@@ -233,73 +238,87 @@ impl Player {
         self.pause();
     }
 
+    /// Switches to `session`, and resets all state that belongs to the previous run.
     fn replace(&mut self, mut session: Session) {
-        if let Some(speed) = self.own_speed.take() {
+        if let Some(speed) = self.saved_speed.take() {
             self.speed = speed;
         }
         let manual = session.scenario().network.scheduler == Scheduler::Manual;
         if manual != (self.session.scenario().network.scheduler == Scheduler::Manual) {
-            self.speed = SPEEDS[if manual { MANUAL_SPEED } else { OPENING_SPEED }];
+            self.speed = SPEEDS[if manual { MANUAL_SPEED_INDEX } else { DEFAULT_SPEED_INDEX }];
         }
-        // At the moment for which the scenario was written, the last event may be a while ago.
+        // If the scenario's opening time lies between two events, display that time rather than the earlier event's.
         let opens_at = session.scenario().opens_at_us.filter(|at| session.next_at().is_none_or(|next| next > *at));
         self.shown = opens_at.unwrap_or(0).max(session.world().now()) as f64;
-        *self.leave_story() = session;
-        (self.cache, self.run_until, self.watch, self.task, self.ahead) = Default::default();
-        (self.slide, self.pace, self.changes, self.follower, self.commands) = Default::default();
+        self.session = session;
+        self.narrator = None;
+        self.cache = ViewCache::default();
+        self.run_until = None;
+        self.watch = Watch::default();
+        self.task = Task::default();
+        self.ahead = Ahead::default();
+        self.slide = stops::SlideState::default();
+        self.pace = Pace::default();
+        self.changes = ChangeLog::default();
+        self.follower = Follower::default();
+        self.commands = Rc::default();
     }
 
-    /// Marks the present moment as the one at which a lesson asks what happens next.
+    /// Marks the current moment as the one at which a lesson asks what happens next.
     pub fn ask(&mut self) {
         self.task.asked_at = Some(self.session.world().events());
     }
 
-    /// Lets the rules of a challenge hold for this run.
+    /// Applies a challenge's restrictions on interventions to this run.
     pub fn obey(&mut self, challenge: Rc<Challenge>) {
-        (self.task.first_move, self.task.challenge) = (challenge.first_move(), Some(challenge));
+        self.task.first_move = challenge.first_move();
+        self.task.challenge = Some(challenge);
     }
 
-    /// Returns whether the present challenge, if there is one, allows interventions of this kind.
+    /// Returns whether the current challenge, if there is one, allows interventions of this kind.
     pub fn allows(&self, action: &Action) -> bool {
         self.task.challenge.as_ref().is_none_or(|challenge| challenge.allows(action))
     }
 
-    /// Returns why the present challenge does not allow an intervention.
+    /// Returns why the current challenge rejects an intervention, or `None` if it is allowed.
     pub fn refuses(&self, action: &Action) -> Option<String> {
-        let (challenge, world) = (self.task.challenge.as_ref()?, self.session.world());
-        let early = (world.events() < self.task.first_move).then(|| challenge.too_early());
-        early.or_else(|| challenge.refuses(action, world.interventions()))
+        let challenge = self.task.challenge.as_ref()?;
+        let world = self.session.world();
+        if world.events() < self.task.first_move {
+            return Some(challenge.too_early());
+        }
+        challenge.refuses(action, world.interventions())
     }
 
-    /// Waits for `conditions`: the view tells which of them have held, and time stops when all have.
+    /// Watches `conditions`: the view reports which of them have been met, and playback stops when all have.
     pub fn watch(&mut self, conditions: Vec<Condition>) {
         self.watch = Watch::new(conditions);
-        self.watch.look(&self.session);
+        self.watch.poll(&self.session);
     }
 
-    /// Returns each part of the watched conditions that has a duration, and its stretches up to the cursor.
+    /// Returns each watched subcondition that must hold for a duration, with the intervals in which it has held.
     pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
         self.watch.stretches()
     }
 
-    /// Computes all events at once until each watched condition has held.
+    /// Skips ahead until every watched condition has been met.
     pub fn hurry(&mut self) {
         if !self.watch.is_empty() && !self.watch.is_waiting() {
             return self.stop();
         }
-        for _ in 0..HURRY_EVENTS {
-            if self.session.next_at().is_none() || !self.leave_story().step() || self.follow() {
+        for _ in 0..MAX_SKIPPED_EVENTS {
+            if self.session.next_at().is_none() || !self.end_narration().step() || self.observe_event() {
                 break;
             }
         }
-        self.wait_out();
+        self.run_out_clock();
         self.stop();
     }
 
-    /// Computes all events at once until only a person can go on. The messages that wait have arrived.
+    /// Skips ahead until only a manual action can continue the run, and shows the pending messages at their receivers.
     pub fn rest(&mut self) {
-        self.leave_story().rest();
-        self.watch.look(&self.session);
+        self.end_narration().rest();
+        self.watch.poll(&self.session);
         let world = self.session.world();
         let arrived = world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
         self.shown = arrived.max(world.now()) as f64;
@@ -307,18 +326,18 @@ impl Player {
 
     /// Computes all events up to `at` µs at once.
     pub fn run_to(&mut self, at: u64) {
-        self.leave_story().advance(at);
-        self.watch.look(&self.session);
+        self.end_narration().advance(at);
+        self.watch.poll(&self.session);
         self.shown = at as f64;
     }
 
-    /// Follows the first command with words, for as long as a round takes.
+    /// Starts the introduction, which plays the first command's round slowly and with captions.
     pub fn introduce(&mut self) {
         self.pace.introduce(self.shown);
     }
 
-    /// Computes the beginning of the run at once, in which there is little to see: until some commands are confirmed, or
-    /// until the first message of a broadcast, and for a few seconds of virtual time at most.
+    /// Skips the uneventful start of the run: until a few commands are committed or the first message is broadcast, and
+    /// for at most a few seconds of virtual time.
     pub fn skip_beginning(&mut self) {
         let has_begun = |world: &World| match run::problem(world) {
             Problem::Replication => world.frontier() >= BEGINNING_COMMANDS,
@@ -352,70 +371,77 @@ impl Player {
         session.at_head() && session.next_at().is_none() && !session.world().network().manual()
     }
 
-    /// Plays the run. An election that is being told goes on beat by beat.
+    /// Starts playback. An automatic narration, such as that of an election, continues beat by beat.
     pub fn play(&mut self) {
-        self.telling.take_if(|telling| !telling.is_automatic());
-        (self.playing, self.run_until, self.last_frame) = (true, None, None);
+        self.narrator.take_if(|narrator| !narrator.is_automatic());
+        self.playing = true;
+        self.run_until = None;
+        self.last_frame = None;
     }
 
     /// Pauses the run.
     pub fn pause(&mut self) {
         self.finish_motion();
-        (self.playing, self.run_until) = (false, None);
+        self.playing = false;
+        self.run_until = None;
     }
 
     /// Plays the run at full speed until it reaches `goal`, ends or is paused.
     pub fn run_until(&mut self, goal: Goal) {
-        self.leave_story();
+        self.end_narration();
         self.play();
         self.goal_start = (self.session.world().events(), self.session.world().frontier());
         self.run_until = Some(RunUntil::Running(goal));
     }
 
-    /// Selects a speed by its place in [`SPEEDS`]. An election is no longer told beat by beat then.
-    pub fn set_speed(&mut self, place: usize) {
-        if let Some(speed) = SPEEDS.get(place) {
+    /// Selects a speed by its index in [`SPEEDS`], and ends any automatic narration.
+    pub fn set_speed(&mut self, index: usize) {
+        if let Some(speed) = SPEEDS.get(index) {
             self.speed = *speed;
-            self.telling.take_if(|telling| telling.is_automatic());
+            self.narrator.take_if(|narrator| narrator.is_automatic());
         }
     }
 
-    /// Selects the speed that suits a lesson or a challenge. The page returns to the present one when another run opens.
-    pub fn borrow_speed(&mut self, place: usize) {
-        self.own_speed = self.own_speed.or(Some(self.speed));
-        self.set_speed(place);
+    /// Selects a temporary speed for a lesson or a challenge. The previous speed returns when another run opens.
+    pub fn borrow_speed(&mut self, index: usize) {
+        self.saved_speed = self.saved_speed.or(Some(self.speed));
+        self.set_speed(index);
     }
 
-    /// Selects the lowest speed at which `condition` holds within a few seconds, for the present run only.
+    /// Selects the lowest speed at which `condition` holds within a few seconds, for the current run only.
     pub fn set_pace(&mut self, condition: &Condition) {
-        let (recording, now) = (self.session.recording(), self.session.world().now());
-        let Ok(mut ahead) = Session::open(recording) else { return };
+        let now = self.session.world().now();
+        let Ok(mut ahead) = Session::open(self.session.recording()) else { return };
         ahead.run_until(condition.clone());
         let seconds = (ahead.world().now() - now) as f64 / 1e6;
-        let place = SPEEDS.iter().position(|speed| *speed >= SPEEDS[OPENING_SPEED] && seconds / speed <= ANSWER_S);
-        self.borrow_speed(place.unwrap_or(SPEEDS.len() - 1));
+        let index = SPEEDS
+            .iter()
+            .position(|speed| *speed >= SPEEDS[DEFAULT_SPEED_INDEX] && seconds / speed <= MAX_ANSWER_WAIT_S);
+        self.borrow_speed(index.unwrap_or(SPEEDS.len() - 1));
     }
 
     /// Executes an intervention at the cursor; returns false if it had no effect.
     pub fn act(&mut self, action: Action) -> bool {
         let before = self.session.world().events();
-        // A beat that was on its way has not asked for the run to play on.
-        self.playing &= self.telling.take().is_none_or(|telling| telling.is_automatic());
+        // If playback was only animating a step to the next beat, it must not continue after the intervention.
+        if self.narrator.take().is_some_and(|narrator| !narrator.is_automatic()) {
+            self.playing = false;
+        }
         self.run_until = None;
         let is_command = matches!(action, Action::Step(Verb::Propose { .. }));
         self.session.act(action);
-        self.look_again();
-        let done = self.session.world().events() > before;
-        if done {
+        self.reevaluate_conditions();
+        let had_effect = self.session.world().events() > before;
+        if had_effect {
             let until = self.session.world().now() + self.watch.duration_us() + EXTENSION_US;
             self.session.prolong(until.min(bounds::AT_MS * 1000));
         }
         self.shown = self.shown.max(self.session.world().now() as f64);
-        if done {
+        if had_effect {
             self.follow_intervention(is_command);
-            self.tell_consequences(before);
+            self.narrate_consequences(before);
         }
-        done
+        had_effect
     }
 
     /// Switches to another branch.
@@ -428,14 +454,15 @@ impl Player {
         self.options.perspective
     }
 
-    /// Returns the link to this run at this moment. An error is one sentence.
+    /// Returns a shareable link to this run at this moment.
     pub fn link(&self) -> Result<String, String> {
-        let (recording, shown) = (self.session.recording(), self.shown());
-        let between = recording.cursor.is_some() && shown > self.session.world().now();
-        link::encode(&Recording { left_at_us: between.then_some(shown), ..recording })
+        let recording = self.session.recording();
+        let shown = self.shown();
+        let is_between_events = recording.cursor.is_some() && shown > self.session.world().now();
+        link::encode(&Recording { left_at_us: is_between_events.then_some(shown), ..recording })
     }
 
-    /// Returns this run at this event as the source of a job for the checker.
+    /// Encodes this run at the current event as the starting point for the model checker.
     pub fn source(&self) -> String {
         let cursor = Some(self.session.world().events().into());
         link::carry(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()

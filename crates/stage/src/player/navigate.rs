@@ -1,33 +1,35 @@
-//! Moves the cursor through the run.
+//! Moves the player's cursor, its position in the run: by single events, to a given time, or between milestones such as
+//! elections and faults. Every move pauses playback.
 
 use super::Player;
 use crate::state::flights;
 use consensus_engine::session::Session;
 
-/// The number of events within which the next mark must lie.
-const MARK_EVENTS: u32 = 20_000;
-/// The time before the first event at which a run begins to play, µs.
-const LEAD_US: u64 = 2_000;
+/// The maximum number of events to search for the next milestone.
+const MAX_SEARCHED_EVENTS: u32 = 20_000;
+/// How long before the first event playback starts after a rewind, µs.
+const LEAD_IN_US: u64 = 2_000;
 
 impl Player {
-    /// Shows messages in flight at their position at `at`, µs, not at that of the last event, unless the next event is earlier.
+    /// Advances the displayed time to `at` (µs), which moves the messages in flight, unless an event is due by then.
     pub(super) fn show_at(&mut self, at: u64) {
         if self.session.next_at().is_none_or(|next| at < next) {
             self.shown = self.shown.max(at as f64);
         }
     }
 
-    /// Ends the story that is being told, and returns the session. Every move of the cursor that is not a beat goes through here.
-    pub(super) fn leave_story(&mut self) -> &mut Session {
-        self.telling = None;
+    /// Ends the step-by-step narration, and returns the session. Any move that is not a narrated step must call this.
+    pub(super) fn end_narration(&mut self) -> &mut Session {
+        self.narrator = None;
         &mut self.session
     }
 
-    /// Pauses the run and moves the cursor.
-    pub(super) fn navigate<T>(&mut self, navigate: impl FnOnce(&mut Session) -> T) -> T {
-        (self.playing, self.run_until) = (false, None);
-        let result = navigate(self.leave_story());
-        self.look_again();
+    /// Pauses, calls `move_cursor`, and updates the watched conditions and the displayed time.
+    pub(super) fn navigate<T>(&mut self, move_cursor: impl FnOnce(&mut Session) -> T) -> T {
+        self.playing = false;
+        self.run_until = None;
+        let result = move_cursor(self.end_narration());
+        self.reevaluate_conditions();
         self.shown = self.session.world().now() as f64;
         result
     }
@@ -67,7 +69,7 @@ impl Player {
             session.start_nodes();
             session.next_at()
         });
-        self.show_at(next.unwrap_or(0).saturating_sub(LEAD_US));
+        self.show_at(next.unwrap_or(0).saturating_sub(LEAD_IN_US));
     }
 
     /// Goes to the last computed event.
@@ -75,18 +77,18 @@ impl Player {
         self.navigate(|session| session.seek(session.head().events()));
     }
 
-    /// Goes to the next messages, for those who do not want to see them move.
+    /// Jumps to the next messages in flight without animation, for visitors who prefer reduced motion.
     #[doc(hidden)]
     pub fn next_messages(&mut self) {
         let at = self.navigate(flights::next);
         self.show_at(at);
     }
 
-    /// Goes to the next mark, which may not be computed yet; returns false if none is near.
+    /// Goes to the next milestone, simulating further if necessary. Returns false if none is within the search limit.
     #[doc(hidden)]
     pub fn next_milestone(&mut self) -> bool {
         self.navigate(|session| {
-            for _ in 0..MARK_EVENTS {
+            for _ in 0..MAX_SEARCHED_EVENTS {
                 let before = session.world().trace().milestones.len();
                 if session.next_at().is_none() || !session.step() {
                     return false;
@@ -99,7 +101,7 @@ impl Player {
         })
     }
 
-    /// Goes to the previous mark; returns false if there is none.
+    /// Goes to the previous milestone. Returns false if there is none.
     #[doc(hidden)]
     pub fn previous_milestone(&mut self) -> bool {
         self.navigate(Session::previous_milestone)

@@ -1,34 +1,39 @@
-//! How fast time passes: slowly while something new is on its way, and faster while there is nothing to follow.
+//! Adapts the playback speed to the run. Playback keeps the chosen speed while messages with new information are in
+//! flight, and speeds up during idle periods, such as those with only heartbeats.
 
 use crate::moment;
 use crate::network;
 use crate::state::{flights, run};
 use consensus_engine::session::Session;
 
-/// The highest speed, in virtual seconds per second, at which quiet stretches are shortened.
+/// The highest speed, in virtual seconds per second, at which idle periods are shortened.
 pub const SLOW: f64 = 0.1;
-/// While nothing new is on its way, time passes this many times faster; less so while no node leads, since the remaining
-/// timeouts are a race that is worth watching.
-const QUIET: f64 = 10.0;
-const LEADERLESS: f64 = 4.0;
-/// While the page says what a scenario is about, so that there is time to read it.
-const READING: f64 = 2.0;
-/// The introduction takes this time, µs, and passes more slowly, so that its words can be read.
+/// The speed factor during idle periods.
+const IDLE_FACTOR: f64 = 10.0;
+/// The idle factor while there is no leader. It is lower because the race of the election timers is worth watching.
+const LEADERLESS_FACTOR: f64 = 4.0;
+/// The idle factor while the page shows a scenario's description, which leaves time to read it.
+const READING_FACTOR: f64 = 2.0;
+/// The duration of the introduction, in which captions explain the first command, µs.
 const INTRODUCTION_US: f64 = 110_000.0;
-const INTRODUCTION: f64 = 0.625;
-/// The time constant with which the factor changes, ms: an abrupt change looks like a mistake of the page.
+/// The speed factor during the introduction, which leaves time to read the captions.
+const INTRODUCTION_FACTOR: f64 = 0.625;
+/// The factor above which playback counts as fast-forwarding.
+const FAST_FORWARD_THRESHOLD: f64 = 2.0;
+/// The time constant for smoothing the factor, ms. An abrupt change would look like a glitch.
 const EASE_MS: f64 = 140.0;
 
 /// The factor by which time passes faster or slower than at the chosen speed.
 #[derive(Clone, Copy, Debug)]
 pub struct Pace {
     factor: f64,
-    /// The number of events that were examined, and whether something new was on its way after them.
+    /// The number of events for which `busy` and `least` were computed.
     examined: u32,
+    /// Whether a message with new information is in flight.
     busy: bool,
-    /// The least factor after that event: late messages would take too long at the chosen speed.
+    /// The minimum factor, which keeps late messages from taking too long at the chosen speed.
     least: f64,
-    /// Until when the run is introduced, µs: words follow its first command.
+    /// The time at which the introduction ends, µs.
     introduced_until: f64,
 }
 
@@ -39,40 +44,54 @@ impl Default for Pace {
 }
 
 impl Pace {
-    /// Introduces the run from the moment `shown` on, µs.
+    /// Starts the introduction at the displayed time `shown`, µs.
     pub fn introduce(&mut self, shown: f64) {
         self.introduced_until = shown + INTRODUCTION_US;
     }
 
-    /// Returns whether the run is being introduced. A change of the run ends the introduction.
+    /// Returns whether the introduction is in progress. Any intervention ends it.
     pub fn introduces(&self, session: &Session, shown: f64) -> bool {
         shown < self.introduced_until && session.interventions().is_empty()
     }
 
-    /// Returns whether time passes faster because nothing new is on its way.
+    /// Returns whether playback is fast-forwarding through an idle period.
     pub fn quiet(&self) -> bool {
-        self.factor > 2.0
+        self.factor > FAST_FORWARD_THRESHOLD
     }
 
-    /// Returns the factor after `passed` ms on the screen. `requested`: a client's command is on its way.
-    pub fn advance(&mut self, session: &Session, shown: f64, passed: f64, speed: f64, requested: bool) -> f64 {
+    /// Updates the factor after `elapsed_ms` of real time, and returns it. `shown` is the displayed time in µs, and
+    /// `speed` is the chosen speed.
+    pub fn advance(
+        &mut self,
+        session: &Session,
+        shown: f64,
+        elapsed_ms: f64,
+        speed: f64,
+        request_in_flight: bool,
+    ) -> f64 {
         let world = session.world();
         if self.examined != world.events() {
-            (self.examined, self.busy) = (world.events(), flights::busy(world));
+            self.examined = world.events();
+            self.busy = flights::busy(world);
             self.least = network::least_pace(world);
         }
-        let calm = !self.busy && !requested && !world.network().manual();
-        let led = run::recent_leaderships(world).any(|leadership| leadership.to.is_none());
-        let wanted = match (calm, led) {
-            (false, _) if self.introduces(session, shown) => INTRODUCTION,
-            _ if !calm || speed > SLOW => 1.0,
-            _ if moment::lasts(session, shown as u64) => READING,
-            (_, true) => QUIET,
-            (_, false) => LEADERLESS,
+        let is_idle = !self.busy && !request_in_flight && !world.network().manual();
+        let has_leader = run::recent_leaderships(world).any(|leadership| leadership.to.is_none());
+        let target = if !is_idle && self.introduces(session, shown) {
+            INTRODUCTION_FACTOR
+        } else if !is_idle || speed > SLOW {
+            1.0
+        } else if moment::lasts(session, shown as u64) {
+            READING_FACTOR
+        } else if has_leader {
+            IDLE_FACTOR
+        } else {
+            LEADERLESS_FACTOR
         };
-        let wanted = if speed > SLOW { wanted } else { wanted.max(self.least) };
-        let rest = (-passed / EASE_MS).exp();
-        self.factor = (wanted.ln() + (self.factor.ln() - wanted.ln()) * rest).exp();
+        let target = if speed > SLOW { target } else { target.max(self.least) };
+        // Approach the target exponentially, on a logarithmic scale.
+        let decay = (-elapsed_ms / EASE_MS).exp();
+        self.factor = (target.ln() + (self.factor.ln() - target.ln()) * decay).exp();
         self.factor
     }
 }
@@ -84,7 +103,7 @@ mod tests {
     use consensus_engine::scenario::{Scheduler, library};
 
     #[test]
-    fn quiet_stretches_pass_faster_and_the_introduction_more_slowly() {
+    fn idle_periods_pass_faster_and_the_introduction_more_slowly() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
         let mut pace = Pace::default();
@@ -104,7 +123,7 @@ mod tests {
     }
 
     /// Words that a person reads in a second.
-    const READ: f64 = 4.0;
+    const WORDS_PER_SECOND: f64 = 4.0;
 
     #[test]
     fn there_is_time_to_read_what_a_scenario_is_about() {
@@ -116,10 +135,12 @@ mod tests {
             let speed = match scenario.network.scheduler {
                 Scheduler::Random => 0.02,
                 Scheduler::Manual => 0.002,
-                // There is no end to it.
+                // Simulated time hardly passes, so the description never disappears.
                 Scheduler::Adversary => continue,
             };
-            let (mut pace, mut shown, mut seconds) = (Pace::default(), scenario.opens_at_us.unwrap() as f64, 0.0);
+            let mut pace = Pace::default();
+            let mut shown = scenario.opens_at_us.unwrap() as f64;
+            let mut seconds = 0.0;
             while moment::lasts(&session, shown as u64) {
                 let factor = pace.advance(&session, shown, 16.0, speed, false);
                 shown += 16_000.0 * speed * factor;
@@ -127,7 +148,7 @@ mod tests {
                 session.advance(shown as u64);
             }
             let words = scenario.title.split(' ').chain(scenario.watch.split(' ')).count();
-            if seconds < words as f64 / READ {
+            if seconds < words as f64 / WORDS_PER_SECOND {
                 hasty.push(format!("{}: {words} words in {seconds:.0} s", shipped.stem));
             }
         }

@@ -1,4 +1,4 @@
-//! Shows the explanation of a stall: when a run has no further beat, and in place of an automatic narration.
+//! Ends the step-by-step narration when a run stops making progress, so that the headline can explain the stall.
 
 use super::Player;
 use crate::state::names::name_commands;
@@ -6,16 +6,17 @@ use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::internal::stall::Stall;
 use consensus_engine::simulation::World;
 
-/// The number of events within which a stall must show, and between two searches for its cause.
-const STALL_EVENTS: u32 = 2000;
+/// The maximum number of events to search for a stall.
+const MAX_SEARCHED_EVENTS: u32 = 2000;
+/// The number of events between two attempts to diagnose a stall.
 const DIAGNOSIS_INTERVAL: u32 = 16;
 
 impl Player {
-    /// Ends the story, and goes to the first moment from here on at which the headline explains a stall. Returns its cause, or
-    /// `None`, and changes nothing, if no stall is near.
+    /// Ends the narration, goes to the next moment at which a stall is diagnosed, and returns its cause. Returns `None`
+    /// and changes nothing if there is no stall within the search limit.
     #[doc(hidden)]
     pub fn show_stall(&mut self) -> Option<Diagnosis> {
-        // A node cannot know the cause, and that of a program is unknown.
+        // A single node's perspective must not reveal the cause, and a user-written protocol cannot be diagnosed.
         if self.perspective().is_some() || self.session.scenario().protocol.source().is_some() {
             return None;
         }
@@ -24,16 +25,17 @@ impl Player {
         Some(Diagnosis { why: name_commands(&diagnosis.why, self.session.world()), ..diagnosis })
     }
 
-    /// Ends a narration that goes on by itself if the run is stalled, so that no beat replaces the explanation.
+    /// Ends an automatic narration if the run is stalled, so that it does not replace the explanation of the stall.
     pub(super) fn end_narration_in_stall(&mut self) {
         let world = self.session.world();
-        self.telling.take_if(|telling| telling.is_automatic() && Stall::of(world, diagnose(world).as_ref()).is_some());
+        self.narrator
+            .take_if(|narrator| narrator.is_automatic() && Stall::of(world, diagnose(world).as_ref()).is_some());
     }
 }
 
-/// Returns the number of events after which the run has a known cause of a stall, and that cause.
+/// Simulates until a stall is diagnosed, and returns the number of events at that point and the root cause.
 fn next_stall(mut world: World) -> Option<(u32, Diagnosis)> {
-    for _ in 0..STALL_EVENTS / DIAGNOSIS_INTERVAL {
+    for _ in 0..MAX_SEARCHED_EVENTS / DIAGNOSIS_INTERVAL {
         if let Some(diagnosis) = diagnose(&world) {
             let root_cause = Stall::of(&world, Some(&diagnosis)).map(|stall| stall.diagnosis);
             return Some((world.events(), root_cause.unwrap_or(diagnosis)));

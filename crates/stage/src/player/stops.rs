@@ -1,4 +1,7 @@
-//! The stops of a clicker: the beats of a run from the beginning of a slide, for as long as they bring news.
+//! Presents a run as a lecture slide, which the presenter steps through with a clicker (a presentation remote).
+//!
+//! Each click goes to the next *stop*. The stops are the run's beats (narrated steps), from the slide's beginning until
+//! they only repeat what has been shown. A slide can also have a narration with its own caption and stops.
 
 use super::Player;
 use crate::headline::Headline;
@@ -8,22 +11,22 @@ use consensus_engine::learning::deck::{Narration, Run};
 use consensus_engine::learning::internal::Slide;
 use consensus_engine::scenario::{Intervention, link};
 
-/// The most stops through which a slide is searched for its last one.
-const MOST_STOPS: usize = 400;
+/// The maximum number of stops that [`Player::last_stop`] advances by.
+const MAX_STOPS: usize = 400;
 
-/// The run as a slide.
+/// The state of a run that is presented as a slide.
 #[derive(Default)]
 pub(super) struct SlideState {
-    /// The number of events at which stepping back by stops ends.
+    /// The number of events at which the slide begins. Stepping back ends there.
     beginning: u32,
-    /// Whether the run is a slide, or a clicker has moved it. What to watch is then said at its beginning only.
+    /// Whether the run is a slide or has been moved by stops. The scenario's hint then appears only at the beginning.
     pub presented: bool,
     /// The narration of the slide, and the interventions of the run for which it was written.
     narrated: Option<(Narration, Vec<Intervention>)>,
 }
 
 impl Player {
-    /// Pauses, and goes to the next stop. Returns false, and stays at the present event, if none is near.
+    /// Pauses, and goes to the next stop. Returns false, and stays at the current event, if none is near.
     pub fn next_stop(&mut self) -> bool {
         let moved = self.play_to_next_stop();
         self.pause();
@@ -35,37 +38,37 @@ impl Player {
         self.begin_next(|beat| !beat.repeats)
     }
 
-    /// Pauses, and goes to the previous stop or to the [beginning](Player::beginning). Returns false if the cursor is there
-    /// already, or before it.
+    /// Pauses, and goes to the previous stop or to the [beginning](Player::beginning). Returns false if the cursor is
+    /// there already, or before it.
     pub fn previous_stop(&mut self) -> bool {
         self.previous_beat()
     }
 
     /// Goes to the last stop that a clicker reaches from here.
     pub fn last_stop(&mut self) {
-        for _ in 0..MOST_STOPS {
+        for _ in 0..MAX_STOPS {
             if !self.next_stop() {
                 break;
             }
         }
     }
 
-    /// Returns the number of events at which stepping back by stops ends: at the earliest when all nodes have started.
+    /// Returns the number of events at which the slide begins, which is never before all nodes have started.
     pub fn beginning(&self) -> u32 {
         self.slide.beginning.max(self.session.scenario().nodes.into())
     }
 
-    /// Lets stepping back by stops end after `event` events, for the present run.
+    /// Sets the beginning of the slide to the moment after `event` events.
     pub fn begin_at(&mut self, event: u32) {
         self.slide.beginning = event;
     }
 
-    /// Lets stepping back by stops end at the present event.
+    /// Sets the beginning of the slide to the current event.
     pub fn begin_here(&mut self) {
         self.begin_at(self.session.world().events());
     }
 
-    /// Takes the caption and the stops of the slide whose run has just been opened, if it has some.
+    /// Loads the caption and the stops of `slide`, if it has any. Call this just after opening the slide's run.
     #[doc(hidden)]
     pub fn narrate_slide(&mut self, slide: &Slide) {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
@@ -79,23 +82,27 @@ impl Player {
         (self.session.interventions() == interventions).then_some(narration)
     }
 
-    /// Returns whether the headline is the caption of the slide: from its beginning until the clicker reaches the first stop.
+    /// Returns whether the headline shows the slide's caption, which it does until the first stop.
     pub fn shows_caption(&self) -> bool {
-        let begins = self.telling.is_some() || self.session.world().events() == self.beginning();
-        begins && self.told().is_empty() && self.options.perspective.is_none() && self.narration().is_some()
+        let may_be_at_beginning = self.narrator.is_some() || self.session.world().events() == self.beginning();
+        may_be_at_beginning
+            && self.told().is_empty()
+            && self.options.perspective.is_none()
+            && self.narration().is_some()
     }
 
-    /// Puts the caption of the slide in place of what the headline says.
+    /// Replaces the headline's text with the slide's caption.
     pub(super) fn show_caption(&self, headline: &mut Headline) {
         let Some(Narration { caption, text, .. }) = self.narration() else { return };
-        (headline.title, headline.lead) = (caption.clone(), (String::new(), text.clone()));
+        headline.title = caption.clone();
+        headline.lead = (String::new(), text.clone());
         headline.announcement = format!("{caption} {text}");
     }
 
-    /// Pauses, and makes the present event the beginning of a slide. Without a narration, a run at its end goes back to the
-    /// moment at which its scenario opens, because a clicker would find nothing to show.
+    /// Pauses, and makes the current event the beginning of a slide. Without a narration, a run at its end goes back to
+    /// the moment at which its scenario opens, because a clicker would find nothing to show.
     pub fn begin_slide(&mut self) {
-        if self.narration().is_none() && self.rests() {
+        if self.narration().is_none() && self.has_no_next_event() {
             self.navigate(|session| {
                 session.seek(0);
                 moment::open(session);
@@ -103,26 +110,26 @@ impl Player {
             self.show_at(self.session.scenario().opens_at_us.unwrap_or(0));
         }
         self.pause();
-        self.leave_story();
+        self.end_narration();
         self.begin_here();
         self.slide.presented = true;
     }
 
-    /// Makes the present run a slide that began after `event` events.
+    /// Makes the current run a slide that began after `event` events.
     pub fn resume_slide(&mut self, event: u32) {
         self.begin_at(event);
         self.slide.presented = true;
-        self.resume_telling();
+        self.resume_narration();
     }
 
-    /// Returns the sentence for a cursor behind which no event follows, and `None` elsewhere.
+    /// Returns the notice that the run cannot continue by itself, or `None` if another event follows.
     pub fn closing_sentence(&mut self) -> Option<&'static str> {
         let manual = self.session.world().network().manual();
-        self.rests().then_some(if manual { labels::AT_REST } else { labels::AT_END })
+        self.has_no_next_event().then_some(if manual { labels::AT_REST } else { labels::AT_END })
     }
 
     /// Returns whether no event follows by itself. Under a manual scheduler, a timer can be due and never fire.
-    fn rests(&mut self) -> bool {
+    fn has_no_next_event(&mut self) -> bool {
         self.session.next_at().is_none() || !self.session.world().clone().step()
     }
 }
@@ -146,7 +153,7 @@ mod tests {
         slide(&library::find(stem).unwrap().scenario().unwrap())
     }
 
-    /// Returns the present event, and those at which `click` stops.
+    /// Returns the current event, and those at which `click` stops.
     fn walk(player: &mut Player, click: fn(&mut Player) -> bool) -> Vec<u32> {
         let first = player.session().world().events();
         let others = std::iter::from_fn(|| click(player).then(|| player.session().world().events()));
@@ -193,7 +200,7 @@ mod tests {
     }
 
     #[test]
-    fn a_click_computes_nothing_behind_its_stop() {
+    fn a_click_computes_nothing_after_its_stop() {
         let mut player = shipped("raft-split-brain");
         assert!(player.next_stop() && player.session().at_head());
         assert_eq!(player.closing_sentence(), None);

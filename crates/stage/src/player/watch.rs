@@ -1,4 +1,5 @@
-//! Conditions that a lesson or a challenge waits for. Time stops as soon as each of them has held.
+//! Tracks the conditions that a lesson or a challenge waits for, such as "a leader is elected". Playback stops once
+//! each of them has held at some point.
 
 use consensus_engine::evaluation::{Evaluation, Stretches, holds};
 use consensus_engine::scenario::Condition;
@@ -8,9 +9,10 @@ use consensus_engine::session::Session;
 #[derive(Default)]
 pub struct Watch {
     conditions: Vec<Condition>,
-    /// They have seen the run up to `event`.
+    /// The incremental evaluation of each condition. Empty until the first poll, and after `invalidate`.
     evaluations: Vec<Evaluation>,
-    event: u32,
+    /// The number of executed events at the last poll.
+    polled_at: u32,
     held: Vec<bool>,
 }
 
@@ -30,30 +32,30 @@ impl Watch {
         self.held.contains(&false)
     }
 
-    /// For each condition, whether it has held.
+    /// Returns, for each condition, whether it has held.
     pub fn held(&self) -> &[bool] {
         &self.held
     }
 
-    /// Evaluates the conditions at the cursor. Returns whether the last one that was missing holds now.
-    pub fn look(&mut self, session: &Session) -> bool {
+    /// Evaluates the conditions in the session's current state. Returns whether this call met the last unmet one.
+    pub fn poll(&mut self, session: &Session) -> bool {
         if !self.is_waiting() {
             return false;
         }
         let world = session.world();
-        let follows = (self.event..=self.event + 1).contains(&world.events());
-        if self.evaluations.is_empty() || !follows {
+        let is_consecutive = (self.polled_at..=self.polled_at + 1).contains(&world.events());
+        if self.evaluations.is_empty() || !is_consecutive {
             let before = |condition: &Condition| Evaluation::before(condition.clone(), world);
             self.evaluations = self.conditions.iter().map(before).collect();
         }
-        self.event = world.events();
+        self.polled_at = world.events();
         for (held, evaluation) in self.held.iter_mut().zip(&mut self.evaluations) {
             *held |= evaluation.holds(world);
         }
         !self.is_waiting()
     }
 
-    /// Returns each part with a duration, and its stretches up to the last look.
+    /// Returns each subcondition that must hold for a duration, with the intervals in which it has held so far.
     pub fn stretches(&self) -> impl Iterator<Item = (&Condition, Stretches)> {
         self.evaluations.iter().flat_map(Evaluation::stretches)
     }
@@ -63,22 +65,22 @@ impl Watch {
         self.conditions.iter().filter_map(Condition::duration_us).max().unwrap_or(0)
     }
 
-    /// Returns whether a missing condition holds once the time after the last event of a run has passed.
+    /// Returns whether an unmet condition would hold if the clock ran on from the last event to the end of the run.
     pub fn holds_at_end(&self, session: &Session) -> bool {
-        let missing = self.conditions.iter().zip(&self.held).filter(|(_, held)| !**held);
-        missing.filter(|(condition, _)| condition.looks_back()).any(|(condition, _)| {
+        let unmet = self.conditions.iter().zip(&self.held).filter(|(_, held)| !**held);
+        unmet.filter(|(condition, _)| condition.looks_back()).any(|(condition, _)| {
             let mut end = session.world().clone();
             !end.step() && holds(condition, &end)
         })
     }
 
-    /// Looks at the run from its start again.
-    pub fn forget(&mut self) {
+    /// Discards the incremental evaluations, so that the next poll rebuilds them. Conditions that have held stay met.
+    pub fn invalidate(&mut self) {
         self.evaluations.clear();
     }
 
-    /// Waits for all conditions again.
-    pub fn undo(&mut self) {
+    /// Marks all conditions as unmet.
+    pub fn reset(&mut self) {
         self.held.fill(false);
     }
 }
