@@ -1,4 +1,4 @@
-//! The commands that change a variable: `x = 5`, `x + 1`, `x - 1` and `x * 2`.
+//! Parses and evaluates the client commands that change a variable: `x = 5`, `x + 1`, `x - 1` and `x * 2`.
 
 /// A command that changes one variable.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -9,18 +9,22 @@ pub(crate) struct Assignment<'a> {
 }
 
 impl<'a> Assignment<'a> {
-    /// Reads a command. `x += 1` and `x = x + 1` mean `x + 1`. Returns `None` for any other text.
+    /// Parses a command. `x += 1` and `x = x + 1` mean `x + 1`. Returns `None` if the text is not an assignment.
     pub fn parse(text: &'a str) -> Option<Assignment<'a>> {
         let (name, operator, rest) = split(text)?;
         let (operator, operand) = match split(rest) {
-            Some((same, inner, operand)) if operator == '=' && inner != '=' && same == name => (inner, operand),
+            Some((inner_name, inner_operator, operand))
+                if operator == '=' && inner_operator != '=' && inner_name == name =>
+            {
+                (inner_operator, operand)
+            }
             _ if operator == '=' => (operator, rest),
             _ => (operator, rest.strip_prefix('=').unwrap_or(rest)),
         };
         Some(Assignment { name, operator, operand: operand.trim().parse().ok()? })
     }
 
-    /// Returns the new value of the variable. It stops at the limits of 64 bits.
+    /// Returns the new value of the variable, saturating on overflow.
     pub fn apply(self, value: i64) -> i64 {
         match self.operator {
             '+' => value.saturating_add(self.operand),
@@ -31,10 +35,10 @@ impl<'a> Assignment<'a> {
     }
 }
 
-/// Splits a text into a name, the operator behind it, and the rest.
+/// Splits `text` into a variable name, the operator after it, and the rest.
 fn split(text: &str) -> Option<(&str, char, &str)> {
-    let at = text.find(['=', '+', '-', '*'])?;
-    let name = text[..at].trim();
+    let offset = text.find(['=', '+', '-', '*'])?;
+    let name = text[..offset].trim();
     let is_name = name.starts_with(char::is_alphabetic) && name.chars().all(char::is_alphanumeric);
-    is_name.then(|| (name, char::from(text.as_bytes()[at]), &text[at + 1..]))
+    is_name.then(|| (name, char::from(text.as_bytes()[offset]), &text[offset + 1..]))
 }

@@ -1,8 +1,9 @@
-//! What a violation is blamed on: a missing rule, too many liars, or broken assumptions.
+//! Finds the cause of a property violation: a rule that a broken protocol variant omits, too many Byzantine nodes, or a
+//! broken assumption.
 //!
-//! A correct protocol within its model violates nothing. Among several suspects, the run is replayed without some of them, to
-//! find a minimal set without which the violated properties hold. A missing rule stays in that set only if the correct protocol
-//! does better on the same scenario.
+//! A correct protocol violates nothing while its assumptions hold. If there are several possible causes, the run is
+//! replayed without some of them, to find a minimal set whose removal prevents the violation. A missing rule stays in
+//! that set only if the correct protocol does better on the same scenario.
 
 mod replay;
 
@@ -18,11 +19,11 @@ use consensus_engine::simulation::{TimingBreach, TooManyLiars, World};
 pub enum Culprit {
     /// The variant leaves out this rule.
     MissingRule(&'static str),
-    /// The run has more liars than the protocol tolerates.
+    /// The run has more Byzantine nodes than the protocol tolerates.
     Liars(TooManyLiars),
-    /// The run breaks an assumption on which a violated property rests. The string names the fault.
+    /// The run breaks an assumption that a violated property depends on. The string names the fault.
     Broken(Assumption, String),
-    /// A variant makes no progress under times that stall the correct protocol, too.
+    /// A variant makes no progress under timing settings that also stall the correct protocol.
     Timing(TimingBreach),
 }
 
@@ -35,31 +36,36 @@ impl Culprit {
         if violated.is_empty() {
             return Vec::new();
         }
-        // Liveness is violated only while all that it rests on holds.
-        let unsafe_names: Vec<&str> = violated.iter().filter(|own| !own.liveness).map(|own| own.name).collect();
-        let mut blamed = suspects(world, &unsafe_names);
+        // Liveness counts as violated only while its assumptions hold, so only safety can be blamed on an assumption.
+        let safety_properties: Vec<&str> =
+            violated.iter().filter(|property| !property.liveness).map(|property| property.name).collect();
+        let mut blamed = suspects(world, &safety_properties);
         let mut recording = None;
-        for place in (0..blamed.len()).rev() {
+        // Drop each suspect if removing only the others already prevents the violation.
+        for index in (0..blamed.len()).rev() {
             let mut others = blamed.clone();
-            others.remove(place);
+            others.remove(index);
             if others.is_empty() {
                 break;
             }
             let original = recording.get_or_insert_with(|| replay::recording(world));
             let Some(replayed) = replay::without(original, &others) else { continue };
             let mut properties = replayed.properties(None).into_iter();
-            if !properties.any(|own| is_violated(&own.status) && violated.iter().any(|old| old.name == own.name)) {
+            if !properties
+                .any(|property| is_violated(&property.status) && violated.iter().any(|old| old.name == property.name))
+            {
                 blamed = others;
             }
         }
-        if let Some(place) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
+        if let Some(index) = blamed.iter().position(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
             let original = recording.unwrap_or_else(|| replay::recording(world));
-            if let Some(mut correct) = replay::start_without(&original, &blamed[place..=place])
+            if let Some(mut correct) = replay::start_without(&original, &blamed[index..=index])
                 && !does_better(&mut correct, world, &violated)
             {
-                blamed.remove(place);
-                let stalls = violated.iter().any(|own| own.liveness);
-                blamed.extend(correct.timing_breaches().into_iter().next().filter(|_| stalls).map(Culprit::Timing));
+                blamed.remove(index);
+                if violated.iter().any(|property| property.liveness) {
+                    blamed.extend(correct.timing_breaches().into_iter().next().map(Culprit::Timing));
+                }
             }
         }
         blamed
@@ -68,11 +74,13 @@ impl Culprit {
     /// Returns the missing rule, if `event` has broken the guarantee that the page shows and the rule is a cause.
     pub fn rule_behind(world: &World, event: u32) -> Option<&'static str> {
         let rule = origin::missing_rule(world.scenario())?;
-        BrokenGuarantee::of(world).filter(|broken| broken.event == event)?;
+        if BrokenGuarantee::of(world)?.event != event {
+            return None;
+        }
         Culprit::all(world).contains(&Culprit::MissingRule(rule)).then_some(rule)
     }
 
-    /// Returns the broken assumption, as a report has it.
+    /// Returns the broken assumption as worded in reports, or `None` for a missing rule.
     pub fn assumption(&self) -> Option<&'static str> {
         match self {
             Culprit::MissingRule(_) => None,
@@ -82,7 +90,7 @@ impl Culprit {
         }
     }
 
-    /// Returns the notice that names it.
+    /// Returns a message that attributes the violation to this cause.
     pub fn notice(&self) -> String {
         let run = match self {
             Culprit::MissingRule(rule) => format!("of a variant that skips a rule. The correct rule is: {rule}"),
@@ -96,36 +104,46 @@ impl Culprit {
     }
 }
 
-/// Plays the run of the `correct` protocol from its start. Returns whether it keeps one of the properties that are `violated`
-/// in `world` beyond the time of that violation.
+/// Plays the run of the `correct` protocol from its start. Returns whether it keeps one of the properties that are
+/// `violated` in `world` beyond the time of that violation.
 fn does_better(correct: &mut World, world: &World, violated: &[Property]) -> bool {
     let time = |property: &Property| match property.status {
         Status::Violated { event, .. } if !property.liveness => Some(world.trace().events.get(event as usize)?.at),
         _ => None,
     };
-    let mut violations: Vec<_> = violated.iter().map(|own| (time(own).unwrap_or(world.now()), own.name)).collect();
+    let mut violations: Vec<_> =
+        violated.iter().map(|property| (time(property).unwrap_or(world.now()), property.name)).collect();
     violations.sort_unstable();
     violations.into_iter().any(|(until, name)| {
         while correct.next_at().is_some_and(|at| at <= until) && correct.step() {}
-        let fails = |own: &Property| matches!(own.status, Status::Violated { .. }) || correct.is_excused_by_timing(own);
-        !correct.properties(None).iter().any(|own| own.name == name && fails(own))
+        let fails = |property: &Property| {
+            matches!(property.status, Status::Violated { .. }) || correct.is_excused_by_timing(property)
+        };
+        !correct.properties(None).iter().any(|property| property.name == name && fails(property))
     })
 }
 
-/// Returns all that can have violated one of these safety properties. Of two that are each enough to end the violation, the
-/// earlier one is blamed.
+/// Returns every possible cause for a violation of these safety properties, in order of priority: if removing either of
+/// two causes prevents the violation, the earlier one is blamed.
 fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     let scenario = world.scenario();
     let lapse = safety::first_breach(world);
     let mut assumptions: Vec<Assumption> = Assumption::names().map(|(assumption, _)| assumption).collect();
-    // These include others: any fault of timing ends synchrony and can make a message late, and a disk is lost in a restart.
-    assumptions.sort_by_key(|own| [DeltaIsTold, CrashStop, WithinItsRound].iter().position(|broad| broad == own));
+    // Sort the broad assumptions last, because they subsume others: any timing fault breaks synchrony and can make a
+    // message late, and losing a disk involves a restart.
+    assumptions.sort_by_key(|assumption| {
+        [DeltaIsTold, CrashStop, WithinItsRound].iter().position(|broad| broad == assumption)
+    });
     let broken = assumptions.into_iter().filter_map(|assumption| {
         // A node that restarts before its first write has completed joins the rounds again, out of step.
         let is_out_of_step = assumption == CrashStop && safety::rests_on_bounds(scenario.protocol);
-        properties.iter().find(|name| is_out_of_step || safety::rests_on(scenario.protocol, Some(name), assumption))?;
+        let is_relevant =
+            properties.iter().any(|name| is_out_of_step || safety::rests_on(scenario.protocol, Some(name), assumption));
+        if !is_relevant {
+            return None;
+        }
         let recorded = world.ledger().broken().iter().find(|broken| broken.assumption == assumption);
-        let lapse = || lapse.filter(|(_, own)| *own == assumption).map(|(lapse, _)| lapse_label(lapse.cause));
+        let lapse = || lapse.filter(|(_, breached)| *breached == assumption).map(|(lapse, _)| lapse_label(lapse.cause));
         Some(Culprit::Broken(assumption, recorded.map(|broken| broken.by.clone()).or_else(lapse)?))
     });
     let rule = origin::missing_rule(scenario).map(Culprit::MissingRule);

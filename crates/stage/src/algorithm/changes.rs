@@ -1,14 +1,15 @@
-//! A changed variable, short enough for one row.
+//! Formats the old and new value of a node's variable so that they fit into one row of the Algorithm panel.
 
 use super::identifiers::identifier;
 use crate::state::names::name_commands;
 use consensus_engine::session::VariableChange;
 use consensus_engine::simulation::World;
 
-/// The number of characters up to which a value is shown whole.
-const SHORT: usize = 28;
-/// What stands for a variable that the node does not have, and for items that are left out.
+/// Values of up to this many characters are shown in full.
+const MAX_UNABRIDGED_CHARS: usize = 28;
+/// Shown for a variable that the node does not have.
 const ABSENT: &str = "–";
+/// Shown in place of omitted list items.
 const ELLIPSIS: &str = "…";
 
 /// A variable before and after an event.
@@ -22,7 +23,7 @@ pub struct Change {
 impl Change {
     pub(super) fn of(change: &VariableChange, world: &World) -> Change {
         let (before, after) = match (&change.before, &change.after) {
-            (Some(before), Some(after)) => differences(before, after),
+            (Some(before), Some(after)) => abridge(before, after),
             (before, after) => (before.clone().unwrap_or_default(), after.clone().unwrap_or_default()),
         };
         let shown = |value: String| if value.is_empty() { ABSENT.to_owned() } else { name_commands(&value, world) };
@@ -30,41 +31,50 @@ impl Change {
     }
 }
 
-/// Returns two long lists without the items that both have at their beginning and at their end.
-fn differences(before: &str, after: &str) -> (String, String) {
-    if before.chars().count().max(after.chars().count()) <= SHORT || before.is_empty() || after.is_empty() {
+/// Shortens two long comma-separated lists by replacing their common prefix and suffix with an ellipsis.
+fn abridge(before: &str, after: &str) -> (String, String) {
+    if before.chars().count().max(after.chars().count()) <= MAX_UNABRIDGED_CHARS
+        || before.is_empty()
+        || after.is_empty()
+    {
         return (before.to_owned(), after.to_owned());
     }
     let (old, new) = (items(before), items(after));
-    // A long log shows only its end, so an item that has left the text at its beginning is still in the log.
+    // Only the end of a long log is printed. Skip the items that have scrolled out of the text but are still in the
+    // log.
     let scrolled = if after.starts_with(ELLIPSIS) { old.iter().position(|item| *item == new[0]) } else { None };
     let old = &old[scrolled.unwrap_or(0)..];
-    let shorter = old.len().min(new.len());
-    // One item stays, so that neither side is empty.
-    let head = old.iter().zip(&new).take_while(|(old, new)| old == new).count().min(shorter - 1);
-    let tail = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
-    let tail = tail.min(shorter - 1 - head);
-    let join = |items: &[&str], text: &str| {
-        let first = (head > 0 || text.starts_with(ELLIPSIS)).then_some(ELLIPSIS);
-        let kept = items[head..items.len() - tail].iter().copied();
-        first.into_iter().chain(kept).chain((tail > 0).then_some(ELLIPSIS)).collect::<Vec<_>>().join(", ")
+    // Keep at least one item, so that neither side is empty.
+    let max_omitted = old.len().min(new.len()) - 1;
+    let prefix_len = old.iter().zip(&new).take_while(|(old, new)| old == new).count().min(max_omitted);
+    let suffix_len = old.iter().rev().zip(new.iter().rev()).take_while(|(old, new)| old == new).count();
+    let suffix_len = suffix_len.min(max_omitted - prefix_len);
+    let join = |items: &[&str], original: &str| {
+        let mut kept = items[prefix_len..items.len() - suffix_len].to_vec();
+        if prefix_len > 0 || original.starts_with(ELLIPSIS) {
+            kept.insert(0, ELLIPSIS);
+        }
+        if suffix_len > 0 {
+            kept.push(ELLIPSIS);
+        }
+        kept.join(", ")
     };
     (join(old, before), join(&new, after))
 }
 
-/// Returns the items of a list; at least one.
+/// Splits a comma-separated list, ignoring a leading ellipsis. Always returns at least one item.
 fn items(list: &str) -> Vec<&str> {
     list.trim_start_matches(ELLIPSIS).trim_start_matches([',', ' ']).split(", ").collect()
 }
 
 #[cfg(test)]
 mod tests {
-    use super::differences;
+    use super::abridge;
 
     #[test]
     fn a_long_list_shows_only_what_changed() {
         let shown = |before, after| {
-            let (before, after) = differences(before, after);
+            let (before, after) = abridge(before, after);
             format!("{before} → {after}")
         };
         assert_eq!(shown("{n0, n1}", "{n0, n1, n2}"), "{n0, n1} → {n0, n1, n2}");

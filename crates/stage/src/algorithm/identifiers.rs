@@ -1,15 +1,21 @@
-//! The names under which the page shows variables. Reports keep their released names, some of which are phrases, such as
-//! "CEPOCH of". A line of code cannot be read with a phrase in it.
+//! Maps the names of a protocol's variables to the identifiers that the page shows in pseudocode.
+//!
+//! The names in reports must stay stable across releases, but some are phrases, such as "CEPOCH of", which would make a
+//! line of code unreadable.
 
 use crate::protocols;
 use consensus_engine::erased::AnyProtocol;
 
 /// Returns the identifier of the variable that a report calls `name`.
 pub(crate) fn identifier(protocol: &AnyProtocol, name: &'static str) -> &'static str {
-    protocols::view(protocol).identifiers.iter().find(|(own, _)| *own == name).map_or(name, |(_, word)| word)
+    let identifiers = &protocols::view(protocol).identifiers;
+    identifiers.iter().find(|(report_name, _)| *report_name == name).map_or(name, |(_, identifier)| identifier)
 }
 
-/// Returns a row of pseudocode or a declaration with the identifier of each variable.
+/// Replaces each variable name in a row of pseudocode or a declaration with its identifier.
 pub fn with_identifiers(protocol: &AnyProtocol, code: &str) -> String {
-    protocols::view(protocol).identifiers.iter().fold(code.to_owned(), |code, (name, word)| code.replace(name, word))
+    protocols::view(protocol)
+        .identifiers
+        .iter()
+        .fold(code.to_owned(), |code, (name, identifier)| code.replace(name, identifier))
 }

@@ -1,4 +1,8 @@
-//! The algorithm beside the run: its pseudocode, and the lines that a node took in the last event.
+//! Builds the data for the Algorithm panel: the protocol's pseudocode, with the lines that a node executed in the last
+//! event highlighted.
+//!
+//! A *variant* is a deliberately broken version of a protocol that omits a line. A *challenge* is an exercise, during
+//! which parts of the panel are locked or hidden.
 
 mod changes;
 pub(crate) mod identifiers;
@@ -8,7 +12,7 @@ pub mod words;
 pub use changes::Change;
 pub use preamble::{Section, preamble};
 
-/// What only the page uses. It is not offered to programs.
+/// Items for the page only, which are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     pub use super::identifiers::with_identifiers;
@@ -22,19 +26,19 @@ use consensus_engine::scenario::{Scenario, library};
 use consensus_engine::session::{self, Explanation, Session};
 use consensus_engine::simulation::World;
 
-/// The number of events in which the last handler of a node is searched.
-const SEARCHED_EVENTS: usize = 20_000;
-/// The greatest number of reasons that are listed for one event. A restart can replay thousands of messages.
-const MOST_REASONS: usize = 40;
+/// How many events to search backwards for a node's last handler call.
+const MAX_SEARCHED_EVENTS: usize = 20_000;
+/// The maximum number of reasons listed for one event. A restart can replay thousands of messages.
+const MAX_REASONS: usize = 40;
 
-/// How much a visitor may see and do.
+/// How much of the panel the user may see and change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Access {
-    /// Everything.
+    /// Executed lines are highlighted, and the user can switch to a variant.
     Full,
-    /// The lines that nodes take, but the protocol cannot be changed: a challenge is running.
+    /// Executed lines are highlighted, but the protocol cannot be changed because a challenge is running.
     Fixed,
-    /// Only the correct protocol's text: a challenge asks which rule is missing, and a lit line would tell.
+    /// Only the correct pseudocode is shown. A challenge asks which rule is missing, and highlighting would reveal it.
     Concealed,
 }
 
@@ -42,15 +46,15 @@ pub enum Access {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Algorithm {
     pub access: Access,
-    /// The publication whose sections the blocks name.
+    /// The publication that [`Block::section`] refers to.
     pub source: &'static str,
-    /// The core, and then the extensions that are switched on.
+    /// The core algorithm, followed by the enabled extensions.
     pub blocks: Vec<Block>,
-    /// What a running system needs besides.
+    /// Additions that a practical implementation needs, such as restarts and retries.
     pub details: Vec<Block>,
     /// The last event in which a handler ran.
     pub step: Option<Step>,
-    /// What the numbers on the cells of the stage mean.
+    /// Explains the numbers on the log entries in the picture of the cluster.
     pub legend: Option<String>,
 }
 
@@ -72,11 +76,11 @@ pub struct Line {
     pub number: usize,
     pub text: &'static str,
     pub indented: bool,
-    /// Whether the node took it in the last event.
+    /// Whether the line is highlighted, because the node executed it in the last event.
     pub lit: bool,
-    /// Whether the run's variant leaves it out.
+    /// Whether the line is struck out, because the run's variant omits it.
     pub struck: bool,
-    /// The other variants that leave it out, and have a run that goes wrong.
+    /// The other variants that omit this line and have a scenario that demonstrates the bug.
     pub variants: Vec<&'static Variant>,
 }
 
@@ -96,14 +100,14 @@ impl Line {
     }
 }
 
-/// A row of a line.
+/// One row of text. A numbered [`Line`] can span several rows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Row {
     /// The number of levels by which it is indented.
     pub depth: usize,
     pub code: &'static str,
-    /// What follows `//`, or nothing.
+    /// The text after `//`, or an empty string.
     pub comment: &'static str,
 }
 
@@ -111,7 +115,7 @@ pub struct Row {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
     pub event: u32,
-    /// The event in words: "n1 receives RequestVote from n2".
+    /// A description of the event: "n1 receives RequestVote from n2".
     pub title: String,
     /// The fields of the message, under the paper's names.
     pub fields: String,
@@ -121,25 +125,25 @@ pub struct Step {
     pub changes: Vec<Change>,
 }
 
-/// Why a node took a line.
+/// Why a node executed a line.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Reason {
     /// The number of the line.
     pub line: usize,
-    /// The node's own words, with the values that decided.
+    /// The explanation, including the values that the decision depended on.
     pub sentence: String,
-    /// Whether the node departed from the line, as its broken variant does.
+    /// Whether the node deviated from the line because it runs a broken variant.
     pub departs: bool,
 }
 
 impl Algorithm {
-    /// Returns the pseudocode with the last event before the cursor in which a handler ran, at `node` if one is given. Returns
-    /// `None` if the protocol has no pseudocode.
+    /// Returns the pseudocode with the last event before the cursor in which a handler ran, at `node` if one is given.
+    /// Returns `None` if the protocol has no pseudocode.
     pub fn of(session: &Session, node: Option<NodeId>, access: Access) -> Option<Algorithm> {
         Algorithm::at(session, last_handled(session.world(), node), access)
     }
 
-    /// Returns the pseudocode with the lines that were taken in `event`.
+    /// Returns the pseudocode with the lines that were executed in `event` highlighted.
     pub fn at(session: &Session, event: Option<u32>, access: Access) -> Option<Algorithm> {
         let scenario = session.scenario();
         let code = scenario.protocol.pseudocode()?;
@@ -149,30 +153,37 @@ impl Algorithm {
             setup.variant = CORRECT;
             explanation.iter_mut().for_each(|explanation| explanation.reasons.clear());
         }
-        let taken = |line: &pseudocode::Line| {
+        let is_executed = |line: &pseudocode::Line| {
             explanation.iter().flat_map(|explanation| &explanation.reasons).any(|reason| line.has(reason.rule))
         };
         let mut ordered = code.all_blocks();
         ordered.sort_by_key(|block| (block.part == Part::Detail, block.part != Part::Core));
-        let (mut blocks, mut details, mut number) = (Vec::new(), Vec::new(), 0);
+        let mut blocks = Vec::new();
+        let mut details = Vec::new();
+        let mut number = 0;
         for block in ordered {
-            let line = |line: &'static pseudocode::Line| {
+            let build_line = |line: &'static pseudocode::Line| {
                 number += 1;
                 Line {
                     id: line.id(),
                     number,
                     text: line.text.trim_start(),
                     indented: line.text.starts_with(' '),
-                    lit: taken(line),
+                    lit: is_executed(line),
                     struck: line.variants().any(|variant| variant == setup.variant),
                     variants: if access == Access::Full { other_variants(scenario, line) } else { Vec::new() },
                 }
             };
-            let lines: Vec<Line> = block.lines.iter().filter(|line| line.exists(block, &setup)).map(line).collect();
+            let lines: Vec<Line> =
+                block.lines.iter().filter(|line| line.exists(block, &setup)).map(build_line).collect();
             if !lines.is_empty() {
                 let extension = matches!(block.part, Part::Extension(_));
                 let shown = Block { heading: block.heading, section: block.section, extension, lines };
-                if block.part == Part::Detail { &mut details } else { &mut blocks }.push(shown);
+                if block.part == Part::Detail {
+                    details.push(shown);
+                } else {
+                    blocks.push(shown);
+                }
             }
         }
         let legend = words::legend(scenario.protocol);
@@ -186,15 +197,16 @@ impl Algorithm {
         self.blocks.iter().chain(&self.details).flat_map(|block| &block.lines)
     }
 
-    /// Returns the block that says most about the last step: one with a line that the node departed from, or else the
-    /// last one with the most lit lines. Details count only if nothing else is lit.
+    /// Returns the block most relevant to the last step: one with a line that the node deviated from, or else the last
+    /// one with the most highlighted lines. `details` are considered only if no other block is highlighted.
     pub fn main_block(&self) -> Option<&Block> {
-        let lit = |block: &Block| block.lines.iter().filter(|line| line.lit).count();
+        let lit_count = |block: &Block| block.lines.iter().filter(|line| line.lit).count();
         let departs = |block: &Block| block.lines.iter().any(|line| line.lit && line.struck);
-        let blocks = if self.blocks.iter().any(|block| lit(block) > 0) { &self.blocks } else { &self.details };
-        // The first block may hold the lines of every role, so its lines count once.
-        let weight = |(place, block): &(usize, &Block)| (departs(block), if *place == 0 { 1 } else { lit(block) });
-        blocks.iter().enumerate().filter(|(_, block)| lit(block) > 0).max_by_key(weight).map(|(_, block)| block)
+        let blocks = if self.blocks.iter().any(|block| lit_count(block) > 0) { &self.blocks } else { &self.details };
+        // The first block may hold lines for every role, so it counts as a single line.
+        let weight =
+            |(index, block): &(usize, &Block)| (departs(block), if *index == 0 { 1 } else { lit_count(block) });
+        blocks.iter().enumerate().filter(|(_, block)| lit_count(block) > 0).max_by_key(weight).map(|(_, block)| block)
     }
 
     fn step_of(&self, world: &World, explanation: &Explanation) -> Step {
@@ -207,21 +219,21 @@ impl Algorithm {
             event: explanation.number,
             title: session::describe(world, &explanation.event),
             fields: name_commands(&words::fields(&explanation.fields), world),
-            reasons: explanation.reasons.iter().take(MOST_REASONS).map(reason).collect(),
-            unlisted: explanation.reasons.len().saturating_sub(MOST_REASONS),
+            reasons: explanation.reasons.iter().take(MAX_REASONS).map(reason).collect(),
+            unlisted: explanation.reasons.len().saturating_sub(MAX_REASONS),
             changes: explanation.changes.iter().map(|change| Change::of(change, world)).collect(),
         }
     }
 }
 
-/// Returns the variants that leave `line` out and have a run that goes wrong, apart from that of `scenario`.
+/// Returns the variants that omit `line` and have a scenario that demonstrates the bug, except the current variant.
 fn other_variants(scenario: &Scenario, line: &pseudocode::Line) -> Vec<&'static Variant> {
-    let offered = |variant: &&Variant| {
+    let is_offered = |variant: &&Variant| {
         variant.id != scenario.variant
             && line.variants().any(|id| id == variant.id)
             && library::bug(scenario.protocol.id, variant.id).is_some()
     };
-    scenario.protocol.variants.iter().filter(offered).collect()
+    scenario.protocol.variants.iter().filter(is_offered).collect()
 }
 
 /// Returns the number of the last event of `world` in which a handler ran, at `node` if one is given.
@@ -231,7 +243,7 @@ pub fn last_handled(world: &World, node: Option<NodeId>) -> Option<u32> {
 
 /// Returns the number of the last event before `end` in which a handler ran, at `node` if one is given.
 pub(crate) fn handled_before(world: &World, end: u32, node: Option<NodeId>) -> Option<u32> {
-    (0..end).rev().take(SEARCHED_EVENTS).find(|number| handled_at(world, *number, node))
+    (0..end).rev().take(MAX_SEARCHED_EVENTS).find(|number| handled_at(world, *number, node))
 }
 
 /// Returns whether a handler ran in event `number`, at `node` if one is given.
@@ -240,7 +252,7 @@ pub(crate) fn handled_at(world: &World, number: u32, node: Option<NodeId>) -> bo
     event.is_some_and(|event| event.runs_handler() && node.is_none_or(|node| node == event.node))
 }
 
-/// Returns the line at which the handler of the next event of `world` left the block in which it began.
+/// Returns the last line that the next event's handler executes within the pseudocode block where it starts.
 pub(crate) fn last_line(world: &World) -> Option<&'static str> {
     let reasons = Explanation::of_next(world)?.reasons;
     let block = reasons.first()?.block;

@@ -1,4 +1,4 @@
-//! What stands before the first line: the assumptions, the state and the messages.
+//! Collects the declarations shown above a protocol's pseudocode: its assumptions, state variables and messages.
 
 use consensus_engine::protocol::pseudocode::{Declaration, Declared};
 use consensus_engine::scenario::Scenario;
@@ -11,13 +11,14 @@ pub struct Section {
     pub declarations: Vec<Declaration>,
 }
 
-/// Returns the sections that precede the lines of the scenario's protocol, under the scenario's settings.
+/// Returns the non-empty sections for the scenario's protocol, without the declarations that its settings disable.
 pub fn preamble(scenario: &Scenario) -> Vec<Section> {
-    let all = scenario.protocol.pseudocode().map(|code| code.declarations()).unwrap_or_default();
+    let declarations = scenario.protocol.pseudocode().map(|code| code.declarations()).unwrap_or_default();
     let setup = scenario.setup();
     let section = |kind: &Declared| {
-        let own = all.iter().filter(|declared| declared.kind == *kind && declared.exists(&setup));
-        Section { heading: kind.heading(), declarations: own.copied().collect() }
+        let matching =
+            declarations.iter().filter(|declaration| declaration.kind == *kind && declaration.exists(&setup));
+        Section { heading: kind.heading(), declarations: matching.copied().collect() }
     };
     Declared::ALL.iter().map(section).filter(|section| !section.declarations.is_empty()).collect()
 }

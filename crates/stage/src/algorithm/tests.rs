@@ -1,3 +1,6 @@
+//! Tests the Algorithm panel: running to a line of pseudocode, highlighting executed lines (`lit`), and striking out
+//! the lines that a broken variant omits (`struck`).
+
 use super::*;
 use crate::player::{LineFound, Player};
 use crate::setup;
@@ -12,12 +15,12 @@ fn player(scenario: Scenario) -> Player {
     Player::new(Session::new(scenario).unwrap(), options, || 0.0)
 }
 
-fn bug(protocol: &str, variant: &str) -> Scenario {
+fn bug_scenario(protocol: &str, variant: &str) -> Scenario {
     library::bug(protocol, variant).unwrap().scenario().unwrap()
 }
 
 #[test]
-fn a_line_is_run_to_and_lights_up_with_its_reason() {
+fn running_to_a_line_highlights_it_and_shows_the_reason() {
     let mut player = player(setup::opening());
     let (commit, grant) = (raft::pseudocode::COMMIT.name, raft::pseudocode::GRANT_VOTE.name);
     assert_eq!(player.run_to_line(commit, None), LineFound::Later);
@@ -29,7 +32,7 @@ fn a_line_is_run_to_and_lights_up_with_its_reason() {
     assert_eq!(reason.sentence, "committed up to index 1, an entry of term 1");
     assert!(step.changes.contains(&Change { name: "commitIndex", before: "0".into(), after: "1".into() }));
 
-    // The leader never grants a vote, and the cursor stays.
+    // The leader never grants a vote, so the search fails and the cursor does not move.
     let leader = player.session().world().leaderships().last().unwrap().node;
     let mut scenario = setup::opening();
     scenario.stop.events = Some(u64::from(step.event) + 200);
@@ -43,7 +46,8 @@ fn a_line_is_run_to_and_lights_up_with_its_reason() {
 
 #[test]
 fn steps_follow_one_node_in_both_directions() {
-    let (mut player, node) = (player(setup::opening()), Some(NodeId(2)));
+    let mut player = player(setup::opening());
+    let node = Some(NodeId(2));
     let shown = |player: &Player| player.algorithm(node).unwrap().step.unwrap().event;
     let mut steps = Vec::new();
     for _ in 0..8 {
@@ -74,8 +78,8 @@ fn an_extension_appears_when_it_is_switched_on() {
 #[test]
 fn the_state_and_the_messages_of_an_extension_appear_with_it() {
     let heading_of = |scenario: &Scenario, name: &str| {
-        let has = |section: &Section| section.declarations.iter().any(|declared| declared.name() == name);
-        preamble(scenario).into_iter().find(has).map(|section| section.heading)
+        let declares_name = |section: &Section| section.declarations.iter().any(|declared| declared.name() == name);
+        preamble(scenario).into_iter().find(declares_name).map(|section| section.heading)
     };
     let mut scenario = setup::opening();
     assert_eq!(heading_of(&scenario, "votedFor"), Some("State on the disk"));
@@ -88,7 +92,7 @@ fn the_state_and_the_messages_of_an_extension_appear_with_it() {
 fn every_variant_can_be_struck_out_and_its_run_departs_from_that_line() {
     for protocol in registry::ALL.iter().filter(|protocol| protocol.pseudocode().is_some()) {
         for variant in protocol.variants {
-            let scenario = bug(protocol.id, variant.id);
+            let scenario = bug_scenario(protocol.id, variant.id);
             let correct = player(Scenario { variant: "correct", ..scenario.clone() }).algorithm(None).unwrap();
             assert!(correct.lines().any(|line| line.variants.contains(&variant)), "{}", variant.code);
             assert!(correct.lines().all(|line| !line.struck));
@@ -107,7 +111,7 @@ fn every_variant_can_be_struck_out_and_its_run_departs_from_that_line() {
 fn a_challenge_that_asks_for_the_missing_rule_does_not_give_it_away() {
     let file = concat!(env!("CARGO_MANIFEST_DIR"), "/../../www/challenges/paxos-second-value.json");
     let challenge = Challenge::from_json(&std::fs::read_to_string(file).unwrap()).unwrap();
-    let mut player = player(bug("paxos", challenge.scenario.variant));
+    let mut player = player(bug_scenario("paxos", challenge.scenario.variant));
     let struck = player.algorithm(None).unwrap().lines().find(|line| line.struck).unwrap().id;
     assert_eq!(player.run_to_line(struck, None), LineFound::Later);
     let event = player.session().world().events() - 1;

@@ -1,4 +1,4 @@
-//! The words around the pseudocode. Its own words are the protocol's.
+//! The labels and messages of the Algorithm panel. The pseudocode itself is defined by each protocol.
 
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, Variant};
 
@@ -28,22 +28,22 @@ pub const STRUCK: &str = "struck out";
 pub const BECOMES: &str = "becomes";
 pub const LINE: &str = "line";
 
-/// Returns the name of the button that strikes a line out.
+/// Returns the label of the button that strikes out a line, which switches to the broken variant without that line.
 pub fn strike(line: usize, variant: &Variant) -> String {
     format!("{STRIKE} line {line} and see what goes wrong: {}", variant.title)
 }
 
-/// Returns the name of the button that restores a line.
+/// Returns the label of the button that restores a line.
 pub fn restore(line: usize) -> String {
     format!("{RESTORE} line {line} and play the same steps")
 }
 
-/// Says that the cursor has gone back to a line, because no later event takes it.
+/// Returns the notice that playback jumped back, because no upcoming event executes the line.
 pub fn earlier(line: usize) -> String {
     format!("Line {line} does not apply again soon, so this is an earlier time that it did.")
 }
 
-/// Says that no event near the cursor takes a line.
+/// Returns the notice that no nearby event executes the line.
 pub fn not_reached(line: usize, node: Option<NodeId>) -> String {
     let at = node.map_or_else(String::new, |node| format!(" at {node}"));
     format!(
@@ -51,12 +51,12 @@ pub fn not_reached(line: usize, node: Option<NodeId>) -> String {
     )
 }
 
-/// Says how many reasons are not listed.
+/// Returns the text that ends a truncated list of reasons.
 pub fn unlisted(count: usize) -> String {
     format!("and {count} more")
 }
 
-/// Returns the fields of a message as one text.
+/// Formats a message's fields as `name = value` pairs. A value with `=` and no brackets is quoted to avoid ambiguity.
 pub fn fields(fields: &[(&str, String)]) -> String {
     let quoted = |value: &String| {
         if value.contains('=') && !value.contains(['[', '{', '(']) { format!("“{value}”") } else { value.clone() }
@@ -66,9 +66,12 @@ pub fn fields(fields: &[(&str, String)]) -> String {
     named.join(", ")
 }
 
-/// Says what the numbers on the cells of a replicated log mean.
+/// Explains the numbers on log entries. Returns `None` if the protocol has no log or no epochs (terms, in Raft).
 pub fn legend(protocol: &ProtocolInfo) -> Option<String> {
-    let epoch = if protocol.problem == Problem::Replication { protocol.epoch_word? } else { return None };
+    if protocol.problem != Problem::Replication {
+        return None;
+    }
+    let epoch = protocol.epoch_word?;
     Some(format!(
         "On the stage, each column shows its {} above it, and each entry shows its {epoch} above its name.",
         protocol.position_word

@@ -1,4 +1,4 @@
-//! One step of the story of a run.
+//! Defines [`Beat`], one narrated step of a simulated run, and the messages that a beat describes.
 
 use super::claim::{BeatClaim, Support};
 use super::faces::Face;
@@ -14,49 +14,51 @@ use std::ops::Range;
 pub struct Beat {
     /// The events that lead from the previous beat to this one. Its picture shows the run after the last of them.
     pub events: Range<u32>,
-    /// Its name in a few words: "n1 asks for votes".
+    /// A short title: "n1 asks for votes".
     pub name: String,
     /// What happens, and why.
     pub sentence: String,
     /// The nodes that it is about.
     pub nodes: NodeSet,
-    /// The messages that it tells of, in the order in which they were sent. Some may have arrived.
+    /// The messages that the beat describes, in the order in which they were sent. Some may already have arrived.
     pub messages: Vec<BeatMessage>,
-    /// Whether it folds repetitions: "three more elections fail".
+    /// Whether the beat summarises repetitions: "three more elections fail".
     pub folded: bool,
-    /// What its name and its sentence claim.
+    /// The facts stated by `name` and `sentence`, as data that tests can check.
     pub claim: BeatClaim,
-    /// What the node that waits for a quorum, or that acts on one, has received.
+    /// The replies counted by the node that is waiting for a quorum or has just reached one.
     pub support: Option<Support>,
-    /// The position in the log of the command that it speaks of.
+    /// The log index of the command that the beat is about.
     pub position: Option<u64>,
-    /// Whether it shows only what earlier beats have shown, and no news follows soon. A slide ends before it.
+    /// Whether the beat only repeats earlier ones and nothing new follows soon. A lecture slide stops before such a
+    /// beat.
     pub repeats: bool,
     /// Whether a lecturer's text replaces the explanation at the end of its sentence.
     #[doc(hidden)]
     pub own_words: bool,
-    /// Its sentence without the remark on what the stage leaves out, if it has that remark.
+    /// The sentence without the remark "The stage shows only the messages …", or `None` if it has no such remark.
     pub(crate) diagram_sentence: Option<String>,
 }
 
 impl Beat {
-    /// Returns its name as a sentence.
+    /// Returns the name, capitalised and with a full stop.
     pub fn title(&self) -> String {
         format!("{}.", english::upper(&self.name))
     }
 
-    /// Returns its sentence without the remark on what the stage leaves out, which a diagram may draw.
+    /// Returns the sentence for a space–time diagram. It omits the remark about messages that the stage (the picture of
+    /// the cluster) hides, because a diagram may draw them.
     pub fn sentence_for_diagrams(&self) -> String {
         self.diagram_sentence.as_ref().unwrap_or(&self.sentence).clone()
     }
 
-    /// Returns what its sentence adds to its title.
+    /// Returns the sentence, without the title if it starts with it.
     pub fn details(&self) -> &str {
         self.sentence.strip_prefix(&self.title()).unwrap_or(&self.sentence).trim_start()
     }
 }
 
-/// A message of which a beat tells.
+/// A message that a beat describes.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct BeatMessage {
@@ -67,35 +69,33 @@ pub struct BeatMessage {
     /// The index of its kind among the protocol's kinds of message.
     pub kind: u8,
     pub contents: Contents,
-    /// What has become of it at the end of the beat.
+    /// The delivery status at the end of the beat.
     pub fate: Fate,
     /// What it says, in a few words: "votes for n1". The messages of one broadcast have the same label.
     pub label: String,
-    /// The face of a liar that has sent it, if that is known.
+    /// If the sender is Byzantine and runs as two copies, the copy that sent the message.
     pub(crate) face: Option<Face>,
     pub(crate) fields: Fields,
 }
 
 impl BeatMessage {
-    /// Returns a message without a label.
+    /// Converts a traced message. The label is left empty, and is filled in with the beat's text.
     pub(super) fn of(message: &TraceMessage) -> BeatMessage {
         let MessageRecord { from, to, kind, status, .. } = message.record;
-        let (id, contents, label) = (message.id, message.contents.clone(), String::new());
-        let face = Face::of(message);
         BeatMessage {
-            id,
+            id: message.id,
             from,
             to,
             kind,
-            contents,
+            contents: message.contents.clone(),
             fate: Fate::of(status),
-            label,
-            face,
+            label: String::new(),
+            face: Face::of(message),
             fields: message.fields.clone(),
         }
     }
 
-    /// Returns its round within its epoch, or 0 if it names none.
+    /// Returns the message's `round` field, or 0 if it has none.
     pub(super) fn round(&self) -> u64 {
         match self.fields.iter().find(|(name, _)| *name == "round") {
             Some((_, FieldValue::Number(round))) => *round,
@@ -103,29 +103,29 @@ impl BeatMessage {
         }
     }
 
-    /// Returns the position of its last command in a log, if it names one.
+    /// Returns the log index of the last command, if the message specifies one.
     pub(super) fn position(&self) -> Option<u64> {
         self.contents.commands.last().map(|(position, _)| *position).filter(|position| *position > 0)
     }
 
-    /// Returns its commands without their positions.
+    /// Returns the commands without their log indices.
     pub(super) fn commands(&self) -> impl DoubleEndedIterator<Item = Command> {
         self.contents.commands.iter().map(|(_, command)| *command)
     }
 
-    /// Returns the message between two nodes that arrives in an event, or that the event drops, delays or copies.
+    /// Returns the message that `event` delivers, drops, delays or duplicates, unless a node sent it to itself.
     pub(super) fn about(event: &TraceEvent) -> Option<BeatMessage> {
         event.message.as_deref().filter(|message| message.record.from != message.record.to).map(BeatMessage::of)
     }
 }
 
-/// What has become of a message.
+/// The delivery status of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Fate {
     InFlight,
     Arrived,
-    /// It was dropped or stopped by a cut, or its receiver was down.
+    /// The message was dropped, its link was cut, or its receiver was down.
     Lost,
 }
 

@@ -1,4 +1,8 @@
-//! What a beat claims. The comment on each claim says exactly when it is true.
+//! The facts that a beat (one narrated step of a run) states, as data.
+//!
+//! The comment on each claim defines exactly when it is true, and the tests check that against the simulation. *Epoch*
+//! is the general word for a term, view or ballot. A Byzantine node is simulated by two copies, its *twins*, each of
+//! which talks to different honest nodes.
 
 use consensus_engine::protocol::pseudocode::Operand;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
@@ -10,30 +14,31 @@ use consensus_engine::simulation::Event;
 pub enum BeatClaim {
     /// These events are faults, repairs, or changes to single messages.
     Faults(Vec<Fault>),
-    /// The nodes have two faces by now, and in the last event a face has sent its first message that can appear in a beat.
-    /// `audiences` are the honest nodes that hear the first faces, and those that hear the second ones.
+    /// The nodes have become Byzantine, and in the last event a twin sent its first message that can appear in a beat.
+    /// `audiences` holds the honest nodes that hear the first twins, and those that hear the second twins.
     Lies { nodes: NodeSet, audiences: [NodeSet; 2] },
     /// A timer of the node has fired in `event`, and the node has begun an election because of it.
     TimedOut { node: NodeId, event: u32, silence: Silence },
-    /// The nodes of `from` have sent the beat's messages, of one kind, to those of `to`. `joins`: another node has sent that
-    /// kind first. `epoch` is the one that the messages name, or 0. Of a round of Ben-Or, the beat may keep only the messages
-    /// to one node.
+    /// The nodes in `from` sent the beat's messages, all of one `kind`, to the nodes in `to`. `joins` is set if they
+    /// join an election that another node called with the same kind. `epoch` is the messages' epoch, or 0. For a round
+    /// of Ben-Or, the beat may keep only the messages to one node.
     Sent { kind: u8, from: NodeSet, to: NodeSet, epoch: u64, joins: bool, reason: Option<Reason> },
     /// Messages of `kind` from `asker`, with these commands, have arrived, and the beat's messages answer them.
     Answered { kind: u8, asker: NodeId, epoch: u64, commands: Vec<Command>, answers: Vec<Answer>, tally: Option<Tally> },
-    /// Each of these votes is the last one that its node has cast. The beat's messages carry them to their candidates; if all
-    /// nodes vote for themselves, they carry the first vote to the others.
+    /// Each of these votes is the last one that its node has cast. The beat's messages carry them to their candidates;
+    /// if all nodes vote for themselves, they carry the first vote to the others.
     Voted { votes: Vec<Vote> },
-    /// The node has become the leader of the epoch. `elected`: a quorum has answered it. `ended`: it has stepped down while
-    /// the news of its victory was waiting for its disk.
+    /// The node became the leader of the epoch. `elected` is set if a quorum replied to it. `ended` is set if it
+    /// stepped down again while its announcement was waiting for a disk write.
     Leads { node: NodeId, epoch: u64, elected: bool, ended: bool, reason: Option<Reason> },
-    /// The node has led, is up, and no longer leads.
+    /// The node is still up, but is no longer the leader.
     StepsDown { node: NodeId, reason: Option<Reason> },
-    /// The node has applied these commands, at positions that no node had applied before. `stored`: a quorum has had them in its logs.
+    /// The node applied these commands, at log indices that no node had applied before. `stored` is set if a quorum has
+    /// had them in its logs.
     Committed { node: NodeId, commands: Vec<Command>, stored: bool },
-    /// Each of the nodes has delivered or decided the command. `before`: other nodes have done so earlier.
+    /// Each of the nodes delivered or decided the command. `before` is set if other nodes did so earlier.
     Delivered { nodes: NodeSet, command: Command, before: bool, reason: Option<Reason> },
-    /// The nodes have applied the rule. If it gives them a value for a new round, that value is on their disks.
+    /// The nodes executed a pseudocode rule. If it gives them a value for a new round, that value is on their disks.
     Applied { nodes: NodeSet, reason: Reason },
     /// Each of the commands was removed from a position in the log of one of these nodes.
     Removed { nodes: NodeSet, commands: Vec<Command> },
@@ -45,7 +50,7 @@ pub enum BeatClaim {
     Lost,
     /// The last event has violated the property. `why` is the engine's reason.
     Violated { property: &'static str, why: String },
-    /// The beat's events hold repetitions of what was told before.
+    /// The beat summarises events that repeat what was narrated before.
     Folded(Fold),
     /// The run has no further event, unless the user acts.
     Ended,
@@ -55,6 +60,7 @@ pub enum BeatClaim {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Fault {
+    /// The index of the event in the trace.
     pub number: u32,
     pub event: Event,
     /// Whether the affected node was the leader before the fault.
@@ -67,8 +73,8 @@ pub struct Fault {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Silence {
-    /// It believed that `leader` leads. `for_us` is the time since the last message from that node, if that is known and
-    /// time counts in this run. `up` says that the leader has not crashed.
+    /// It was waiting to hear from `leader`. `for_us` is the time since the last message from that node, if that is
+    /// known and the run is not scheduled manually. `up` is set if the leader has not crashed.
     Leader { leader: NodeId, for_us: Option<u64>, up: bool },
     /// It had chosen `leader` in an election, and was waiting for that node to bring it into its epoch.
     Unsynchronized { leader: NodeId },
@@ -76,9 +82,9 @@ pub enum Silence {
     Unexecuted { leader: NodeId },
     /// It was taking part in an election.
     Election,
-    /// It was the leader.
+    /// It was the leader, and was waiting to hear from a quorum.
     OwnQuorum,
-    /// It is a liar, and only its second face has acted. The engine does not show what that face waits for.
+    /// It is Byzantine, and only its second twin acted. The engine does not expose what that twin waits for.
     SecondFace,
     /// It knew of no leader, or of no decision.
     Unknown,
@@ -94,7 +100,7 @@ pub struct Answer {
     pub reason: Option<Reason>,
 }
 
-/// The vote of one node in an election in which votes can change.
+/// A node's vote in an election in which votes can change, such as Zab's.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Vote {
@@ -116,7 +122,7 @@ impl Vote {
 pub enum Merit {
     /// It has accepted the history of a later epoch.
     Epoch,
-    /// Its epoch is the same, and its last zxid is higher.
+    /// Its epoch is the same, and its last zxid (Zab's transaction id) is higher.
     Zxid,
     /// Its epoch and last zxid are the same, and its id is higher.
     Id,
@@ -124,7 +130,8 @@ pub enum Merit {
     FewerLosses,
 }
 
-/// How many nodes have said yes so far, apart from those whose answers are lost. [`Support`] has the answers that have arrived.
+/// The positive replies that were sent and not lost, including those in flight. [`Support`] counts only those that have
+/// arrived.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tally {
@@ -139,7 +146,7 @@ pub struct Tally {
 #[non_exhaustive]
 pub struct Support {
     pub node: NodeId,
-    /// The nodes whose consent has reached it. It is among them if it counts itself.
+    /// The nodes whose positive replies have reached `node`, including `node` if it counts itself.
     pub from: NodeSet,
     /// The size of a quorum.
     pub need: usize,
@@ -158,7 +165,7 @@ pub struct Reason {
     pub(crate) values: Vec<Operand>,
 }
 
-/// What has happened in the events of a beat that folds them.
+/// A summary of repetitive events that get no beats of their own, such as a series of failed elections.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Fold {
@@ -168,10 +175,10 @@ pub struct Fold {
     pub under_way: bool,
     /// Whether the last ballot is still under way, although an earlier one has failed.
     pub(crate) last_is_open: bool,
-    /// The ballots that were told and were still open, and that a quorum refuses here.
+    /// The ballots that earlier beats left undecided, and that a quorum rejects here.
     pub ended: Vec<u64>,
-    /// In a duel of proposers: the `failed` ballots whose Accept is refused for a higher ballot of another node. They are
-    /// more than half of `failed`.
+    /// For duelling proposers, the `failed` ballots whose Accept is rejected because of another node's higher ballot.
+    /// Empty unless they make up more than half of `failed`.
     pub preempted: Vec<u32>,
     /// The proposers of the preempted ballots: none, or several.
     pub rivals: NodeSet,

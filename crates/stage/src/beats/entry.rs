@@ -1,4 +1,5 @@
-//! Identifies the entries of a log. A command alone does not, because a client can send it again.
+//! Identifies log entries for the narration of a run, and looks up whether they are committed. A command alone does not
+//! identify an entry, because a client's retry can put it into the log twice.
 
 use crate::perspective::Perspective;
 use crate::protocols;
@@ -8,11 +9,12 @@ use crate::state::waiting::is_committed;
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use consensus_engine::simulation::World;
 
-/// An entry of a log.
+/// The identity of a log entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct Entry {
+    /// The log index.
     pub position: u64,
-    /// The epoch in which it was proposed. `None` if that is unknown, or no part of its identity.
+    /// The epoch (term) in which it was proposed. `None` if unknown, or if the protocol identifies entries without it.
     pub epoch: Option<u64>,
     pub command: Command,
 }
@@ -35,12 +37,12 @@ impl Entry {
     }
 }
 
-/// What has become of an entry that a node has removed.
+/// The cluster-wide status of an entry that a node has removed from its own log.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum EntryFate {
-    /// This very entry is chosen, and no node knows that yet.
+    /// A quorum has accepted the entry for good, but no node knows that yet.
     Chosen,
-    /// This very entry is committed.
+    /// The entry is committed despite the removal.
     Committed,
     /// Another entry with its command is committed.
     CommittedAsAnother,
@@ -67,7 +69,7 @@ pub fn fates<'a>(world: &World, removed: impl Iterator<Item = &'a Entry>) -> Vec
     removed.map(with_fate).collect()
 }
 
-/// Returns whether a node has every delivered entry, in its log or in a snapshot.
+/// Returns whether a node has every entry that any node has applied, in its log or in a snapshot.
 pub fn has_committed_log(world: &World, node: NodeId) -> bool {
     let logs = cluster_logs(world);
     let has_committed =

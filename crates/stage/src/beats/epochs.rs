@@ -1,7 +1,8 @@
-//! Records when each node changes its epoch.
+//! Records when each node changes its epoch (its term, view or ballot).
 //!
-//! A beat shows the moment of its last event. By then, a node that acted earlier in the beat can be in a later epoch, and an
-//! earlier beat may have said so. Told in the present tense, its action would read as a broken promise.
+//! A beat, one narrated step of a run, shows the state after its last event. By then, a node that acted earlier in the
+//! beat may be in a later epoch. In the present tense, "n1 promises ballot 3" would then look like a protocol
+//! violation, so the narration uses this history to switch to the past tense.
 
 use super::claim::BeatClaim;
 use super::item::{Item, Note};
@@ -14,23 +15,23 @@ use indexmap::IndexMap;
 struct Epochs {
     current: u64,
     /// The epoch that it leads, or campaigns for.
-    own: Option<u64>,
-    /// Whether it has decided the one value, and so needs no epoch of its own.
+    leading: Option<u64>,
+    /// Whether the node has decided in single-value consensus, and therefore no longer needs to lead an epoch.
     has_decided: bool,
 }
 
 impl Epochs {
     fn of(node: &NodeState, problem: Problem) -> Epochs {
-        let awaited = |wait: &Wait| if let Wait::Quorum { epoch, .. } = wait { Some(*epoch) } else { None };
-        let own = if node.summary.leads {
+        let awaited_epoch = |wait: &Wait| if let Wait::Quorum { epoch, .. } = wait { Some(*epoch) } else { None };
+        let leading = if node.summary.leads {
             Some(node.summary.epoch)
         } else if node.role.in_election() || node.role == NodeRole::ProspectiveLeader {
-            node.waits.iter().find_map(awaited)
+            node.waits.iter().find_map(awaited_epoch)
         } else {
             None
         };
         let has_decided = problem == Problem::Consensus && node.summary.committed > 0;
-        Epochs { current: node.summary.epoch, own, has_decided }
+        Epochs { current: node.summary.epoch, leading, has_decided }
     }
 }
 
@@ -48,14 +49,15 @@ impl EpochHistory {
         }
     }
 
-    /// Returns the notes on the nodes of an item that have left its epoch by its last event.
+    /// Returns a note for each node that acted in `item` and has since left that epoch, and one if the requester has
+    /// given up the epoch.
     pub fn departures(&self, item: &Item) -> Vec<Note> {
         let mut notes = Vec::new();
         let mut item_epoch = None;
         for note in &item.notes {
             let Note::ActedIn { node, epoch } = *note else { continue };
             item_epoch = Some(epoch);
-            // A later refusal replaces the consent of its node in the beat.
+            // If the node later rejected the request, the beat shows only the rejection.
             if let BeatClaim::Answered { answers, .. } = &item.claim
                 && answers.iter().any(|answer| answer.from == node && !answer.yes)
             {
@@ -67,15 +69,16 @@ impl EpochHistory {
         }
         if let BeatClaim::Answered { asker, .. } = item.claim
             && item_epoch.is_some()
-            && self.after(asker, item.event).is_some_and(|epochs| epochs.own != item_epoch && !epochs.has_decided)
+            && self.after(asker, item.event).is_some_and(|epochs| epochs.leading != item_epoch && !epochs.has_decided)
         {
             notes.push(Note::GivenUp);
         }
         notes
     }
 
+    /// Returns the epochs of `node` just after `event`.
     fn after(&self, node: NodeId, event: u32) -> Option<Epochs> {
         let changes = self.0.get(&node)?;
-        changes[..changes.partition_point(|(at, _)| *at <= event)].last().map(|(_, epochs)| *epochs)
+        changes[..changes.partition_point(|(changed_at, _)| *changed_at <= event)].last().map(|(_, epochs)| *epochs)
     }
 }

@@ -1,9 +1,9 @@
-//! The faces of a liar. A liar is a Byzantine node that equivocates: it runs as two copies, its *faces*, each with its own
-//! audience.
+//! Identifies the two copies of a Byzantine node. To equivocate, such a node runs the protocol twice, and each copy,
+//! called a twin or *face*, talks to a different set of honest nodes.
 
 use consensus_engine::internal::trace::TraceMessage;
 
-/// One of the two faces of a liar.
+/// One of the two copies of a Byzantine node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 #[doc(hidden)]
 pub enum Face {
@@ -12,7 +12,7 @@ pub enum Face {
 }
 
 impl Face {
-    /// Returns the face that has sent a message, if its sender had two.
+    /// Returns the copy that sent `message`, or `None` if the sender was honest.
     pub fn of(message: &TraceMessage) -> Option<Face> {
         message.face.map(|face| if face == 0 { Face::First } else { Face::Second })
     }

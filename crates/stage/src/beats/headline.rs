@@ -1,29 +1,39 @@
-//! The headline while a beat is told.
+//! Shows the current beat (one narrated step of a run) in the headline, the text above the picture of the cluster.
 
 use super::{Beat, BeatClaim};
 use crate::headline::Headline;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scenario;
 
-/// Replaces the title and the lead of the headline with the beat. The suggestion stays.
+/// Replaces the headline's title and lead paragraph with the beat's text. The suggested action is kept.
 pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
+    // A lecturer's custom text always takes precedence.
     if beat.own_words {
-        (headline.title, headline.lead) = (beat.title(), (String::new(), beat.details().to_owned()));
-        return headline.announcement.clone_from(&beat.sentence);
-    }
-    // At a violation and at the end, the headline says more than the beat.
-    if matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some() || beat.claim == BeatClaim::Ended {
+        headline.title = beat.title();
+        headline.lead = (String::new(), beat.details().to_owned());
+        headline.announcement.clone_from(&beat.sentence);
         return;
     }
-    let title = std::mem::replace(&mut headline.title, beat.title());
-    let (stress, body) = std::mem::take(&mut headline.lead);
-    // A fold says little, so the headline keeps its explanation of why the run makes no progress.
-    let state = if title == scenario.title { (stress, body) } else { (title, format!("{stress} {body}")) };
-    let (more, is_log) = (beat.details(), scenario.protocol.problem == Problem::Replication);
-    headline.lead = match &beat.claim {
-        BeatClaim::Folded(fold) if is_log && fold.committed == 0 && headline.stalled.is_some() => state,
-        _ if more.is_empty() && beat.messages.is_empty() => state,
-        _ => (String::new(), more.to_owned()),
+    // At a violation and at the end of the run, the existing headline is more informative than the beat.
+    let shows_violation = matches!(beat.claim, BeatClaim::Violated { .. }) && headline.broken.is_some();
+    if shows_violation || beat.claim == BeatClaim::Ended {
+        return;
+    }
+
+    let old_title = std::mem::replace(&mut headline.title, beat.title());
+    let details = beat.details();
+    let is_log = scenario.protocol.problem == Problem::Replication;
+    let keeps_old_text = match &beat.claim {
+        // A summary of repetitions says little, so keep the explanation of why the run makes no progress.
+        BeatClaim::Folded(fold) if is_log && fold.committed == 0 && headline.stalled.is_some() => true,
+        _ => details.is_empty() && beat.messages.is_empty(),
     };
-    headline.announcement = format!("{} {more}", headline.title);
+    if !keeps_old_text {
+        headline.lead = (String::new(), details.to_owned());
+    } else if old_title != scenario.title {
+        // The old title describes the cluster's state, so it becomes the emphasised start of the lead paragraph.
+        let (emphasis, body) = std::mem::take(&mut headline.lead);
+        headline.lead = (old_title, format!("{emphasis} {body}"));
+    }
+    headline.announcement = format!("{} {details}", headline.title);
 }

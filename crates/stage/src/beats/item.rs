@@ -1,5 +1,9 @@
-//! What the reader finds in one event. Items of one group become one beat, and the items of a thread are told or folded
-//! together.
+//! The intermediate data between the events of a trace and the *beats*, the narrated steps of a run.
+//!
+//! An [`Item`] is what one event contributes to a beat. Items in the same *group*, such as the replies to one request,
+//! merge into one beat. Items in the same [`Thread`] are either narrated or summarised together.
+//!
+//! A Byzantine node runs as two copies, its *twins*, which [`Face`] identifies. A `position` is a log index.
 
 use super::beat::BeatMessage;
 use super::claim::{BeatClaim, Reason, Support, Tally, Vote};
@@ -9,7 +13,7 @@ use crate::protocols::narration::CommitRule;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use indexmap::IndexMap;
 
-/// A chain of causes: an election, a command or a round.
+/// A chain of causally related items, such as an election, the replication of a command, or a round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Thread {
     pub kind: ThreadKind,
@@ -17,7 +21,7 @@ pub struct Thread {
     pub number: u32,
     /// The node that began it.
     pub node: NodeId,
-    /// The face of a liar that began it.
+    /// The twin that began it, if the node is Byzantine.
     pub face: Option<Face>,
 }
 
@@ -30,7 +34,7 @@ pub enum ThreadKind {
     /// The messages with which a leader brings logs up to date.
     Repair,
     Round,
-    /// A recovery, or what a protocol without phrases does by itself.
+    /// A recovery, or any unprompted activity of a protocol that defines no narration.
     Other,
 }
 
@@ -40,33 +44,33 @@ impl ThreadKind {
     }
 }
 
-/// What led to an item, as far as the words of its beat need it.
+/// Background to an item that is needed to write the text of its beat.
 #[derive(Clone, Debug)]
 pub enum Note {
-    /// The node has called for an election on a message of `by`, or else by itself.
+    /// The node called for an election after a message from `by`, or on its own if `by` is `None`.
     Prompted { node: NodeId, by: Option<NodeId> },
-    /// The node has proposed after this many reports of 0 and of 1.
-    Heard { node: NodeId, zeros: usize, ones: usize },
+    /// In Ben-Or, the node proposed after receiving this many reports of 0 and of 1.
+    ReportsReceived { node: NodeId, zeros: usize, ones: usize },
     /// The answer has gone to every node.
     ToAll,
     /// The messages of other nodes that a node has counted for its decision.
     Counted(Vec<BeatMessage>),
     /// The item's command comes after this one in the sender's log. `open` says that this one is not committed yet.
-    After { command: Command, open: bool },
+    PrecededBy { command: Command, open: bool },
     /// The item carries a command at `position` that the sender also has at the `earlier` one.
     Retry { command: Command, position: u64, earlier: u64 },
-    /// The other face of the sender has sent a command for the same position, in that thread.
-    OtherFace { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
-    /// The node is a liar, and the item is about its first face.
-    FirstFace,
-    /// The nodes that have sent this vote so far. They include the `leader`, if its own message counts as one.
+    /// The sender's other twin sent `command` for the same log index, in `thread`.
+    OtherTwin { face: Face, position: u64, command: Command, differs: bool, thread: Thread },
+    /// The node is Byzantine, and the item is about its first twin.
+    FirstTwin,
+    /// The senders so far of an all-to-all vote, as in PBFT. They include `leader` if its proposal counts as a vote.
     Echoes { tally: Tally, leader: Option<NodeId> },
-    /// What a node has received. Of several such notes, the last one holds.
+    /// What a node has counted towards a quorum. The last such note applies.
     Support(Support),
-    /// The node has crashed while it was sending messages of one kind. They have left only for the nodes of `reached`.
-    CutShort { node: NodeId, kind: u8, reached: NodeSet },
-    /// A cut stops the consent of these nodes on its way to the asker.
-    Stopped { from: NodeSet, asker: NodeId },
+    /// The node crashed partway through a broadcast, which it had sent only to the nodes in `reached`.
+    PartialBroadcast { node: NodeId, kind: u8, reached: NodeSet },
+    /// Cut links block the positive replies of these nodes to `asker`.
+    BlockedReplies { from: NodeSet, asker: NodeId },
     /// The links from the node to these receivers of its messages are cut.
     CutOff { node: NodeId, from: NodeSet },
     /// The node was in this epoch when its handler sent the item's messages.
@@ -81,7 +85,7 @@ pub enum Note {
     GivenUp,
     /// The vote of a node at the time of the item.
     CurrentVote(VoteRecord),
-    /// The node now casts `vote`. An earlier beat has told its vote for `former`, which it has withdrawn for `reason`.
+    /// The node now casts `vote`. An earlier beat reported its vote for `former`, which it withdrew for `reason`.
     VoteChanged { vote: Vote, former: NodeId, reason: Reason },
     /// Why the node commits.
     Commit(CommitCause),
@@ -91,18 +95,19 @@ pub enum Note {
     Relayed { node: NodeId, by: NodeId },
     /// The item also commits the command of this thread.
     Completes(Thread),
-    /// The node has removed these `entries`. `fates` covers all that nodes have removed since the last election; of
-    /// several such notes, those of the last one hold.
+    /// The node removed `entries` from its log. `fates` has the status of every entry that any node has removed since
+    /// the last election; the `fates` of the last such note apply.
     Removed { node: NodeId, entries: Vec<Entry>, fates: Vec<(Entry, EntryFate)> },
     /// The node has delivered this message just before, in the same event.
-    Waited(Command),
+    DeliveredAfter(Command),
 }
 
 /// What a handler has counted, and what it commits as a result.
 #[derive(Clone, Debug)]
 pub struct CommitCause {
     pub rule: &'static CommitRule,
-    /// The entry for which it has a quorum. That can be a no-op, a repeated command, or one that another node has committed.
+    /// The entry for which it has a quorum. That can be a no-op, a repeated command, or one that another node has
+    /// committed.
     pub counted: Entry,
     /// The epoch of the node.
     pub epoch: u64,
@@ -120,7 +125,7 @@ pub struct VoteRecord {
     pub withdrawn: IndexMap<NodeId, Reason>,
 }
 
-/// A part of a beat.
+/// What one event contributes to a beat.
 #[derive(Clone, Debug)]
 pub struct Item {
     pub event: u32,
@@ -130,11 +135,13 @@ pub struct Item {
     pub node: NodeId,
     pub thread: Option<Thread>,
     /// Whether it is the first of its thread.
-    pub opens: bool,
-    /// Whether it is a message of a phase that another node has already left. It can join a beat, but gets none of its own.
-    pub late: bool,
-    /// Items with the same group can be joined. `parent` is the group that has caused it.
+    pub starts_thread: bool,
+    /// Whether it is a message of a phase that another node has already left. It can join a beat, but gets none of its
+    /// own.
+    pub is_late: bool,
+    /// Items with the same group id can be merged into one beat.
     pub group: Option<u32>,
+    /// The group that caused this item.
     pub parent: Option<u32>,
     pub claim: BeatClaim,
     /// The position in the log of the command that it is about, or at which two logs differ.
@@ -151,8 +158,8 @@ impl Item {
             first_event: event,
             node,
             thread: None,
-            opens: false,
-            late: false,
+            starts_thread: false,
+            is_late: false,
             group: None,
             parent: None,
             claim,
@@ -174,11 +181,11 @@ impl Item {
     }
 
     /// Returns whether its thread is of this kind.
-    pub fn is_in(&self, kind: ThreadKind) -> bool {
+    pub fn has_thread_kind(&self, kind: ThreadKind) -> bool {
         self.thread.is_some_and(|thread| thread.kind == kind)
     }
 
-    /// Returns whether the selection starts afresh after this item, so that what had become routine is told again.
+    /// Returns whether this item resets the limits on repetition, so that elections and commands are narrated again.
     pub fn is_turning_point(&self) -> bool {
         match &self.claim {
             BeatClaim::Faults(_) => self.messages.is_empty(),
@@ -193,7 +200,7 @@ impl Item {
 }
 
 impl Note {
-    /// Returns the support that holds after these notes.
+    /// Returns the latest quorum count in `notes`.
     pub fn support(notes: &[Note]) -> Option<Support> {
         notes.iter().rev().find_map(|note| if let Note::Support(support) = note { Some(*support) } else { None })
     }

@@ -1,19 +1,20 @@
-//! Finds the phrase of a kind of message.
+//! Looks up the [`Phrase`] for a kind of message: the text templates that narrate it, and its role in the protocol.
 
 use crate::protocols::narration::{Narration, Part, Phrase, phrase};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Purpose;
 
+// Heartbeats are not narrated, and replies use the phrase of their request, so neither needs a sentence.
 const ROUTINE: Phrase = phrase(Part::Routine, "{kind}", "", "");
 const ANSWER: Phrase = phrase(Part::Answer, "{kind}", "", "");
 
-/// Returns the narration of a protocol.
+/// Returns all of a protocol's text templates.
 pub fn narration(protocol: &AnyProtocol) -> &'static Narration {
     &crate::protocols::view(protocol).narration
 }
 
-/// Returns whether a protocol has phrases of its own.
-pub fn exist(protocol: &AnyProtocol) -> bool {
+/// Returns whether the protocol defines its own phrases. If not, it is narrated with generic ones.
+pub fn are_defined(protocol: &AnyProtocol) -> bool {
     !narration(protocol).phrases.is_empty()
 }
 
@@ -24,24 +25,24 @@ pub fn kind_name(protocol: &AnyProtocol, kind: u8) -> &'static str {
 
 /// Returns the phrase of a kind of message. For a protocol without phrases, it follows from the purpose of the message.
 pub fn of(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Phrase {
-    if exist(protocol) {
+    if are_defined(protocol) {
         let Some(kind) = protocol.message_kinds().get(usize::from(kind)) else { return ROUTINE };
         let listed = narration(protocol).phrases.iter().find(|(name, _)| *name == kind.name);
-        let answers = kind.reply && !kind.heartbeat;
-        return listed.map_or(if answers { ANSWER } else { ROUTINE }, |(.., phrase)| *phrase);
+        let is_reply = kind.reply && !kind.heartbeat;
+        return listed.map_or(if is_reply { ANSWER } else { ROUTINE }, |(.., phrase)| *phrase);
     }
-    let sends =
+    let generic_phrase =
         |part| phrase(part, "{from} sends {kind}", "{from} sends {kind} to {to}{with what}.", "answer{s} with {reply}");
     match purpose {
         Purpose::Alive => ROUTINE,
         Purpose::Stored | Purpose::Support | Purpose::Refuse => ANSWER,
-        Purpose::AskToLead => sends(Part::Election),
-        Purpose::Store => sends(Part::Command),
-        Purpose::Confirm | Purpose::CatchUp => sends(Part::Request),
+        Purpose::AskToLead => generic_phrase(Part::Election),
+        Purpose::Store => generic_phrase(Part::Command),
+        Purpose::Confirm | Purpose::CatchUp => generic_phrase(Part::Request),
     }
 }
 
-/// Returns the part that a kind of message plays.
+/// Returns the role of a kind of message, such as election request, reply or heartbeat.
 #[doc(hidden)]
 pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Part {
     of(protocol, kind, purpose).part
@@ -50,27 +51,30 @@ pub fn part(protocol: &AnyProtocol, kind: u8, purpose: Purpose) -> Part {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::beats::template::Blanks;
+    use crate::beats::template::Placeholders;
     use consensus_engine::protocols::registry;
 
     #[test]
     fn each_narration_names_real_kinds_of_message_and_known_placeholders() {
         let operands = vec![String::new(); 10];
         for protocol in registry::ALL {
-            let own = narration(protocol);
-            let named = own.phrases.iter().map(|(kind, _)| kind).chain(&own.pre_vote).chain(own.synchronization);
-            for name in named.chain(own.coin_rounds.as_ref().map(|rounds| &rounds.reports.1)) {
+            let texts = narration(protocol);
+            let named = texts.phrases.iter().map(|(kind, _)| kind).chain(&texts.pre_vote).chain(texts.synchronization);
+            for name in named.chain(texts.coin_rounds.as_ref().map(|rounds| &rounds.reports.1)) {
                 assert!(protocol.message_kinds().iter().any(|kind| kind.name == *name), "{protocol:?}: {name}");
             }
-            let phrases = own.phrases.iter().flat_map(|(_, phrase)| [phrase.name, phrase.sentence, phrase.reply]);
-            let reasons = own.reasons.iter().flat_map(|told| told.used.name().into_iter().chain([told.words]));
-            let commits = own.commit_rules.iter().flat_map(|rule| [rule.sentence, rule.further]);
+            let phrases = texts.phrases.iter().flat_map(|(_, phrase)| [phrase.name, phrase.sentence, phrase.reply]);
+            let reasons = texts.reasons.iter().flat_map(|reason| reason.used.name().into_iter().chain([reason.words]));
+            let commits = texts.commit_rules.iter().flat_map(|rule| [rule.sentence, rule.further]);
             for text in phrases
                 .chain(reasons)
                 .chain(commits)
-                .chain([own.commit, own.removal, own.timeout, own.decision].into_iter().flatten())
+                .chain([texts.commit, texts.removal, texts.timeout, texts.decision].into_iter().flatten())
             {
-                assert!(!Blanks { operands: &operands, ..Blanks::default() }.fill(text).contains('{'), "{text}");
+                assert!(
+                    !Placeholders { operands: &operands, ..Placeholders::default() }.fill(text).contains('{'),
+                    "{text}"
+                );
             }
         }
     }

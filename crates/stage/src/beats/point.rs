@@ -1,4 +1,4 @@
-//! The range of a run that shows what its scenario is about.
+//! Finds the range of events that demonstrates the main point of a scenario, by examining its beats (narrated steps).
 
 use super::beat::Beat;
 use super::claim::BeatClaim;
@@ -9,41 +9,63 @@ use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use std::ops::Range;
 
-/// The most beats from the opening of a scenario to its point.
-const POINT: usize = 15;
+/// The number of beats that are searched for a result, such as a commit.
+const RESULT_SEARCH_BEATS: usize = 15;
+/// The number of beats that are searched for a new leader.
+const ELECTION_SEARCH_BEATS: usize = 20;
+/// The number of beats that are searched for a violation.
+const VIOLATION_SEARCH_BEATS: usize = 45;
 
-/// Returns the events from the opening of a scenario to its point, without changing the session. The point is the first of
-/// these that exists: a violation, the election that replaces a liar, or the last result before the next fault or
-/// repetition.
+/// Returns the events from the moment at which a scenario opens to its main point, without changing the session.
+///
+/// The main point is the first of these that exists: a violation, the election that replaces a Byzantine node, or the
+/// last result before the run starts to repeat itself.
 pub fn point(session: &Session) -> Range<u32> {
     let Ok(mut opened) = Session::open(Recording { cursor: Some(0), ..session.recording() }) else { return 0..0 };
     moment::open(&mut opened);
     let start = opened.world().events();
     let mut story = Story::new(&opened, start..u32::MAX);
-    story.get(3 * POINT);
-    let beats = story.known();
-    // The last violation is used, because a second one shows the consequence of the first: two nodes disagree.
-    let violation =
-        beats[..beats.len().min(3 * POINT)].iter().rfind(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
-    let news = &beats[..beats.iter().take_while(|beat| !beat.repeats).count()];
-    let is_result = |beat: &Beat| match &beat.claim {
+    story.get(VIOLATION_SEARCH_BEATS);
+    let is_log = session.scenario().protocol.problem == Problem::Replication;
+    start..key_beat(story.known(), is_log).map_or(start, |beat| beat.events.end)
+}
+
+/// Returns the beat that shows the scenario's main point.
+fn key_beat(beats: &[Beat], is_log: bool) -> Option<&Beat> {
+    // Use the last violation, because a second one shows the consequence of the first: two nodes disagree.
+    let searched = &beats[..beats.len().min(VIOLATION_SEARCH_BEATS)];
+    if let Some(violation) = searched.iter().rfind(|beat| matches!(beat.claim, BeatClaim::Violated { .. })) {
+        return Some(violation);
+    }
+
+    let first_repeat = beats.iter().take_while(|beat| !beat.repeats).count();
+    let beats = &beats[..first_repeat];
+    let election =
+        beats.iter().take(ELECTION_SEARCH_BEATS).position(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
+    // If a node became Byzantine, the main point is the election that replaces it.
+    if let Some(index) = election
+        && beats[..index].iter().any(|beat| matches!(beat.claim, BeatClaim::Lies { .. }))
+    {
+        return Some(&beats[index]);
+    }
+
+    let limit = RESULT_SEARCH_BEATS.max(election.map_or(0, |index| index + 1));
+    let beats = &beats[..beats.len().min(limit)];
+    // For a replicated log, stop at the first summary of repetitions after the election or the first result.
+    let end = match election.or_else(|| beats.iter().position(is_result)) {
+        Some(first) if is_log => first + beats[first..].iter().take_while(|beat| !beat.folded).count(),
+        _ => beats.len(),
+    };
+    let last_result = beats[..end].iter().rfind(|beat| is_result(beat));
+    last_result.or_else(|| beats.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended)).or(beats.last())
+}
+
+/// Returns whether a beat reports an outcome rather than an intermediate step.
+fn is_result(beat: &Beat) -> bool {
+    match &beat.claim {
         BeatClaim::Delivered { .. } | BeatClaim::Committed { .. } | BeatClaim::Removed { .. } => true,
         BeatClaim::Leads { .. } | BeatClaim::CaughtUp { .. } | BeatClaim::Recovered { .. } => true,
         BeatClaim::Answered { answers, .. } => answers.iter().all(|answer| !answer.yes),
         _ => false,
-    };
-    let leads = news.iter().take(POINT + 5).position(|beat| matches!(beat.claim, BeatClaim::Leads { .. }));
-    let early = &news[..news.len().min(POINT.max(leads.map_or(0, |index| index + 1)))];
-    // In a log, the episode ends at the first fold after the first result.
-    let is_log = session.scenario().protocol.problem == Problem::Replication;
-    let episode = match leads.or_else(|| early.iter().position(is_result)) {
-        Some(first) if is_log => first + early[first..].iter().take_while(|beat| !beat.folded).count(),
-        _ => early.len(),
-    };
-    let last = early[..episode].iter().rfind(|beat| is_result(beat));
-    // If a node has lied, the point is the election that replaces it.
-    let lies = |index: &usize| news[..*index].iter().any(|beat| matches!(beat.claim, BeatClaim::Lies { .. }));
-    let last = leads.filter(lies).map(|index| &news[index]).or(last);
-    let last = violation.or(last).or_else(|| early.iter().rfind(|beat| !beat.folded && beat.claim != BeatClaim::Ended));
-    start..last.or(early.last()).map_or(start, |beat| beat.events.end)
+    }
 }

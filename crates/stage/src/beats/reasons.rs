@@ -1,4 +1,6 @@
-//! Finds the rules of a handler that a story tells.
+//! Finds the pseudocode rules that explain what an event handler did, for use in the narration.
+//!
+//! Each protocol lists the rules worth mentioning, with a text template and a [`Use`] that says where the text appears.
 
 use super::claim::Reason;
 use super::{phrases, template};
@@ -17,24 +19,27 @@ pub fn applied<'a>(
     wanted: impl Fn(Use) -> bool + 'a,
 ) -> impl Iterator<Item = Reason> + 'a {
     let table = if handler.rules.is_empty() { &[] } else { phrases::narration(world.scenario().protocol).reasons };
-    table.iter().filter(move |told| wanted(told.used)).flat_map(move |told| {
-        // Operands that the sentence omits are left empty, so that nodes which differ only in those share a beat.
-        let is_named = move |index: usize| told.words.contains(&format!("{{{index}"));
-        let named = move |(index, operand)| if is_named(index) { show(world, operand) } else { String::new() };
-        handler.rules.iter().filter(|applied| applied.rule.name == told.rule.name).map(move |applied| Reason {
+    table.iter().filter(move |entry| wanted(entry.used)).flat_map(move |entry| {
+        // Leave the operands that the template omits empty, so that nodes that differ only in those share a sentence.
+        let is_named = move |index: usize| entry.words.contains(&format!("{{{index}"));
+        let operand_text =
+            move |(index, operand)| if is_named(index) { format_operand(world, operand) } else { String::new() };
+        handler.rules.iter().filter(|applied| applied.rule.name == entry.rule.name).map(move |applied| Reason {
             event: handler.number,
             rule: applied.rule.name,
-            operands: applied.operands.iter().enumerate().map(named).collect(),
+            operands: applied.operands.iter().enumerate().map(operand_text).collect(),
             values: applied.operands.clone(),
         })
     })
 }
 
-/// Returns the rules of a handler that have a beat of their own, apart from [estimates](Use::Estimate).
+/// Returns the handler's rules that get their own beat (narrated step), apart from [estimates](Use::Estimate).
 pub fn beats(world: &World, handler: &TraceEvent) -> Vec<Reason> {
-    let is_open =
+    // An obstacle explains why the log index in its first operand is not committed. Omit it if another node has
+    // committed that index.
+    let is_uncommitted =
         |reason: &Reason| matches!(reason.values[0], Operand::Number(position) if position > world.frontier());
-    let obstacles = applied(world, handler, |used| matches!(used, Use::Obstacle(_))).filter(is_open);
+    let obstacles = applied(world, handler, |used| matches!(used, Use::Obstacle(_))).filter(is_uncommitted);
     obstacles.chain(applied(world, handler, |used| matches!(used, Use::Beat(_)))).collect()
 }
 
@@ -43,17 +48,18 @@ pub fn first(world: &World, handler: &TraceEvent, wanted: Use) -> Option<Reason>
     applied(world, handler, |used| used == wanted).next()
 }
 
-/// Returns the [note](Use::Note) for the last rule of a handler that has one.
+/// Returns the [diagram annotation](Use::Note) for the last rule of `handler` that has one.
 pub fn note(world: &World, handler: &TraceEvent) -> Option<String> {
     let table = phrases::narration(world.scenario().protocol).reasons;
     handler.rules.iter().rev().find_map(|applied| {
-        let told = table.iter().find(|told| told.used == Use::Note && told.rule.name == applied.rule.name)?;
-        let fill = |words: String, (index, operand)| words.replace(&format!("{{{index}}}"), &show(world, operand));
-        Some(applied.operands.iter().enumerate().fold(told.words.to_owned(), fill))
+        let entry = table.iter().find(|entry| entry.used == Use::Note && entry.rule.name == applied.rule.name)?;
+        let fill =
+            |text: String, (index, operand)| text.replace(&format!("{{{index}}}"), &format_operand(world, operand));
+        Some(applied.operands.iter().enumerate().fold(entry.words.to_owned(), fill))
     })
 }
 
-fn show(world: &World, operand: &Operand) -> String {
+fn format_operand(world: &World, operand: &Operand) -> String {
     let text = |value: &Value| {
         if *value == Command::NOOP.value {
             template::NO_OP.to_owned()

@@ -1,14 +1,15 @@
-//! Fills in the placeholders of phrases and reasons.
+//! Fills in the text templates of the narration. For example, `{from} vote{s} for {to}` becomes "n1 votes for n0".
 //!
-//! | placeholder | stands for |
+//! | placeholder | replaced by |
 //! |---|---|
 //! | `{from}`, `{to}` | the subject, and the nodes that it addresses |
-//! | `{s}`, `{es}`, `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the forms that agree with the subject; in the past tense, `{s}` ends a regular verb |
+//! | `{s}`, `{es}` | a verb ending that agrees with the subject; in the past tense, `{s}` becomes "ed" |
+//! | `{is}`, `{has}`, `{it}`, `{its}`, `{them}`, `{each}`, `{plural}` | the form that agrees with the subject |
 //! | `{epoch}`, `{number}`, `{what}` | "term 3", "3", and the commands |
-//! | `{position}` | the position of the last command |
+//! | `{position}` | the log index of the last command |
 //! | `{#t}` | the number in the field `t` of the message |
 //! | `{0}`, `{0 or itself}` | an operand of a rule; the second form for a node that can be the subject |
-//! | `{turn}` | "n2, because 7 mod 5 = 2": the node whose turn an epoch is |
+//! | `{turn}` | "n2, because 7 mod 5 = 2": the leader of a view, when leadership rotates |
 //! | `{quorum}` | " (n1, n2 and n0 itself)": the nodes that the subject has counted, if they are known |
 //! | `{with what}` | ", with" and the commands, if there are any |
 //! | `{kind}`, `{reply}` | the names of the message and of its answer |
@@ -17,18 +18,18 @@ use super::faces::Face;
 use crate::english;
 use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
 
-/// The words for a no-op.
+/// How a sentence refers to a no-op entry.
 pub const NO_OP: &str = "a no-op";
-/// The most nodes that a sentence names one by one.
-const NAMED: usize = 5;
+/// The maximum number of nodes that a sentence names individually.
+const MAX_NAMED: usize = 5;
 
-/// What the placeholders stand for.
+/// The values for a template's placeholders. See the table at the top of this module.
 #[derive(Clone, Default)]
-pub struct Blanks<'a> {
+pub struct Placeholders<'a> {
     pub from: NodeSet,
     /// Whether the verbs are in the past tense.
     pub past: bool,
-    /// The liars that act with only one face.
+    /// The Byzantine nodes of which only one of the two copies acts, each with that copy.
     pub faces: &'a [(NodeId, Face)],
     pub to: String,
     pub epoch: String,
@@ -44,13 +45,13 @@ pub struct Blanks<'a> {
     pub fields: &'a [(&'static str, FieldValue)],
 }
 
-impl Blanks<'_> {
-    /// Returns the blanks of a text that has only a subject.
+impl Placeholders<'_> {
+    /// Creates the values for a template that needs only a subject.
     pub fn of(from: NodeSet) -> Self {
-        Blanks { from, ..Blanks::default() }
+        Placeholders { from, ..Placeholders::default() }
     }
 
-    /// Returns the text with its placeholders filled in. What is filled in is not searched for placeholders.
+    /// Returns `template` with its placeholders replaced. Inserted values are not expanded again.
     pub fn fill(&self, template: &str) -> String {
         let mut parts = template.split('{');
         let mut text = parts.next().unwrap_or_default().to_owned();
@@ -66,18 +67,18 @@ impl Blanks<'_> {
     }
 
     fn subject(&self) -> String {
-        let name = |node: NodeId| match self.faces.iter().find(|(liar, _)| *liar == node) {
+        let name = |node: NodeId| match self.faces.iter().find(|(byzantine, _)| *byzantine == node) {
             Some((_, face)) => format!("{node}’s {} copy", face.ordinal()),
             None => node.to_string(),
         };
-        if self.from.len() > NAMED || self.faces.is_empty() {
+        if self.from.len() > MAX_NAMED || self.faces.is_empty() {
             return nodes(self.from);
         }
         english::joined(&self.from.iter().map(name).collect::<Vec<_>>())
     }
 
     fn value(&self, name: &str) -> String {
-        let form = |one: &str, many: &str| if self.from.len() == 1 { one } else { many }.to_owned();
+        let form = |singular: &str, plural: &str| if self.from.len() == 1 { singular } else { plural }.to_owned();
         match name {
             "from" => self.subject(),
             "to" => self.to.clone(),
@@ -115,14 +116,14 @@ impl Blanks<'_> {
     }
 }
 
-/// Returns the names of a few nodes, or the number of many.
+/// Lists the nodes by name, or returns a count such as "six nodes" if there are more than [`MAX_NAMED`].
 pub fn nodes(nodes: NodeSet) -> String {
-    if nodes.len() > NAMED { english::count(nodes.len(), "node", "nodes") } else { english::nodes(nodes) }
+    if nodes.len() > MAX_NAMED { english::count(nodes.len(), "node", "nodes") } else { english::nodes(nodes) }
 }
 
-/// Returns the names of the nodes that `node` has counted, with itself last. Returns `None` if they are many.
+/// Lists the nodes that `node` has counted, with itself last. Returns `None` if there are more than [`MAX_NAMED`].
 pub fn nodes_with(counted: NodeSet, node: NodeId) -> Option<String> {
     let others = counted.iter().filter(|other| *other != node).map(|other| other.to_string());
     let names: Vec<String> = others.chain(counted.contains(node).then(|| format!("{node} itself"))).collect();
-    (names.len() <= NAMED).then(|| english::joined(&names))
+    (names.len() <= MAX_NAMED).then(|| english::joined(&names))
 }

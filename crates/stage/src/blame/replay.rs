@@ -1,4 +1,4 @@
-//! Replays a run without some of the suspects of its violation.
+//! Replays a run with some suspected causes of its violation removed, to test whether they are responsible.
 
 use super::Culprit;
 use consensus_engine::properties::Assumption::{self, *};
@@ -8,10 +8,11 @@ use consensus_engine::scenario::{Action, Disk, Model, Network, Recording, Scenar
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 
-/// Δ of the synchronous network that takes the place of an asynchronous one, µs.
+/// The default delay bound Δ when an asynchronous network is replaced by a synchronous one.
 const DELTA_US: u64 = 50_000;
 
-/// Returns the recording of a run. Where possible its interventions become steps, which keep their times if other events change.
+/// Returns the recording of a run. Where possible, user actions become script steps, which keep their times when other
+/// events change.
 pub(super) fn recording(world: &World) -> Recording {
     let interventions = world.interventions().to_vec();
     let recording = Recording { interventions, ..Recording::new(Scenario::clone(world.scenario())) };
@@ -21,31 +22,31 @@ pub(super) fn recording(world: &World) -> Recording {
     Session::as_scenario(recording.clone()).map_or(recording, Recording::new)
 }
 
-/// Returns the end of the run without the `culprits`, or `None` if the protocol refuses that scenario.
+/// Replays the run without the `culprits` and returns the final state, or `None` if the changed scenario is invalid.
 pub(super) fn without(original: &Recording, culprits: &[Culprit]) -> Option<World> {
     let mut world = start_without(original, culprits)?;
     while world.step() {}
     Some(world)
 }
 
-/// Returns the start of the run that [`without`] plays.
+/// Returns the initial state of the run that [`without`] replays.
 pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Option<World> {
     let mut recording = original.clone();
-    retain(&mut recording, |action| !matches!(action, Action::Step(Verb::Expect { .. })));
+    retain_actions(&mut recording, |action| !matches!(action, Action::Step(Verb::Expect { .. })));
     for culprit in culprits {
         match culprit {
             Culprit::MissingRule(_) => recording.scenario.variant = "correct",
-            Culprit::Liars(_) => limit_liars(&mut recording.scenario),
+            Culprit::Liars(_) => limit_byzantine_nodes(&mut recording.scenario),
             Culprit::Broken(assumption, _) => restore(&mut recording, *assumption),
-            // It is found after the replays, and is never a suspect.
+            // This cause is determined after the replays, so it never needs to be removed.
             Culprit::Timing(_) => {}
         }
     }
     Session::start(recording).ok()
 }
 
-/// Leaves as many liars as the protocol tolerates.
-fn limit_liars(scenario: &mut Scenario) {
+/// Reduces the number of Byzantine nodes to what the protocol tolerates.
+fn limit_byzantine_nodes(scenario: &mut Scenario) {
     let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into()) as u64;
     scenario.settings.retain(|(name, _)| tolerated > 0 || !is_about_liars(name));
     if let Some((_, count)) = scenario.settings.iter_mut().find(|(name, _)| *name == LIARS.name) {
@@ -53,30 +54,32 @@ fn limit_liars(scenario: &mut Scenario) {
     }
 }
 
-/// Changes a recording so that it keeps an assumption.
+/// Removes the settings and faults that break `assumption` from a recording.
 fn restore(recording: &mut Recording, assumption: Assumption) {
     let Scenario { protocol, nodes, settings, network, disk, .. } = &mut recording.scenario;
     let mut crashes_left = protocol.faults(usize::from(*nodes), settings).unwrap_or(0);
+    // Restoring synchrony also restores the assumptions about delays, clocks, processing time and message loss.
     let is_synchrony = matches!(assumption, DeltaIsTold | WithinItsRound);
-    let covers = |part: Assumption| is_synchrony || assumption == part;
-    let delays = covers(DelayWithinDelta) || assumption == FifoLinks;
-    let clocks = covers(PerfectClocks) || matches!(assumption, DriftWithinRho | LeaseClocks);
-    if is_synchrony || clocks && network.model == Model::Asynchronous {
+    let restores = |part: Assumption| is_synchrony || assumption == part;
+    let removes_delays = restores(DelayWithinDelta) || assumption == FifoLinks;
+    let fixes_clocks = restores(PerfectClocks) || matches!(assumption, DriftWithinRho | LeaseClocks);
+    if is_synchrony || fixes_clocks && network.model == Model::Asynchronous {
         let delta_us = if network.delta_us > 0 { network.delta_us } else { DELTA_US.max(network.min_us) };
-        let plain = Network::asynchronous(network.min_us, Scheduler::Random);
-        *network = Network { model: Model::Synchronous, delta_us, links: network.links, ..plain };
+        let defaults = Network::asynchronous(network.min_us, Scheduler::Random);
+        *network = Network { model: Model::Synchronous, delta_us, links: network.links, ..defaults };
     }
     match assumption {
+        // Reset the protocol's timing settings to their defaults.
         WithinItsRound => settings.retain(|(name, _)| !name.ends_with("_ms") || is_about_liars(name)),
         ReliableLinks => network.loss_ppm = 0,
-        _ if delays => network.scheduler = Scheduler::Random,
-        _ if clocks => network.drift_ppm = 0,
+        _ if removes_delays => network.scheduler = Scheduler::Random,
+        _ if fixes_clocks => network.drift_ppm = 0,
         _ => {}
     }
-    if covers(StepsWithinDelta) && disk.max_us > network.delta_us {
+    if restores(StepsWithinDelta) && disk.max_us > network.delta_us {
         *disk = Disk::default();
     }
-    retain(recording, |action| match action {
+    retain_actions(recording, |action| match action {
         Action::Step(Verb::Restart { disk_lost, .. }) => {
             *disk_lost &= assumption != StableStorage;
             assumption != CrashStop
@@ -87,28 +90,30 @@ fn restore(recording: &mut Recording, assumption: Assumption) {
             is_tolerated
         }
         Action::Step(Verb::Partition { .. } | Verb::Cut { .. } | Verb::Drop { .. }) | Action::DropMessage { .. } => {
-            !covers(ReliableLinks)
+            !restores(ReliableLinks)
         }
         Action::Step(Verb::Delay { .. } | Verb::Slow { .. } | Verb::SlowLink { .. } | Verb::Destabilize(_))
         | Action::DelayMessage { .. }
         | Action::HoldMessage { .. }
-        | Action::TakeOver { .. } => !delays,
-        Action::Step(Verb::Pause { .. }) => !covers(StepsWithinDelta),
-        Action::Step(Verb::Skew { .. }) => !clocks,
+        | Action::TakeOver { .. } => !removes_delays,
+        Action::Step(Verb::Pause { .. }) => !restores(StepsWithinDelta),
+        Action::Step(Verb::Skew { .. }) => !fixes_clocks,
         _ => true,
     });
 }
 
-/// Keeps the steps and interventions that `keeps` accepts and may change. The run goes on if one has become impossible.
-fn retain(recording: &mut Recording, mut keeps: impl FnMut(&mut Action) -> bool) {
-    let mut left_out_at = None;
+/// Retains the script steps and user actions for which `keep`, which may modify them, returns `true`. The steps become
+/// optional, so that the run continues if one is no longer possible.
+fn retain_actions(recording: &mut Recording, mut keep: impl FnMut(&mut Action) -> bool) {
+    let mut removed_step_time = None;
     for Step { at_us, verb, .. } in std::mem::take(&mut recording.scenario.script) {
-        // A step without a time follows the one before it.
-        let (at_us, mut action) = (at_us.or(left_out_at.take()), Action::Step(verb));
-        match (keeps(&mut action), action) {
+        // A step without a time runs right after its predecessor, so it inherits the time of a removed one.
+        let at_us = at_us.or(removed_step_time.take());
+        let mut action = Action::Step(verb);
+        match (keep(&mut action), action) {
             (true, Action::Step(verb)) => recording.scenario.script.push(Step { at_us, verb, optional: true }),
-            _ => left_out_at = at_us,
+            _ => removed_step_time = at_us,
         }
     }
-    recording.interventions.retain_mut(|intervention| keeps(&mut intervention.action));
+    recording.interventions.retain_mut(|intervention| keep(&mut intervention.action));
 }

@@ -1,4 +1,4 @@
-//! The checker.
+//! The labels and messages of the model checker's dialog.
 
 pub use crate::released::verdict::{verdict, verdict_on};
 
@@ -33,7 +33,7 @@ pub const CANCEL: &str = "Cancel";
 pub const ROUNDS_COLUMNS: [&str; 3] = ["Round", "at random", "adversary"];
 pub const NOT_DECIDED: &str = "not decided";
 
-/// The words that only the page uses.
+/// Text for the page only, which is not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use crate::details::words::guarantee;
@@ -51,7 +51,7 @@ pub mod internal {
         format!("{}.", upper(verdict))
     }
 
-    /// Names what the model checker examines. `is_shown`: the page shows that run behind the dialog.
+    /// Describes the protocol and cluster being checked. `is_shown` is set if that run is visible behind the dialog.
     pub fn subject(scenario: &Scenario, is_shown: bool) -> String {
         let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
         let variant = variant.map_or(String::new(), |variant| format!(" Broken variant: {}.", variant.title));
@@ -61,22 +61,22 @@ pub mod internal {
     }
 }
 
-/// What went wrong in a counterexample, as a sentence. It may begin with the name of a node, which stays in lower case.
+/// Explains what went wrong in a counterexample. `why` is not capitalised, because it may start with a node's name.
 pub fn why(why: &str) -> String {
     format!("In the last step: {}.", why.trim_end_matches('.'))
 }
 
-/// The caption of the table of rounds.
+/// Returns the caption of the table that counts the rounds until a decision.
 pub fn rounds(seeds: u32) -> String {
     format!("Rounds until a decision: {seeds} seeds, each scheduled at random and by an adversary")
 }
 
-/// The verdict when all seeds are done.
+/// Returns the status once the rounds have been counted for all seeds.
 pub fn rounds_done(seeds: u32) -> String {
     format!("Done: {seeds} seeds.")
 }
 
-/// The values that can still be decided. `verdict` is the word of the checker.
+/// Describes which values can still be decided, given the checker's `verdict` and the decisions that it `reached`.
 pub fn valence(verdict: &str, reached: &[String]) -> String {
     let values = reached.join(" and ");
     match verdict {
@@ -89,14 +89,17 @@ pub fn valence(verdict: &str, reached: &[String]) -> String {
     }
 }
 
+/// Reports the progress of a search. `rate` is in states per second.
 pub fn progress(states: u64, depth: u32, rate: u64) -> String {
-    let (states, rate, steps) = (thousands(states as usize), thousands(rate as usize), depth.saturating_sub(1));
+    let states = thousands(states as usize);
+    let rate = thousands(rate as usize);
+    let steps = depth.saturating_sub(1);
     format!(
         "{states} distinct states, {rate} generated a second. Each column counts the states at one depth, up to {steps}."
     )
 }
 
-/// How far random walks have come. None is `left` while a failing walk is shortened.
+/// Reports the progress of `count` random walks. `left` is 0 while a failing walk is being shortened.
 pub fn walking(count: u64, left: u64) -> String {
     match left {
         0 => "A walk has found a violation. Shortening it …".to_owned(),
@@ -104,12 +107,12 @@ pub fn walking(count: u64, left: u64) -> String {
     }
 }
 
-/// What a search still has to do, and its memory.
+/// Reports the queue length and the memory use of a search.
 pub fn load(waiting: u64, bytes: u64) -> String {
     format!("{} states are waiting. The search uses {} MB.", thousands(waiting as usize), bytes.div_ceil(1 << 20))
 }
 
-/// What a search without a counterexample has not shown. `heuristics` are the names in its report.
+/// Lists the caveats of a search that found no counterexample. `heuristics` names the pruning heuristics that it used.
 pub fn limits(inconclusive: bool, heuristics: &[String]) -> String {
     if inconclusive {
         return "The unexplored states may contain a counterexample. Allow more states, or fewer crashes and timeouts."
@@ -127,7 +130,7 @@ pub fn limits(inconclusive: bool, heuristics: &[String]) -> String {
     std::iter::once(beyond).chain(left_out).collect()
 }
 
-/// The search for a counterexample to the claim that a challenge is impossible.
+/// Reports the progress of a search that tests the claim that a challenge (an exercise) is impossible.
 pub fn examining(states: u64) -> String {
     format!("Searching for a counterexample: {} states so far.", thousands(states as usize))
 }

@@ -1,4 +1,5 @@
-//! Claims about broadcasts.
+//! The statements that the page can make about a broadcast protocol, and their text. The comment on each variant
+//! defines when it is true.
 
 use crate::english::{are, count, nodes, number, upper};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -8,15 +9,15 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 pub enum BroadcastClaim {
     /// There are this many nodes, and fewer than two messages are delivered.
     Opening(usize),
-    /// This many different messages are delivered. `one_order`: no two nodes have delivered two of them in opposite orders.
+    /// This many distinct messages are delivered. `one_order` is set if no two nodes delivered any in opposite orders.
     Delivered { messages: usize, one_order: bool },
     /// The first node has delivered the messages in this order, and the second node in the opposite one.
     Inversion { nodes: [NodeId; 2], messages: [String; 2] },
     /// The protocol does not promise total order.
     NoOrderPromised,
-    /// The rule by which this node orders all messages.
+    /// Explains that this node, the sequencer, orders all messages.
     SequencerRule(NodeId),
-    /// The sequencer is down, or else paused. No node delivers a message that is broadcast from now on.
+    /// The sequencer has crashed or is paused. No message that is broadcast from now on will be delivered.
     SequencerStopped { sequencer: NodeId, crashed: bool },
     /// The protocol has no election.
     NoFailover,
@@ -24,13 +25,14 @@ pub enum BroadcastClaim {
     WithoutSequencer(NodeSet),
     /// If one of these nodes broadcasts a message now, all of them deliver it.
     CanGoOn(NodeSet),
-    /// These two nodes have delivered that many messages, the first one fewer.
+    /// `node` has delivered `delivered` messages, fewer than the `most` that the node `ahead` has delivered.
     Behind { node: NodeId, delivered: usize, ahead: NodeId, most: usize },
     /// Every client belongs to one of these nodes, which are down. No client's message is broadcast any more.
     SendersDown(NodeSet),
     /// Every client waits for its last message, and no client's message is broadcast any more.
     ClientsWait,
-    /// This node has delivered less than another one, or holds a message back, and nothing is under way that would change that.
+    /// Each of these nodes has delivered less than another node or holds a message back, and nothing pending will
+    /// change that.
     Stranded(NodeSet),
 }
 

@@ -1,4 +1,5 @@
-//! Claims about the decision of one value.
+//! The statements that the page can make about single-value consensus, and their text. The comment on each variant
+//! defines when it is true.
 
 use crate::english::{are, have, nodes, number, thousands};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -6,9 +7,9 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 /// A claim about proposers that interrupt each other, in a run that has ended without a decision.
 #[derive(Clone, Debug, PartialEq)]
 pub enum DuelClaim {
-    /// The diagnosis has found a duel of these nodes.
+    /// The engine's stall diagnosis found that these proposers keep preempting each other.
     Preempt(NodeSet),
-    /// No guarantee is broken.
+    /// The run makes no progress, but violates no property.
     Livelock,
 }
 
@@ -29,13 +30,13 @@ impl DuelClaim {
 pub enum DecisionClaim {
     /// No node has ever decided.
     Undecided,
-    /// A node has decided, and no node knows the decision after the restarts since.
+    /// A value was decided, but every node that knew it has since restarted and lost it.
     Forgotten,
-    /// What consensus demands.
+    /// Explains the goal of consensus.
     Goal,
     /// Exactly these nodes have decided this value.
     Decided { deciders: NodeSet, value: String },
-    /// All nodes, this many and at least two, have decided this value.
+    /// Every node has decided this value. `all` is the number of nodes, at least two.
     Unanimous { all: usize, value: String },
     /// No node will decide another value.
     Final,
@@ -43,11 +44,11 @@ pub enum DecisionClaim {
     WillLearn(NodeSet),
     /// These nodes are running and have not decided. They reach no running node that has.
     Apart(NodeSet),
-    /// These are all nodes to which a value is proposed. They are down, and no node will decide.
+    /// These nodes, the only ones that were given a value to propose, are down. No node will decide.
     ProposersDown(NodeSet),
     /// No node has crashed, no message was lost, and no node has decided.
     Starved,
-    /// How the scheduler `adversary` works.
+    /// Explains how the adversarial scheduler prevents a decision.
     Strategy,
     /// The run has ended without a decision, after this many ballots.
     Abandoned { ballots: usize },
@@ -83,6 +84,7 @@ impl DecisionClaim {
     }
 }
 
+/// Returns the subject and auxiliary verb of a sentence about the proposers, as in "all proposers have".
 fn proposers(set: NodeSet) -> String {
     match set.iter().collect::<Vec<NodeId>>()[..] {
         [only] => format!("the only proposer, {only}, has"),

@@ -1,4 +1,7 @@
-//! Claims about a run with liars.
+//! The statements that the page can make about a run with Byzantine nodes (*liars*), and their text.
+//!
+//! A Byzantine node equivocates by running as two copies. Each copy is heard by a different set of honest nodes, its
+//! *audience*.
 
 use crate::english::{are, count, nodes, number};
 use crate::state::origin::is_correct_built_in;
@@ -7,60 +10,70 @@ use crate::state::safety::outside_model;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
-/// A claim about liars.
+/// A statement about Byzantine nodes. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum LiarClaim {
-    /// These nodes lie.
+    /// These nodes are Byzantine.
     Lie(NodeSet),
-    /// No message of one face reaches the honest nodes that hear the other one.
+    /// These are the two audiences. No message from one copy reaches the other copy's audience.
     Audiences([NodeSet; 2]),
-    /// Any two sets of `quorum` nodes share an honest one, and no two honest nodes will commit different commands at one position.
+    /// Any two sets of `quorum` nodes share an honest one, and no two honest nodes will commit different commands at
+    /// one position.
     CannotFork { quorum: usize },
-    /// A liar has led, and this honest node leads a later epoch.
+    /// The Byzantine node `liar` was the leader, and the honest node `by` leads a later epoch.
     Replaced { liar: NodeId, by: NodeId },
-    /// Both sets are quorums of nodes that are up and connected, and all nodes that they share lie.
+    /// Both sets are quorums of live, connected nodes, and they overlap only in Byzantine nodes.
     TwoQuorums([NodeSet; 2]),
-    /// There are more liars than the protocol tolerates. The clause says so.
+    /// There are more Byzantine nodes than the protocol tolerates. The string describes the exceeded limit.
     OutsideModel(&'static str),
-    /// The protocol no longer promises safety, for that reason.
+    /// Safety is no longer guaranteed, because there are too many Byzantine nodes.
     Unpromised,
-    /// Only `honest` nodes are honest and up, which is fewer than `quorum`. With the liars, neither audience is a quorum.
+    /// Only `honest` nodes are honest and up, which is fewer than `quorum`. With the liars, neither audience is a
+    /// quorum.
     NeedsLiar { honest: usize, quorum: usize },
 }
 
 impl LiarClaim {
-    /// Returns all claims that hold of a run, in the order in which they are told.
+    /// Returns all claims that are true of a run, in display order.
     pub fn about(world: &World) -> Vec<LiarClaim> {
-        let (liars, audiences) = (world.lying(), world.liars().audiences);
+        let liars = world.lying();
         if liars.is_empty() {
             return Vec::new();
         }
-        let (quorum, available) = (world.quorum(), world.members().intersection(world.up()));
+        let audiences = world.liars().audiences;
+        let quorum = world.quorum();
+        let available = world.members().intersection(world.up());
         let sides = audiences.map(|audience| audience.union(liars).intersection(available));
         let is_connected = |side: NodeSet| side.iter().all(|node| world.network().neighbors(node, side) == side);
         let is_quorum = |side: &NodeSet| side.len() >= quorum && is_connected(*side);
         let is_safe = is_correct_built_in(world.scenario()) && outside_model(world).is_none();
         let honest = available.difference(liars).len();
-        let needs_liar = honest < quorum && sides.iter().all(|side| side.len() < quorum);
-        let claims = [
-            Some(LiarClaim::Lie(liars)),
-            needs_liar.then_some(LiarClaim::NeedsLiar { honest, quorum }),
-            is_safe.then_some(LiarClaim::CannotFork { quorum }),
-            sides.iter().all(is_quorum).then_some(LiarClaim::TwoQuorums(sides)),
-            LiarClaim::replaced(world).or(Some(LiarClaim::Audiences(audiences))),
-            world.too_many_liars().map(|broken| LiarClaim::OutsideModel(broken.breach)),
-            world.too_many_liars().map(|_| LiarClaim::Unpromised),
-        ];
-        claims.into_iter().flatten().collect()
+        let mut claims = vec![LiarClaim::Lie(liars)];
+        if honest < quorum && sides.iter().all(|side| side.len() < quorum) {
+            claims.push(LiarClaim::NeedsLiar { honest, quorum });
+        }
+        if is_safe {
+            claims.push(LiarClaim::CannotFork { quorum });
+        }
+        if sides.iter().all(is_quorum) {
+            claims.push(LiarClaim::TwoQuorums(sides));
+        }
+        claims.push(LiarClaim::replaced(world).unwrap_or(LiarClaim::Audiences(audiences)));
+        if let Some(excess) = world.too_many_liars() {
+            claims.extend([LiarClaim::OutsideModel(excess.breach), LiarClaim::Unpromised]);
+        }
+        claims
     }
 
+    /// Returns [`LiarClaim::Replaced`] if the current leader is honest and a recent one was Byzantine.
     fn replaced(world: &World) -> Option<LiarClaim> {
-        let lies = |node| world.lying().contains(node);
-        let newest = world.leaderships().last().filter(|last| last.to.is_none() && !lies(last.node))?;
-        let has_lied = |to: Option<u64>| to.is_none_or(|to| to >= world.liars().from_us);
+        let is_byzantine = |node| world.lying().contains(node);
+        let newest = world.leaderships().last().filter(|last| last.to.is_none() && !is_byzantine(last.node))?;
+        let led_while_byzantine =
+            |ended_at: Option<u64>| ended_at.is_none_or(|ended_at| ended_at >= world.liars().from_us);
         let old = run::recent_leaderships(world)
-            .find(|old| lies(old.node) && old.epoch < newest.epoch && has_lied(old.to))?;
+            .find(|old| is_byzantine(old.node) && old.epoch < newest.epoch && led_while_byzantine(old.to))?;
         Some(LiarClaim::Replaced { liar: old.node, by: newest.node })
     }
 

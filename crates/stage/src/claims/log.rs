@@ -1,4 +1,7 @@
-//! Claims about a replicated log and its leaders. A node *leads* while it believes so.
+//! The statements that the page can make about a replicated log and its leaders, and their text.
+//!
+//! The comment on each variant defines when it is true. A node *leads* as long as it considers itself the leader, so
+//! several can lead at once. An *epoch* is a term, view or ballot.
 
 use super::nodes::QuorumSize;
 use crate::english::{count, joined, nodes, number, quoted, upper};
@@ -8,13 +11,13 @@ use consensus_engine::protocols::registry;
 /// How a protocol finds a leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Election {
-    /// A candidate collects votes; after a poll that binds no node, if `pre_vote` is on.
+    /// A candidate collects votes, after a non-binding poll if `pre_vote` is set.
     Votes { pre_vote: bool },
     /// A candidate collects promises for a ballot.
     Promises,
     /// All nodes vote for the one with the newest history.
     NewestHistory,
-    /// The number of the view names the leader.
+    /// Leadership rotates: the view number determines the leader.
     Turns,
 }
 
@@ -23,7 +26,7 @@ pub enum Election {
 pub enum LogClaim {
     /// The cluster has this many members, and no fault has happened.
     Opening(usize),
-    /// This is the highest position that a node has ever delivered.
+    /// This is the highest log index that any node has applied.
     Committed(u64),
     /// This node leads.
     Leads(NodeId),
@@ -39,25 +42,26 @@ pub enum LogClaim {
     OnlyQuorum(NodeId),
     /// This node leads `epoch`, and another node leads the higher epoch `newer`.
     Outdated { leader: NodeId, epoch: u64, newer: u64 },
-    /// This node leads. While it does, it will not be the first to commit a command that is in no log now.
+    /// This node leads, but as long as it does, it will not be the first to commit any command that is not yet in a
+    /// log.
     CannotCommit(NodeId),
-    /// This node reaches this many nodes that take part, itself included.
+    /// The leader can reach `reached` participating nodes, including itself.
     Reaches { leader: NodeId, reached: usize, quorum: QuorumSize },
     /// The log of this node has this many different commands that no node has delivered.
     Waiting { leader: NodeId, commands: usize },
-    /// No running node leads. `first`: none ever has.
+    /// No running node leads. `first` is set if there has never been a leader.
     NoLeader { first: bool },
     /// This node no longer leads, and no leadership has begun or ended since its own one ended.
     NoLongerLeads(NodeId),
-    /// The rule by which a leader commits.
+    /// Explains when a leader commits.
     CommitRule(QuorumSize),
-    /// The rule by which a leader is elected.
+    /// Explains how a leader is elected.
     ElectionRule(Election, QuorumSize),
-    /// Only a side with a quorum can elect a leader.
+    /// Explains that only a side of a partition with a quorum can elect a leader.
     SideRule(QuorumSize),
-    /// This many leaders were elected since the last cut; in a run without a cut, after the first leader.
+    /// This many leaders were elected since a link was last cut, or after the first leader if no link was cut.
     Elections(usize),
-    /// The rule that starts an election.
+    /// Explains how a timeout starts an election.
     TimeoutRule,
     /// This node is in an election for a higher epoch than that of a leader, or of the last one to be elected.
     Challenger { node: NodeId, epoch: u64 },
@@ -65,7 +69,8 @@ pub enum LogClaim {
     SteppedDown { leader: NodeId, by: NodeId },
     /// The leader has every command that was ever delivered.
     NothingLost,
-    /// Clients wait for these commands, which are in no log and were never delivered. `retried`: they send them again.
+    /// Clients wait for these commands, which are in no log and were never applied. `retried` is set if the clients
+    /// send them again.
     Unlogged { commands: Vec<String>, retried: bool },
     /// A log has an entry at an index where another entry is chosen.
     Overwrites,

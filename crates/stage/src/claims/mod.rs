@@ -1,7 +1,9 @@
-//! What the page claims about a run. Every statement is a value of one of these types first, and a sentence second.
+//! The statements (*claims*) that the page makes about a run. Each is an enum value that is rendered as a sentence, so
+//! that tests can check its meaning without parsing text.
 //!
-//! The comment on each claim says exactly when it is true. `tests/claims` plays random visitors and checks each claim
-//! against the trace, or by running on. A claim about the future assumes that the visitor and the script change nothing.
+//! The comment on each claim defines exactly when it is true. `tests/claims` simulates random user actions, and checks
+//! each claim against the trace or by continuing the run. A claim about the future assumes that neither the user nor
+//! the scenario's script intervenes.
 
 pub mod broadcast;
 pub mod decision;

@@ -1,5 +1,8 @@
-//! Claims about delays, and about what they have caused. A message is *late* if it takes longer than Δ; in the asynchronous
-//! model, if it takes more than twice the usual delay.
+//! The statements that the page can make about network delays and their effects, and their text. The comment on each
+//! variant defines when it is true.
+//!
+//! Δ is the bound on message delay, and GST is the global stabilisation time, from which that bound holds. A message is
+//! *late* if it takes longer than Δ or, in the asynchronous model, more than twice the usual delay.
 
 use crate::english::{count, short_seconds, upper};
 use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
@@ -7,29 +10,29 @@ use consensus_engine::protocol::{NodeId, Problem, ProtocolInfo, TimingModel};
 /// A claim about the network. Times are in µs.
 #[derive(Clone, Debug, PartialEq)]
 pub enum NetworkClaim {
-    /// The model is synchronous, no link was cut, no node paused, no clock changed, and no message late or lost between running
-    /// nodes. No message in flight is due late, and no link is slowed down.
+    /// The model is synchronous, no link was cut, no node paused, no clock changed, and no message late or lost between
+    /// running nodes. No message in flight is due late, and no link is slowed down.
     Bounded { delta: u64 },
     /// The model is asynchronous, and delays are random.
     Unbounded,
-    /// The network is before GST. `stalled`: a client waits, and nothing was delivered for three times the delay of a late
-    /// message.
+    /// GST has not been reached. `stalled` is set if a client is waiting, and no command was delivered for three times
+    /// the delay at which a message counts as late.
     Unstable { stalled: bool },
     /// An adversary chooses the delays. `stalled` is as for [`NetworkClaim::Unstable`].
     Adversary { stalled: bool },
-    /// How that adversary works against this protocol.
+    /// Explains the adversary's strategy against this protocol.
     Strategy,
     /// This many messages are in flight and late already.
     Late(usize),
     /// No node has ever crashed, and no message was lost.
     Faultless,
-    /// The last unstable period, cut, pause or other lapse has ended at `at`. As far as the run is computed, no further one follows,
-    /// and every message arrives within Δ of `at` or of the time at which it was sent.
+    /// The last unstable period, cut link, pause or other disruption ended at `at`. In the run computed so far, no
+    /// other follows, and every message arrives within Δ of `at` or of the time at which it was sent.
     Stabilized { at: u64, delta: u64 },
     /// This many commands were first delivered after `at`.
     Since { at: u64, commands: usize },
-    /// This node led, and neither a fault nor a lost message has disturbed it. Yet another node has begun an election.
-    /// `slowest`: the longest delay of a message that it sent as leader, if that was late.
+    /// Another node started an election although this leader suffered no fault and no message loss. `slowest` is the
+    /// longest delay of a message that it sent as leader, if that message was late.
     TakenForDead { leader: NodeId, slowest: Option<u64> },
     /// This node has stopped leading because its own timer fired.
     GaveUp { leader: NodeId },

@@ -1,11 +1,14 @@
-//! Claims about nodes, links and quorums, for any protocol. A node is *running* while it is up and not paused. It *takes
-//! part* if it is also a member and is not recovering. Two nodes *reach* each other if neither direction is cut.
+//! The statements that the page can make about nodes, links and quorums in any protocol, and their text. The comment on
+//! each variant defines when it is true.
+//!
+//! A node is *running* while it is up and not paused. It *takes part* if it is also a member and is not recovering. Two
+//! nodes *reach* each other if neither direction of their link is cut.
 
 use crate::english::{are, have, nodes, number, short_seconds};
 use crate::perspective::LastSeen;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, ProtocolInfo};
 
-/// The size of a quorum.
+/// The size of a quorum: `need` out of `members` nodes.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct QuorumSize {
     pub need: usize,
@@ -33,24 +36,24 @@ pub enum NodeClaim {
     Paused(NodeSet),
     /// These nodes have restarted and do not take part yet.
     Recovering(NodeSet),
-    /// No link is open between this node and another one.
+    /// All links between this node and the others are cut.
     CutOff(NodeId),
     /// The nodes form groups between which no link is open.
     Partitioned,
     /// Some links are cut.
     SomeCuts,
-    /// No node that takes part reaches a quorum of them. In a replicated log, a command that is sent from now on is never
-    /// committed, although messages in flight can still commit an earlier one. Otherwise no node has decided.
+    /// No participating node reaches a quorum. In a replicated log, no command sent from now on is committed, although
+    /// messages in flight can still commit an earlier one. In other protocols, no node has decided.
     NoQuorum,
     /// This many nodes take part, and none of them reaches a quorum of them.
     TooFew { taking_part: usize, quorum: QuorumSize },
     /// Neither restarts nor a healed network bring progress back.
     Irrecoverable,
-    /// The nodes that take part are a quorum and this many more.
+    /// This many more nodes take part than a quorum needs.
     Spare(usize),
-    /// The stage shows the knowledge of this node.
+    /// The page shows only what this node can know.
     Knows(NodeId),
-    /// The age of the newest event of each other node in the causal past of that node.
+    /// For each other node, the age of its latest event that the viewed node can know of, directly or indirectly.
     LastNews(Vec<(NodeId, LastSeen)>),
     /// A message between two running nodes can be late or lost in this run.
     CannotTell,
@@ -62,7 +65,8 @@ impl NodeClaim {
             NodeClaim::Crashed(set) => format!("{} {} crashed.", nodes(set), have(set)),
             NodeClaim::Paused(set) => format!("{} {} paused.", nodes(set), are(set)),
             NodeClaim::Recovering(set) => {
-                let (they, names) = (if set.len() == 1 { "it" } else { "they" }, nodes(set));
+                let they = if set.len() == 1 { "it" } else { "they" };
+                let names = nodes(set);
                 format!(
                     "{names} {} restarted and cannot take part yet: {they} must first recover the log from a quorum of the others.",
                     have(set)
@@ -88,7 +92,7 @@ impl NodeClaim {
             NodeClaim::Spare(1) => "A quorum would survive one more crash, but not two.".to_owned(),
             NodeClaim::Spare(more) => format!("A quorum would survive {} more crashes.", number(more)),
             NodeClaim::Knows(viewer) => format!("This is all that {viewer} can know."),
-            NodeClaim::LastNews(ref others) => last_news(others),
+            NodeClaim::LastNews(ref others) => last_heard_sentence(others),
             NodeClaim::CannotTell => {
                 "It cannot tell whether a silent node is slow, disconnected or crashed.".to_owned()
             }
@@ -96,12 +100,12 @@ impl NodeClaim {
     }
 }
 
-fn last_news(others: &[(NodeId, LastSeen)]) -> String {
-    let one = |(node, seen): &(NodeId, LastSeen)| match seen {
+fn last_heard_sentence(others: &[(NodeId, LastSeen)]) -> String {
+    let describe = |(node, seen): &(NodeId, LastSeen)| match seen {
         LastSeen::Ago(ms) => format!("{node} {} ago", short_seconds(ms * 1000)),
         LastSeen::Never => format!("{node} never"),
         LastSeen::Now => node.to_string(),
     };
-    let others = others.iter().map(one).collect::<Vec<_>>().join(", ");
+    let others = others.iter().map(describe).collect::<Vec<_>>().join(", ");
     format!("Last heard from: {others}. Each row shows the sender’s whole state when it sent that message.")
 }

@@ -1,4 +1,6 @@
-//! Claims about the total order broadcasts that have no leader.
+//! The statements that the page can make about leaderless total order broadcast, and their text. They cover Lamport's
+//! timestamp protocol, a log built on FloodSet, and a randomised log. The comment on each variant defines when it is
+//! true.
 
 use crate::english::{count, nodes, upper};
 use crate::state::origin::is_correct_built_in;
@@ -11,7 +13,7 @@ use consensus_engine::simulation::World;
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum OrderClaim {
-    /// The rule by which Lamport's protocol orders messages.
+    /// Explains how Lamport's protocol orders messages.
     Timestamps,
     /// These nodes are down or paused. Once the messages in flight have arrived, no new message is delivered anywhere.
     StopsWithout(NodeSet),
@@ -19,16 +21,17 @@ pub enum OrderClaim {
     Unheard { from: NodeId, to: NodeId },
     /// Lamport's protocol has no timeout after which it would give up on a node.
     WaitsForAll,
-    /// The rule by which the FloodSet log grows: it has this many rounds in an epoch.
+    /// Explains how the FloodSet log grows, with this many rounds per epoch.
     Flooding(usize),
-    /// The rule by which the randomised log grows.
+    /// Explains how the randomised log grows.
     Voting,
-    /// If a client asks one of these nodes, they all deliver its command. `held_up`: although an adversary chooses the delays.
+    /// A command sent to one of these nodes is delivered by all of them. `held_up` is set if an adversary chooses the
+    /// delays.
     GoesOn { nodes: NodeSet, held_up: bool },
-    /// Two logs of the FloodSet log differ, although no node has crashed.
+    /// Two nodes running FloodSet have different logs, although no node has crashed.
     UnequalSets,
-    /// This many different messages are delivered, and a node's sequence is no prefix of the longest one. No two nodes have
-    /// delivered two messages in opposite orders.
+    /// This many different messages are delivered, and a node's sequence is no prefix of the longest one. No two nodes
+    /// have delivered two messages in opposite orders.
     Skipped(usize),
 }
 
@@ -39,24 +42,29 @@ pub(crate) fn absent(world: &World) -> NodeSet {
 }
 
 impl OrderClaim {
-    /// Returns the claims about a log that grows by `rule`. `is_live`: the run is within the model of its progress.
+    /// Returns `rule`, which explains how the log grows, and a claim about progress if one applies. `is_live` is set if
+    /// the run meets the protocol's liveness assumptions. Broken variants and custom protocols get no claims.
     pub(crate) fn of_log(world: &World, rule: OrderClaim, is_live: bool) -> Vec<OrderClaim> {
         if !is_correct_built_in(world.scenario()) {
             return Vec::new();
         }
-        [rule].into_iter().chain(if is_live { OrderClaim::going_on(world) } else { None }).collect()
+        let mut claims = vec![rule];
+        if is_live {
+            claims.extend(OrderClaim::progress_claim(world));
+        }
+        claims
     }
 
-    /// Returns the claim that a quorum of a log goes on, if there is something that it overcomes.
-    fn going_on(world: &World) -> Option<OrderClaim> {
+    /// Returns [`OrderClaim::GoesOn`] if a quorum makes progress despite unreachable nodes or an adversary.
+    fn progress_claim(world: &World) -> Option<OrderClaim> {
         let nodes = world.largest_group(run::running(world));
         let held_up = world.is_held_up();
-        let is_owed = !world.network().manual()
+        let is_progress_required = !world.network().manual()
             && !world.ledger().is_broken(Assumption::StableStorage)
             && nodes.len() >= world.quorum();
-        let has_begun = world.started(NodeId(world.scenario().nodes - 1));
-        let is_news = held_up || nodes.len() < usize::from(world.scenario().nodes);
-        (is_owed && has_begun && is_news).then_some(OrderClaim::GoesOn { nodes, held_up })
+        let have_all_started = world.started(NodeId(world.scenario().nodes - 1));
+        let has_obstacle = held_up || nodes.len() < usize::from(world.scenario().nodes);
+        (is_progress_required && have_all_started && has_obstacle).then_some(OrderClaim::GoesOn { nodes, held_up })
     }
 
     pub fn sentence(&self) -> String {

@@ -1,4 +1,5 @@
-//! Claims about the ballots of Paxos.
+//! The statements that the page can make about Paxos ballots, and their text. The comment on each variant defines when
+//! it is true.
 
 use super::nodes::QuorumSize;
 use crate::english::quoted;
@@ -9,13 +10,13 @@ use consensus_engine::protocol::NodeId;
 pub enum PaxosClaim {
     /// This node has begun the ballot, and has proposed nothing in it.
     Prepares { proposer: NodeId, ballot: u64 },
-    /// The rule of phase 1.
+    /// Explains phase 1: the proposer needs promises from a quorum.
     PromiseRule(QuorumSize),
     /// This node has proposed the value in the ballot.
     Proposes { proposer: NodeId, ballot: u64, value: String },
-    /// The rule of phase 2.
+    /// Explains phase 2: a value is chosen once a quorum accepts it.
     AcceptRule(QuorumSize),
-    /// This node was given `wanted`, and has proposed the other value in the ballot.
+    /// The proposer was asked to propose `wanted`, but proposed `value` instead.
     Yields { proposer: NodeId, ballot: u64, wanted: String, value: String },
     /// `acceptor` had accepted the value when it promised the ballot, and the proposer has proposed that value.
     Adopts { proposer: NodeId, ballot: u64, acceptor: NodeId, value: String },

@@ -1,4 +1,5 @@
-//! Claims about the protocols that go by rounds: FloodSet and Ben-Or.
+//! The statements that the page can make about the round-based consensus protocols FloodSet and Ben-Or, and their text.
+//! The comment on each variant defines when it is true.
 
 use crate::english::{count, number, upper};
 use consensus_engine::protocol::NodeId;
@@ -6,11 +7,11 @@ use consensus_engine::protocol::NodeId;
 /// Why a value has not reached every node of FloodSet in its first round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Hider {
-    /// This many nodes knew it, and crashed before they had told every node.
+    /// This many nodes knew the value, but crashed before sending it to every node.
     Crashes(usize),
-    /// A set with it has not arrived within its round: the message or its sender was slow.
+    /// A message with the value missed its round, because the network or the sender was slow.
     Late,
-    /// Messages with it were lost.
+    /// Messages with the value were lost.
     Lost,
 }
 
@@ -19,17 +20,18 @@ pub enum Hider {
 pub enum RoundClaim {
     /// This is the highest round of FloodSet that a node has begun.
     Floods(u64),
-    /// The rule of a round of FloodSet.
+    /// Explains what a node does in a round of FloodSet.
     FloodRule,
-    /// What FloodSet achieves. The run is within its model.
+    /// Explains what FloodSet guarantees. The run meets its assumptions.
     FloodGoal,
-    /// This node has ended this many rounds without the value.
+    /// The node `from` finished `rounds` rounds without learning `value`, for the reason `by`.
     Hidden { value: String, from: NodeId, rounds: usize, by: Hider },
-    /// This many nodes report 0 in this round of Ben-Or, and 1. No node has reported in a later one.
+    /// In this round of Ben-Or, `zeros` nodes report 0 and `ones` nodes report 1. No node has reported in a later
+    /// round.
     Reports { round: u64, zeros: usize, ones: usize },
-    /// The rules of a round of Ben-Or. This many proposals decide.
+    /// Explains a round of Ben-Or, in which a node decides after this many matching proposals.
     CoinRule { proposals: usize },
-    /// The highest round of Ben-Or in which a node has reported, and the number of coins so far.
+    /// The highest round of Ben-Or in which a node has reported, and the number of coin tosses so far.
     Took { rounds: u64, coins: usize },
 }
 

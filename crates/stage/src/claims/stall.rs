@@ -1,16 +1,16 @@
-//! Claims about a stall. The engine finds its root cause.
+//! The statements that the page can make about a run that has stopped making progress, and their text.
 
 use crate::english::nodes;
 use consensus_engine::internal::stall::RootCause;
 use consensus_engine::protocol::NodeSet;
 
-/// A claim about a stall.
+/// A statement about a stalled run. The comment on each variant defines when it is true.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum StallClaim {
-    /// The run has this root cause of a stall. `title` is the engine's sentence for it.
+    /// The engine has diagnosed `cause` as the root cause of the stall, and describes it as `title`.
     Stalled { cause: RootCause, title: String },
-    /// These are the nodes that take part, and no quorum can answer any of them.
+    /// These are all the participating nodes, and none of them can get replies from a quorum.
     AwaitQuorum(NodeSet),
 }
 

@@ -1,4 +1,5 @@
-//! A claim of any kind.
+//! Defines [`Statement`], which wraps every kind of claim (a checkable statement that the page makes about a run) in
+//! one enum.
 
 use super::{
     BroadcastClaim, DecisionClaim, LiarClaim, LogClaim, NetworkClaim, NodeClaim, OrderClaim, PaxosClaim, RoundClaim,
@@ -6,18 +7,18 @@ use super::{
 };
 use consensus_engine::protocol::ProtocolInfo;
 
-/// Declares [`Statement`] with a case for each kind of claim, and the conversion from that kind.
+/// Declares [`Statement`] with a variant and a `From` implementation for each type of claim.
 macro_rules! statement {
-    ($($case:ident($claim:ty)),*) => {
+    ($($variant:ident($claim:ty)),*) => {
         /// A claim of any kind.
         #[derive(Clone, Debug, PartialEq)]
         pub enum Statement {
-            $($case($claim)),*
+            $($variant($claim)),*
         }
 
         $(impl From<$claim> for Statement {
             fn from(claim: $claim) -> Statement {
-                Statement::$case(claim)
+                Statement::$variant(claim)
             }
         })*
     };
@@ -39,7 +40,7 @@ statement!(
 );
 
 impl Statement {
-    /// Returns the claim in the words of the protocol.
+    /// Renders the claim in the protocol's own terminology, such as "term" or "view".
     pub fn sentence(&self, protocol: &ProtocolInfo) -> String {
         match self {
             Statement::Nodes(claim) => claim.sentence(protocol),

@@ -1,4 +1,5 @@
-//! Claims about guarantees, and the findings of the engine that the page passes on.
+//! The statements that the page can make about violated properties, broken assumptions and failed runs, and their text.
+//! The comment on each variant defines when it is true.
 
 use crate::english::upper;
 use consensus_engine::diagnosis::Cause;
@@ -14,22 +15,22 @@ pub enum Verdict {
     Disagree { position: u64, sides: [(NodeId, String); 2] },
     /// A client has got its answer for this command.
     Answered(String),
-    /// The run has broken this assumption, on which the protocol's safety rests.
+    /// The run has broken this assumption, which the protocol's safety depends on.
     OutsideModel(Assumption),
-    /// An `expect` step of the script has ended the run.
+    /// An `expect` step of the scenario's script failed, which ended the run.
     Unmet,
-    /// The run has ended with an error of its protocol's program.
+    /// The protocol's code raised an error, which ended the run.
     Failed,
-    /// The diagnosis has found this cause, which lasts until something is changed.
+    /// The run is stalled for this reason, and stays so until something is changed.
     Stuck(Cause),
-    /// The engine's own sentence about the verdict before it.
+    /// The engine's explanation of the preceding verdict.
     Because(String),
 }
 
 impl Verdict {
     pub(super) fn sentence(&self, protocol: &ProtocolInfo) -> String {
         match self {
-            Verdict::Violated(name) => match violation(name) {
+            Verdict::Violated(name) => match explain_violation(name) {
                 Some(what) => format!("A guarantee is broken: {what} ({name})."),
                 None => format!("A guarantee is broken: {name}."),
             },
@@ -64,7 +65,7 @@ impl Verdict {
     }
 }
 
-/// Returns the promise that a protocol loses with an assumption.
+/// Returns a sentence that names the guarantee that is lost when `assumption` is broken.
 pub(crate) fn at_stake(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
     match (assumption, protocol.problem) {
         (Assumption::LeaseClocks, _) => "Linearizable reads are no longer promised.",
@@ -95,8 +96,8 @@ pub fn breach(assumption: Assumption) -> &'static str {
     }
 }
 
-/// Says what has happened if a property is violated whose name only readers of its paper know.
-fn violation(name: &str) -> Option<&'static str> {
+/// Explains the violation of a property whose name is paper jargon. Returns `None` for other properties.
+fn explain_violation(name: &str) -> Option<&'static str> {
     Some(match Name::of(name)? {
         Name::P2c => "a proposal may contradict an earlier ballot",
         Name::ElectionSafety => "one term had two leaders",
@@ -119,7 +120,7 @@ mod tests {
     use consensus_engine::protocols::registry;
 
     #[test]
-    fn a_property_with_a_code_for_its_name_is_said_in_words() {
+    fn a_property_with_a_cryptic_name_is_explained() {
         let sentence = Verdict::Violated("P2c").sentence(registry::find("paxos").unwrap());
         assert_eq!(sentence, "A guarantee is broken: a proposal may contradict an earlier ballot (P2c).");
     }

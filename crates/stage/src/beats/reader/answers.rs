@@ -1,90 +1,139 @@
-//! Finds the answers to a round, and keeps their tally.
+//! Turns replies into narration items, and counts them towards the requester's quorum.
+//!
+//! A *round* is one request sent to several nodes. A *grant* is a positive reply: a vote, promise or acknowledgement.
 
 use super::Reader;
+use super::rounds::Round;
 use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::claim::{Answer, BeatClaim, Support, Tally};
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
 use crate::protocols::narration::{Part, Use};
 use consensus_engine::internal::trace::TraceEvent;
-use consensus_engine::protocol::{Problem, Purpose};
+use consensus_engine::protocol::{Command, Problem, Purpose};
 
 impl Reader {
+    /// Records the reply that `handler` sent, and adds an item for it if it still matters to the requester.
     pub(super) fn read_answers(&mut self, event: u32, handler: &TraceEvent, sent: Vec<BeatMessage>) {
-        let Some(round_index) = self.cause(handler) else { return };
-        let (node, asker) = (handler.event.node, self.rounds[round_index].from);
+        let Some(round_index) = self.causing_round(handler) else { return };
         self.index.by_message.extend(sent.iter().map(|message| (message.id, round_index)));
-        let to_all = sent.iter().any(|message| message.to != asker && message.to != node) && self.has_phrases();
-        let mut notes = Vec::from_iter(to_all.then_some(Note::ToAll));
-        // Only the answer to the asker is told. Its copies for other learners add nothing.
-        let Some(message) = sent.into_iter().find(|message| message.to == asker) else { return };
-        let yes = message.contents.purpose != Purpose::Refuse;
-        let reason = reasons::first(self.world(), handler, if yes { Use::Addition } else { Use::Refusal });
-        if yes && !self.world().lying().contains(asker) {
-            let round = &self.rounds[round_index];
+        let round = &self.rounds[round_index];
+        let node = handler.event.node;
+        let asker = round.from;
+        let mut notes = Vec::new();
+        if sent.iter().any(|message| message.to != asker && message.to != node) && self.has_phrases() {
+            notes.push(Note::ToAll);
+        }
+        // Only the reply to the requester is narrated. Its copies for other learners add nothing.
+        let Some(reply) = sent.into_iter().find(|message| message.to == asker) else { return };
+        let granted = reply.contents.purpose != Purpose::Refuse;
+        if granted && !self.world().lying().contains(asker) {
             notes.extend(self.acted_in(handler, round.thread, round.epoch));
         }
-        let (frontier, is_log) = (self.world().frontier(), self.is_log());
-        let epoch = self.world().cluster().summary(asker).map(|summary| summary.epoch);
-        let has_moved_on = is_log && epoch.is_none_or(|epoch| (1..epoch).contains(&self.rounds[round_index].epoch));
-        let is_broadcast = self.protocol().problem == Problem::Broadcast && self.has_phrases();
-        let is_delivered = self.rounds[round_index]
-            .commands
-            .iter()
-            .all(|(_, command)| self.world().application(asker).knows(*command));
-        // In a repair, each node gets the entries that it lacks.
-        let is_repair = self.rounds[round_index].thread.kind == ThreadKind::Repair;
-        let own = handler.message.as_ref().filter(|request| is_repair && request.record.from != node);
-        let commands = own.map_or(&self.rounds[round_index].commands, |request| &request.contents.commands).clone();
-        let needs_no_votes = commands.last().is_some_and(|last| last.0 > 0 && self.needs_no_votes(last));
-        let round = &mut self.rounds[round_index];
-        let position = commands.last().map_or(0, |(position, _)| *position);
-        let is_done = if is_broadcast { is_delivered } else { frontier > 0 };
-        let decided = if is_log { round.part == Part::Command && needs_no_votes } else { is_done };
-        // A Raft follower that answers with an older index has not got these entries.
-        let partial = yes
-            && round.part == Part::Command
-            && (commands.is_empty() && is_log || (1..position).contains(&message.contents.stored));
-        // In Lamport's protocol, an acknowledgement that fills a gap causes those of other messages.
-        let is_asked = !is_broadcast || BeatMessage::about(handler).is_some_and(|message| message.kind == round.kind);
-        if partial || !is_asked || handler.event.peer != asker {
+
+        let commands = requested_commands(round, handler);
+        let last_index = commands.last().map_or(0, |(index, _)| *index);
+        // A Raft follower that acknowledges an older index has not stored these entries.
+        let lacks_entries = (commands.is_empty() && self.is_log()) || (1..last_index).contains(&reply.contents.stored);
+        let is_partial = granted && round.part == Part::Command && lacks_entries;
+        if is_partial || !self.handles_request(handler, round) {
             return;
         }
-        let counts = commands.last() == round.commands.last();
-        if yes && counts {
-            round.consents.push(message.id);
-            round.unheard.remove(node);
-            round.unheard.extend((message.fate == Fate::Lost).then_some(node));
-        }
-        // A node that has agreed to a request may refuse its repetition. Its consent still counts.
-        if round.answered.contains(&(node, yes)) || round.answered.contains(&(node, true)) && !is_log {
+
+        let is_decided = self.is_round_decided(round, &commands);
+        let is_irrelevant = node == asker || round.settled || self.has_left_epoch(round) || (is_decided && granted);
+        let counts_for_quorum = commands.last() == round.commands.last();
+        let is_new = self.record_reply(round_index, &reply, counts_for_quorum);
+        if !is_new || is_irrelevant {
             return;
         }
-        round.answered.push((node, yes));
-        if yes
-            && counts
-            && let Some(tally) = &mut round.tally
-        {
-            tally.have.insert(node);
+
+        let round = &self.rounds[round_index];
+        let mut tally = if counts_for_quorum && !is_decided { round.tally } else { None };
+        if let Some(tally) = &mut tally {
+            let lost = round.lost_grants_from.difference(round.received);
+            tally.have = tally.have.difference(lost);
+            notes.push(Note::Support(Support { node: asker, from: round.received, need: tally.need }));
         }
-        if node == asker || round.settled || has_moved_on || decided && yes {
-            return;
-        }
-        let lost = round.unheard.difference(round.received);
-        let tally = round.tally.filter(|_| !decided && counts);
-        let tally = tally.map(|tally| Tally { have: tally.have.difference(lost), ..tally });
-        notes
-            .extend(tally.map(|Tally { need, .. }| Note::Support(Support { node: asker, from: round.received, need })));
+        let reason = reasons::first(self.world(), handler, if granted { Use::Addition } else { Use::Refusal });
         let claim = BeatClaim::Answered {
             kind: round.kind,
             asker,
             epoch: round.epoch,
             commands: commands.iter().map(|(_, command)| *command).collect(),
-            answers: vec![Answer { from: node, yes, reason }],
+            answers: vec![Answer { from: node, yes: granted, reason }],
             tally,
         };
-        let item = Item::new(event, node, claim).within(Some(round.thread), Some(round.replies));
-        let position = Some(position).filter(|position| *position > 0);
-        self.items.push(Item { parent: Some(round.group), position, messages: vec![message], notes, ..item });
+        let item = Item::new(event, node, claim).within(Some(round.thread), Some(round.reply_group));
+        let position = (last_index > 0).then_some(last_index);
+        self.items.push(Item { parent: Some(round.request_group), position, messages: vec![reply], notes, ..item });
+    }
+
+    /// Records a reply in its round. Returns `false` if it adds nothing to the sender's earlier replies.
+    fn record_reply(&mut self, round_index: usize, reply: &BeatMessage, counts_for_quorum: bool) -> bool {
+        let is_log = self.is_log();
+        let round = &mut self.rounds[round_index];
+        let node = reply.from;
+        let granted = reply.contents.purpose != Purpose::Refuse;
+        let is_counted = granted && counts_for_quorum;
+        if is_counted {
+            round.grants.push(reply.id);
+            if reply.fate == Fate::Lost {
+                round.lost_grants_from.insert(node);
+            } else {
+                round.lost_grants_from.remove(node);
+            }
+        }
+        // A node that granted a request may reject its retransmission. The grant still counts.
+        let has_granted = !is_log && round.answered.contains(&(node, true));
+        if has_granted || round.answered.contains(&(node, granted)) {
+            return false;
+        }
+        round.answered.push((node, granted));
+        if is_counted && let Some(tally) = &mut round.tally {
+            tally.have.insert(node);
+        }
+        true
+    }
+
+    /// Returns whether `handler` was triggered by the round's request itself. In Lamport's broadcast, an
+    /// acknowledgement that fills a gap also triggers acknowledgements, of other messages.
+    fn handles_request(&self, handler: &TraceEvent, round: &Round) -> bool {
+        if handler.event.peer != round.from {
+            return false;
+        }
+        !self.is_built_in_broadcast() || BeatMessage::about(handler).is_some_and(|message| message.kind == round.kind)
+    }
+
+    /// Returns whether what the round proposes is already committed, delivered or decided.
+    fn is_round_decided(&self, round: &Round, commands: &[(u64, Command)]) -> bool {
+        if self.is_log() {
+            round.part == Part::Command
+                && commands.last().is_some_and(|last| last.0 > 0 && self.is_already_committed(last))
+        } else if self.is_built_in_broadcast() {
+            round.commands.iter().all(|(_, command)| self.world().application(round.from).knows(*command))
+        } else {
+            self.world().frontier() > 0
+        }
+    }
+
+    /// Returns whether, in a replicated log, the requester is down or in a later epoch (term) than its request.
+    fn has_left_epoch(&self, round: &Round) -> bool {
+        let current_epoch = self.world().cluster().summary(round.from).map(|summary| summary.epoch);
+        self.is_log() && current_epoch.is_none_or(|epoch| (1..epoch).contains(&round.epoch))
+    }
+
+    fn is_built_in_broadcast(&self) -> bool {
+        self.protocol().problem == Problem::Broadcast && self.has_phrases()
+    }
+}
+
+/// Returns the commands that `handler` replies to, with their log indices.
+fn requested_commands(round: &Round, handler: &TraceEvent) -> Vec<(u64, Command)> {
+    // During log repair the requests differ, because each node gets the entries that it lacks.
+    let is_repair = round.thread.kind == ThreadKind::Repair;
+    match &handler.message {
+        Some(request) if is_repair && request.record.from != handler.event.node => request.contents.commands.clone(),
+        _ => round.commands.clone(),
     }
 }

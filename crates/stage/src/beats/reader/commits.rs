@@ -1,4 +1,7 @@
-//! Finds the first commit of each command, and what the committing handler has counted.
+//! Creates the narration item for the first commit of each command, with the rule and the quorum that caused it.
+//!
+//! A *delivery* hands a committed command to the state machine, and its `position` is the log index. A *round* is one
+//! request sent to several nodes, and a *thread* is a chain of causally related rounds.
 
 use super::Reader;
 use super::rounds::Round;
@@ -17,52 +20,60 @@ use std::rc::Rc;
 const RECENT_ROUNDS: usize = 64;
 
 impl Reader {
-    /// Reads the deliveries of an event in which a node is the `first` to commit a command.
-    pub(super) fn read_commit(&mut self, seen: &Rc<TraceEvent>, first: &[&Delivery]) {
-        let (node, Some(last)) = (seen.event.node, first.last()) else { return };
-        let handler = &*self.delivering_handler(seen, last.position);
-        let commands: Vec<Command> = first.iter().map(|delivery| delivery.command).collect();
+    /// Adds an item for `new_commits`, the deliveries in this event that no other node has made before.
+    pub(super) fn read_commit(&mut self, traced: &Rc<TraceEvent>, new_commits: &[&Delivery]) {
+        let Some(last) = new_commits.last() else { return };
+        let node = traced.event.node;
+        let handler = &*self.delivering_handler(traced, last.position);
+        let commands: Vec<Command> = new_commits.iter().map(|delivery| delivery.command).collect();
         // Without a leader, a commit ends the epoch whose messages the node has sent last.
         let is_leaderless = self.protocol().is_leaderless_log() && self.has_phrases();
-        let epoch = if is_leaderless { self.last_round(node).map(|round| self.rounds[round].thread) } else { None };
-        let thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied()).or(epoch);
-        // One commit can end several threads: those of later commands, and those in which a new leader has sent one again.
-        let sends = |round: &&Round| {
-            let is_own = round.thread.kind == ThreadKind::Command && round.from == node;
-            is_own && round.commands.last().is_some_and(|(_, last)| commands.contains(last))
+        let epoch_thread =
+            if is_leaderless { self.last_round(node).map(|round| self.rounds[round].thread) } else { None };
+        let thread = commands.iter().find_map(|command| self.index.by_command.get(command).copied()).or(epoch_thread);
+        // One commit can end several threads: those of later commands, and those in which a new leader has sent one
+        // again.
+        let carries_committed_command = |round: &&Round| {
+            let is_from_node = round.thread.kind == ThreadKind::Command && round.from == node;
+            is_from_node && round.commands.last().is_some_and(|(_, last)| commands.contains(last))
         };
         let recent = self.rounds.iter().rev().take(RECENT_ROUNDS);
-        let mut notes: Vec<Note> = recent.filter(sends).map(|round| Note::Completes(round.thread)).collect();
-        let stored = self.is_trusted() && !is_leaderless && self.world().lying().is_empty();
-        // Among liars, a quorum means something only to a protocol that is made for them.
-        if stored || self.is_trusted() && self.has_echoes() {
-            notes.extend(self.commit_notes(handler, first).into_iter().flatten());
+        let mut notes: Vec<Note> =
+            recent.filter(carries_committed_command).map(|round| Note::Completes(round.thread)).collect();
+        let stored = self.is_correct_protocol() && !is_leaderless && self.world().lying().is_empty();
+        // With Byzantine nodes, a quorum is meaningful only in a protocol that tolerates them, such as PBFT.
+        if stored || (self.is_correct_protocol() && self.has_echoes()) {
+            notes.extend(self.commit_notes(handler, new_commits).into_iter().flatten());
         }
-        // A follower trusts its leader, which may be one face of a liar.
-        let is_believed = |message: &BeatMessage| message.face.is_some() && !handler.has_led() && !self.has_echoes();
-        let messages = Vec::from_iter(BeatMessage::about(handler).filter(is_believed));
-        let item = Item::new(seen.number, node, BeatClaim::Committed { node, commands, stored });
+        // A follower commits on its leader's word. If that leader is Byzantine, show the message.
+        let is_from_byzantine_leader =
+            |message: &BeatMessage| message.face.is_some() && !handler.has_led() && !self.has_echoes();
+        let messages = Vec::from_iter(BeatMessage::about(handler).filter(is_from_byzantine_leader));
+        let item = Item::new(traced.number, node, BeatClaim::Committed { node, commands, stored });
         self.items.push(Item { thread, position: Some(last.position), messages, notes, ..item });
     }
 
-    /// Returns the handler that has asked for the delivery at `position`. A finished write can release those of several.
-    fn delivering_handler(&self, seen: &Rc<TraceEvent>, position: u64) -> Rc<TraceEvent> {
-        let oldest = self.acting(seen);
+    /// Returns the handler call that requested the delivery at `position`. A completed disk write can release the
+    /// deliveries of several earlier calls.
+    fn delivering_handler(&self, traced: &Rc<TraceEvent>, position: u64) -> Rc<TraceEvent> {
+        let oldest = self.acting_handler(traced);
         let mut waiting =
-            (oldest.number..seen.number).filter_map(|number| self.tracer.handler(seen.event.node, number));
-        let found = waiting.find(|handler| deliveries(handler).any(|(own, _)| own == position));
+            (oldest.number..traced.number).filter_map(|number| self.tracer.handler(traced.event.node, number));
+        let found = waiting.find(|handler| deliveries(handler).any(|(index, _)| index == position));
         found.cloned().unwrap_or(oldest)
     }
 
-    /// Returns the cause of a commit and its quorum. Returns `None` if the handler has not counted one.
-    fn commit_notes(&self, handler: &TraceEvent, first: &[&Delivery]) -> Option<Vec<Note>> {
-        let (world, node) = (self.world(), handler.event.node);
+    /// Returns notes on the cause of a commit and on its quorum, or `None` if the handler did not count a quorum.
+    fn commit_notes(&self, handler: &TraceEvent, new_commits: &[&Delivery]) -> Option<Vec<Note>> {
+        let world = self.world();
+        let node = handler.event.node;
         let delivered: Vec<(u64, Command)> = deliveries(handler).collect();
-        let (lowest, highest) = (*delivered.first()?, *delivered.last()?);
-        let (rule, applied) = self.commit_rule(handler, lowest.0)?;
-        let (position, command) = if rule.counted == Counted::FirstEntry { lowest } else { highest };
-        let entries = first.iter().map(|delivery| Entry::delivered(world, node, delivery.position, delivery.command));
-        let (earlier, mut further): (Vec<Entry>, Vec<Entry>) = entries.partition(|entry| entry.position < lowest.0);
+        let (lowest_index, _) = *delivered.first()?;
+        let (rule, applied) = self.commit_rule(handler, lowest_index)?;
+        let (position, command) = if rule.counted == Counted::FirstEntry { delivered[0] } else { *delivered.last()? };
+        let entries =
+            new_commits.iter().map(|delivery| Entry::delivered(world, node, delivery.position, delivery.command));
+        let (earlier, mut further): (Vec<Entry>, Vec<Entry>) = entries.partition(|entry| entry.position < lowest_index);
         further.retain(|entry| entry.position != position || rule.counted == Counted::WholeLog);
         let counted = Entry::delivered(world, node, position, command);
         let cause = CommitCause { rule, counted, epoch: handler.after.as_ref()?.summary.epoch, further, earlier };
@@ -70,18 +81,22 @@ impl Reader {
             Operand::Nodes(from) => Some(Note::Support(Support { node, from, need: world.quorum() })),
             _ => None,
         });
-        // After a change of members, a handler can count a second time, with another quorum than the one that it waited for.
+        // After a membership change, a handler can count again, with a different quorum from the one it waited for.
         let counts_once = handler.rules.iter().filter(|other| other.rule.name == rule.rule.name).count() == 1;
         let quorum = if reported.is_none() && counts_once { self.completed_quorum(handler) } else { reported };
         Some([Note::Commit(cause)].into_iter().chain(quorum).collect())
     }
 
-    /// Returns the rule by which a handler has committed the entries from the position `lowest` on.
-    fn commit_rule<'a>(&self, handler: &'a TraceEvent, lowest: u64) -> Option<(&'static CommitRule, &'a AppliedRule)> {
+    /// Returns the pseudocode rule by which `handler` committed the entries from `lowest_index` on.
+    fn commit_rule<'a>(
+        &self,
+        handler: &'a TraceEvent,
+        lowest_index: u64,
+    ) -> Option<(&'static CommitRule, &'a AppliedRule)> {
         self.narration().commit_rules.iter().find_map(|rule| {
             let is_cause = |applied: &&AppliedRule| {
                 applied.rule.name == rule.rule.name
-                    && (rule.counted != Counted::FirstEntry || applied.operands[1] == Operand::Number(lowest))
+                    && (rule.counted != Counted::FirstEntry || applied.operands[1] == Operand::Number(lowest_index))
             };
             Some((rule, handler.rules.iter().find(is_cause)?))
         })

@@ -1,4 +1,4 @@
-//! Counts the votes that all nodes send to all about a leader's command.
+//! Counts *echoes* for the narration: the all-to-all votes on a leader's proposal, such as PBFT's Prepare and Commit.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
@@ -9,59 +9,61 @@ use crate::state::run;
 use consensus_engine::protocol::{Command, NodeSet, Wait};
 use indexmap::IndexMap;
 
-/// What is voted on: an epoch, a position and a command.
-type Subject = (u64, u64, Command);
+/// What the nodes vote on: an epoch (view), a log index and a command.
+type Proposal = (u64, u64, Command);
 
-/// The votes on one subject.
+/// The votes on one proposal.
 pub struct Poll {
-    /// The thread in which the leader has sent the command.
+    /// The chain of narrated events that began with the leader's proposal.
     pub thread: Thread,
     /// The senders of each kind of message.
     senders: IndexMap<u8, NodeSet>,
 }
 
-/// The polls of a run in which nodes echo commands.
+/// The votes on all proposals so far.
 #[derive(Default)]
 pub struct Polls {
-    by_subject: IndexMap<Subject, Poll>,
+    by_proposal: IndexMap<Proposal, Poll>,
     /// The size of a quorum, once it is known.
     quorum: Option<usize>,
 }
 
-fn subject(message: &BeatMessage) -> Option<Subject> {
+fn proposal(message: &BeatMessage) -> Option<Proposal> {
     message.contents.commands.last().map(|&(position, command)| (message.contents.epoch, position, command))
 }
 
 impl Reader {
-    /// Returns the poll to which a message belongs. There is none if the reading has missed its beginning.
+    /// Returns the votes on the proposal in `message`, or `None` if it was proposed before the reader started.
     pub(super) fn poll(&self, message: &BeatMessage) -> Option<&Poll> {
-        self.polls.by_subject.get(&subject(message)?)
+        self.polls.by_proposal.get(&proposal(message)?)
     }
 
     /// Begins to count the votes on the command of a leader's message.
     pub(super) fn open_poll(&mut self, message: &BeatMessage, thread: Thread) {
         if self.has_echoes()
-            && let Some(subject) = subject(message)
+            && let Some(proposal) = proposal(message)
         {
-            self.polls.by_subject.entry(subject).or_insert(Poll { thread, senders: IndexMap::new() });
+            self.polls.by_proposal.entry(proposal).or_insert(Poll { thread, senders: IndexMap::new() });
         }
     }
 
+    /// Records the vote in `message`.
     pub(super) fn count_echo(&mut self, message: &BeatMessage) {
-        if let Some(poll) = subject(message).and_then(|subject| self.polls.by_subject.get_mut(&subject)) {
+        if let Some(poll) = proposal(message).and_then(|proposal| self.polls.by_proposal.get_mut(&proposal)) {
             poll.senders.entry(message.kind).or_default().insert(message.from);
         }
-        // A broken variant may have another quorum, which only its waiting nodes tell.
+        // A deliberately broken protocol variant may use a different quorum size, so read it from a waiting node.
         let world = self.world();
         let mut waits = run::nodes(world).flat_map(|node| world.cluster().waits(node));
         let need = |wait| if let Wait::Quorum { need, .. } = wait { Some(need) } else { None };
         self.polls.quorum = self.polls.quorum.or_else(|| waits.find_map(need));
     }
 
-    /// Returns the tally of the votes of a message's kind.
+    /// Returns a note that counts the votes with the same kind and proposal as `message`.
     pub(super) fn echoes(&self, message: &BeatMessage) -> Option<Note> {
         let poll = self.poll(message)?;
         let phrase = phrases::of(self.protocol(), message.kind, message.contents.purpose);
+        // A non-empty `reply` template means that the leader's proposal counts as its vote.
         let leader = (!phrase.reply.is_empty()).then_some(poll.thread.node);
         let have = poll.senders.get(&message.kind)?.iter().chain(leader).collect();
         Some(Note::Echoes { tally: Tally { have, need: self.polls.quorum? }, leader })

@@ -1,7 +1,8 @@
-//! Finds how a node chooses its value for a new round. The choice is told once the value is on the disk, because neither
-//! other nodes nor the stage can see it earlier.
+//! Creates the narration item for a node that chooses its *estimate*, its value for a new round, as in Ben-Or.
+//!
+//! The item is held back until the value is on disk, because neither other nodes nor the page can see it earlier.
 
-use super::{Reader, Topic};
+use super::{GroupKey, Reader};
 use crate::beats::claim::BeatClaim;
 use crate::beats::item::Item;
 use crate::beats::reasons;
@@ -11,24 +12,31 @@ use consensus_engine::protocol::{Effect, NodeSet};
 use consensus_engine::simulation::EventKind;
 
 impl Reader {
+    /// Queues an item if `handler` chose an estimate, and releases the queued items whose disk writes have completed.
     pub(super) fn read_estimates(&mut self, handler: &TraceEvent) {
-        let (number, node, unwritten) = (handler.number, handler.event.node, &mut self.results.unwritten);
+        let number = handler.number;
+        let node = handler.event.node;
+        let unwritten = &mut self.results.unwritten;
         match handler.event.kind {
             EventKind::Crash => unwritten.retain(|(_, item)| item.node != node),
             EventKind::Write => {
-                unwritten.iter_mut().filter(|(_, item)| item.node == node).for_each(|(writes, _)| *writes -= 1);
+                for (pending_writes, item) in unwritten.iter_mut() {
+                    if item.node == node {
+                        *pending_writes -= 1;
+                    }
+                }
             }
             _ => {}
         }
         let reason = reasons::applied(self.world(), handler, |used| matches!(used, Use::Estimate(_))).next();
         if let Some(reason) = reason {
-            let thread = self.cause(handler).map(|round| self.rounds[round].thread);
-            let group = Some(self.groups.of(Topic::applied(&reason, thread)));
+            let thread = self.causing_round(handler).map(|round| self.rounds[round].thread);
+            let group = Some(self.groups.of(GroupKey::applied(&reason, thread)));
             let claim = BeatClaim::Applied { nodes: NodeSet::of(node), reason };
-            let writes = self.world().outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();
-            self.results.unwritten.push((writes, Item::new(number, node, claim).within(thread, group)));
+            let pending_writes = self.world().outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();
+            self.results.unwritten.push((pending_writes, Item::new(number, node, claim).within(thread, group)));
         }
-        let written = self.results.unwritten.extract_if(.., |(writes, _)| *writes == 0);
+        let written = self.results.unwritten.extract_if(.., |(pending_writes, _)| *pending_writes == 0);
         self.items.extend(written.map(|(_, item)| Item { event: number, ..item }));
     }
 }

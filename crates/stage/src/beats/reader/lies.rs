@@ -1,4 +1,6 @@
-//! Finds the moment at which liars first use their faces, and what the two faces send for one position.
+//! Tracks Byzantine nodes for the narration: when they start to equivocate, and which conflicting commands they send.
+//!
+//! A Byzantine node (a "liar" in the engine's API) runs as two copies, its *twins*, which [`Face`] identifies.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
@@ -9,38 +11,40 @@ use crate::state::run;
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use indexmap::IndexMap;
 
-/// What the liars have done.
+/// What the Byzantine nodes have sent so far.
 #[derive(Default)]
-pub struct Lies {
-    /// Whether the beginning of the lie has been found, or came before the reading.
+pub struct Equivocations {
+    /// Whether the start of the equivocation already has an item, or happened before the reader started.
     pub has_begun: bool,
-    /// The commands that they have sent, by liar, face, epoch and position, each with its thread.
+    /// The commands sent and their threads (causal chains), keyed by node, twin, epoch and log index.
     pub sent: IndexMap<(NodeId, Face, u64, u64), (Command, Thread)>,
 }
 
 impl Reader {
-    /// Inserts the item that introduces the liars, if the last event has the first message of a face. The items of that
-    /// event begin at the index `first`.
-    pub(super) fn read_lie(&mut self, event: u32, first: usize) {
-        let mut messages = self.items[first..].iter().flat_map(|item| &item.messages);
-        let Some(&BeatMessage { from: liar, .. }) = messages.find(|message| message.face.is_some()) else { return };
-        if !std::mem::replace(&mut self.lies.has_begun, true) {
+    /// Inserts the item that introduces the Byzantine nodes, if `event` has the first message from a twin. That event's
+    /// items start at `first_new_item`.
+    pub(super) fn read_first_equivocation(&mut self, event: u32, first_new_item: usize) {
+        let mut messages = self.items[first_new_item..].iter().flat_map(|item| &item.messages);
+        let Some(&BeatMessage { from: sender, .. }) = messages.find(|message| message.face.is_some()) else { return };
+        if !self.lies.has_begun {
+            self.lies.has_begun = true;
             let liars = self.world().liars();
             let claim = BeatClaim::Lies { nodes: liars.nodes, audiences: liars.audiences };
-            self.items.insert(first, Item::new(event, liar, claim));
+            self.items.insert(first_new_item, Item::new(event, sender, claim));
         }
     }
 
-    /// Keeps the last command that a face sends, and returns what the other face has sent for its position.
-    pub(super) fn compare_faces(&mut self, message: &BeatMessage, thread: Thread) -> Option<Note> {
-        let (face, &(position, own)) = message.face.zip(message.contents.commands.last())?;
+    /// Records the last command in a twin's message, and returns what the other twin sent for the same log index.
+    pub(super) fn compare_twins(&mut self, message: &BeatMessage, thread: Thread) -> Option<Note> {
+        let face = message.face?;
+        let &(position, sent_command) = message.contents.commands.last()?;
         let key = |face| (message.from, face, message.contents.epoch, position);
-        self.lies.sent.entry(key(face)).or_insert((own, thread));
+        self.lies.sent.entry(key(face)).or_insert((sent_command, thread));
         let &(command, thread) = self.lies.sent.get(&key(face.other()))?;
-        Some(Note::OtherFace { face: face.other(), position, command, differs: command != own, thread })
+        Some(Note::OtherTwin { face: face.other(), position, command, differs: command != sent_command, thread })
     }
 
-    /// Returns an entry in the log of the sender of a message, or of the face that has sent it.
+    /// Returns the entry at `position` in the log of the node or twin that sent `message`.
     pub(super) fn entry_of_sender(&self, message: &BeatMessage, position: u64) -> Option<LogEntry> {
         match message.face {
             Some(Face::Second) => self.world().cluster().second_log_entry(message.from, position),
@@ -48,9 +52,10 @@ impl Reader {
         }
     }
 
-    /// Returns whether further votes for a command at a position change nothing, because some entry is committed there. That
-    /// need not be an entry with this command. Among liars it must be, since nodes can commit different ones.
-    pub(super) fn needs_no_votes(&self, &(position, command): &(u64, Command)) -> bool {
+    /// Returns whether an entry is committed at `position`, so that further votes for `command` change nothing.
+    /// Normally any entry will do. With Byzantine nodes it must hold this command, since nodes can commit different
+    /// ones.
+    pub(super) fn is_already_committed(&self, &(position, command): &(u64, Command)) -> bool {
         let world = self.world();
         let has_applied = |node: NodeId| {
             world.application(node).position >= position

@@ -1,4 +1,7 @@
-//! Finds the messages of a round that never arrive: the network loses or stops them, or their sender crashes before they leave.
+//! Finds the undelivered messages that are worth narrating: those that the network loses, that a cut link blocks, or
+//! whose sender crashes before sending them.
+//!
+//! A *round* is one request sent to several nodes. A *grant* is a positive reply: a vote, promise or acknowledgement.
 
 use super::Reader;
 use super::rounds::Round;
@@ -11,66 +14,73 @@ use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Effect, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MessageRecord, MessageStatus};
 
-/// The number of recent rounds that are searched for messages that a cut stops.
-const RECENT: usize = 8;
+/// The number of recent rounds that are searched for replies that a cut link blocks.
+const RECENT_ROUNDS: usize = 8;
 
 impl Reader {
-    /// Finds a message of an open round that is lost on its way to a running node.
-    pub(super) fn read_loss(&mut self, seen: &TraceEvent) {
-        let is_loss = matches!(seen.event.kind, EventKind::Lose | EventKind::Drop);
-        let Some(message) = is_loss.then(|| BeatMessage::about(seen)).flatten() else { return };
-        let Some(&round_index) = self.index.by_message.get(&message.id) else { return };
-        let round = &self.rounds[round_index];
-        let is_consent = round.consents.contains(&message.id) && !round.received.contains(message.from);
-        let is_request = message.kind == round.kind && round.answered.iter().all(|(node, _)| *node != message.to);
-        let up = self.world().up();
-        let is_needed = (is_consent || is_request) && self.is_open(round) && up.contains(message.to);
-        let usual = (round.part != Part::Round && self.is_log()).then(|| self.world().quorum());
-        let round = &mut self.rounds[round_index];
-        if is_consent {
-            round.unheard.insert(message.from);
-        }
-        // A message that a script or a person drops is a fault, which has a beat anyway.
-        if !is_needed || seen.event.kind != EventKind::Lose {
+    /// Adds an item if this event loses a message that its round still needs, and the receiver is up.
+    pub(super) fn read_loss(&mut self, traced: &TraceEvent) {
+        if !matches!(traced.event.kind, EventKind::Lose | EventKind::Drop) {
             return;
         }
-        let (to, position) = (message.to, message.position());
+        let Some(message) = BeatMessage::about(traced) else { return };
+        let Some(&round_index) = self.index.by_message.get(&message.id) else { return };
+        let round = &self.rounds[round_index];
+        let is_grant = round.grants.contains(&message.id) && !round.received.contains(message.from);
+        let is_request = message.kind == round.kind && round.answered.iter().all(|(node, _)| *node != message.to);
+        let up = self.world().up();
+        let is_needed = (is_grant || is_request) && self.is_open(round) && up.contains(message.to);
+        let default_quorum = (round.part != Part::Round && self.is_log()).then(|| self.world().quorum());
+        let round = &mut self.rounds[round_index];
+        if is_grant {
+            round.lost_grants_from.insert(message.from);
+        }
+        // A message dropped by a script or the user is an injected fault, which is narrated separately.
+        if !is_needed || traced.event.kind != EventKind::Lose {
+            return;
+        }
+        let to = message.to;
+        let position = message.position();
         round.lost.push(message);
-        // A request that can still reach a quorum has lost nothing that matters.
+        // A lost request matters only once the round can no longer reach a quorum.
         let missed: NodeSet = round.lost.iter().map(|lost| lost.to).filter(|node| *node != round.from).collect();
         let reachable = up.union(round.received).difference(missed);
-        if is_consent || round.tally.map(|tally| tally.need).or(usual).is_none_or(|need| reachable.len() < need) {
-            let item = Item::new(seen.number, to, BeatClaim::Lost).within(Some(round.thread), Some(round.losses));
-            let messages = round.lost[round.told_losses..].to_vec();
-            round.told_losses = round.lost.len();
+        let quorum = round.tally.map(|tally| tally.need).or(default_quorum);
+        if is_grant || quorum.is_none_or(|need| reachable.len() < need) {
+            let item = Item::new(traced.number, to, BeatClaim::Lost).within(Some(round.thread), Some(round.loss_group));
+            let messages = round.lost[round.reported_losses..].to_vec();
+            round.reported_losses = round.lost.len();
             self.items.push(Item { position, messages, ..item });
         }
     }
 
     /// Returns whether a round still needs its messages.
     fn is_open(&self, round: &Round) -> bool {
-        let needs_no_votes = round.commands.last().is_some_and(|last| last.0 > 0 && self.needs_no_votes(last));
+        let is_already_committed =
+            round.commands.last().is_some_and(|last| last.0 > 0 && self.is_already_committed(last));
         let has_quorum = round.tally.is_some_and(|tally| round.received.len() >= tally.need);
-        !(round.settled || needs_no_votes || has_quorum || run::has_decided(self.world()))
+        !(round.settled || is_already_committed || has_quorum || run::has_decided(self.world()))
     }
 
-    /// Returns the answers in flight that a new cut stops, if their asker has no quorum without them.
-    pub(super) fn stopped(&self) -> Option<Note> {
+    /// Returns a note on the grants in flight that a cut link blocks, if the requester has no quorum without them.
+    pub(super) fn blocked_replies(&self) -> Option<Note> {
         let world = self.world();
-        let stopped = |round: &Round| {
-            let is_stopped = |record: &MessageRecord| {
+        let blocked_replies = |round: &Round| {
+            let is_blocked = |record: &MessageRecord| {
                 record.status == MessageStatus::InFlight && world.network().blocked(record.from, record.to)
             };
-            let records = round.consents.iter().map(|id| world.trace().messages[*id as usize]);
-            let from: NodeSet = records.filter(is_stopped).map(|record| record.from).collect();
-            let (from, tally) = (from.difference(round.received), round.tally?);
+            let records = round.grants.iter().map(|id| world.trace().messages[*id as usize]);
+            let from: NodeSet = records.filter(is_blocked).map(|record| record.from).collect();
+            let from = from.difference(round.received);
+            let tally = round.tally?;
             let matters = !from.is_empty() && tally.have.difference(from).len() < tally.need && self.is_open(round);
-            matters.then_some(Note::Stopped { from, asker: round.from })
+            matters.then_some(Note::BlockedReplies { from, asker: round.from })
         };
-        self.rounds.iter().rev().take(RECENT).find_map(stopped)
+        self.rounds.iter().rev().take(RECENT_ROUNDS).find_map(blocked_replies)
     }
 
-    /// Returns the running receivers that a sender cannot reach. Cuts that leave it a quorum do not matter, except to a broadcast.
+    /// Returns a note on the live receivers in `to` that `node` cannot reach. Except in a broadcast protocol, there is
+    /// no note as long as it reaches a quorum.
     pub(super) fn cut_off(&self, node: NodeId, to: NodeSet) -> Option<Note> {
         let world = self.world();
         let is_blocked = |other: &NodeId| world.network().blocked(node, *other);
@@ -80,29 +90,33 @@ impl Reader {
         (matters && !from.is_empty()).then_some(Note::CutOff { node, from })
     }
 
-    /// Notes whether the node of an event has sent only a part of a broadcast, because the rest waits for its disk.
-    pub(super) fn read_unsent(&mut self, seen: &TraceEvent) {
-        let node = seen.event.node;
-        let waits = |kind: u8| {
-            self.world().outbox(node).any(|effect| matches!(effect, Effect::Send { kind: own, .. } if *own == kind))
+    /// Records whether the event's node has sent only part of a broadcast, because the rest waits for a disk write.
+    pub(super) fn read_unsent(&mut self, traced: &TraceEvent) {
+        let node = traced.event.node;
+        let has_unsent = |kind: u8| {
+            self.world()
+                .outbox(node)
+                .any(|effect| matches!(effect, Effect::Send { kind: queued, .. } if *queued == kind))
         };
-        let Some(last) = seen.sent.last().filter(|last| last.record.from == node) else { return };
-        let spreads = |round: &&usize| {
-            let part = self.rounds[**round].part;
-            part == Part::Round || part == Part::Command && self.protocol().problem == Problem::Broadcast
+        let Some(last) = traced.sent.last().filter(|last| last.record.from == node) else { return };
+        let is_broadcast = |part: Part| {
+            part == Part::Round || (part == Part::Command && self.protocol().problem == Problem::Broadcast)
         };
-        let round = self.index.by_message.get(&last.id).filter(spreads).filter(|_| waits(last.record.kind)).copied();
-        match round {
-            Some(round) => self.index.unfinished.insert(node, round),
-            None => self.index.unfinished.swap_remove(&node),
-        };
+        if let Some(&round_index) = self.index.by_message.get(&last.id)
+            && is_broadcast(self.rounds[round_index].part)
+            && has_unsent(last.record.kind)
+        {
+            self.index.unfinished.insert(node, round_index);
+        } else {
+            self.index.unfinished.swap_remove(&node);
+        }
     }
 
-    /// Returns how far the last broadcast of a node has come, if the node crashes in the middle of it.
-    pub(super) fn cut_short(&mut self, node: NodeId) -> Option<Note> {
+    /// Returns a note on the nodes that were reached, if `node` has just crashed in the middle of a broadcast.
+    pub(super) fn partial_broadcast(&mut self, node: NodeId) -> Option<Note> {
         let round = &self.rounds[self.index.unfinished.swap_remove(&node)?];
         let reached: NodeSet = round.links.iter().filter(|(from, _)| *from == node).map(|(_, to)| *to).collect();
-        let is_part = (1..usize::from(self.world().scenario().nodes) - 1).contains(&reached.len());
-        is_part.then_some(Note::CutShort { node, kind: round.kind, reached })
+        let is_partial = (1..usize::from(self.world().scenario().nodes) - 1).contains(&reached.len());
+        is_partial.then_some(Note::PartialBroadcast { node, kind: round.kind, reached })
     }
 }

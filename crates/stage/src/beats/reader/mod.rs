@@ -1,4 +1,7 @@
-//! Reads the events of a run, and finds the items of its story.
+//! Replays a run and turns its events into *items*, the facts from which the narration is built.
+//!
+//! Items in the same *group*, such as the replies to one request, are later merged into one narrated step. A *round* is
+//! one request sent to several nodes, and a *thread* is a chain of causally related rounds, such as an election.
 //!
 //! | module | task |
 //! |---|---|
@@ -37,12 +40,13 @@ use consensus_engine::simulation::{EventKind, World};
 use indexmap::IndexMap;
 use std::rc::Rc;
 
-/// What identifies a group of items that is not a round of messages.
+/// Identifies a group of items that does not belong to a round of messages.
 #[derive(Clone, PartialEq, Eq, Hash)]
-enum Topic {
-    /// The faults of one instant, µs.
+enum GroupKey {
+    /// The faults injected at this time, in µs.
     Faults(u64),
-    Disturbances,
+    /// Dropped, duplicated and delayed messages.
+    MessageFaults,
     Delivered(Command),
     /// A rule with its operands, and the number of its thread.
     Applied(&'static str, Vec<String>, Option<u32>),
@@ -50,16 +54,16 @@ enum Topic {
     CaughtUp,
 }
 
-impl Topic {
-    fn applied(reason: &Reason, thread: Option<Thread>) -> Topic {
-        Topic::Applied(reason.rule, reason.operands.clone(), thread.map(|thread| thread.number))
+impl GroupKey {
+    fn applied(reason: &Reason, thread: Option<Thread>) -> GroupKey {
+        GroupKey::Applied(reason.rule, reason.operands.clone(), thread.map(|thread| thread.number))
     }
 }
 
-/// The numbers of the groups of items.
+/// Allocates group ids.
 #[derive(Default)]
 struct Groups {
-    by_topic: IndexMap<Topic, u32>,
+    by_key: IndexMap<GroupKey, u32>,
     count: u32,
 }
 
@@ -69,14 +73,14 @@ impl Groups {
         self.count
     }
 
-    /// Returns the group of a topic, which is created on its first use.
-    fn of(&mut self, topic: Topic) -> u32 {
+    /// Returns the id of the group with this key, and creates the group on first use.
+    fn of(&mut self, group_key: GroupKey) -> u32 {
         let new = self.create();
-        *self.by_topic.entry(topic).or_insert(new)
+        *self.by_key.entry(group_key).or_insert(new)
     }
 }
 
-/// Reads a run.
+/// Steps through a run, and collects the items of each event.
 pub struct Reader {
     tracer: Tracer,
     /// The items that have not been taken yet.
@@ -88,36 +92,35 @@ pub struct Reader {
     index: rounds::Index,
     arrivals: notes::Arrivals,
     polls: echoes::Polls,
-    lies: lies::Lies,
+    lies: lies::Equivocations,
     results: results::Results,
 }
 
 impl Reader {
     /// Prepares to read the events that follow in `world`.
     pub fn new(world: World) -> Reader {
-        let (items, groups, rounds, index, arrivals, polls) = Default::default();
-        let lies = lies::Lies { has_begun: !world.lying().is_empty(), ..Default::default() };
+        let lies = lies::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
-        let (epochs, votes) = Default::default();
         Reader {
             tracer: Tracer::new(world),
-            items,
-            epochs,
-            votes,
-            groups,
-            rounds,
-            index,
-            arrivals,
-            polls,
+            items: Vec::new(),
+            epochs: EpochHistory::default(),
+            votes: IndexMap::new(),
+            groups: Groups::default(),
+            rounds: Vec::new(),
+            index: rounds::Index::default(),
+            arrivals: notes::Arrivals::default(),
+            polls: echoes::Polls::default(),
             lies,
             results,
         }
     }
 
-    /// Drops the items so far, because the story begins here.
+    /// Starts the narration here. Discards the items so far, but remembers the broadcasts that a crash interrupted.
     pub fn begin_story(&mut self) {
         let notes = self.items.drain(..).flat_map(|item| item.notes);
-        self.results.untold = notes.filter(|note| matches!(note, Note::CutShort { .. })).collect();
+        self.results.earlier_partial_broadcasts =
+            notes.filter(|note| matches!(note, Note::PartialBroadcast { .. })).collect();
     }
 
     /// Returns the world after the last event that was read.
@@ -127,47 +130,52 @@ impl Reader {
 
     /// Reads one event. Returns `false` if the run has no further event.
     pub fn read(&mut self) -> bool {
-        let Some(seen) = self.tracer.goes_on().then(|| self.tracer.next()).flatten() else { return false };
-        let known = self.items.len();
-        self.epochs.record(&seen, self.protocol().problem);
-        self.read_arrival(&seen);
-        self.read_consent(&seen);
-        self.read_loss(&seen);
-        self.read_fault(&seen);
-        if seen.event.runs_handler() {
-            self.read_changes(&seen);
+        if !self.tracer.goes_on() {
+            return false;
         }
-        self.read_estimates(&seen);
+        let Some(traced) = self.tracer.next() else { return false };
+        let first_new_item = self.items.len();
+        self.epochs.record(&traced, self.protocol().problem);
+        self.read_arrival(&traced);
+        self.read_grant(&traced);
+        self.read_loss(&traced);
+        self.read_fault(&traced);
+        if traced.event.runs_handler() {
+            self.read_changes(&traced);
+        }
+        self.read_estimates(&traced);
         if self.is_log() {
-            self.read_election(&seen);
+            self.read_election(&traced);
         }
         // Without a leader, a node commits one epoch before it sends the messages of the next one.
         if self.protocol().is_leaderless_log() {
-            self.read_deliveries(&seen);
-            self.read_messages(&seen);
+            self.read_deliveries(&traced);
+            self.read_messages(&traced);
         } else {
-            self.read_messages(&seen);
-            self.read_deliveries(&seen);
+            self.read_messages(&traced);
+            self.read_deliveries(&traced);
         }
-        self.read_unsent(&seen);
-        self.read_violation(&seen);
-        self.read_lie(seen.number, known);
+        self.read_unsent(&traced);
+        self.read_violation(&traced);
+        self.read_first_equivocation(traced.number, first_new_item);
         true
     }
 
-    /// Returns whether a script or a person picks each message. Then the order of single messages matters.
+    /// Returns whether messages are scheduled deliberately, as by a script or the user, so that their order matters.
     pub fn is_manual(&self) -> bool {
         self.world().network().manual() || self.world().scenario().network.scheduler != Scheduler::Random
     }
 
-    /// Returns the event `number` if its effects waited for the disk until the event `seen`. Otherwise returns `seen`.
-    fn handler(&self, seen: &Rc<TraceEvent>, number: u32) -> Rc<TraceEvent> {
-        self.tracer.handler(seen.event.node, number).unwrap_or(seen).clone()
+    /// Returns the event `number` if its effects waited for the disk until the event `traced`. Otherwise returns
+    /// `traced`.
+    fn handler(&self, traced: &Rc<TraceEvent>, number: u32) -> Rc<TraceEvent> {
+        self.tracer.handler(traced.event.node, number).unwrap_or(traced).clone()
     }
 
-    /// Returns the event whose effects are carried out in `seen`. That is an earlier event if `seen` ends a disk write.
-    fn acting(&self, seen: &Rc<TraceEvent>) -> Rc<TraceEvent> {
-        self.handler(seen, if seen.event.kind == EventKind::Write { seen.event.cause } else { seen.number })
+    /// Returns the event whose effects are carried out in `traced`. That is an earlier event if `traced` ends a disk
+    /// write.
+    fn acting_handler(&self, traced: &Rc<TraceEvent>) -> Rc<TraceEvent> {
+        self.handler(traced, if traced.event.kind == EventKind::Write { traced.event.cause } else { traced.number })
     }
 
     fn protocol(&self) -> &'static AnyProtocol {
@@ -178,15 +186,18 @@ impl Reader {
         phrases::narration(self.protocol())
     }
 
+    /// Returns whether the protocol defines its own text templates, as the built-in protocols do.
     fn has_phrases(&self) -> bool {
-        phrases::exist(self.protocol())
+        phrases::are_defined(self.protocol())
     }
 
-    /// Returns whether the nodes [echo](Part::Echo) each command. A new leader then gives a command a new round.
+    /// Returns whether the nodes vote all-to-all on each command ([`Part::Echo`]), as in PBFT. A command that a new
+    /// leader proposes again then gets a new round.
     fn has_echoes(&self) -> bool {
         self.narration().has(Part::Echo)
     }
 
+    /// Returns whether the protocol replicates a log.
     fn is_log(&self) -> bool {
         run::is_log(self.world())
     }

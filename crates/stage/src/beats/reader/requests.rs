@@ -1,4 +1,8 @@
-//! Finds the messages that ask for something or spread something, and the timeouts that cause them.
+//! Creates the narration items for requests, meaning all messages but replies and heartbeats, and for the timeouts that
+//! trigger them.
+//!
+//! Each request is assigned to a *round* (one request sent to several nodes) within a *thread* (a chain of causally
+//! related rounds, such as an election). [`Part`] is the role of a kind of message in its protocol.
 
 use super::Reader;
 use super::rounds::{Round, RoundKey};
@@ -13,135 +17,240 @@ use consensus_engine::internal::trace::TraceEvent;
 use consensus_engine::protocol::{Contents, LeaderModel, NodeId, NodeRole, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::simulation::{EventKind, MessageStatus};
 
-/// The number of rounds, or of entries of a log, among which a repetition is recognised.
-const RECENT: usize = 16;
+/// The number of recent rounds or log entries that are searched to recognise a retransmission.
+const RETRANSMISSION_LOOKBACK: usize = 16;
+
+/// A request that has been assigned to its round.
+struct Request<'a> {
+    /// The event in which the messages left. It is later than `handler` if they waited for a disk write.
+    event: u32,
+    handler: &'a TraceEvent,
+    part: Part,
+    /// The first message, which represents all of them.
+    first: BeatMessage,
+    /// The vote that the messages carry, in an election in which votes can change.
+    vote: Option<Vote>,
+    thread: Thread,
+    starts_thread: bool,
+    round_index: usize,
+    /// The group of the replies that triggered this request.
+    parent_group: Option<u32>,
+    /// Whether the sender joins an election that another node called.
+    joins: bool,
+}
 
 impl Reader {
-    /// Reads messages of one kind that a handler has sent. `silent` says that the item of an election already includes
-    /// them.
+    /// Reads the messages of one kind that `handler` sent. If they announce a new leader, they get no item, because the
+    /// election's item already includes them.
     pub(super) fn read_request(
         &mut self,
         event: u32,
         handler: &TraceEvent,
         part: Part,
         sent: Vec<BeatMessage>,
-        silent: bool,
+        announces_leader: bool,
         vote: Option<Vote>,
     ) {
-        // The refusals of a new leader's first messages show where logs differ.
-        let probes = silent && self.is_manual();
+        // Rejections of a new leader's first messages show where the logs differ, so even heartbeats are tracked.
+        let probes_logs = announces_leader && self.is_manual();
         let (mut sent, repeated): (Vec<_>, Vec<_>) =
-            sent.into_iter().partition(|message| probes || self.is_news(handler, part, message));
+            sent.into_iter().partition(|message| probes_logs || self.is_new_request(handler, part, message));
         if part == Part::Command {
-            repeated.iter().for_each(|message| self.repeat(event, message));
+            for message in &repeated {
+                self.read_retransmission(event, message);
+            }
         }
-        let Some(first) = sent.first().cloned() else { return };
-        let Some((thread, parent)) = self.thread(event, handler, part, &first) else { return };
-        let (node, known) = (first.from, self.rounds.len());
-        let depth = self.depth(thread, part, &sent, parent);
-        let owner = match part {
-            Part::Call | Part::Round | Part::Echo => None,
-            Part::Report => Some(first.to),
-            _ => Some(node),
-        };
-        // The messages of several commands can leave after one write. Only an honest leader's later ones imply the earlier ones.
-        let is_apart =
-            self.has_echoes() || self.world().lying().contains(node) || self.protocol().problem == Problem::Broadcast;
-        let command = match part {
-            Part::Command if is_apart => first.commands().next_back().map(|command| (command, first.face)),
-            Part::Echo if is_apart => first.commands().next_back().map(|command| (command, None)),
-            _ => None,
-        };
-        let (kind, epoch) = (first.kind, first.contents.epoch);
-        let key = RoundKey { thread: (thread.kind, thread.number), kind, epoch, owner, depth, command };
-        let round_index = *self.index.by_key.entry(key).or_insert(known);
-        if round_index == known {
-            self.open(thread, part, &sent, depth, parent);
+        let Some(request) = self.assign_round(event, handler, part, &sent, vote) else { return };
+        let mut other_twin = None;
+        if part == Part::Command {
+            self.open_poll(&request.first, request.thread);
+            other_twin = self.compare_twins(&request.first, request.thread);
+        }
+        self.select_messages(&request, &mut sent);
+
+        // All-to-all votes on a committed command change nothing.
+        let is_redundant = part == Part::Echo
+            && request.first.contents.commands.iter().all(|command| self.is_already_committed(command));
+        let is_late = self.rounds[request.round_index].settled || is_redundant;
+        // Messages after the first decision only spread that decision, so they are not narrated.
+        let is_decided = run::has_decided(self.world());
+        if (is_late && part != Part::Round) || announces_leader || sent.is_empty() || is_decided {
+            return;
+        }
+        self.add_request_items(&request, sent, is_late, other_twin);
+    }
+
+    /// Finds or opens the round for `sent`. Returns `None` if there are no messages, or they belong to no known thread.
+    fn assign_round<'a>(
+        &mut self,
+        event: u32,
+        handler: &'a TraceEvent,
+        part: Part,
+        sent: &[BeatMessage],
+        vote: Option<Vote>,
+    ) -> Option<Request<'a>> {
+        let first = sent.first()?.clone();
+        let (thread, parent) = self.find_thread(event, handler, part, &first)?;
+        let depth = self.depth(thread, part, sent, parent);
+        let key = self.round_key(thread, part, &first, depth);
+        let known_rounds = self.rounds.len();
+        let round_index = *self.index.by_key.entry(key).or_insert(known_rounds);
+        let is_new_round = round_index == known_rounds;
+        if is_new_round {
+            self.open_round(thread, part, sent, depth, parent);
         }
         self.index.by_message.extend(sent.iter().map(|message| (message.id, round_index)));
-        let mut other_face = None;
-        if part == Part::Command {
-            self.open_poll(&first, thread);
-            other_face = self.compare_faces(&first, thread);
-        }
         if !thread.kind.spreads_commands() {
-            self.index.by_node.insert(node, round_index);
+            self.index.by_node.insert(first.from, round_index);
         }
-        let opens = match thread.kind {
-            ThreadKind::Round => self.rounds[..known].iter().rev().take(RECENT).all(|round| round.thread != thread),
-            _ => round_index == known && (thread.number, thread.node) == (event, node) && parent.is_none(),
+        let starts_thread = match thread.kind {
+            ThreadKind::Round => self.rounds[..known_rounds]
+                .iter()
+                .rev()
+                .take(RETRANSMISSION_LOOKBACK)
+                .all(|round| round.thread != thread),
+            _ => is_new_round && thread.number == event && thread.node == first.from && parent.is_none(),
         };
-        let parent = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].replies);
-        // Messages after the first decision only spread that decision, so they are not told.
-        let is_over = run::has_decided(self.world());
-        let is_vote = part == Part::Call && self.narration().voting.is_some();
-        // Votes that come after the first execution change nothing.
-        let is_idle = part == Part::Echo && first.contents.commands.iter().all(|command| self.needs_no_votes(command));
-        let round = &mut self.rounds[round_index];
-        let joins = part == Part::Call && round_index != known && !is_vote;
-        // Where all nodes send to all, only one message of each sender is shown: a vote goes to its candidate, and a call
-        // goes back to the node that called first.
-        let addressee =
-            vote.map(|vote| vote.candidate).filter(|chosen| *chosen != node).or(joins.then_some(round.from));
-        let is_untold = |to: NodeId| match part {
-            _ if is_vote => vote.is_some(),
-            // The messages of one round may leave on both sides of a write.
+        let parent_group = parent.filter(|parent| *parent != round_index).map(|parent| self.rounds[parent].reply_group);
+        let joins = part == Part::Call && !is_new_round && self.narration().voting.is_none();
+        Some(Request { event, handler, part, first, vote, thread, starts_thread, round_index, parent_group, joins })
+    }
+
+    fn round_key(&self, thread: Thread, part: Part, message: &BeatMessage, depth: u32) -> RoundKey {
+        let owner = match part {
+            Part::Call | Part::Round | Part::Echo => None,
+            Part::Report => Some(message.to),
+            _ => Some(message.from),
+        };
+        // Messages for several commands can leave after one disk write. They share a round only if the later commands
+        // imply the earlier ones, which requires an honest leader.
+        let has_round_per_command = self.has_echoes()
+            || self.world().lying().contains(message.from)
+            || self.protocol().problem == Problem::Broadcast;
+        let last_command = message.commands().next_back();
+        let command = match part {
+            Part::Command if has_round_per_command => last_command.map(|command| (command, message.face)),
+            Part::Echo if has_round_per_command => last_command.map(|command| (command, None)),
+            _ => None,
+        };
+        RoundKey {
+            thread: (thread.kind, thread.number),
+            kind: message.kind,
+            epoch: message.contents.epoch,
+            owner,
+            depth,
+            command,
+        }
+    }
+
+    /// Reduces `sent` to the messages that the narration shows, and records those in their round.
+    fn select_messages(&mut self, request: &Request<'_>, sent: &mut Vec<BeatMessage>) {
+        let node = request.first.from;
+        let is_vote = request.part == Part::Call && self.narration().voting.is_some();
+        let round = &mut self.rounds[request.round_index];
+        // When all nodes send to all, only one message per sender is shown: the vote to its candidate, or the call for
+        // an election back to the node that called first.
+        let only_receiver = match request.vote {
+            Some(vote) if vote.candidate != node => Some(vote.candidate),
+            _ if request.joins => Some(round.from),
+            _ => None,
+        };
+        let is_new = |to: NodeId| match request.part {
+            _ if is_vote => request.vote.is_some(),
+            // Some messages of a round may leave before a disk write, and the rest after it.
             Part::Round => !round.links.contains(&(node, to)),
             Part::Call | Part::Report | Part::Echo => !round.senders.contains(node),
             _ => !round.receivers.contains(to),
         };
         sent.retain(|&BeatMessage { from, to, .. }| {
-            from != to && is_untold(to) && addressee.is_none_or(|own| own == to)
+            from != to && is_new(to) && only_receiver.is_none_or(|receiver| receiver == to)
         });
         if is_vote {
-            // A handler may answer one node, and then send its vote to all.
-            sent.drain(..sent.len() - sent.iter().map(|message| message.to).collect::<NodeSet>().len());
+            // A handler may reply to one node and then send its vote to all. Drop the reply.
+            let receivers: NodeSet = sent.iter().map(|message| message.to).collect();
+            let duplicates = sent.len() - receivers.len();
+            sent.drain(..duplicates);
         }
         round.senders.insert(node);
-        round.grouped.extend(sent.iter().map(|message| message.id));
+        round.request_ids.extend(sent.iter().map(|message| message.id));
         round.links.extend(sent.iter().map(|message| (node, message.to)));
         round.receivers.extend(sent.iter().map(|message| message.to));
-        let late = round.settled || is_idle;
-        if late && part != Part::Round || silent || sent.is_empty() || is_over {
-            return;
-        }
-        let group = if joins { round.replies } else { round.group };
-        let times_out = opens && thread.kind == ThreadKind::Attempt && handler.times_out();
+    }
+
+    /// Adds the item for a request. If a timeout started its election, an item for the timeout comes first.
+    fn add_request_items(
+        &mut self,
+        request: &Request<'_>,
+        messages: Vec<BeatMessage>,
+        is_late: bool,
+        other_twin: Option<Note>,
+    ) {
+        let Request { event, handler, ref first, thread, starts_thread, joins, .. } = *request;
+        let node = first.from;
+        let times_out = starts_thread && thread.kind == ThreadKind::Attempt && handler.times_out();
         if times_out {
-            let silence = if first.face == Some(Face::Second) { Silence::SecondFace } else { self.silence(handler) };
+            let silence =
+                if first.face == Some(Face::Second) { Silence::SecondFace } else { self.timeout_cause(handler) };
             let claim = BeatClaim::TimedOut { node, event: handler.number, silence };
-            self.items.push(Item { thread: Some(thread), opens, ..Item::new(event, node, claim) });
+            self.items.push(Item { thread: Some(thread), starts_thread, ..Item::new(event, node, claim) });
         }
-        let (from, to) = (NodeSet::of(node), sent.iter().map(|message| message.to).collect());
+        let to: NodeSet = messages.iter().map(|message| message.to).collect();
         let reason = reasons::first(self.world(), handler, Use::Remark);
-        let claim = match vote {
+        let claim = match request.vote {
             Some(vote) => BeatClaim::Voted { votes: vec![vote] },
-            None => BeatClaim::Sent { kind, from, to, epoch, joins, reason },
+            None => BeatClaim::Sent {
+                kind: first.kind,
+                from: NodeSet::of(node),
+                to,
+                epoch: first.contents.epoch,
+                joins,
+                reason,
+            },
         };
+        let notes = self.collect_notes(request, to, other_twin);
+        let round = &self.rounds[request.round_index];
+        let group = if joins { round.reply_group } else { round.request_group };
+        self.items.push(Item {
+            starts_thread: starts_thread && !times_out,
+            is_late,
+            parent: request.parent_group,
+            position: first.position(),
+            messages,
+            notes,
+            ..Item::new(event, node, claim).within(Some(thread), Some(group))
+        });
+    }
+
+    /// Collects the background that explains a request. `other_twin` says what the other copy of a Byzantine sender has
+    /// sent.
+    fn collect_notes(&self, request: &Request<'_>, receivers: NodeSet, other_twin: Option<Note>) -> Vec<Note> {
+        let Request { handler, part, ref first, thread, joins, .. } = *request;
+        let node = first.from;
         let mut notes = match part {
-            Part::Echo => Vec::from_iter(self.echoes(&first)),
-            _ => self.request_notes(handler, thread.kind, joins, &first).into_iter().chain(other_face).collect(),
+            Part::Echo => Vec::from_iter(self.echoes(first)),
+            _ => self.request_notes(handler, thread.kind, joins, first),
         };
-        if matches!(part, Part::Election | Part::Request)
-            && parent.is_some()
-            && (!self.is_log() || self.is_unelected(node))
-        {
+        notes.extend(other_twin);
+        let is_next_phase = matches!(part, Part::Election | Part::Request) && request.parent_group.is_some();
+        if is_next_phase && (!self.is_log() || self.is_unelected(node)) {
             notes.extend(self.completed_quorum(handler));
         }
-        notes.extend(self.cut_off(node, to));
-        notes.extend(self.acted_in(handler, thread, epoch));
-        notes.extend((event != handler.number).then_some(Note::WaitedForDisk));
-        if vote.is_some() {
+        notes.extend(self.cut_off(node, receivers));
+        notes.extend(self.acted_in(handler, thread, first.contents.epoch));
+        if request.event != handler.number {
+            notes.push(Note::WaitedForDisk);
+        }
+        if request.vote.is_some() {
             notes.extend(self.votes.get(&node).cloned().map(Note::CurrentVote));
         } else if part == Part::Report {
             let supporters = self.votes.values().filter(|record| record.vote.candidate == first.to);
             notes.extend(supporters.cloned().map(Note::CurrentVote));
         }
-        let (item, position) = (Item::new(event, node, claim).within(Some(thread), Some(group)), first.position());
-        self.items.push(Item { opens: opens && !times_out, late, parent, position, messages: sent, notes, ..item });
+        notes
     }
 
-    /// Returns how many rounds of their kind have come before these messages in their thread.
+    /// Returns a number that distinguishes successive rounds of one kind in a thread. For log repair, this also counts
+    /// the messages in `sent`.
     fn depth(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], parent: Option<usize>) -> u32 {
         if part == Part::Round {
             return sent[0].round() as u32;
@@ -157,60 +266,66 @@ impl Reader {
         sent.iter().map(count).max().unwrap_or(0)
     }
 
-    /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts there.
-    /// The message is told only if that round has left out its receiver, and it can arrive. It joins the beat of that round
-    /// only while no receiver has the command, because a beat shows the moment of its last event.
-    fn repeat(&mut self, event: u32, message: &BeatMessage) {
+    /// Assigns a retransmission of commands to the round that first carried one of them, so that its answer counts
+    /// there. The message is narrated only if that round omitted its receiver and it can arrive. It is grouped with the
+    /// round's other requests only while none has arrived, because a group is shown at the time of its last event.
+    fn read_retransmission(&mut self, event: u32, message: &BeatMessage) {
         let Contents { epoch, commands, .. } = &message.contents;
-        let repeats = |round: &Round| {
+        let is_original = |round: &Round| {
             (round.from, round.kind, round.epoch) == (message.from, message.kind, *epoch)
                 && round.face.is_none_or(|face| message.face == Some(face))
                 && round.commands.last().is_some_and(|last| commands.contains(last))
         };
-        let recent = self.rounds.len().saturating_sub(RECENT);
-        let Some(round_index) = self.rounds[recent..].iter().position(repeats).map(|round_index| recent + round_index)
-        else {
-            return;
-        };
+        let first_recent = self.rounds.len().saturating_sub(RETRANSMISSION_LOOKBACK);
+        let Some(offset) = self.rounds[first_recent..].iter().position(is_original) else { return };
+        let round_index = first_recent + offset;
         self.index.by_message.insert(message.id, round_index);
-        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.needs_no_votes(last));
+        let is_open = self.rounds[round_index].commands.last().is_some_and(|last| !self.is_already_committed(last));
         let can_arrive =
             self.world().up().contains(message.to) && !self.world().network().blocked(message.from, message.to);
-        let is_there = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;
-        let is_late = self.rounds[round_index].grouped.iter().any(is_there);
+        let has_arrived = |id: &u32| self.world().trace().messages[*id as usize].status == MessageStatus::Arrived;
+        let is_late = self.rounds[round_index].request_ids.iter().any(has_arrived);
         let round = &mut self.rounds[round_index];
         if is_open && can_arrive && round.thread.kind == ThreadKind::Command && round.receivers.insert(message.to) {
             let (from, to) = (NodeSet::of(message.from), NodeSet::of(message.to));
             let claim = BeatClaim::Sent { kind: message.kind, from, to, epoch: *epoch, joins: false, reason: None };
             if is_late {
-                (round.group, round.grouped) = (self.groups.create(), Vec::new());
+                round.request_group = self.groups.create();
+                round.request_ids.clear();
             }
-            round.grouped.push(message.id);
-            let item = Item::new(event, message.from, claim).within(Some(round.thread), Some(round.group));
+            round.request_ids.push(message.id);
+            let item = Item::new(event, message.from, claim).within(Some(round.thread), Some(round.request_group));
             self.items.push(Item { position: message.position(), messages: vec![message.clone()], ..item });
         }
     }
 
-    /// Returns whether a message is more than a heartbeat or a repetition.
-    fn is_news(&self, handler: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
+    /// Returns `false` for a heartbeat or a retransmission.
+    fn is_new_request(&self, handler: &TraceEvent, part: Part, message: &BeatMessage) -> bool {
         let Contents { purpose, commands, .. } = &message.contents;
         let cluster = self.world().cluster();
-        let is_prompted = BeatMessage::about(handler).is_some_and(|message| message.contents.purpose == Purpose::Alive);
+        let answers_heartbeat =
+            BeatMessage::about(handler).is_some_and(|message| message.contents.purpose == Purpose::Alive);
         match (part, commands.last()) {
-            // Without a leader, a reply to `Status` is always a retransmission.
-            _ if is_prompted && self.has_phrases() && self.protocol().model().leadership == LeaderModel::None => false,
-            _ if self.has_echoes() => !is_prompted,
+            // In a leaderless protocol, a reply to the `Status` heartbeat is always a retransmission.
+            _ if answers_heartbeat && self.has_phrases() && self.protocol().model().leadership == LeaderModel::None => {
+                false
+            }
+            _ if self.has_echoes() => !answers_heartbeat,
             (Part::Call, _) => *purpose != Purpose::Alive,
             (Part::Command, None) => *purpose == Purpose::Store && !self.has_phrases(),
             (Part::Command, Some((position, command)))
                 if self.index.by_command.contains_key(command) || command.is_noop() =>
             {
-                let has = cluster.log_entry(message.to, *position).is_some_and(|entry| entry.command == *command);
-                let earlier = (1..*position).rev().take(RECENT).filter_map(|at| self.entry_of_sender(message, at));
+                let receiver_has_entry =
+                    cluster.log_entry(message.to, *position).is_some_and(|entry| entry.command == *command);
+                let earlier = (1..*position)
+                    .rev()
+                    .take(RETRANSMISSION_LOOKBACK)
+                    .filter_map(|index| self.entry_of_sender(message, index));
                 let is_retry = self.world().application(message.from).knows(*command)
                     || earlier.into_iter().any(|entry| entry.command == *command);
                 match self.protocol().problem {
-                    Problem::Replication if self.has_phrases() && self.is_manual() => !has,
+                    Problem::Replication if self.has_phrases() && self.is_manual() => !receiver_has_entry,
                     Problem::Replication if self.has_phrases() => handler.event.kind == EventKind::Ask && !is_retry,
                     _ => handler.event.kind != EventKind::Fire,
                 }
@@ -219,8 +334,10 @@ impl Reader {
         }
     }
 
-    fn silence(&self, handler: &TraceEvent) -> Silence {
-        let (node, narration) = (handler.event.node, self.narration());
+    /// Returns what the node was waiting for when its timer fired.
+    fn timeout_cause(&self, handler: &TraceEvent) -> Silence {
+        let node = handler.event.node;
+        let narration = self.narration();
         let Some(before) = &handler.before else { return Silence::Unknown };
         let synchronizes =
             |wait: &Wait| matches!(wait, Wait::Node { what, .. } if narration.synchronization.contains(what));
@@ -230,7 +347,7 @@ impl Reader {
             Some(leader) if before.waits.iter().any(synchronizes) => Silence::Unsynchronized { leader },
             Some(leader) if narration.timeout.is_some() => Silence::Unexecuted { leader },
             Some(leader) if self.is_log() => {
-                let heard = if self.is_manual() { None } else { self.arrivals.heard.get(&(node, leader)) };
+                let heard = if self.is_manual() { None } else { self.arrivals.last_heard_us.get(&(node, leader)) };
                 let for_us = heard.and_then(|at| handler.event.at.checked_sub(*at)).filter(|us| *us > 0);
                 Silence::Leader { leader, for_us, up: self.world().up().contains(leader) }
             }

@@ -1,6 +1,9 @@
-//! Finds faults and results: elections, deliveries, changed logs and violations.
+//! Creates the narration items for faults and outcomes: won elections, deliveries, log changes and violations.
+//!
+//! A *round* is one request sent to several nodes, and a *thread* is a chain of causally related rounds. Items in the
+//! same *group* merge into one narrated step. `World::frontier` is the highest log index that any node has applied.
 
-use super::{Reader, Topic};
+use super::{GroupKey, Reader};
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Fault, Reason, Support};
 use crate::beats::entry::{Entry, fates, has_committed_log};
@@ -23,8 +26,8 @@ use std::rc::Rc;
 /// The number of events after a violation within which two nodes are expected to disagree because of it.
 const CONSEQUENCE_EVENTS: u32 = 1000;
 
-/// The number of positions by which a node can be behind without lagging.
-const USUAL_LAG: u64 = 2;
+/// The number of log entries by which a node can trail the others without counting as lagging.
+const MAX_NORMAL_LAG: u64 = 2;
 /// The number of recent rounds that are searched for those of a won election.
 const RECENT_ROUNDS: usize = 64;
 
@@ -39,8 +42,8 @@ pub struct Results {
     pub election: Option<(u32, u32)>,
     /// The entries that have left a log since the last election.
     pub removed: IndexSet<Entry>,
-    /// The broadcasts that were cut short before the story. The first decision recalls them.
-    pub untold: Vec<Note>,
+    /// The broadcasts that a crash interrupted before the narration began. The first decision mentions them.
+    pub earlier_partial_broadcasts: Vec<Note>,
     /// The nodes that a fault may have left behind.
     pub lagging: NodeSet,
     /// The lagging nodes whose logs are long enough by now, but have gaps or entries that are not the committed ones.
@@ -51,27 +54,28 @@ pub struct Results {
 
 /// Returns the nodes that are behind the others.
 pub fn lagging(world: &World) -> NodeSet {
-    run::nodes(world).filter(|node| world.application(*node).position + USUAL_LAG < world.frontier()).collect()
+    run::nodes(world).filter(|node| world.application(*node).position + MAX_NORMAL_LAG < world.frontier()).collect()
 }
 
 impl Reader {
-    pub(super) fn read_fault(&mut self, seen: &TraceEvent) {
-        let TraceEvent { number, event, .. } = seen;
-        let mut fault = Fault { number: *number, event: *event, led: seen.has_led(), sides: Vec::new() };
+    /// Adds an item if the event injects or repairs a fault.
+    pub(super) fn read_fault(&mut self, traced: &TraceEvent) {
+        let TraceEvent { number, event, .. } = traced;
+        let mut fault = Fault { number: *number, event: *event, led: traced.has_led(), sides: Vec::new() };
         let mut messages = Vec::new();
-        let topic = match event.kind {
+        let group_key = match event.kind {
             EventKind::Drop | EventKind::Duplicate | EventKind::Delay => {
-                // A lost heartbeat is not worth a beat.
+                // Ignore messages that belong to no round, such as heartbeats.
                 let Some(message) =
-                    BeatMessage::about(seen).filter(|message| self.index.by_message.contains_key(&message.id))
+                    BeatMessage::about(traced).filter(|message| self.index.by_message.contains_key(&message.id))
                 else {
                     return;
                 };
                 messages.push(message);
-                Topic::Disturbances
+                GroupKey::MessageFaults
             }
             EventKind::Rule | EventKind::TakeOver => return,
-            _ if seen.milestones.contains(&MilestoneKind::Fault) => Topic::Faults(event.at),
+            _ if traced.milestones.contains(&MilestoneKind::Fault) => GroupKey::Faults(event.at),
             _ => return,
         };
         let world = self.world();
@@ -86,10 +90,10 @@ impl Reader {
         if matches!(event.kind, EventKind::Start | EventKind::Heal | EventKind::Join | EventKind::Partition) {
             self.forget_requests();
         }
-        let group = Some(self.groups.of(topic));
+        let group = Some(self.groups.of(group_key));
         let notes = Vec::from_iter(match event.kind {
-            EventKind::Crash => self.cut_short(event.node),
-            EventKind::Partition | EventKind::Cut => self.stopped(),
+            EventKind::Crash => self.partial_broadcast(event.node),
+            EventKind::Partition | EventKind::Cut => self.blocked_replies(),
             _ => None,
         });
         self.items.push(Item {
@@ -100,9 +104,13 @@ impl Reader {
         });
     }
 
-    /// Finds what has changed in the node of an event: its role and its log.
+    /// Adds items for what `handler` changed at its node: stepping down, removing entries, recovering, catching up, or
+    /// executing a noteworthy pseudocode rule.
     pub(super) fn read_changes(&mut self, handler: &TraceEvent) {
-        let (number, node, before) = (handler.number, handler.event.node, handler.before.as_deref());
+        let number = handler.number;
+        let node = handler.event.node;
+        let before = handler.before.as_deref();
+        let catches_up = self.update_lagging(handler);
         let world = self.world();
         let Some(summary) = world.cluster().summary(node) else { return };
         let mut claims = Vec::new();
@@ -110,62 +118,46 @@ impl Reader {
             claims.push((None, BeatClaim::StepsDown { node, reason: reasons::first(world, handler, Use::StepDown) }));
         }
         let nodes = NodeSet::of(node);
-        let is_gone =
+        let is_removed =
             |old: &Entry| old.position >= summary.first && Entry::in_log(world, node, old.position) != Some(*old);
         let tail = before.iter().flat_map(|node| &node.tail).map(|(position, old)| Entry::new(world, *position, *old));
-        let gone: Vec<Entry> = tail.filter(is_gone).collect();
-        let commands: Vec<Command> = gone.iter().map(|entry| entry.command).collect();
+        let removed: Vec<Entry> = tail.filter(is_removed).collect();
+        let commands: Vec<Command> = removed.iter().map(|entry| entry.command).collect();
         let recovered =
             before.is_some_and(|node| node.role == NodeRole::Recovering) && !world.cluster().recovering(node);
-        let was_behind =
-            before.map_or(0, |node| node.summary.last) < world.frontier() || self.results.incomplete.contains(node);
-        let is_long_enough = handler.received().is_some()
-            && !summary.leads
-            && self.results.lagging.contains(node)
-            && was_behind
-            && summary.last >= world.frontier();
-        let catches_up = is_long_enough && (!self.is_log() || has_committed_log(world, node));
-        // The call for an election tells that the votes of the old epoch are void.
-        let leaves = self.has_echoes() && world.cluster().role(node).is_some_and(NodeRole::in_election);
-        let lies = world.lying().contains(node);
-        if self.is_log() && !commands.is_empty() && !leaves && !lies {
-            claims.push((Some(Topic::Removed), BeatClaim::Removed { nodes, commands }));
+        // In PBFT, the narration of a view change already says that the old view's votes are discarded.
+        let is_changing_view = self.has_echoes() && world.cluster().role(node).is_some_and(NodeRole::in_election);
+        let is_byzantine = world.lying().contains(node);
+        if self.is_log() && !commands.is_empty() && !is_changing_view && !is_byzantine {
+            claims.push((Some(GroupKey::Removed), BeatClaim::Removed { nodes, commands }));
         } else if recovered {
             claims.push((None, BeatClaim::Recovered { node }));
-        } else if self.is_log() && catches_up && !lies {
-            claims.push((Some(Topic::CaughtUp), BeatClaim::CaughtUp { nodes }));
+        } else if self.is_log() && catches_up && !is_byzantine {
+            claims.push((Some(GroupKey::CaughtUp), BeatClaim::CaughtUp { nodes }));
         }
         let is_later =
             |epoch: &u64| handler.received().is_some() && before.is_some_and(|old| old.summary.epoch < *epoch);
         let later_epoch = Some(summary.epoch).filter(is_later);
         let rules = reasons::beats(world, handler);
-        // A message that is held back belongs to its broadcast.
-        let thread = if self.is_log() { None } else { self.cause(handler).map(|round| self.rounds[round].thread) };
-        // A rule is told only once for the same node and operands.
+        // Without a log, the item belongs to the thread of the received message, such as a broadcast that is held back.
+        let thread =
+            if self.is_log() { None } else { self.causing_round(handler).map(|round| self.rounds[round].thread) };
+        // A rule is narrated only once for the same node and operands.
         let applied = &mut self.results.applied;
         for reason in rules.into_iter().filter(|reason| applied.insert((node, reason.rule, reason.operands.clone()))) {
-            claims.push((Some(Topic::applied(&reason, thread)), BeatClaim::Applied { nodes, reason }));
+            claims.push((Some(GroupKey::applied(&reason, thread)), BeatClaim::Applied { nodes, reason }));
         }
-        if catches_up {
-            self.results.lagging.remove(node);
-            self.results.incomplete.remove(node);
-        } else if is_long_enough {
-            self.results.incomplete.insert(node);
-        } else if summary.leads {
-            // A leader fills its own gaps, which is not told as catching up.
-            self.results.incomplete.remove(node);
-        }
-        for (topic, claim) in claims {
-            if let (BeatClaim::Recovered { .. }, Some(round)) = (&claim, self.cause(handler)) {
+        for (group_key, claim) in claims {
+            if let (BeatClaim::Recovered { .. }, Some(round)) = (&claim, self.causing_round(handler)) {
                 self.rounds[round].settled = true;
             }
             let messages = BeatMessage::about(handler).into_iter().collect();
-            let group = topic.map(|topic| self.groups.of(topic));
+            let group = group_key.map(|group_key| self.groups.of(group_key));
             let (notes, position) = match claim {
-                BeatClaim::StepsDown { .. } if lies => (vec![Note::FirstFace], None),
+                BeatClaim::StepsDown { .. } if is_byzantine => (vec![Note::FirstTwin], None),
                 BeatClaim::StepsDown { .. } => (Vec::from_iter(later_epoch.map(Note::LaterEpoch)), None),
                 BeatClaim::Removed { .. } => {
-                    (vec![self.removal(node, &gone)], gone.first().map(|entry| entry.position))
+                    (vec![self.removal(node, &removed)], removed.first().map(|entry| entry.position))
                 }
                 _ => (Vec::new(), None),
             };
@@ -173,115 +165,176 @@ impl Reader {
         }
     }
 
-    /// Adds entries to those that have been removed, and notes what has become of all of them.
-    fn removal(&mut self, node: NodeId, gone: &[Entry]) -> Note {
-        self.results.removed.extend(gone);
-        Note::Removed { node, entries: gone.to_vec(), fates: fates(self.world(), self.results.removed.iter()) }
+    /// Updates whether the handler's node is lagging. Returns `true` if it has just caught up.
+    fn update_lagging(&mut self, handler: &TraceEvent) -> bool {
+        let node = handler.event.node;
+        let Some(summary) = self.world().cluster().summary(node) else { return false };
+        if summary.leads {
+            // A leader fills its own gaps, which is not narrated as catching up.
+            self.results.incomplete.remove(node);
+            return false;
+        }
+        if handler.received().is_none() || !self.results.lagging.contains(node) {
+            return false;
+        }
+        let frontier = self.world().frontier();
+        let old_last_index = handler.before.as_deref().map_or(0, |before| before.summary.last);
+        let was_behind = old_last_index < frontier || self.results.incomplete.contains(node);
+        if !was_behind || summary.last < frontier {
+            return false;
+        }
+        if self.is_log() && !has_committed_log(self.world(), node) {
+            self.results.incomplete.insert(node);
+            return false;
+        }
+        self.results.lagging.remove(node);
+        self.results.incomplete.remove(node);
+        true
     }
 
-    /// Finds a node that has become the leader of a log.
-    pub(super) fn read_election(&mut self, seen: &Rc<TraceEvent>) {
+    /// Records removed entries, and returns a note with the status of all entries removed since the last election.
+    fn removal(&mut self, node: NodeId, removed: &[Entry]) -> Note {
+        self.results.removed.extend(removed);
+        Note::Removed { node, entries: removed.to_vec(), fates: fates(self.world(), self.results.removed.iter()) }
+    }
+
+    /// Adds an item if a node becomes the leader in this event.
+    pub(super) fn read_election(&mut self, traced: &Rc<TraceEvent>) {
         let elected =
             |kind: &MilestoneKind| if let MilestoneKind::Elected { epoch } = kind { Some(*epoch) } else { None };
-        let Some(epoch) = seen.milestones.iter().find_map(elected) else { return };
-        let (handler, world) = (&*self.acting(seen), self.world());
+        let Some(epoch) = traced.milestones.iter().find_map(elected) else { return };
+        let handler = &*self.acting_handler(traced);
+        let world = self.world();
         let node = handler.event.node;
-        let has_left = self.has_phrases() && world.cluster().summary(node).is_some_and(|own| !own.leads);
-        let is_remark = |used| used == Use::Remark;
-        let reports = reasons::applied(world, handler, is_remark).find_map(|reason| match reason.values[..] {
-            [_, Operand::Nodes(from)] if self.has_echoes() => Some(Support { node, from, need: world.quorum() }),
-            _ => None,
-        });
-        let quorum = if self.has_echoes() {
-            reports.filter(|_| self.is_trusted()).map(Note::Support)
-        } else {
-            self.completed_quorum(handler)
-        };
+        let has_stepped_down =
+            self.has_phrases() && world.cluster().summary(node).is_some_and(|summary| !summary.leads);
         let claim = BeatClaim::Leads {
             node,
             epoch,
-            elected: handler.event.kind == EventKind::Arrive && self.is_trusted(),
-            ended: seen.event.kind == EventKind::Write && (has_left || world.leadership(node).is_none()),
+            elected: handler.event.kind == EventKind::Arrive && self.is_correct_protocol(),
+            ended: traced.event.kind == EventKind::Write && (has_stepped_down || world.leadership(node).is_none()),
             reason: reasons::first(world, handler, Use::Remark),
         };
-        let notes = Vec::from_iter(quorum);
+        let notes = Vec::from_iter(self.election_quorum(handler));
         self.results.removed.clear();
-        let round = self.cause(handler).or(self.last_round(node));
+        let round = self.causing_round(handler).or(self.last_round(node));
         let thread = round.map(|round| self.rounds[round].thread).filter(|thread| thread.kind == ThreadKind::Attempt);
-        self.rounds
-            .iter_mut()
-            .rev()
-            .take(RECENT_ROUNDS)
-            .filter(|round| Some(round.thread) == thread)
-            .for_each(|round| round.settled = true);
+        for round in self.rounds.iter_mut().rev().take(RECENT_ROUNDS) {
+            if Some(round.thread) == thread {
+                round.settled = true;
+            }
+        }
         let group = self.groups.create();
         self.results.election = Some((handler.number, group));
-        self.items.push(Item { notes, ..Item::new(seen.number, node, claim).within(thread, Some(group)) });
+        self.items.push(Item { notes, ..Item::new(traced.number, node, claim).within(thread, Some(group)) });
     }
 
-    pub(super) fn read_deliveries(&mut self, seen: &Rc<TraceEvent>) {
-        let (number, node) = (seen.number, seen.event.node);
-        // A node that restarts delivers again what is on its disk.
-        let restarts = seen.event.kind == EventKind::Start
+    /// Returns a note on the quorum that elected the handler's node, if it is known.
+    fn election_quorum(&self, handler: &TraceEvent) -> Option<Note> {
+        if !self.has_echoes() {
+            return self.completed_quorum(handler);
+        }
+        if !self.is_correct_protocol() {
+            return None;
+        }
+        // In PBFT, the rule that starts a view has the quorum as its second operand.
+        let world = self.world();
+        reasons::applied(world, handler, |used| used == Use::Remark).find_map(|reason| match reason.values[..] {
+            [_, Operand::Nodes(from)] => {
+                Some(Note::Support(Support { node: handler.event.node, from, need: world.quorum() }))
+            }
+            _ => None,
+        })
+    }
+
+    /// Adds items for the commands that the node commits, decides or delivers in this event.
+    pub(super) fn read_deliveries(&mut self, traced: &Rc<TraceEvent>) {
+        // Ignore a restarting node that only replays what is on its disk.
+        let restarts = traced.event.kind == EventKind::Start
             && self.world().frontier() > 0
-            && seen.milestones.iter().all(|kind| !matches!(kind, MilestoneKind::Delivered { .. }));
-        let deliveries = &seen.delivered;
+            && traced.milestones.iter().all(|kind| !matches!(kind, MilestoneKind::Delivered { .. }));
+        let deliveries = &traced.delivered;
         if deliveries.is_empty() || restarts {
             return;
         }
         if self.is_log() {
-            let first = deliveries.iter().filter(|delivery| is_first(seen, delivery) && delivery.applied);
-            return self.read_commit(seen, &first.collect::<Vec<_>>());
+            let first = deliveries.iter().filter(|delivery| is_first(traced, delivery) && delivery.applied);
+            return self.read_commit(traced, &first.collect::<Vec<_>>());
         }
-        let handler = &*self.acting(seen);
-        let all: Vec<Reason> = reasons::applied(self.world(), handler, |used| used == Use::Delivery).collect();
-        let (reason, has_reason_each) = (all.first().cloned(), all.len() == deliveries.len());
-        let decides = self.protocol().problem == Problem::Consensus;
-        for (index, delivery) in deliveries.iter().enumerate() {
+        let handler = &*self.acting_handler(traced);
+        let causes: Vec<Reason> = reasons::applied(self.world(), handler, |used| used == Use::Delivery).collect();
+        if self.protocol().problem == Problem::Consensus {
+            self.read_decisions(traced, handler, causes.first());
+        } else {
+            self.read_broadcast_deliveries(traced, handler, &causes);
+        }
+    }
+
+    /// Adds an item for each value that the node decides in single-value consensus.
+    fn read_decisions(&mut self, traced: &TraceEvent, handler: &TraceEvent, reason: Option<&Reason>) {
+        let node = traced.event.node;
+        let round = self.causing_round(handler);
+        let thread = round.or(self.last_round(node)).map(|round| self.rounds[round].thread);
+        for delivery in &traced.delivered {
             let command = delivery.command;
-            let before = if decides {
-                !is_first(seen, delivery) && self.is_decided(node, command)
+            let before = !is_first(traced, delivery) && self.is_decided(node, command);
+            // A node that decides outside any round has learned the value from a single message, which is shown.
+            let trigger = if round.is_none() { BeatMessage::about(handler) } else { None };
+            let messages =
+                Vec::from_iter(trigger.filter(|message| message.commands().any(|carried| carried == command)));
+            let notes = match reason.and_then(|reason| self.counted(handler, reason)) {
+                Some(counted) => vec![counted],
+                None => std::mem::take(&mut self.results.earlier_partial_broadcasts),
+            };
+            let claim = BeatClaim::Delivered { nodes: NodeSet::of(node), command, before, reason: reason.cloned() };
+            let group = Some(self.groups.of(GroupKey::Delivered(command)));
+            self.items.push(Item { thread, group, messages, notes, ..Item::new(traced.number, node, claim) });
+        }
+    }
+
+    /// Adds an item for each broadcast message that the node delivers. `causes` are the delivery rules that it
+    /// executed.
+    fn read_broadcast_deliveries(&mut self, traced: &TraceEvent, handler: &TraceEvent, causes: &[Reason]) {
+        let node = traced.event.node;
+        let has_cause_per_delivery = causes.len() == traced.delivered.len();
+        for (index, delivery) in traced.delivered.iter().enumerate() {
+            let command = delivery.command;
+            let before = self.groups.by_key.contains_key(&GroupKey::Delivered(command));
+            let thread = self.index.by_command.get(&command).copied();
+            let reason = if has_cause_per_delivery {
+                causes.get(index)
+            } else if index > 0 {
+                causes.first()
             } else {
-                self.groups.by_topic.contains_key(&Topic::Delivered(command))
+                None
             };
-            let thread = if decides {
-                self.cause(handler).or(self.last_round(node)).map(|round| self.rounds[round].thread)
-            } else {
-                self.index.by_command.get(&command).copied()
-            };
-            let brings = |message: &BeatMessage| message.commands().any(|carried| carried == command);
-            let by_quorum = decides && self.cause(handler).is_some();
-            let told = match decides {
-                false if has_reason_each => Some(all[index].clone()),
-                _ => reason.clone().filter(|_| decides || index > 0),
-            };
-            // A message that meets the condition for a delivery need not carry what is delivered.
-            let releases = !decides && has_reason_each;
-            let causes = |message: &BeatMessage| releases || !by_quorum && brings(message);
-            let messages = Vec::from_iter(BeatMessage::about(handler).filter(causes));
-            let claim = BeatClaim::Delivered { nodes: NodeSet::of(node), command, before, reason: told };
-            let group = Some(self.groups.of(Topic::Delivered(command)));
-            let mut notes = Vec::from_iter(reason.as_ref().and_then(|reason| self.counted(handler, reason)));
-            if decides && notes.is_empty() {
-                notes.append(&mut self.results.untold);
+            let carries_command = |message: &BeatMessage| message.commands().any(|carried| carried == command);
+            // The message that satisfies a delivery rule need not carry the delivered command.
+            let trigger =
+                BeatMessage::about(handler).filter(|message| has_cause_per_delivery || carries_command(message));
+
+            let mut notes = Vec::from_iter(causes.first().and_then(|cause| self.counted(handler, cause)));
+            if index > 0 && !causes.is_empty() {
+                notes.push(Note::DeliveredAfter(traced.delivered[index - 1].command));
             }
-            notes.extend(
-                (!decides && index > 0 && reason.is_some()).then(|| Note::Waited(deliveries[index - 1].command)),
-            );
-            let origin = thread.map(|thread| thread.node).filter(|_| !decides && self.world().needed_node().is_none());
-            if let Some((origin, message)) = origin.zip(messages.first())
-                && brings(message)
+            if let Some(origin) = thread.map(|thread| thread.node)
+                && self.world().needed_node().is_none()
+                && let Some(message) = &trigger
+                && carries_command(message)
                 && message.from != origin
                 && self.world().network().blocked(origin, node)
             {
                 notes.push(Note::Relayed { node, by: message.from });
             }
-            self.items.push(Item { thread, group, messages, notes, ..Item::new(number, node, claim) });
+            let claim = BeatClaim::Delivered { nodes: NodeSet::of(node), command, before, reason: reason.cloned() };
+            let group = Some(self.groups.of(GroupKey::Delivered(command)));
+            let messages = Vec::from_iter(trigger);
+            self.items.push(Item { thread, group, messages, notes, ..Item::new(traced.number, node, claim) });
         }
     }
 
-    /// Returns whether the protocol is built in and unbroken. Only then is a result known to rest on a quorum.
-    pub(super) fn is_trusted(&self) -> bool {
+    /// Returns whether the protocol is built in and not a broken variant. Only then does a result imply a quorum.
+    pub(super) fn is_correct_protocol(&self) -> bool {
         self.has_phrases() && !is_broken_variant(self.world().scenario())
     }
 
@@ -292,15 +345,21 @@ impl Reader {
         decisions.any(|decision| decision.command.value == command.value)
     }
 
-    pub(super) fn read_violation(&mut self, seen: &TraceEvent) {
-        let (number, node, world) = (seen.number, seen.event.node, self.world());
-        let violates = seen.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Violated { .. }));
-        let delivers = !seen.delivered.is_empty();
-        let follows = match self.results.violation {
+    /// Adds an item if the event violates a property, or makes nodes disagree as a result of an earlier violation.
+    pub(super) fn read_violation(&mut self, traced: &TraceEvent) {
+        let number = traced.number;
+        let node = traced.event.node;
+        let world = self.world();
+        let violates = traced.milestones.iter().any(|kind| matches!(kind, MilestoneKind::Violated { .. }));
+        let delivers = !traced.delivered.is_empty();
+        let may_be_consequence = match self.results.violation {
             Some((event, disagree)) => delivers && !disagree && number < event + CONSEQUENCE_EVENTS,
             None => world.monitor().violated().is_some(),
         };
-        let Some(broken) = (violates || follows).then(|| BrokenGuarantee::of(world)).flatten() else { return };
+        if !violates && !may_be_consequence {
+            return;
+        }
+        let Some(broken) = BrokenGuarantee::of(world) else { return };
         self.results.violation = Some((broken.event, broken.disagreement.is_some()));
         if broken.event == number {
             let item = Item::new(number, node, BeatClaim::Violated { property: broken.name, why: broken.why });

@@ -1,4 +1,8 @@
-//! Sorts messages into rounds: a request to several nodes, the answers to it, or what all nodes send in one phase.
+//! Sorts the messages of a run into *rounds* for the narration. A round is one request to several nodes together with
+//! its replies, or what all nodes send in one phase.
+//!
+//! A *thread* is a chain of causally related rounds, such as an election. Each narrated message becomes an *item*, and
+//! items in the same *group* merge into one step. A *grant* is a positive reply.
 
 use super::Reader;
 use crate::beats::beat::BeatMessage;
@@ -26,7 +30,7 @@ pub struct RoundKey {
     pub owner: Option<NodeId>,
     /// Their distance from the beginning of the thread.
     pub depth: u32,
-    /// Their last command, if each command has a round of its own, with the face of a liar that has sent it.
+    /// Their last command, if each command has its own round, and which copy of a Byzantine node sent it.
     pub command: Option<(Command, Option<Face>)>,
 }
 
@@ -51,10 +55,10 @@ pub struct Round {
     pub thread: Thread,
     pub part: Part,
     pub kind: u8,
-    /// Its first sender, and all of them.
+    /// The first sender, which collects the replies.
     pub from: NodeId,
     pub senders: NodeSet,
-    /// The face of a liar that has sent its first message.
+    /// Which of its two copies sent the first message, if the sender is Byzantine.
     pub face: Option<Face>,
     pub receivers: NodeSet,
     /// The sender and the receiver of each of its messages.
@@ -62,70 +66,81 @@ pub struct Round {
     pub epoch: u64,
     pub commands: Vec<(u64, Command)>,
     pub depth: u32,
-    /// The group of its messages, and that of their answers or of the nodes that join.
-    pub group: u32,
-    pub replies: u32,
-    /// The numbers of the messages in `group`.
-    pub grouped: Vec<u32>,
-    /// The group of its messages and answers that are lost.
-    pub losses: u32,
-    /// The messages that were lost while the round needed them, and how many of these already have an item.
+    /// The group id for the requests.
+    pub request_group: u32,
+    /// The group id for the replies, or for the nodes that join an election.
+    pub reply_group: u32,
+    /// The ids of the messages in `request_group`.
+    pub request_ids: Vec<u32>,
+    /// The group id for lost requests and replies.
+    pub loss_group: u32,
+    /// The messages that were lost while the round needed them.
     pub lost: Vec<BeatMessage>,
-    pub told_losses: usize,
-    /// The nodes that have answered, each with whether it has said yes.
+    /// How many messages in `lost` already have an item.
+    pub reported_losses: usize,
+    /// The nodes that have replied, each with whether it granted the request.
     pub answered: Vec<(NodeId, bool)>,
+    /// The progress towards a quorum, if the quorum size is known.
     pub tally: Option<Tally>,
-    /// The answers that count for the tally, by their numbers.
-    pub consents: Vec<u32>,
-    /// The nodes of the tally whose consent has reached the first sender, and those whose last consent is lost.
+    /// The ids of the replies that count towards `tally`.
+    pub grants: Vec<u32>,
+    /// The nodes whose grant has reached `from`.
     pub received: NodeSet,
-    pub unheard: NodeSet,
-    /// Whether the round has had its effect, or has been given up. Its further messages get no beat of their own.
+    /// The nodes whose latest grant was lost.
+    pub lost_grants_from: NodeSet,
+    /// Whether the round has succeeded or been abandoned. Later messages then get no narrated step of their own.
     pub settled: bool,
 }
 
 impl Reader {
-    pub(super) fn read_messages(&mut self, seen: &Rc<TraceEvent>) {
-        let event = seen.number;
-        if let Some(round) = self.cause(seen).filter(|round| self.is_election(*round)) {
-            self.index.by_node.insert(seen.event.node, round);
+    /// Splits the messages sent in an event into batches of one kind, and reads each as a request or a reply.
+    pub(super) fn read_messages(&mut self, traced: &Rc<TraceEvent>) {
+        let event = traced.number;
+        if let Some(round) = self.causing_round(traced).filter(|round| self.is_election(*round)) {
+            self.index.by_node.insert(traced.event.node, round);
         }
-        let (lying, has_echoes) = (self.world().lying(), self.has_echoes());
-        // The faces of a liar share a timer, and can be in different epochs. Each command that is echoed has its own round.
-        let together = |a: &&TraceMessage, b: &&TraceMessage| {
+        let lying = self.world().lying();
+        let has_echoes = self.has_echoes();
+        // The two copies of a Byzantine node share a timer, but can be in different epochs. With all-to-all voting
+        // (echoes), each command has its own round.
+        let is_same_batch = |a: &&TraceMessage, b: &&TraceMessage| {
             (a.record.kind, a.handler) == (b.record.kind, b.handler)
                 && (a.contents.epoch == b.contents.epoch || !lying.contains(a.record.from))
                 && (a.contents.commands == b.contents.commands || !has_echoes)
         };
         let originals: Vec<&TraceMessage> =
-            seen.sent.iter().map(Rc::as_ref).filter(|sent| sent.original == sent.id).collect();
-        for sent in originals.chunk_by(together) {
-            let handler = &*self.handler(seen, sent[0].handler);
+            traced.sent.iter().map(Rc::as_ref).filter(|sent| sent.original == sent.id).collect();
+        for sent in originals.chunk_by(is_same_batch) {
+            let handler = &*self.handler(traced, sent[0].handler);
             let messages: Vec<BeatMessage> = sent.iter().copied().map(BeatMessage::of).collect();
             let vote = self.vote(handler, sent[sent.len() - 1]);
             if let Some(vote) = vote {
                 self.record_vote(handler, vote);
             }
             let part = phrases::of(self.protocol(), messages[0].kind, messages[0].contents.purpose).part;
-            let announced = part != Part::Answer && self.announce(event, handler, &messages);
+            let announces_leader = part != Part::Answer && self.attach_to_election(event, handler, &messages);
             if part == Part::Echo {
                 messages.iter().for_each(|message| self.count_echo(message));
             }
             match part {
                 Part::Routine => {}
                 Part::Answer => self.read_answers(event, handler, messages),
-                _ => self.read_request(event, handler, part, messages, announced, vote),
+                _ => self.read_request(event, handler, part, messages, announces_leader, vote),
             }
         }
     }
 
-    /// Adds the messages to the item of an election, if they come from the handler that won it. Returns whether they do.
-    fn announce(&mut self, event: u32, handler: &TraceEvent, messages: &[BeatMessage]) -> bool {
-        let Some((_, group)) = self.results.election.filter(|(of, _)| *of == handler.number) else { return false };
-        // The messages may have waited for the disk. If another item has been added meanwhile, the election is told without
-        // them.
+    /// Adds the messages to the item of an election, if they come from the handler that won it. Returns whether they
+    /// do.
+    fn attach_to_election(&mut self, event: u32, handler: &TraceEvent, messages: &[BeatMessage]) -> bool {
+        let Some((_, group)) = self.results.election.filter(|(winning_event, _)| *winning_event == handler.number)
+        else {
+            return false;
+        };
+        // The messages may have waited for the disk. If another item was added meanwhile, the election is narrated
+        // without them.
         let Some(election) = self.items.last_mut().filter(|last| last.group == Some(group)) else { return true };
-        // The beat needs only the first message to each node.
+        // Keep only the first message to each node.
         let is_first = |message: &&BeatMessage| election.messages.iter().all(|old| old.to != message.to);
         let messages: Vec<BeatMessage> = messages.iter().filter(is_first).cloned().collect();
         election.messages.extend(messages);
@@ -133,22 +148,23 @@ impl Reader {
         true
     }
 
-    /// Forgets the requests so far, so that a retransmission is told. After a restart or a change of links, it may reach
-    /// other nodes.
+    /// Forgets the requests so far, so that retransmissions are narrated. After a restart or a link change, they may
+    /// reach other nodes.
     pub(super) fn forget_requests(&mut self) {
         let is_request = |round: &Round| !matches!(round.part, Part::Call | Part::Round | Part::Echo);
         let rounds = &mut self.rounds;
         self.index.by_key.retain(|_, round_index| {
             let round = &mut rounds[*round_index];
-            if is_request(round) {
-                round.receivers = round.answered.iter().map(|(node, _)| *node).collect();
+            if !is_request(round) {
+                return true;
             }
-            !is_request(round) || !round.settled && round.thread.kind == ThreadKind::Attempt
+            round.receivers = round.answered.iter().map(|(node, _)| *node).collect();
+            !round.settled && round.thread.kind == ThreadKind::Attempt
         });
     }
 
     /// Returns the round of the message that a handler has received.
-    pub(super) fn cause(&self, handler: &TraceEvent) -> Option<usize> {
+    pub(super) fn causing_round(&self, handler: &TraceEvent) -> Option<usize> {
         self.index.by_message.get(&handler.received()?.original).copied()
     }
 
@@ -161,20 +177,36 @@ impl Reader {
         self.rounds[round].thread.kind == ThreadKind::Attempt
     }
 
-    /// Adds the round of these messages. It settles the one that has caused it, and the sender's last request.
-    pub(super) fn open(&mut self, thread: Thread, part: Part, sent: &[BeatMessage], depth: u32, parent: Option<usize>) {
+    /// Adds a round for `sent`. Unless it replicates commands, this settles the `parent` round that triggered it. A new
+    /// election round also settles the sender's previous round.
+    pub(super) fn open_round(
+        &mut self,
+        thread: Thread,
+        part: Part,
+        sent: &[BeatMessage],
+        depth: u32,
+        parent: Option<usize>,
+    ) {
         let BeatMessage { from, kind, contents, .. } = &sent[0];
         if !thread.kind.spreads_commands() {
-            let own = self.last_round(*from).filter(|own| self.rounds[*own].from == *from && part == Part::Election);
-            parent.into_iter().chain(own).for_each(|earlier| self.rounds[earlier].settled = true);
+            if let Some(parent) = parent {
+                self.rounds[parent].settled = true;
+            }
+            if part == Part::Election
+                && let Some(previous) = self.last_round(*from)
+                && self.rounds[previous].from == *from
+            {
+                self.rounds[previous].settled = true;
+            }
         }
         for command in sent[0].commands().filter(|command| part == Part::Command && !command.is_noop()) {
             if self.has_echoes() || !self.index.by_command.contains_key(&command) {
                 self.index.by_command.insert(command, thread);
             }
         }
-        // It would lack the answers to the earlier request.
-        let tally = if self.earlier_request(part, &sent[0]).is_none() { tally(self.world(), part, sent) } else { None };
+        // A repeated request gets no tally, which would miss the replies to the earlier request.
+        let tally =
+            if self.earlier_request(part, &sent[0]).is_none() { initial_tally(self.world(), part, sent) } else { None };
         let round = Round {
             thread,
             part,
@@ -186,51 +218,53 @@ impl Reader {
             epoch: contents.epoch,
             commands: contents.commands.clone(),
             depth,
-            group: self.groups.create(),
-            replies: self.groups.create(),
-            losses: self.groups.create(),
-            grouped: Vec::new(),
+            request_group: self.groups.create(),
+            reply_group: self.groups.create(),
+            loss_group: self.groups.create(),
+            request_ids: Vec::new(),
             lost: Vec::new(),
-            told_losses: 0,
+            reported_losses: 0,
             links: IndexSet::new(),
             answered: Vec::new(),
             tally,
-            consents: Vec::new(),
+            grants: Vec::new(),
             received: tally.map_or(NodeSet::default(), |tally| tally.have),
-            unheard: NodeSet::default(),
+            lost_grants_from: NodeSet::default(),
             settled: false,
         };
         self.rounds.push(round);
     }
 }
 
-/// Returns the first entry of a tally for a request, if the engine tells how many answers its sender needs.
-fn tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
-    let (cluster, node) = (world.cluster(), sent[0].from);
-    // A node that asks itself counts when it has answered.
+/// Returns the tally of a request before any reply, if the engine reports how many replies the sender needs.
+fn initial_tally(world: &World, part: Part, sent: &[BeatMessage]) -> Option<Tally> {
+    let cluster = world.cluster();
+    let node = sent[0].from;
+    // A node that sends the request to itself is counted only when it replies.
     let counts_itself =
         sent.iter().all(|message| message.to != node) && !cluster.recovering(node) && world.members().contains(node);
-    let own = NodeSet::from_iter(counts_itself.then_some(node));
+    let own_vote = NodeSet::from_iter(counts_itself.then_some(node));
     if part == Part::Command {
-        let last = |message: &BeatMessage| message.contents.commands.last().map(|(position, _)| *position);
-        let position = last(&sent[0]).filter(|position| sent.iter().all(|message| last(message) == Some(*position)))?;
-        // The engine does not tell what a liar waits for. Each face needs the usual quorum.
+        let last_index = |message: &BeatMessage| message.contents.commands.last().map(|(position, _)| *position);
+        let position = last_index(&sent[0])
+            .filter(|position| sent.iter().all(|message| last_index(message) == Some(*position)))?;
+        // The engine does not report what a Byzantine node waits for. Each of its copies needs the usual quorum.
         if sent[0].face.is_some() && sent.iter().all(|other| other.face == sent[0].face) {
-            return (!is_broken_variant(world.scenario())).then(|| Tally { have: own, need: world.quorum() });
+            return (!is_broken_variant(world.scenario())).then(|| Tally { have: own_vote, need: world.quorum() });
         }
         let quorum = cluster.holders(node, position).filter(|quorum| quorum.suffices)?;
-        // A tally would suggest that a quorum commits an entry for which the leader does not count copies.
+        // A Raft leader does not commit entries of earlier terms by counting replicas, so a tally would mislead.
         if cluster.counted_index(node, position) != position {
             return None;
         }
-        return Some(Tally { have: quorum.have.union(own), need: quorum.need });
+        return Some(Tally { have: quorum.have.union(own_vote), need: quorum.need });
     }
     if part == Part::Echo {
         return None;
     }
-    let established = run::is_log(world) && world.leadership(node).is_some();
+    let is_leader = run::is_log(world) && world.leadership(node).is_some();
     cluster.waits(node).into_iter().find_map(|wait| match wait {
-        Wait::Quorum { need, .. } if !established => Some(Tally { have: own, need }),
+        Wait::Quorum { need, .. } if !is_leader => Some(Tally { have: own_vote, need }),
         _ => None,
     })
 }

@@ -1,4 +1,5 @@
-//! Finds the votes of an election in which a node changes its vote whenever it hears of a better candidate.
+//! Tracks votes for the narration of an election like Zab's, in which a node changes its vote whenever it hears of a
+//! better candidate.
 
 use super::Reader;
 use crate::beats::claim::{Merit, Vote};
@@ -10,26 +11,31 @@ use indexmap::IndexMap;
 use std::cmp::Ordering;
 
 impl Reader {
-    /// Returns the vote that a handler has cast with its `last` message. Returns `None` if it has only repeated one.
+    /// Returns the vote that `handler` cast with its `last` message, or `None` if it cast no new vote.
     pub(super) fn vote(&self, handler: &TraceEvent, last: &TraceMessage) -> Option<Vote> {
-        let (voting, from) = (self.narration().voting.as_ref()?, handler.event.node);
-        handler.rules.iter().find(|applied| voting.rules.contains(&applied.rule))?;
-        let (candidate, theirs) = (voting.candidate)(last)?;
-        // Each face of a liar has a history of its own.
+        let voting = self.narration().voting.as_ref()?;
+        if !handler.rules.iter().any(|applied| voting.rules.contains(&applied.rule)) {
+            return None;
+        }
+        let from = handler.event.node;
+        let (candidate, candidate_history) = (voting.candidate)(last)?;
+        // A Byzantine node runs as two copies, so it has no single history to compare.
         let is_honest = [from, candidate].iter().all(|node| !self.world().lying().contains(*node));
-        let own = if candidate != from && is_honest { (voting.history)(self.world(), from) } else { None };
-        let merit = own.map(|own| match (theirs.cmp(&own), candidate > from) {
-            (Ordering::Greater, _) if theirs[0] > own[0] => Merit::Epoch,
-            (Ordering::Greater, _) => Merit::Zxid,
-            (Ordering::Equal, true) => Merit::Id,
-            _ => Merit::FewerLosses,
-        });
+        let voter_history = if candidate != from && is_honest { (voting.history)(self.world(), from) } else { None };
+        // A history is the node's epoch, followed by the two parts of its last transaction id (zxid).
+        let merit =
+            voter_history.map(|voter_history| match (candidate_history.cmp(&voter_history), candidate > from) {
+                (Ordering::Greater, _) if candidate_history[0] > voter_history[0] => Merit::Epoch,
+                (Ordering::Greater, _) => Merit::Zxid,
+                (Ordering::Equal, true) => Merit::Id,
+                _ => Merit::FewerLosses,
+            });
         Some(Vote { from, candidate, merit })
     }
 
     /// Records the vote that a handler has cast, and why it has withdrawn the previous one.
     pub(super) fn record_vote(&mut self, handler: &TraceEvent, vote: Vote) {
-        // The two faces of a liar vote independently.
+        // The two copies of a Byzantine node vote independently, so their votes are not tracked.
         if self.world().lying().contains(vote.from) {
             self.votes.swap_remove(&vote.from);
             return;

@@ -1,20 +1,20 @@
-//! The words for entries that are committed or removed.
+//! Writes the narration for log entries that are committed, removed or sent again.
 
-use super::{NAMED, Words};
+use super::{MAX_NAMED, Narrator};
 use crate::beats::entry::{Entry, EntryFate};
 use crate::beats::item::{CommitCause, Note};
 use crate::beats::phrases;
-use crate::beats::template::Blanks;
+use crate::beats::template::Placeholders;
 use crate::english::{joined, lower, upper};
 use crate::state::origin::is_broken_variant;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
 use indexmap::{IndexMap, IndexSet};
 
-/// The most numbers that are listed one by one.
-const LISTED: usize = 5;
+/// The maximum number of indices or terms that are listed individually.
+const MAX_LISTED: usize = 5;
 
-/// What is said about one removed entry and about several, for each fate.
-const FATES: [(EntryFate, &str, &str); 4] = [
+/// The singular and plural text for each status that a removed entry can have.
+const FATE_TEXTS: [(EntryFate, &str, &str); 4] = [
     (EntryFate::Chosen, "is chosen all the same", "are chosen all the same"),
     (EntryFate::Committed, "is committed all the same", "are committed all the same"),
     (
@@ -25,21 +25,24 @@ const FATES: [(EntryFate, &str, &str); 4] = [
     (EntryFate::Uncommitted, "is not committed", "are not committed"),
 ];
 
-impl Words<'_> {
-    /// Returns the name and the sentence for a node that is the first to commit some commands.
+impl Narrator<'_> {
+    /// Returns the title and the text for a node that is the first to commit `commands`.
     pub(super) fn commit(&self, node: NodeId, commands: &[Command]) -> (String, String) {
         let what = self.commands(commands);
         let them = if commands.len() == 1 { "it" } else { "them" };
         let cause = self.notes.iter().find_map(|note| if let Note::Commit(cause) = note { Some(cause) } else { None });
-        let own = if is_broken_variant(self.world.scenario()) { None } else { self.narration().commit };
-        let sentence = match (cause, own, self.messages) {
+        let template = if is_broken_variant(self.world.scenario()) { None } else { self.narration().commit };
+        let sentence = match (cause, template, self.messages) {
             (Some(cause), ..) => self.commit_cause(node, cause),
-            (_, Some(own), _) => Blanks { what: what.clone(), ..Blanks::of(NodeSet::of(node)) }.fill(own),
+            (_, Some(template), _) => {
+                Placeholders { what: what.clone(), ..Placeholders::of(NodeSet::of(node)) }.fill(template)
+            }
             (.., [message]) => {
-                let sender = Blanks { faces: self.faces, ..Blanks::of(NodeSet::of(message.from)) }.fill("{from}");
+                let sender =
+                    Placeholders { faces: self.faces, ..Placeholders::of(NodeSet::of(message.from)) }.fill("{from}");
                 format!("On a message from {sender}, {node} commits {what} and applies {them}.")
             }
-            _ if self.protocol.is_leaderless_log() && phrases::exist(self.protocol) => {
+            _ if self.protocol.is_leaderless_log() && phrases::are_defined(self.protocol) => {
                 format!("The epoch ends, and {node} is the first to commit {what}.")
             }
             _ => format!("{node} commits {what}, and applies {them} to its state machine."),
@@ -47,21 +50,21 @@ impl Words<'_> {
         (format!("{node} commits {what}"), sentence)
     }
 
-    /// Says what a node has counted, and then what else it commits as a result.
+    /// Describes the entry for which `node` counted a quorum, and the other entries that it commits as a result.
     fn commit_cause(&self, node: NodeId, cause: &CommitCause) -> String {
         let CommitCause { rule, counted, epoch, further, earlier } = cause;
-        let blanks = Blanks {
+        let placeholders = Placeholders {
             what: self.commands(&[counted.command]),
             position: counted.position,
             epoch: self.epoch(*epoch).unwrap_or_default(),
             quorum: self.quorum(),
-            ..Blanks::of(NodeSet::of(node))
+            ..Placeholders::of(NodeSet::of(node))
         };
-        let mut sentences = vec![blanks.fill(rule.sentence)];
+        let mut sentences = vec![placeholders.fill(rule.sentence)];
         if !further.is_empty() {
-            sentences.push(Blanks { what: self.entries(further), ..blanks }.fill(rule.further));
+            sentences.push(Placeholders { what: self.entries(further), ..placeholders }.fill(rule.further));
         }
-        if further.iter().any(|entry| entry.epoch.is_some_and(|own| own < *epoch)) {
+        if further.iter().any(|entry| entry.epoch.is_some_and(|entry_epoch| entry_epoch < *epoch)) {
             sentences.extend(self.narration().own_epoch_only.map(str::to_owned));
         }
         if !earlier.is_empty() {
@@ -71,7 +74,7 @@ impl Words<'_> {
         sentences.join(" ")
     }
 
-    /// Returns the name and the sentence for nodes that remove entries from their logs.
+    /// Returns the title and the text for nodes that remove entries from their logs.
     pub(super) fn removal(&self, nodes: NodeSet) -> (String, String) {
         let mut by_node: IndexMap<NodeId, IndexSet<Entry>> = IndexMap::new();
         let mut fates = &[][..];
@@ -87,12 +90,12 @@ impl Words<'_> {
         for (node, entries) in by_node {
             groups.entry(Vec::from_iter(entries)).or_default().insert(node);
         }
-        let mut sentences = if groups.len() <= NAMED {
-            groups.iter().map(|(entries, nodes)| self.removes(*nodes, entries)).collect()
+        let mut sentences = if groups.len() <= MAX_NAMED {
+            groups.iter().map(|(entries, nodes)| self.removal_sentence(*nodes, entries)).collect()
         } else {
-            vec![format!("Between them, {}", lower(&self.removes(nodes, &removed)))]
+            vec![format!("Between them, {}", lower(&self.removal_sentence(nodes, &removed)))]
         };
-        for (fate, one, many) in FATES {
+        for (fate, one, many) in FATE_TEXTS {
             let entries: Vec<Entry> = removed.iter().copied().filter(|entry| fates.contains(&(*entry, fate))).collect();
             let is_all = entries.len() == removed.len() && groups.len() == 1;
             sentences.push(match entries.len() {
@@ -103,18 +106,19 @@ impl Words<'_> {
                 _ => format!("{} {many}.", upper(&self.entries(&entries))),
             });
         }
-        (Blanks::of(nodes).fill("{from} remove{s} entries"), sentences.join(" "))
+        (Placeholders::of(nodes).fill("{from} remove{s} entries"), sentences.join(" "))
     }
 
-    fn removes(&self, nodes: NodeSet, entries: &[Entry]) -> String {
-        let usual = match nodes.len() {
+    fn removal_sentence(&self, nodes: NodeSet, entries: &[Entry]) -> String {
+        let default_template = match nodes.len() {
             1 => "{from} removes {what} from its log, to match the log that it has been sent.",
             _ => "{from} make their logs match what they have been sent. This removes {what}.",
         };
-        Blanks { what: self.entries(entries), ..Blanks::of(nodes) }.fill(self.narration().removal.unwrap_or(usual))
+        Placeholders { what: self.entries(entries), ..Placeholders::of(nodes) }
+            .fill(self.narration().removal.unwrap_or(default_template))
     }
 
-    /// Says which of the commands that are sent are already in earlier entries.
+    /// Points out the sent commands that are client retries, and already appear earlier in the log.
     pub(super) fn retries(&self) -> String {
         let word = self.protocol.position_word;
         let sentence = |note: &Note| {
@@ -123,28 +127,30 @@ impl Words<'_> {
             Some(format!("{name} was sent again: {word} {position} repeats the command of {word} {earlier}."))
         };
         let sentences: IndexSet<String> = self.notes.iter().filter_map(sentence).collect();
-        Vec::from_iter(sentences.into_iter().take(NAMED)).join(" ")
+        Vec::from_iter(sentences.into_iter().take(MAX_NAMED)).join(" ")
     }
 
     /// Names entries by their commands, positions and epochs, as in "A2 and B3 (index 5 to 6, term 1)".
     fn entries(&self, entries: &[Entry]) -> String {
         let commands: Vec<Command> = entries.iter().map(|entry| entry.command).collect();
-        let positions = range(self.protocol.position_word, entries.iter().map(|entry| entry.position).collect());
+        let positions =
+            format_numbers(self.protocol.position_word, entries.iter().map(|entry| entry.position).collect());
         let epochs: Option<Vec<u64>> = entries.iter().map(|entry| entry.epoch).collect();
-        let epochs = self.protocol.epoch_word.zip(epochs).map(|(word, epochs)| format!(", {}", range(word, epochs)));
+        let epochs =
+            self.protocol.epoch_word.zip(epochs).map(|(word, epochs)| format!(", {}", format_numbers(word, epochs)));
         format!("{} ({positions}{})", self.commands(&commands), epochs.unwrap_or_default())
     }
 }
 
-/// Names some numbers, as in "index 5 to 8" or "index 5, 6 and 8".
-fn range(word: &str, mut numbers: Vec<u64>) -> String {
+/// Formats numbers as a range or a list after `word`, as in "index 5 to 8" or "index 5, 6 and 8".
+fn format_numbers(word: &str, mut numbers: Vec<u64>) -> String {
     numbers.sort_unstable();
     numbers.dedup();
     match numbers[..] {
         [] => String::new(),
         [only] => format!("{word} {only}"),
         [first, _, .., last] if last - first + 1 == numbers.len() as u64 => format!("{word} {first} to {last}"),
-        [first, .., last] if numbers.len() > LISTED => format!("{word} between {first} and {last}"),
+        [first, .., last] if numbers.len() > MAX_LISTED => format!("{word} between {first} and {last}"),
         _ => format!("{word} {}", joined(&Vec::from_iter(numbers.iter().map(u64::to_string)))),
     }
 }

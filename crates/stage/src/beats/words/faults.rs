@@ -1,9 +1,9 @@
-//! The words for faults and repairs.
+//! Writes the narration for injected faults and their repairs: crashes, restarts, partitions, cut links and so on.
 
-use super::{NAMED, Words};
+use super::{MAX_NAMED, Narrator};
 use crate::beats::claim::Fault;
 use crate::beats::phrases;
-use crate::beats::template::{Blanks, nodes};
+use crate::beats::template::{Placeholders, nodes};
 use crate::english::{count, joined, number, upper};
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
@@ -12,61 +12,33 @@ use consensus_engine::session::describe;
 use consensus_engine::simulation::EventKind;
 use indexmap::{IndexMap, IndexSet};
 
-/// The most characters of a list of changes that serves as the name of their beat.
-const LONGEST_NAME: usize = 60;
+/// A list of changes with at most this many characters is used as the title.
+const MAX_NAME_CHARS: usize = 60;
 
-impl Words<'_> {
+impl Narrator<'_> {
+    /// Returns the title and the text for faults that are narrated together.
     pub(super) fn faults(&self, faults: &[Fault]) -> (String, String) {
-        let leader = self.protocol.leader_word();
-        // A proposer leads only its own ballot.
-        let has_leader = self.protocol.problem != Problem::Consensus;
-        let all = |kind: EventKind| faults.iter().all(|fault| fault.event.kind == kind);
-        let blanks = Blanks::of(faults.iter().map(|fault| fault.event.node).collect());
-        let clause = |Fault { event, .. }: &Fault| match event.kind {
-            EventKind::Slow if event.data == 0 && event.node == event.peer => {
-                format!("{} is no longer slowed", event.node)
-            }
-            EventKind::Slow if event.data == 0 => {
-                format!("the link from {} to {} is no longer slowed", event.node, event.peer)
-            }
-            _ => describe(self.world, event),
-        };
-        let clauses: IndexSet<String> = faults.iter().map(clause).collect();
+        let all_are = |kind: EventKind| faults.iter().all(|fault| fault.event.kind == kind);
+        let placeholders = Placeholders::of(faults.iter().map(|fault| fault.event.node).collect());
+        let clauses: IndexSet<String> = faults.iter().map(|fault| self.fault_clause(fault)).collect();
         let clauses: Vec<String> = clauses.into_iter().collect();
         let listed = match clauses.len() {
-            ..=NAMED => joined(&clauses),
-            more => format!("{}, and there are {} more changes", clauses[..2].join(", "), number(more - 2)),
+            ..=MAX_NAMED => joined(&clauses),
+            total => format!("{}, and there are {} more changes", clauses[..2].join(", "), number(total - 2)),
         };
         match faults {
-            _ if all(EventKind::Crash) => {
-                let cut_short = self.cut_short();
-                let sentence = match faults.iter().find(|fault| fault.led && has_leader && cut_short.is_empty()) {
-                    Some(fault) => {
-                        format!("The {leader} {} falls silent. No message tells the others why.", fault.event.node)
-                    }
-                    None if !cut_short.is_empty() => cut_short,
-                    None => blanks.fill("{from} fall{s} silent. No message tells the others why."),
-                };
-                (blanks.fill("{from} {has} crashed"), sentence)
+            _ if all_are(EventKind::Crash) => {
+                (placeholders.fill("{from} {has} crashed"), self.crash_sentence(faults, &placeholders))
             }
-            _ if all(EventKind::Start) => {
+            _ if all_are(EventKind::Start) => {
                 let mut sentence =
-                    blanks.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}.");
+                    placeholders.fill("{from} start{s} again, and know{s} only what is on {its} disk{plural}.");
                 if self.protocol.problem == Problem::Broadcast && self.protocol.restarts {
                     sentence += " A restarted application is empty, so it gets the earlier messages again.";
                 }
-                (blanks.fill("{from} restart{s}"), sentence)
+                (placeholders.fill("{from} restart{s}"), sentence)
             }
-            [Fault { sides, .. }] if sides.len() == 2 => {
-                let [few, many] = if sides[0].len() <= sides[1].len() { [0, 1] } else { [1, 0] }.map(|at| sides[at]);
-                let other =
-                    if many.len() > NAMED { format!("the other {} nodes", number(many.len())) } else { nodes(many) };
-                (listed, format!("The partition separates {} from {other}.", nodes(few)))
-            }
-            [Fault { sides, .. }] if sides.len() > 1 => {
-                let sides: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
-                (listed, format!("The partition separates these groups: {}.", sides.join("; ")))
-            }
+            [Fault { sides, .. }] if sides.len() > 1 => (listed, partition_sentence(sides)),
             [Fault { sides, .. }] if sides.len() == 1 => {
                 ("all nodes are on one side".to_owned(), "This partition separates no node from the others.".to_owned())
             }
@@ -78,43 +50,26 @@ impl Words<'_> {
             [Fault { event, .. }] if event.kind == EventKind::Heal => {
                 (listed, "Every link carries messages again.".to_owned())
             }
-            _ if all(EventKind::Cut) || all(EventKind::Join) => {
-                let links: IndexSet<NodeSet> =
-                    faults.iter().map(|fault| NodeSet::from_iter([fault.event.node, fault.event.peer])).collect();
-                let both = faults.len() == 2 * links.len();
-                let pairs: Vec<String> = if both {
-                    links.iter().map(|link| format!("between {}", nodes(*link))).collect()
-                } else {
-                    faults.iter().map(|Fault { event, .. }| format!("from {} to {}", event.node, event.peer)).collect()
-                };
-                let (state, passes, and) = if all(EventKind::Cut) {
-                    ("cut", "No message passes", ", or ")
-                } else {
-                    ("restored", "Messages pass again", ", and ")
-                };
-                let name = count(pairs.len(), &format!("link is {state}"), &format!("links are {state}"));
-                let more = if pairs.len() > NAMED { ", among others" } else { "" };
-                (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(NAMED)].join(and)))
-            }
-            _ if all(EventKind::Drop) || all(EventKind::Delay) => {
-                let fate = if all(EventKind::Drop) { "dropped" } else { "delayed" };
-                let name = match (self.all.len(), faults.len()) {
+            _ if all_are(EventKind::Cut) || all_are(EventKind::Join) => link_changes(faults),
+            _ if all_are(EventKind::Drop) || all_are(EventKind::Delay) => {
+                let fate = if all_are(EventKind::Drop) { "dropped" } else { "delayed" };
+                let name = match (self.all_messages.len(), faults.len()) {
                     (1, 2) => format!("one message is {fate} twice"),
                     (1, times @ 3..) => format!("one message is {fate} {} times", number(times)),
                     (messages, _) => count(messages, &format!("message is {fate}"), &format!("messages are {fate}")),
                 };
-                (name, self.disturbed(fate))
+                (name, self.affected_messages(fate))
             }
-            _ if all(EventKind::Pause) => {
+            _ if all_are(EventKind::Pause) => {
                 let sentence = "{from} keep{s} {its} memory, but handle{s} no message and no timer for now.";
-                (blanks.fill("{from} {is} paused"), blanks.fill(sentence))
+                (placeholders.fill("{from} {is} paused"), placeholders.fill(sentence))
             }
             [fault] => {
                 let detail = run::detail(self.world, fault.number);
                 (listed.clone(), format!("{listed}{detail}."))
             }
             _ if clauses.len() == 1 => (listed.clone(), format!("{listed}.")),
-            _ if listed.chars().count() <= LONGEST_NAME => {
+            _ if listed.chars().count() <= MAX_NAME_CHARS => {
                 let sentence = format!("{} changes at once: {listed}.", upper(&number(clauses.len())));
                 (listed, sentence)
             }
@@ -122,8 +77,36 @@ impl Words<'_> {
         }
     }
 
+    /// Describes one fault in a few words.
+    fn fault_clause(&self, fault: &Fault) -> String {
+        let event = &fault.event;
+        let ends_slowdown = event.kind == EventKind::Slow && event.data == 0;
+        if !ends_slowdown {
+            describe(self.world, event)
+        } else if event.node == event.peer {
+            format!("{} is no longer slowed", event.node)
+        } else {
+            format!("the link from {} to {} is no longer slowed", event.node, event.peer)
+        }
+    }
+
+    fn crash_sentence(&self, faults: &[Fault], placeholders: &Placeholders<'_>) -> String {
+        let partial_broadcast = self.partial_broadcast();
+        if !partial_broadcast.is_empty() {
+            return partial_broadcast;
+        }
+        // Single-value consensus has no cluster leader: a proposer leads only its own ballot.
+        if self.protocol.problem != Problem::Consensus
+            && let Some(fault) = faults.iter().find(|fault| fault.led)
+        {
+            let leader = self.protocol.leader_word();
+            return format!("The {leader} {} falls silent. No message tells the others why.", fault.event.node);
+        }
+        placeholders.fill("{from} fall{s} silent. No message tells the others why.")
+    }
+
     /// Says which messages are dropped or delayed. Those of one kind and sender share a clause.
-    fn disturbed(&self, fate: &str) -> String {
+    fn affected_messages(&self, fate: &str) -> String {
         let mut receivers: IndexMap<(u8, NodeId), NodeSet> = IndexMap::new();
         for message in self.messages {
             receivers.entry((message.kind, message.from)).or_default().insert(message.to);
@@ -131,8 +114,38 @@ impl Words<'_> {
         let clause = |(&(kind, from), to): (&(u8, NodeId), &NodeSet)| {
             format!("{} from {from} to {}", phrases::kind_name(self.protocol, kind), nodes(*to))
         };
-        let clauses: Vec<String> = receivers.iter().take(NAMED).map(clause).collect();
-        let more = if receivers.len() > NAMED { "; and others" } else { "" };
+        let clauses: Vec<String> = receivers.iter().take(MAX_NAMED).map(clause).collect();
+        let more = if receivers.len() > MAX_NAMED { "; and others" } else { "" };
         format!("{}: {}{more}.", upper(fate), clauses.join("; "))
     }
+}
+
+/// Describes a partition with at least two sides.
+fn partition_sentence(sides: &[NodeSet]) -> String {
+    let &[first, second] = sides else {
+        let names: Vec<String> = sides.iter().map(|side| nodes(*side)).collect();
+        return format!("The partition separates these groups: {}.", names.join("; "));
+    };
+    let (smaller, larger) = if first.len() <= second.len() { (first, second) } else { (second, first) };
+    let other =
+        if larger.len() > MAX_NAMED { format!("the other {} nodes", number(larger.len())) } else { nodes(larger) };
+    format!("The partition separates {} from {other}.", nodes(smaller))
+}
+
+/// Returns the title and the text for links that are either all cut or all restored.
+fn link_changes(faults: &[Fault]) -> (String, String) {
+    let links: IndexSet<NodeSet> =
+        faults.iter().map(|fault| NodeSet::from_iter([fault.event.node, fault.event.peer])).collect();
+    let is_bidirectional = faults.len() == 2 * links.len();
+    let pairs: Vec<String> = if is_bidirectional {
+        links.iter().map(|link| format!("between {}", nodes(*link))).collect()
+    } else {
+        faults.iter().map(|Fault { event, .. }| format!("from {} to {}", event.node, event.peer)).collect()
+    };
+    let is_cut = faults.iter().all(|fault| fault.event.kind == EventKind::Cut);
+    let (state, passes, separator) =
+        if is_cut { ("cut", "No message passes", ", or ") } else { ("restored", "Messages pass again", ", and ") };
+    let name = count(pairs.len(), &format!("link is {state}"), &format!("links are {state}"));
+    let more = if pairs.len() > MAX_NAMED { ", among others" } else { "" };
+    (name, format!("{passes} {}{more}.", pairs[..pairs.len().min(MAX_NAMED)].join(separator)))
 }

@@ -1,43 +1,48 @@
-//! The words for liars and their faces.
+//! Writes the narration for Byzantine nodes. Such a node equivocates by running as two copies, its *twins*, which
+//! [`Face`] identifies. Each twin is heard by a different set of honest nodes, its *audience*.
 
-use super::Words;
+use super::Narrator;
 use crate::beats::faces::Face;
 use crate::beats::item::Note;
-use crate::beats::template::{Blanks, nodes};
+use crate::beats::template::{Placeholders, nodes};
 use consensus_engine::protocol::{NodeId, NodeSet};
 
-/// Returns the name and the sentence of the beat in which the `liars` begin.
-pub(super) fn beginning(liars: NodeSet, audiences: [NodeSet; 2]) -> (String, String) {
-    let blanks = Blanks::of(liars);
-    let hear = |from| Blanks::of(from).fill("{from} hear{s}");
+/// Returns the title and the text for the moment at which nodes become Byzantine.
+pub(super) fn introduction(byzantine: NodeSet, audiences: [NodeSet; 2]) -> (String, String) {
+    let placeholders = Placeholders::of(byzantine);
+    let hear = |from| Placeholders::of(from).fill("{from} hear{s}");
     let heard = match audiences {
         [first, NodeSet(0)] => format!("{} only the first", hear(first)),
         [NodeSet(0), second] => format!("{} only the second", hear(second)),
         [first, second] => format!("{} only the first, and {} only the second", hear(first), nodes(second)),
     };
-    let name = blanks.fill("{from} become{s} Byzantine");
+    let name = placeholders.fill("{from} become{s} Byzantine");
     (
         name.clone(),
-        format!("{name}. {} runs two copies to equivocate: {heard}.", if liars.len() == 1 { "It" } else { "Each" }),
+        format!("{name}. {} runs two copies to equivocate: {heard}.", if byzantine.len() == 1 { "It" } else { "Each" }),
     )
 }
 
-/// Returns the senders that have sent all their `messages` with one face. `messages` are pairs of a sender and its face.
-pub(super) fn faces(messages: impl Iterator<Item = (NodeId, Option<Face>)> + Clone) -> Vec<(NodeId, Face)> {
-    let is_alone =
-        |(node, face): &(NodeId, Face)| messages.clone().all(|(from, own)| from != *node || own == Some(*face));
-    messages.clone().filter_map(|(node, face)| Some((node, face?))).filter(is_alone).collect()
+/// Returns the Byzantine senders whose messages all came from the same twin. `messages` yields the sender and the twin
+/// of each message.
+pub(super) fn single_twin_senders(
+    messages: impl Iterator<Item = (NodeId, Option<Face>)> + Clone,
+) -> Vec<(NodeId, Face)> {
+    let is_only_twin = |(node, face): &(NodeId, Face)| {
+        messages.clone().all(|(from, sender_face)| from != *node || sender_face == Some(*face))
+    };
+    messages.clone().filter_map(|(node, face)| Some((node, face?))).filter(is_only_twin).collect()
 }
 
-impl Words<'_> {
-    /// Says what the other face of the sender has sent for the same position.
-    pub(super) fn other_face(&self) -> String {
-        let words = |note: &Note| {
-            let Note::OtherFace { face, position, command, differs, .. } = note else { return None };
+impl Narrator<'_> {
+    /// Describes what the sender's other twin sent for the same log index. Returns an empty string if it sent nothing.
+    pub(super) fn other_twin(&self) -> String {
+        let sentence = |note: &Note| {
+            let Note::OtherTwin { face, position, command, differs, .. } = note else { return None };
             let what = if *differs { format!("{} instead", self.commands(&[*command])) } else { "the same".to_owned() };
             let word = self.protocol.position_word;
             Some(format!("For {word} {position}, its {} copy has sent {what}.", face.ordinal()))
         };
-        self.notes.iter().find_map(words).unwrap_or_default()
+        self.notes.iter().find_map(sentence).unwrap_or_default()
     }
 }

@@ -1,17 +1,18 @@
-//! The words for messages that do not arrive.
+//! Writes the text about lost and blocked messages for a beat (one narrated step of a run). The methods that return a
+//! single sentence return an empty string if there is nothing to report.
 
-use super::Words;
+use super::Narrator;
 use crate::beats::beat::{BeatMessage, Fate};
 use crate::beats::item::Note;
 use crate::beats::phrases;
-use crate::beats::template::{Blanks, nodes};
+use crate::beats::template::{Placeholders, nodes};
 use crate::english::{count, number, upper};
-use consensus_engine::protocol::{Command, NodeId, NodeSet};
+use consensus_engine::protocol::{Command, NodeSet};
 use consensus_engine::simulation::EventKind;
 
-impl Words<'_> {
-    /// Returns the name and the sentence of a beat of lost messages.
-    pub(super) fn loss(&self) -> (String, String) {
+impl Narrator<'_> {
+    /// Returns the title and the text of a beat that is only about lost messages.
+    pub(super) fn lost_messages(&self) -> (String, String) {
         let name = count(self.messages.len(), "message is lost", "messages are lost");
         let mut sorted: Vec<&BeatMessage> = self.messages.iter().collect();
         sorted.sort_by_key(|message| message.kind);
@@ -21,10 +22,7 @@ impl Words<'_> {
             let commands: Vec<Command> = lost.iter().flat_map(|message| message.commands()).collect();
             let with = if commands.is_empty() { String::new() } else { format!(" with {}", self.commands(&commands)) };
             let kind = phrases::kind_name(self.protocol, lost[0].kind);
-            let why = match from.intersection(self.crashed(lost)) {
-                down if down == from => ", because of the crash",
-                _ => "",
-            };
+            let why = if from.is_subset(self.crashed_senders(lost)) { ", because of the crash" } else { "" };
             match (from.len(), to.len()) {
                 (1, _) | (_, 1) => {
                     format!("{kind}{with} from {} is lost on its way to {}{why}.", nodes(from), nodes(to))
@@ -35,8 +33,9 @@ impl Words<'_> {
         (name, sorted.chunk_by(|a, b| a.kind == b.kind).map(sentence).collect::<Vec<_>>().join(" "))
     }
 
-    /// Returns the senders whose crash has broken the connection of a lost message.
-    fn crashed(&self, lost: &[&BeatMessage]) -> NodeSet {
+    /// Returns the senders whose crash caused one of these losses. Such losses directly follow the crash in the trace,
+    /// at the same simulated time.
+    fn crashed_senders(&self, lost: &[&BeatMessage]) -> NodeSet {
         let trace = self.world.trace();
         let has_crashed = |message: &&&BeatMessage| {
             let ended = trace.messages[message.id as usize].ended;
@@ -50,17 +49,17 @@ impl Words<'_> {
         lost.iter().filter(has_crashed).map(|message| message.from).collect()
     }
 
-    /// Says which answers a cut stops.
-    pub(super) fn stopped(&self) -> String {
+    /// Names the replies that a cut link blocks.
+    pub(super) fn blocked_replies(&self) -> String {
         let sentence = |note: &Note| {
-            let Note::Stopped { from, asker } = *note else { return None };
-            let blanks = Blanks { to: asker.to_string(), ..Blanks::of(from) };
-            Some(blanks.fill("This blocks the answer{plural} of {from} to {to}."))
+            let Note::BlockedReplies { from, asker } = *note else { return None };
+            let placeholders = Placeholders { to: asker.to_string(), ..Placeholders::of(from) };
+            Some(placeholders.fill("This blocks the answer{plural} of {from} to {to}."))
         };
         self.notes.iter().rev().find_map(sentence).unwrap_or_default()
     }
 
-    /// Says which receivers the only sender of a beat cannot reach.
+    /// Names the receivers that the sender cannot reach, if the beat has a single sender.
     pub(super) fn cut_off(&self, senders: NodeSet) -> String {
         let sentence = |note: &Note| match *note {
             Note::CutOff { node, from } if senders == NodeSet::of(node) => {
@@ -71,10 +70,10 @@ impl Words<'_> {
         self.notes.iter().rev().find_map(sentence).unwrap_or_default()
     }
 
-    /// Says which nodes have crashed in the middle of a broadcast, and how far they have come.
-    pub(super) fn cut_short(&self) -> String {
+    /// Names the nodes that crashed in the middle of a broadcast, and the receivers that they had sent it to.
+    pub(super) fn partial_broadcast(&self) -> String {
         let sentence = |note: &Note| {
-            let Note::CutShort { node, kind, reached } = note else { return None };
+            let Note::PartialBroadcast { node, kind, reached } = note else { return None };
             let kind = phrases::kind_name(self.protocol, *kind);
             Some(format!(
                 "{node} crashed in the middle of a broadcast: it sent its {kind} only to {}.",
@@ -85,30 +84,33 @@ impl Words<'_> {
     }
 
     /// Says which of the beat's messages the network has already lost. Messages to a crashed node are not mentioned.
-    pub(super) fn losses(&self) -> String {
+    pub(super) fn loss_remark(&self) -> String {
         let trace = self.world.trace();
         let is_lost = |message: &&BeatMessage| {
             let ended = trace.messages[message.id as usize].ended;
             let is_down = || {
-                let faults =
-                    trace.milestones.iter().rev().filter(|mark| mark.event <= ended && mark.node == message.to);
-                let mut kinds = faults.map(|mark| trace.events[mark.event as usize].kind);
+                let faults = trace
+                    .milestones
+                    .iter()
+                    .rev()
+                    .filter(|milestone| milestone.event <= ended && milestone.node == message.to);
+                let mut kinds = faults.map(|milestone| trace.events[milestone.event as usize].kind);
                 kinds.find(|kind| matches!(kind, EventKind::Crash | EventKind::Start)) == Some(EventKind::Crash)
             };
             message.fate == Fate::Lost && !is_down()
         };
         let lost: Vec<&BeatMessage> = self.messages.iter().filter(is_lost).collect();
-        let ends = |end: fn(&BeatMessage) -> NodeId| lost.iter().map(|message| end(message)).collect::<NodeSet>();
-        let (from, to) = (ends(|lost| lost.from), ends(|lost| lost.to));
+        let from: NodeSet = lost.iter().map(|message| message.from).collect();
+        let to: NodeSet = lost.iter().map(|message| message.to).collect();
         match lost.len() {
             0 => String::new(),
             1 if self.messages.len() == 1 => "The message is lost.".to_owned(),
-            all if all == self.messages.len() => "All these messages are lost.".to_owned(),
+            lost_count if lost_count == self.messages.len() => "All these messages are lost.".to_owned(),
             1 => format!("The message from {} to {} is lost.", nodes(from), nodes(to)),
-            some if some == self.messages.iter().filter(|message| to.contains(message.to)).count() => {
+            lost_count if lost_count == self.messages.iter().filter(|message| to.contains(message.to)).count() => {
                 format!("The messages to {} are lost.", nodes(to))
             }
-            some => format!("{} of these messages are lost.", upper(&number(some))),
+            lost_count => format!("{} of these messages are lost.", upper(&number(lost_count))),
         }
     }
 }

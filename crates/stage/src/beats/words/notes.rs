@@ -1,11 +1,12 @@
-//! The words for what has led to a beat, and for the messages that it does not draw.
+//! Turns the [`Note`]s of a beat (one narrated step of a run) into remarks on what caused it and which of its messages
+//! are not drawn. A method returns an empty string if its remark does not apply.
 
-use super::Words;
+use super::Narrator;
 use crate::beats::beat::BeatMessage;
 use crate::beats::claim::{BeatClaim, Support};
 use crate::beats::item::Note;
 use crate::beats::phrases;
-use crate::beats::template::{Blanks, nodes, nodes_with};
+use crate::beats::template::{Placeholders, nodes, nodes_with};
 use crate::english::{count, number, upper};
 use crate::protocols;
 use crate::protocols::narration::Part;
@@ -14,47 +15,57 @@ use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem, Purpose};
 use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 
-/// The most reports that a sentence lists one by one.
-const LISTED: usize = 5;
+/// The maximum number of received values that a sentence lists individually.
+const MAX_LISTED: usize = 5;
 
-/// Returns the one node whose incoming messages are drawn, where several nodes send to all in a round with coins.
-pub(super) fn example(world: &World, claim: &BeatClaim, all: &[BeatMessage]) -> Option<NodeId> {
+/// Picks the one node whose incoming messages are drawn, if an all-to-all round of Ben-Or has too many to draw.
+pub(super) fn sample_receiver(world: &World, claim: &BeatClaim, all: &[BeatMessage]) -> Option<NodeId> {
     let BeatClaim::Sent { from, .. } = claim else { return None };
-    let is_heap = phrases::narration(world.scenario().protocol).coin_rounds.is_some() && from.len() > 2;
-    from.iter().find(|node| is_heap && all.iter().any(|message| message.to == *node))
+    let is_crowded = phrases::narration(world.scenario().protocol).coin_rounds.is_some() && from.len() > 2;
+    if !is_crowded {
+        return None;
+    }
+    from.iter().find(|node| all.iter().any(|message| message.to == *node))
 }
 
-impl Words<'_> {
-    /// Tells of nodes that call for an election after another one. Only those that act on a message join it.
-    pub(super) fn joining(&self, blanks: &Blanks<'_>, joins: &str) -> (String, String) {
-        let prompted = |wanted: &dyn Fn(Option<NodeId>) -> bool| {
+impl Narrator<'_> {
+    /// Returns the title and the text for nodes that call for an election that another node has already called. `joins`
+    /// is the verb phrase for those that react to a message; the others have timed out on their own.
+    pub(super) fn joined_election(&self, placeholders: &Placeholders<'_>, joins: &str) -> (String, String) {
+        let triggered_by = |matches_sender: &dyn Fn(Option<NodeId>) -> bool| {
             let node = |note: &Note| match note {
-                Note::Prompted { node, by } if wanted(*by) => Some(*node),
+                Note::Prompted { node, by } if matches_sender(*by) => Some(*node),
                 _ => None,
             };
-            Blanks { from: self.notes.iter().filter_map(node).collect::<NodeSet>(), ..blanks.clone() }
+            Placeholders { from: self.notes.iter().filter_map(node).collect::<NodeSet>(), ..placeholders.clone() }
         };
-        let (alone, joiners) = (prompted(&|by| by.is_none()), prompted(&|by| by.is_some()));
+        let timed_out = triggered_by(&|sender| sender.is_none());
+        let joiners = triggered_by(&|sender| sender.is_some());
         let joined = joiners.fill(&format!("{{from}} {joins}"));
-        let (heard, all) =
+        // Each of the two copies of a Byzantine sender is heard by only some nodes.
+        let (qualifier, receivers) =
             if self.faces.is_empty() { ("", "all others") } else { (" that hears {them}", "all that hear it") };
-        if prompted(&|by| by == Some(self.messages[0].to)).from == blanks.from {
+        if triggered_by(&|by| by == Some(self.messages[0].to)).from == placeholders.from {
             let sends = upper(
-                &blanks.fill(&["{it} send{s} {kind} back to {to}, and to every other node", heard, "."].concat()),
+                &placeholders
+                    .fill(&["{it} send{s} {kind} back to {to}, and to every other node", qualifier, "."].concat()),
             );
             return (joined.clone(), format!("{joined}. {sends}"));
         }
-        let timers = alone.fill("{from} act{s} on {its} own timer{plural}, not on a message.");
-        let sends = upper(&blanks.fill(&["{each} sends {kind} to ", all, "."].concat()));
-        let sends = format!("{sends} {}", self.stage_shows(&format!("to {}", blanks.to)));
-        match (alone.from.len(), joiners.from.len()) {
+        let timers = timed_out.fill("{from} act{s} on {its} own timer{plural}, not on a message.");
+        let sends = upper(&placeholders.fill(&["{each} sends {kind} to ", receivers, "."].concat()));
+        let sends = format!("{sends} {}", self.stage_shows(&format!("to {}", placeholders.to)));
+        match (timed_out.from.len(), joiners.from.len()) {
             (0, _) => (joined.clone(), format!("{joined}. {sends}")),
-            (_, 0) => (blanks.fill("{from} time{s} out, too"), format!("{timers} {sends}")),
-            _ => (blanks.fill("{from} call{s} for {epoch}, too"), format!("{timers} {}. {sends}", upper(&joined))),
+            (_, 0) => (placeholders.fill("{from} time{s} out, too"), format!("{timers} {sends}")),
+            _ => {
+                (placeholders.fill("{from} call{s} for {epoch}, too"), format!("{timers} {}. {sends}", upper(&joined)))
+            }
         }
     }
 
-    /// Names the quorum on which a node acts, as in " (n1, n2 and n0 itself)". Returns no text if it is unknown or large.
+    /// Names the quorum on which a node acts, as in " (n1, n2 and n0 itself)". Returns no text if it is unknown or
+    /// large.
     pub(super) fn quorum(&self) -> String {
         let names = Note::support(self.notes).and_then(|Support { node, from, .. }| nodes_with(from, node));
         names.map_or(String::new(), |names| format!(" ({names})"))
@@ -70,7 +81,8 @@ impl Words<'_> {
         self.notes.iter().any(|note| matches!(note, Note::MovedOn { .. }))
     }
 
-    /// Says which nodes have left the epoch of their messages since they `acted`, which is a verb in the past tense.
+    /// Names the nodes that have moved to a later epoch (term) since sending. `acted` is a verb phrase in the past
+    /// tense.
     pub(super) fn moved_on(&self, acted: &str) -> String {
         let moved = |note: &Note| if let Note::MovedOn { node, epoch } = *note { Some((node, epoch)) } else { None };
         let (from, epochs): (Vec<NodeId>, IndexSet<u64>) = self.notes.iter().filter_map(moved).unzip();
@@ -82,16 +94,17 @@ impl Words<'_> {
         };
         let has_waited = self.notes.iter().any(|note| matches!(note, Note::WaitedForDisk));
         let disk = if has_waited { " The messages have waited for the disk." } else { "" };
-        let blanks = Blanks { epoch, ..Blanks::of(NodeSet::from_iter(from)) };
-        blanks.fill(&["{from} ", acted, " before {it} moved on to {epoch}.", disk].concat())
+        let placeholders = Placeholders { epoch, ..Placeholders::of(NodeSet::from_iter(from)) };
+        placeholders.fill(&["{from} ", acted, " before {it} moved on to {epoch}.", disk].concat())
     }
 
     /// Says which nodes have taken this step before the one that the previous beat has shown.
     pub(super) fn sent_before(&self) -> String {
         let sentence = |note: &Note| {
             let Note::SentBefore { nodes, kind } = *note else { return None };
-            let blanks = Blanks { what: phrases::kind_name(self.protocol, kind).to_string(), ..Blanks::of(nodes) };
-            Some(blanks.fill("{from} did so before {it} sent {what}."))
+            let placeholders =
+                Placeholders { what: phrases::kind_name(self.protocol, kind).to_string(), ..Placeholders::of(nodes) };
+            Some(placeholders.fill("{from} did so before {it} sent {what}."))
         };
         self.notes.iter().find_map(sentence).unwrap_or_default()
     }
@@ -113,7 +126,7 @@ impl Words<'_> {
         Some(if is_chosen { format!("{sentence} The value is chosen all the same.") } else { sentence })
     }
 
-    /// Says why a leader steps down that has no rule to tell.
+    /// Explains that a leader steps down because it saw a later epoch. Used if no pseudocode rule gives a reason.
     pub(super) fn later_epoch(&self) -> String {
         let epoch = |note: &Note| if let Note::LaterEpoch(epoch) = note { self.epoch(*epoch) } else { None };
         self.notes.iter().find_map(epoch).map(|epoch| format!("it has heard of {epoch}")).unwrap_or_default()
@@ -123,48 +136,54 @@ impl Words<'_> {
     pub(super) fn relays(&self) -> String {
         let relay = |note: &Note| if let Note::Relayed { node, by } = *note { Some((node, by)) } else { None };
         let (from, by): (Vec<NodeId>, Vec<NodeId>) = self.notes.iter().filter_map(relay).unzip();
-        let blanks = Blanks { to: nodes(NodeSet::from_iter(by)), ..Blanks::of(NodeSet::from_iter(from)) };
-        if blanks.from.is_empty() { String::new() } else { blanks.fill("{from} get{s} it by relay, from {to}.") }
+        let placeholders =
+            Placeholders { to: nodes(NodeSet::from_iter(by)), ..Placeholders::of(NodeSet::from_iter(from)) };
+        if placeholders.from.is_empty() {
+            String::new()
+        } else {
+            placeholders.fill("{from} get{s} it by relay, from {to}.")
+        }
     }
 
-    /// Says for how many reports a node of Ben-Or waits before it proposes.
-    pub(super) fn awaited(&self) -> String {
-        let Some(Note::Heard { zeros, ones, .. }) = self.notes.first() else { return String::new() };
+    /// Says how many first-phase messages (reports) a Ben-Or node waits for before it proposes.
+    pub(super) fn awaited_reports(&self) -> String {
+        let Some(Note::ReportsReceived { zeros, ones, .. }) = self.notes.first() else { return String::new() };
         let only = if zeros + ones < self.world.scenario().nodes.into() { "only " } else { "" };
         format!("A node waits for {only}{} (n − f).", count(zeros + ones, "report", "reports"))
     }
 
     /// Returns the reports after which a node has proposed, as in "heard 1, 1, 0 and ".
-    pub(super) fn heard(&self, proposer: NodeId) -> String {
-        let words = |note: &Note| match *note {
-            Note::Heard { node, zeros, ones } if node == proposer => Some(match (zeros, ones) {
-                _ if zeros + ones <= LISTED => [vec!["1"; ones], vec!["0"; zeros]].concat().join(", "),
+    pub(super) fn received_reports(&self, proposer: NodeId) -> String {
+        let format_reports = |note: &Note| match *note {
+            Note::ReportsReceived { node, zeros, ones } if node == proposer => Some(match (zeros, ones) {
+                _ if zeros + ones <= MAX_LISTED => [vec!["1"; ones], vec!["0"; zeros]].concat().join(", "),
                 (0, _) => "only 1".to_owned(),
                 (_, 0) => "only 0".to_owned(),
                 _ => format!("1 from {} and 0 from {},", count(ones, "node", "nodes"), number(zeros)),
             }),
             _ => None,
         };
-        self.notes.iter().find_map(words).map_or(String::new(), |reports| format!("heard {reports} and "))
+        self.notes.iter().find_map(format_reports).map_or(String::new(), |reports| format!("heard {reports} and "))
     }
 
     /// Says which messages are not drawn.
-    pub(super) fn left_out(&self) -> String {
+    pub(super) fn omitted_messages(&self) -> String {
         let drawn =
             self.stage_shows(&format!("to {}", nodes(self.messages.iter().map(|message| message.to).collect())));
-        let earlier = |note: &Note| if let Note::After { command, .. } = note { Some(*command) } else { None };
-        let passed: Vec<Command> = self.notes.iter().filter_map(earlier).collect::<IndexSet<_>>().into_iter().collect();
-        if self.messages.len() < self.all.len() {
+        let earlier = |note: &Note| if let Note::PrecededBy { command, .. } = note { Some(*command) } else { None };
+        let skipped: Vec<Command> =
+            self.notes.iter().filter_map(earlier).collect::<IndexSet<_>>().into_iter().collect();
+        if self.messages.len() < self.all_messages.len() {
             drawn
         } else if self.notes.iter().any(|note| matches!(note, Note::ToAll)) {
             let is_broadcast = self.protocol.problem == Problem::Broadcast;
             let answer = if is_broadcast { "acknowledgement" } else { "acceptance" };
             format!("Each {answer} goes to every node. {drawn}")
-        } else if passed.is_empty() {
+        } else if skipped.is_empty() {
             String::new()
         } else {
-            let (comes, its) = if passed.len() == 1 { ("comes", "its") } else { ("come", "their") };
-            format!("In the log, {} {comes} first; {its} messages are not shown.", self.commands(&passed))
+            let (comes, its) = if skipped.len() == 1 { ("comes", "its") } else { ("come", "their") };
+            format!("In the log, {} {comes} first; {its} messages are not shown.", self.commands(&skipped))
         }
     }
 }
