@@ -1,5 +1,6 @@
-//! The space that a text needs, on the stage and in figures. The widths are those of DejaVu Sans, the widest font that browsers
-//! and converters commonly fall back on.
+//! Measures, wraps and truncates text without a browser, for computing layouts.
+//!
+//! The widths are those of DejaVu Sans, the widest font that browsers and converters commonly fall back on.
 
 /// The advance of each character from the space to the tilde, in hundredths of the font's size, rounded up.
 const REGULAR_ADVANCES: [u8; 95] = [
@@ -15,25 +16,28 @@ const BOLD_ADVANCES: [u8; 95] = [
     48, 72, 66, 93, 65, 66, 59, 72, 37, 72, 84,
 ];
 
+/// The advance that is assumed for all other characters, in the same unit.
+const FALLBACK_ADVANCE: u32 = 110;
+
 /// The height of a line, as a multiple of the font's size.
 pub const LINE: f64 = 1.25;
 
-/// Returns an upper bound for the width of a text in a font of this size, px.
+/// Returns an upper bound for the width of a text in a font of this size, in px.
 pub fn width(text: &str, size: f64, bold: bool) -> f64 {
     let advances = if bold { &BOLD_ADVANCES } else { &REGULAR_ADVANCES };
-    let advance = |letter: char| match letter {
-        ' '..='~' => u32::from(advances[letter as usize - 32]),
+    let advance = |character: char| match character {
+        ' '..='~' => u32::from(advances[character as usize - usize::from(b' ')]),
         '\u{a0}' => u32::from(advances[0]),
         '“' | '”' | '’' | '·' => 66,
         '→' | '←' | '×' => 84,
         '●' | '○' => 88,
-        _ => 110,
+        _ => FALLBACK_ADVANCE,
     };
     (f64::from(text.chars().map(advance).sum::<u32>()) * size / 100.0).ceil()
 }
 
 /// Breaks a text at spaces into lines of at most `max_width`. A word that is wider than that is broken, too.
-fn lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
+fn break_lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
     let fits = |line: &str| width(line, size, bold) <= max_width;
     let mut lines: Vec<String> = Vec::new();
     for word in text.split_ascii_whitespace() {
@@ -42,11 +46,11 @@ fn lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
             _ if fits(word) => lines.push(word.to_owned()),
             _ => {
                 let mut part = String::new();
-                for letter in word.chars() {
-                    if !part.is_empty() && !fits(&format!("{part}{letter}")) {
+                for character in word.chars() {
+                    if !part.is_empty() && !fits(&format!("{part}{character}")) {
                         lines.push(std::mem::take(&mut part));
                     }
-                    part.push(letter);
+                    part.push(character);
                 }
                 lines.push(part);
             }
@@ -57,9 +61,8 @@ fn lines(text: &str, size: f64, bold: bool, max_width: f64) -> Vec<String> {
 
 /// Breaks a text between words into lines of at most `max_width`. Returns `None` if a word is wider than that.
 pub fn wrap(text: &str, size: f64, bold: bool, max_width: f64) -> Option<Vec<String>> {
-    text.split_ascii_whitespace()
-        .all(|word| width(word, size, bold) <= max_width)
-        .then(|| lines(text, size, bold, max_width))
+    let all_words_fit = text.split_ascii_whitespace().all(|word| width(word, size, bold) <= max_width);
+    all_words_fit.then(|| break_lines(text, size, bold, max_width))
 }
 
 /// Returns the width of the widest line.
@@ -67,13 +70,13 @@ pub fn widest(lines: &[String], size: f64, bold: bool) -> f64 {
     lines.iter().map(|line| width(line, size, bold)).fold(0.0, f64::max)
 }
 
-/// Returns a text, with an ellipsis in place of its end if it is wider than `max_width`.
+/// Truncates `text` with an ellipsis if it is wider than `max_width`.
 pub fn truncated(text: &str, size: f64, bold: bool, max_width: f64) -> String {
     if width(text, size, bold) <= max_width {
         return text.to_owned();
     }
-    let beginnings = text.char_indices().map(|(at, _)| format!("{}…", &text[..at]));
-    beginnings.take_while(|start| width(start, size, bold) <= max_width).last().unwrap_or_default()
+    let prefixes = text.char_indices().map(|(end, _)| format!("{}…", &text[..end]));
+    prefixes.take_while(|prefix| width(prefix, size, bold) <= max_width).last().unwrap_or_default()
 }
 
 /// The size of a text in pixels, and whether it is bold.
@@ -93,27 +96,30 @@ impl Font {
 
     /// Breaks `text` into lines of at most `width`. A word is broken only if it is longer than a line.
     pub fn wrap(self, text: &str, width: i32) -> Vec<String> {
-        lines(text, self.0.into(), self.1, width.into())
+        break_lines(text, self.0.into(), self.1, width.into())
     }
 }
 
-/// The most characters of a value that a figure shows.
-const VALUE_CHARS: usize = 24;
+/// The maximum number of characters of a value that a figure shows.
+const MAX_VALUE_CHARS: usize = 24;
 
-/// Returns a value, without its middle if it is long. Values that begin alike often differ at their ends.
+/// Replaces the middle of a long value with an ellipsis. The end is kept because values often share a prefix.
 pub fn shortened(value: &str) -> String {
-    let (length, half) = (value.chars().count(), VALUE_CHARS / 2);
-    if length <= VALUE_CHARS {
+    let length = value.chars().count();
+    if length <= MAX_VALUE_CHARS {
         return value.to_owned();
     }
-    value.chars().take(half).chain(['…']).chain(value.chars().skip(length + 1 - half)).collect()
+    let half = MAX_VALUE_CHARS / 2;
+    let head = value.chars().take(half);
+    let tail = value.chars().skip(length + 1 - half);
+    head.chain(['…']).chain(tail).collect()
 }
 
-/// Returns `letter`, or a space in place of a line break or of a character that XML forbids.
-pub fn printable(letter: char) -> char {
-    if letter.is_control() || matches!(letter, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}') {
+/// Replaces a line break, or a character that XML forbids, with a space.
+pub fn printable(character: char) -> char {
+    if character.is_control() || matches!(character, '\u{2028}' | '\u{2029}' | '\u{fffe}' | '\u{ffff}') {
         ' '
     } else {
-        letter
+        character
     }
 }

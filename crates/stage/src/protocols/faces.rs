@@ -1,4 +1,7 @@
-//! The faces of liars: the row of each second face, and which face each honest node hears.
+//! Builds the extra rows that show Byzantine nodes.
+//!
+//! A Byzantine node (a *liar*) is simulated as two twins (its *faces*) that share one identity. Each twin runs the
+//! protocol with its own state, and talks to its own subset of the honest nodes (its *audience*).
 
 use super::logs::{Cell, List, Logs};
 use crate::colour::Names;
@@ -10,20 +13,20 @@ use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 use std::rc::Rc;
 
-/// What the liars add to the rows. The [`Cluster`] and the [`Logs`] show their first faces.
+/// The Byzantine nodes and their second twins. [`Cluster`] and [`Logs`] already describe the first twins.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Faces {
     pub liars: NodeSet,
-    /// The honest nodes that hear the first faces, and those that hear the second faces.
+    /// The honest nodes that hear the first twins, and those that hear the second twins.
     pub audiences: [NodeSet; 2],
-    /// One for each liar that is up.
+    /// The second twin of each Byzantine node that is up.
     pub second: Vec<SecondFace>,
-    /// Whether there are more liars than the protocol tolerates.
+    /// Whether there are more Byzantine nodes than the protocol tolerates.
     pub are_too_many: bool,
 }
 
-/// The second face of a liar.
+/// The status and the log of a Byzantine node's second twin.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct SecondFace {
@@ -32,11 +35,16 @@ pub struct SecondFace {
 }
 
 impl Faces {
-    /// Returns the faces, if some node lies. A single node's perspective has none, because a node does not know who lies.
+    /// Collects the twins. Returns `None` if all nodes are honest, or from a single node's perspective, because a node
+    /// does not know which peers are Byzantine.
     pub fn of(world: &World, cluster: &Cluster, logs: &Logs) -> Option<Faces> {
-        let liars = Some(world.lying()).filter(|liars| !liars.is_empty() && cluster.perspective.is_none())?;
-        let second = |liar: NodeId| {
-            let ((summary, role), first) = (world.cluster().second_summary(liar)?, cluster.nodes.get(liar.index())?);
+        let liars = world.lying();
+        if liars.is_empty() || cluster.perspective.is_some() {
+            return None;
+        }
+        let second_twin = |id: NodeId| {
+            let (summary, role) = world.cluster().second_summary(id)?;
+            let first = cluster.nodes.get(id.index())?;
             let status = match first.status {
                 Status::Paused => Status::Paused,
                 _ if summary.leads => Status::Leads,
@@ -45,42 +53,48 @@ impl Faces {
             };
             let role = if status == Status::Leads { world.scenario().protocol.leader_word() } else { summary.role };
             let node = Node { status, role, epoch: summary.epoch, ..first.clone() };
-            Some(SecondFace { node, list: Rc::new(list(world, liar, &summary, logs)) })
+            Some(SecondFace { node, list: Rc::new(second_twin_log(world, id, &summary, logs)) })
         };
-        let (audiences, are_too_many) = (world.liars().audiences, world.too_many_liars().is_some());
-        Some(Faces { liars, audiences, second: liars.iter().filter_map(second).collect(), are_too_many })
+        Some(Faces {
+            liars,
+            audiences: world.liars().audiences,
+            second: liars.iter().filter_map(second_twin).collect(),
+            are_too_many: world.too_many_liars().is_some(),
+        })
     }
 
+    /// Returns the second twin of a Byzantine node, if that node is up.
     pub fn second_of(&self, liar: NodeId) -> Option<&SecondFace> {
         self.second.iter().find(|face| face.node.id == liar)
     }
 
-    /// Returns the face that a node hears, 0 or 1, or `None` for a liar.
+    /// Returns the twin (0 or 1) that `node` hears, or `None` if it is Byzantine itself.
     pub fn heard_by(&self, node: NodeId) -> Option<usize> {
         self.audiences.iter().position(|audience| audience.contains(node))
     }
 }
 
-/// Returns the log of a second face, in the columns of `logs`.
-fn list(world: &World, liar: NodeId, face: &NodeSummary, logs: &Logs) -> List {
+/// Returns the log of a second twin, aligned with the columns of `logs`.
+fn second_twin_log(world: &World, id: NodeId, twin: &NodeSummary, logs: &Logs) -> List {
     let names = Names::new(world.values());
-    let entry = |position| world.cluster().second_log_entry(liar, position);
+    let entry = |index| world.cluster().second_log_entry(id, index);
     let all_logs = ClusterLogs::of(&Perspective::everything(world), super::identity(world.scenario().protocol));
-    let cell = |&position: &u64| {
-        let entry = entry(position)?;
-        // What a liar takes for committed counts only as far as an honest node has come.
-        let is_known = position <= face.committed.min(world.frontier());
-        let status = if is_known { EntryStatus::Known } else { all_logs.status(position, entry) };
-        Some(Cell::new(position, entry, status, &names))
+    let cell = |&index: &u64| {
+        let entry = entry(index)?;
+        // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
+        let is_known = index <= twin.committed.min(world.frontier());
+        let status = if is_known { EntryStatus::Known } else { all_logs.status(index, entry) };
+        Some(Cell::new(index, entry, status, &names))
     };
     let cells: Vec<Option<Cell>> = logs.columns.iter().map(cell).collect();
-    let stored = || {
+    let command_count = || {
         let commands =
-            (1..=face.last).filter_map(entry).map(|entry| entry.command).filter(|command| !command.is_noop());
+            (1..=twin.last).filter_map(entry).map(|entry| entry.command).filter(|command| !command.is_noop());
         commands.collect::<IndexSet<_>>().len() as u64
     };
-    let before = (face.last > 0 && cells.iter().all(Option::is_none)).then(stored);
-    List { node: liar, cells, before, earlier: logs.earlier && face.last > 0, last_committed: None }
+    let is_out_of_view = twin.last > 0 && cells.iter().all(Option::is_none);
+    let before = is_out_of_view.then(command_count);
+    List { node: id, cells, before, earlier: logs.earlier && twin.last > 0, last_committed: None }
 }
 
 #[cfg(test)]
@@ -91,13 +105,15 @@ mod tests {
     use consensus_engine::scenario::library;
     use consensus_engine::session::Session;
 
-    /// One audience commits first. The other one's entry is not replaced: it is committed, too.
+    /// One audience commits first. The other audience's entry must not be shown as replaced, because it is committed
+    /// too.
     #[test]
     fn each_face_commits_its_own_command() {
         let mut session = Session::new(library::shipped("raft-lying-leader").unwrap().scenario().unwrap()).unwrap();
         let mut last = Vec::new();
         while session.step() {
-            let (world, perspective) = (session.world(), Perspective::everything(session.world()));
+            let world = session.world();
+            let perspective = Perspective::everything(session.world());
             let cluster = Cluster::of(&perspective, world.now());
             let logs = Logs::of(&perspective, &cluster, 12, None);
             let Some(faces) = Faces::of(world, &cluster, &logs) else { continue };

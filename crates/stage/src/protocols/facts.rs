@@ -1,4 +1,7 @@
-//! What a protocol's sentences are made from: the facts about a message in flight, and about a node.
+//! The inputs and outputs of the functions that describe a protocol in English.
+//!
+//! Each protocol turns an in-flight message ([`Sent`]) into a sentence ([`Speech`]), and describes the variables of a
+//! node ([`Subject`]).
 
 use crate::colour;
 use crate::english::{count, upper};
@@ -8,35 +11,35 @@ use consensus_engine::protocol::two_faced::TwoFaced;
 use consensus_engine::protocol::{Command, Contents, Inspect, NodeId, NodeRole, Value};
 use consensus_engine::simulation::{InFlight, MilestoneKind, World};
 
-/// A position in a log, and the command there if it is known.
+/// A log index, and the command at that index if it is known.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Place {
-    /// 0 is before the first entry.
+    /// The index, counted from 1. Index 0 is before the first entry.
     pub position: u64,
     pub command: Option<Command>,
 }
 
 impl Place {
-    /// Returns a position in the log of `node`.
+    /// Looks up the index `position` in the log of `node`.
     pub fn of(world: &World, node: NodeId, position: u64) -> Place {
         Place { position, command: command_at(world, node, position) }
     }
 
-    /// Returns the place in the paper's word, as in "index 3 (A2)".
+    /// Formats the index in the terminology of the protocol's paper, as in "index 3 (A2)".
     pub fn words(self, world: &World) -> String {
         let name = self.command.map_or_else(String::new, |command| format!(" ({})", name(world, command)));
         format!("{} {}{name}", world.scenario().protocol.position_word, self.position)
     }
 }
 
-/// The positions that a message names, with the commands that its sender had there when it sent the message.
+/// The log indexes that a message refers to, with the commands that its sender had there when it sent the message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Places {
-    /// The position before the first command that the message carries.
+    /// The index before the first command that the message carries.
     pub previous: Place,
-    /// See [`Contents::stored`].
+    /// The last index that the sender reports as stored.
     pub stored: Place,
-    /// See [`Contents::confirmed`].
+    /// The last index that the sender reports as committed.
     pub committed: Place,
 }
 
@@ -53,19 +56,21 @@ impl<'a> Sent<'a> {
     /// Returns the message in `slot`; see [`World::in_flight`].
     pub fn of(world: &'a World, slot: u32, flight: &'a InFlight) -> Sent<'a> {
         let contents = world.message_contents(slot);
-        // After a restart or in a later epoch, the sender may have another command at the same position. A liar has two logs.
-        let since = world.trace().milestones.iter().rev().take_while(|mark| mark.event >= flight.sent);
+        // The sender's current log is reliable only if it cannot have been rewritten since the message was sent, by a
+        // restart or in a later epoch. A Byzantine sender has two logs, so neither is used.
+        let mut since_sent =
+            world.trace().milestones.iter().rev().take_while(|milestone| milestone.event >= flight.sent);
         let same_log = !world.lying().contains(flight.from)
             && world.cluster().summary(flight.from).is_some_and(|sender| sender.epoch == contents.epoch)
-            && !since.filter(|mark| mark.kind == MilestoneKind::Fault).any(|mark| mark.node == flight.from);
-        let place = |position| {
+            && !since_sent.any(|milestone| milestone.kind == MilestoneKind::Fault && milestone.node == flight.from);
+        let look_up = |position| {
             if same_log { Place::of(world, flight.from, position) } else { Place { position, command: None } }
         };
-        let first = contents.commands.iter().map(|(position, _)| *position).min().unwrap_or(0);
+        let first_index = contents.commands.iter().map(|(position, _)| *position).min().unwrap_or(0);
         let places = Places {
-            previous: place(first.saturating_sub(1)),
-            stored: place(contents.stored),
-            committed: place(contents.confirmed),
+            previous: look_up(first_index.saturating_sub(1)),
+            stored: look_up(contents.stored),
+            committed: look_up(contents.confirmed),
         };
         Sent { world, flight, contents, places, slot }
     }
@@ -73,11 +78,15 @@ impl<'a> Sent<'a> {
     /// Returns the message itself, or `None` if the run's protocol is not `P`.
     pub fn message<P: Inspect>(&self) -> Option<&'a P::Message> {
         let nodes = self.world.cluster().any();
-        let honest = nodes.downcast_ref::<Nodes<P>>().map(|nodes| nodes.message(self.slot));
-        honest.or_else(|| Some(&nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?.message(self.slot).message))
+        if let Some(honest) = nodes.downcast_ref::<Nodes<P>>() {
+            return Some(honest.message(self.slot));
+        }
+        // A run with Byzantine nodes wraps the protocol in `TwoFaced`.
+        let wrapped = nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?;
+        Some(&wrapped.message(self.slot).message)
     }
 
-    /// Returns the receiver as the object of a sentence about the sender.
+    /// Returns the receiver's name, or "itself" if the sender is the receiver.
     pub fn to(&self) -> String {
         if self.flight.to == self.flight.from { "itself".to_owned() } else { self.flight.to.to_string() }
     }
@@ -95,34 +104,34 @@ impl<'a> Sent<'a> {
         }
     }
 
-    /// Returns [`Places::stored`] in words.
+    /// Formats the last index that the sender reports as stored.
     pub fn stored(&self) -> String {
         self.places.stored.words(self.world)
     }
 
-    /// Returns [`Places::committed`] in words.
+    /// Formats the last index that the sender reports as committed.
     pub fn committed(&self) -> String {
         self.places.committed.words(self.world)
     }
 }
 
-/// What a message says.
+/// A one-sentence description of a message, with the sender as its subject.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Speech {
-    /// The role in which the sender sent it, and the paper's word for that role. The kind of message must imply the role,
-    /// because the sender may have another one by now.
+    /// The role in which the sender sent it, and the paper's word for that role. The kind of message must imply the
+    /// role, because the sender may have another one by now.
     pub role: Option<(NodeRole, &'static str)>,
     /// The sentence without its subject and full stop, as in "votes for n1 in term 2".
     pub predicate: String,
 }
 
 impl Speech {
-    /// Creates a speech that does not name the sender's role.
+    /// Creates a description that does not mention the sender's role.
     pub fn new(predicate: String) -> Speech {
         Speech { role: None, predicate }
     }
 
-    /// Creates a speech that only a node in `role` can make.
+    /// Creates the description of a message that only a node in `role` can send.
     pub fn by(role: (NodeRole, &'static str), predicate: String) -> Speech {
         Speech { role: Some(role), predicate }
     }
@@ -156,7 +165,7 @@ pub struct Subject<'a> {
 }
 
 impl Subject<'_> {
-    /// Returns a position of its log in words, as in "index 3 (A2)".
+    /// Formats an index of the node's log, as in "index 3 (A2)".
     pub fn place(&self, position: u64) -> String {
         Place::of(self.world, self.id, position).words(self.world)
     }
@@ -167,21 +176,22 @@ impl Subject<'_> {
     }
 }
 
-/// Returns a command as it stands in a sentence.
+/// Returns the name of a command for use in a sentence.
 pub fn name(world: &World, command: Command) -> String {
     if command.is_noop() { "a no-op".to_owned() } else { colour::name(command, world.values()) }
 }
 
-/// Returns the state of a node that is up, if the run has the protocol `P`. Of a liar, it is the first face.
+/// Returns the state of `node`, or `None` if it is down or does not run `P`. A Byzantine node runs as two twins, and
+/// this returns the first.
 pub(crate) fn state_of<P: Inspect>(world: &World, node: NodeId) -> Option<&P> {
-    face_of(world, node, 0)
+    twin_state(world, node, 0)
 }
 
-/// Returns the state of a face of a node, 0 or 1. An honest node has one state.
-pub(crate) fn face_of<P: Inspect>(world: &World, node: NodeId, face: u8) -> Option<&P> {
+/// Returns the state of twin 0 or 1 of a Byzantine node. For an honest node, `twin` is ignored.
+pub(crate) fn twin_state<P: Inspect>(world: &World, node: NodeId, twin: u8) -> Option<&P> {
     let nodes = world.cluster().any();
     match nodes.downcast_ref::<Nodes<P>>() {
         Some(honest) => honest.members[node.index()].state.as_ref(),
-        None => Some(nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?.members[node.index()].state.as_ref()?.face(face)),
+        None => Some(nodes.downcast_ref::<Nodes<TwoFaced<P>>>()?.members[node.index()].state.as_ref()?.face(twin)),
     }
 }

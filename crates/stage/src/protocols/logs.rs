@@ -1,4 +1,5 @@
-//! The logs of a replicated log: a column for each command, and the line behind the last committed one.
+//! The table that shows a replicated log: one row per node ([`List`]), one column per log index, and a commit line
+//! ([`Line`]) after the last committed entry. In a partitioned network, each side has its own commit line.
 
 mod builder;
 mod columns;
@@ -13,22 +14,23 @@ use std::rc::Rc;
 
 pub use super::look::Look;
 
-/// A command in the log of a node.
+/// One entry in the log of a node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
+    /// The log index.
     pub position: u64,
     /// The term, ballot, epoch or view in which it was written.
     pub epoch: u64,
-    /// Whether this is shown, too: where a person delivers the messages, it decides who can lead.
+    /// Whether the epoch is displayed. With manual delivery, the user needs it to see which node can become leader.
     pub numbered: bool,
-    /// The command; empty for the command without effect with which a leader begins.
+    /// The name of the command; empty for a no-op.
     pub text: Rc<str>,
     /// The colour of its client.
     pub colour: Option<u8>,
     pub look: Look,
-    /// Whether another node has committed another command in this position.
+    /// Whether another node has committed a different command at this index.
     pub differs: bool,
-    /// Whether it is committed at an earlier position, too, because its client sent it twice. It is executed once.
+    /// Whether the command is also committed at an earlier index, because its client retried it. It is executed once.
     pub again: bool,
 }
 
@@ -51,7 +53,7 @@ pub struct List {
     pub node: NodeId,
     /// A cell for each column.
     pub cells: Vec<Option<Cell>>,
-    /// If its log ends before the most recent columns begin: how many commands it has.
+    /// The number of commands in the log, if it lags so far that it ends before the most recent columns.
     pub before: Option<u64>,
     /// Whether it has anything before the first column.
     pub earlier: bool,
@@ -59,22 +61,22 @@ pub struct List {
     pub last_committed: Option<Cell>,
 }
 
-/// The line behind the last command that is committed on one side of the network.
+/// The commit line of one side of the network, drawn after its last committed entry.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Line {
     /// The number of columns before the line.
     pub after: usize,
     /// Whether the committed log ends at this line, and only other sides know that.
     pub known_elsewhere: bool,
-    /// How many commands of this side wait behind the line for an answer.
+    /// The number of commands after the line that are not committed anywhere.
     pub waiting: usize,
-    /// How many others are committed on another side, because their clients have sent them there, too.
+    /// The number of commands after the line that another side has committed, because their clients retried there.
     pub confirmed_elsewhere: usize,
     /// Whether this side can commit nothing.
     pub stands_still: bool,
 }
 
-/// How many nodes have a command, as far as the leader knows.
+/// A leader's count of the replicas that store the entry at `position`, and the quorum size.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Holders {
     pub leader: NodeId,
@@ -88,14 +90,14 @@ pub struct Holders {
 /// The logs of all nodes.
 #[derive(Clone, Debug, PartialEq, Default)]
 pub struct Logs {
-    /// The position of each column, in ascending order. The last committed command of a side keeps its column when later
-    /// entries fill the space, so positions may be skipped.
+    /// The log index of each column, in ascending order. There can be gaps, because a side's last committed entry keeps
+    /// its column when the table scrolls.
     pub columns: Vec<u64>,
-    /// The logs in the order of the nodes' numbers.
+    /// The row of each node, indexed by id.
     pub lists: Vec<Rc<List>>,
     /// A line for each side of the network.
     pub lines: Vec<Line>,
-    /// For each leader, the entry whose holders it counts to commit its next one.
+    /// For each leader, the replica count on which its next commit depends.
     pub holders: Vec<Holders>,
     /// Whether there are earlier commands than those in the first column.
     pub earlier: bool,
@@ -104,12 +106,12 @@ pub struct Logs {
 }
 
 impl Logs {
-    /// Returns the ends of the logs, as far as they fit into `capacity` columns. `only`: the one position that matters.
+    /// Builds the table from the most recent entries that fit into `capacity` columns, or from just the index `only`.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, capacity: u64, only: Option<u64>) -> Logs {
         Logs::with_focus(perspective, cluster, capacity, only, None)
     }
 
-    /// Does the same as [`Logs::of`], and keeps the position `focus` in sight.
+    /// Works like [`Logs::of`], and keeps the index `focus` visible.
     pub(crate) fn with_focus(
         perspective: &Perspective<'_>,
         cluster: &Cluster,
@@ -140,7 +142,7 @@ mod tests {
         Logs::of(&perspective, &Cluster::of(&perspective, session.world().now()), capacity, None)
     }
 
-    /// The old leader can have written the same command in the same place, in an earlier term.
+    /// The old leader may have written the same command at the same index, in an earlier term.
     #[test]
     fn an_entry_after_a_replaced_command_is_replaced_too() {
         let cut = Verb::Partition { groups: vec![[2, 3].map(NodeId).into_iter().collect()] };
@@ -160,7 +162,7 @@ mod tests {
     }
 
     #[test]
-    fn the_line_stands_behind_the_last_confirmed_command() {
+    fn the_commit_line_follows_the_last_committed_command() {
         let mut session = Session::new(setup::opening()).unwrap();
         let mut looks = [false; 4];
         while session.world().now() < 2 * setup::OPENING_US && session.step() {
@@ -191,7 +193,7 @@ mod tests {
     }
 
     #[test]
-    fn a_list_that_ends_before_the_first_column_has_a_number() {
+    fn a_log_that_ends_before_the_first_column_shows_its_command_count() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(2_000_000, 100_000);
         let behind = NodeId(0);
@@ -200,7 +202,7 @@ mod tests {
         let has = session.world().cluster().summary(behind).unwrap().last;
         session.play(12_000_000, 100_000);
         let list = logs(&session, 6).lists[0].clone();
-        // The first entry of the only leader so far is empty.
+        // The only leader so far began with a no-op, which is not counted.
         assert_eq!(list.before, Some(has - 1), "also those that it does not know to be confirmed");
     }
 
@@ -229,7 +231,8 @@ mod tests {
         let mut session = Session::new(setup::with_model(&setup::opening(), Model::Asynchronous)).unwrap();
         session.advance(2_000_000);
         assert!(session.perform(setup::network_step(session.world()).unwrap()));
-        let (mut skips, mut twice) = (0, 0);
+        let mut skips = 0;
+        let mut twice = 0;
         while session.step() && session.world().now() < 9_000_000 {
             let logs = logs(&session, 6);
             for list in &logs.lists {
@@ -268,8 +271,8 @@ mod tests {
         let perspective = Perspective::everything(session.world());
         let cluster = Cluster::of(&perspective, session.world().now());
         let leader = cluster.leaders()[0].id;
-        let beside = NodeId((leader.0 + 4) % 5);
-        let small = NodeSet::from_iter([leader, beside]);
+        let neighbour = NodeId((leader.0 + 4) % 5);
+        let small = NodeSet::from_iter([leader, neighbour]);
         let large = NodeId::all(5).filter(|node| !small.contains(*node)).collect();
         session.perform(Verb::Partition { groups: vec![small, large] });
         session.play(setup::OPENING_US + 2_000_000, 100_000);
@@ -320,12 +323,14 @@ mod tests {
             let cluster = Cluster::of(&perspective, session.world().now());
             let Some(larger) = cluster.sides.iter().find(|side| cluster.divided() && side.enough) else { continue };
             let logs = logs(&session, 12);
-            let (here, there): (Vec<_>, Vec<_>) = logs.lists.iter().partition(|list| larger.nodes.contains(list.node));
-            let confirmed = there.iter().flat_map(|list| list.cells.iter().flatten());
+            let (majority, minority): (Vec<_>, Vec<_>) =
+                logs.lists.iter().partition(|list| larger.nodes.contains(list.node));
+            let confirmed = minority.iter().flat_map(|list| list.cells.iter().flatten());
             for cell in confirmed.filter(|cell| cell.look == Look::Confirmed) {
-                let same = here.iter().flat_map(|list| list.cells.iter().flatten());
-                let looks =
-                    same.filter(|own| (own.position, own.epoch) == (cell.position, cell.epoch)).map(|own| own.look);
+                let majority_cells = majority.iter().flat_map(|list| list.cells.iter().flatten());
+                let looks = majority_cells
+                    .filter(|copy| (copy.position, copy.epoch) == (cell.position, cell.epoch))
+                    .map(|copy| copy.look);
                 assert!(looks.clone().all(|look| look >= Look::Unheard), "{} of {}", cell.text, session.world().now());
                 late |= looks.min() == Some(Look::Unheard);
             }

@@ -1,14 +1,14 @@
-//! The styles in which the stage shows a command, in a log or in a node's open work.
+//! The visual styles of a command, in a node's log or among its pending commands.
 
 /// The style of a command. In a log, it follows from the status of the entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Look {
-    /// It will never be committed at this index, because another entry is.
+    /// A different entry is committed at this index, so this one will be overwritten.
     Replaced,
-    /// It is stored, and not chosen.
+    /// The entry is stored, but does not yet meet the protocol's commit condition.
     Waiting,
-    /// It is chosen or committed, and this node does not know that yet.
+    /// The entry meets the commit condition, but this node does not know that yet.
     Unheard,
-    /// It is committed, and this node knows.
+    /// This node knows that the entry is committed.
     Confirmed,
 }

@@ -1,6 +1,7 @@
-//! What the page knows about each protocol: a folder for each, with a `ProtocolView`.
+//! Protocol-specific text and visualisations. Each protocol has a submodule that defines a `ProtocolView`, and this
+//! module dispatches to the view of the running protocol.
 //!
-//! A protocol without a folder gets the neutral view, which says only what the engine's shared types tell.
+//! A protocol without a submodule gets the default view in [`neutral`], which uses only protocol-independent data.
 
 pub mod ben_or;
 pub mod ben_or_log;
@@ -51,7 +52,7 @@ use picture::Picture;
 use std::sync::LazyLock;
 use work::OpenWork;
 
-/// The protocols that have words of their own. A new one is a folder and a line here.
+/// The registered views. To add one, create its submodule and list it here.
 static VIEWS: &[&ProtocolView] = &[
     &broadcast::VIEWS[0],
     &broadcast::VIEWS[1],
@@ -76,10 +77,10 @@ static VIEWS: &[&ProtocolView] = &[
 /// Returns the view of a protocol, or the neutral one.
 #[doc(hidden)]
 pub fn view(protocol: &ProtocolInfo) -> &'static ProtocolView {
-    own_view(protocol).unwrap_or(&neutral::VIEW)
+    registered_view(protocol).unwrap_or(&neutral::VIEW)
 }
 
-fn own_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
+fn registered_view(protocol: &ProtocolInfo) -> Option<&'static ProtocolView> {
     VIEWS.iter().copied().find(|view| view.id == protocol.id)
 }
 
@@ -93,40 +94,42 @@ pub fn identity(protocol: &AnyProtocol) -> Identity {
     }
 }
 
-/// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has no view.
+/// Returns whether a kind of message is one of a protocol's [votes](ProtocolView::votes), or `None` if the protocol has
+/// no view.
 pub(crate) fn is_vote(protocol: &ProtocolInfo, kind: &MessageKind) -> Option<bool> {
-    Some(own_view(protocol)?.votes.contains(&kind.name))
+    Some(registered_view(protocol)?.votes.contains(&kind.name))
 }
 
-/// Returns the presenter of a protocol, or the neutral one.
+/// Returns the [`Presenter`] of a protocol (the stable public part of its view), or the neutral one.
 pub fn find(protocol: &ProtocolInfo) -> &'static Presenter {
     static ALL: LazyLock<Vec<Presenter>> = LazyLock::new(|| VIEWS.iter().map(|view| view.presenter()).collect());
     ALL.iter().find(|presenter| presenter.id == protocol.id).unwrap_or(&neutral::PRESENTER)
 }
 
 impl Picture {
-    /// Returns the picture. There is space for `capacity` commands beside a node.
+    /// Builds the protocol's visualisation. `capacity` is the available width, in log cells.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, capacity: u64) -> Picture {
         (view(perspective.world().scenario().protocol).picture)(perspective, cluster, past, capacity)
     }
 }
 
 impl OpenWork {
-    /// Returns the open work, if the protocol shows any. A `viewer` sees only its own.
+    /// Returns the nodes' work in progress, if the protocol shows any. With a `viewer`, only that node's is included.
     pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
         (view(world.scenario().protocol).work)(world, viewer)
     }
 }
 
 impl OrderClaim {
-    /// Returns all claims that hold of a run.
+    /// Returns the statements that explain how a leaderless protocol orders commands in this run.
     pub fn about(world: &World) -> Vec<OrderClaim> {
         (view(world.scenario().protocol).claims)(world)
     }
 }
 
 impl Past {
-    /// Reads the events up to the cursor. Call it after each event if events are expensive: it replays what it has missed.
+    /// Records the nodes' variables up to the session's current event. Missed events are replayed, so call this after
+    /// each event if events are expensive to simulate.
     pub fn follow(&mut self, session: &Session) {
         self.record(session, view(session.scenario().protocol).recorded);
     }

@@ -1,48 +1,53 @@
-//! How the beats tell of a protocol: the part that each kind of message plays, and the rules that explain a step.
-//! `beats::template` lists the placeholders. `{0}` to `{9}` are the operands of a rule.
+//! The types with which a protocol declares how its runs are narrated. A run is narrated in steps called *beats*.
+//!
+//! A [`Narration`] has a text template for each kind of message ([`Phrase`]), and for each pseudocode rule that
+//! explains a step ([`ToldRule`]). `beats::template` lists the placeholders; `{0}` to `{9}` are the operands of a rule.
+//! A *broken variant* is a version of a protocol that deliberately omits a rule.
 
 use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::protocol::pseudocode::{Rule, TypedRule, operand_count};
 use consensus_engine::simulation::World;
 
-/// The words and the landmarks of a protocol's story. Without `phrases`, it is told by the purposes of its messages.
+/// The narration templates of one protocol. If `phrases` is empty, generic text is derived from each message's purpose.
 pub struct Narration {
-    /// The phrases, by the name of a kind of message. Any other kind is an answer or routine.
+    /// The templates for messages, by message kind. Unlisted kinds count as replies or as routine traffic.
     pub phrases: &'static [(&'static str, Phrase)],
-    /// The rules that are told. Of several with one use that a handler applies, the first one here is told.
+    /// The templates for rules. If a handler applies several rules with the same [`Use`], the first in this list is
+    /// narrated.
     pub reasons: &'static [ToldRule],
     /// The rules by which a node commits entries when it has counted a quorum. A broken variant does not use them.
     pub commit_rules: &'static [CommitRule],
-    /// The sentence that says that a leader counts copies only for entries of its own epoch, if that is so.
+    /// The sentence that explains that a leader counts replicas only for entries of its own epoch, as in Raft.
     pub own_epoch_only: Option<&'static str>,
-    /// The sentence for a node that is the first to commit `{what}`, by none of those rules. A broken variant does not use it.
+    /// The sentence for the first node to commit `{what}`, if none of `commit_rules` applies. A broken variant does not
+    /// use it.
     pub commit: Option<&'static str>,
     /// The sentence for nodes that remove `{what}` from their logs.
     pub removal: Option<&'static str>,
-    /// The sentence for a node that stops waiting for a command under the leader `{to}`. Without it, a node that times out
-    /// has waited to hear from that leader.
+    /// The sentence for a node that times out waiting for the leader `{to}` to commit a command. If it is `None`, a
+    /// timeout is narrated as silence from the leader.
     pub timeout: Option<&'static str>,
     /// The sentence that says why several nodes decide, if their reasons differ. A broken variant does not use it.
     pub decision: Option<&'static str>,
-    /// What a reader must know to understand a figure of its rounds, and no arrow shows.
+    /// Background that a reader needs to understand the protocol's message diagram, and that the arrows do not show.
     pub premise: Option<&'static str>,
-    /// How a log comes to its next leader.
+    /// How the next leader is chosen.
     pub succession: Succession,
     /// The kind of message with which a node polls the others before it starts an election.
     pub pre_vote: Option<&'static str>,
     /// The kinds of message for which a follower waits before it can follow its leader.
     pub synchronization: &'static [&'static str],
-    /// The rule by which a node refuses a proposal for a rival's higher ballot, which is its second operand.
+    /// The rule by which a node rejects a proposal because of a higher ballot, which is the rule's second operand.
     pub preemption: Option<&'static Rule>,
-    /// The election, if nodes change their votes in it.
+    /// The details of the election, if nodes can change their votes, as in Zab.
     pub voting: Option<Voting>,
-    /// The rounds, if nodes toss coins between them.
+    /// The details of the rounds, if nodes toss coins between them, as in Ben-Or.
     pub coin_rounds: Option<CoinRounds>,
 }
 
 impl Narration {
-    /// The narration of a protocol without words of its own. Others take from it what they leave out.
+    /// The default narration, without any protocol-specific text.
     pub const NEUTRAL: Narration = Narration {
         phrases: &[],
         reasons: &[],
@@ -61,19 +66,19 @@ impl Narration {
         coin_rounds: None,
     };
 
-    /// Returns whether some kind of message plays this part.
+    /// Returns whether any message kind has the role `part`.
     pub fn has(&self, part: Part) -> bool {
         self.phrases.iter().any(|(_, phrase)| phrase.part == part)
     }
 
-    /// Returns the part that a kind of message plays, if it has a phrase.
+    /// Returns the role of a message kind, if it has a phrase.
     pub fn part(&self, kind: &str) -> Option<Part> {
         self.phrases.iter().find(|(name, _)| *name == kind).map(|(_, phrase)| phrase.part)
     }
 
-    /// Returns how the rule with this name is told.
+    /// Returns the template for the rule with this name, ignoring diagram notes.
     pub fn reason(&self, rule: &str) -> Option<&'static ToldRule> {
-        self.reasons.iter().find(|told| told.rule.name == rule && told.used != Use::Note)
+        self.reasons.iter().find(|reason| reason.rule.name == rule && reason.used != Use::Note)
     }
 }
 
@@ -88,32 +93,33 @@ pub struct CommitRule {
     pub further: &'static str,
 }
 
-/// Which of the entries that a handler commits it has counted a quorum for.
+/// The entry for which a node has counted a quorum, when it commits several entries at once.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Counted {
     /// The last one, which implies the earlier ones.
     LastEntry,
-    /// The first one, whose position is the rule's second operand. The later ones have quorums of their own, and have waited.
+    /// The first one, whose index is the rule's second operand. The later ones already had quorums, and were waiting
+    /// for it.
     FirstEntry,
     /// All of them at once.
     WholeLog,
 }
 
-/// How a log comes to its next leader.
+/// How a replicated log chooses its next leader.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Succession {
     /// All nodes take part in one election.
     Elections,
-    /// Each node stands for itself, and several can do so in one epoch.
+    /// Each node campaigns for itself, and several can do so in one epoch.
     Candidacies,
-    /// Each node begins epochs of its own.
+    /// Each node starts ballots with numbers that only it may use.
     Ballots,
-    /// The number of the view names its leader.
+    /// The view number determines the leader.
     Views,
 }
 
 impl Succession {
-    /// Returns the words for one attempt to find a leader, and for several.
+    /// Returns the noun for an attempt to choose a leader, as (singular, plural).
     pub fn attempt(self) -> (&'static str, &'static str) {
         match self {
             Succession::Elections => ("election", "elections"),
@@ -123,7 +129,7 @@ impl Succession {
         }
     }
 
-    /// Returns the word for what the nodes do together while they have no leader.
+    /// Returns the protocol's term for the process of choosing a leader.
     pub fn election(self) -> &'static str {
         if self == Succession::Views { "view change" } else { "election" }
     }
@@ -133,41 +139,42 @@ impl Succession {
 pub struct Voting {
     /// The rules by which a node casts a vote.
     pub rules: &'static [&'static Rule],
-    /// Returns the candidate for which a message votes, and how new the candidate's history is.
+    /// Returns the candidate for which a message votes, and how up to date that candidate is.
     pub candidate: fn(&TraceMessage) -> Option<(NodeId, History)>,
-    /// Returns how new the history of a node is.
+    /// Returns how up to date a node is.
     pub history: fn(&World, NodeId) -> Option<History>,
-    /// How a node chooses, in a sentence.
+    /// A sentence that explains how candidates are ranked.
     pub order: &'static str,
-    /// The clauses for a candidate with a later epoch, a longer history or a higher id, and for one that wins without any.
+    /// Clauses that explain why a candidate is better: a later epoch, a longer history, a higher id, or none of these.
     pub merits: [&'static str; 4],
 }
 
-/// How new the history of a candidate is: its epoch, and the two parts of the number of its last entry.
+/// How up to date a candidate is: `[current epoch, epoch of its last entry, counter of its last entry]`.
 pub type History = [u64; 3];
 
-/// Rounds in which all nodes tell all others, and each acts on the first messages that it gets.
+/// The rules of a randomised protocol with all-to-all rounds, in which each node acts on the first messages to arrive.
 pub struct CoinRounds {
-    /// The rules by which a node makes use of a message.
+    /// The rules by which a node counts a received message.
     pub counts: &'static [&'static Rule],
-    /// The rule that counts reports, whose second and third operands are the nodes that reported 0 and 1; and the kind of
-    /// message that follows from them.
+    /// The rule that counts reports, and the kind of message that a node sends next. The rule's second and third
+    /// operands are the nodes that reported 0 and 1.
     pub reports: (&'static Rule, &'static str),
-    /// The rules by which a node takes its next value, their first operand, from a coin or from a proposal.
+    /// The rules by which a node takes its next value (their first operand) from a coin toss.
     pub tosses: &'static [&'static Rule],
+    /// The rules by which a node takes its next value (their first operand) from a proposal.
     pub adoptions: &'static [&'static Rule],
 }
 
-/// The part that a kind of message plays.
+/// The role of a message kind in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Part {
     /// A node begins or continues an election of its own.
     Election,
     /// A node calls for an election, and the others join it with messages of the same kind.
     Call,
-    /// The nodes send it to the one that is to lead.
+    /// The nodes send it to the prospective leader.
     Report,
-    /// Another step that its sender takes for all.
+    /// Any other request that one node sends to the rest.
     Request,
     /// It spreads the commands of clients.
     Command,
@@ -175,58 +182,62 @@ pub enum Part {
     Round,
     /// Every node sends it to all, about a command that a leader has sent.
     Echo,
-    /// It answers the message whose arrival has caused it.
+    /// A reply to another message.
     Answer,
     /// A heartbeat, or bookkeeping.
     Routine,
 }
 
-/// The words for a kind of message.
+/// The narration templates for one message kind.
 #[derive(Clone, Copy, Debug)]
 pub struct Phrase {
     pub part: Part,
     /// The name of the beat, and the label of its messages.
     pub name: &'static str,
+    /// The sentence that narrates sending the message.
     pub sentence: &'static str,
-    /// What a node does that says yes; for a [`Part::Call`], what the others do; for a [`Part::Round`], what one node sends; for a
-    /// [`Part::Echo`], the message of the leader `{to}` that counts as one, if any does.
+    /// What a receiver does when it agrees, as in "vote{s} for {to}". Three roles use this field differently:
+    ///
+    /// - [`Part::Call`]: what the other nodes do.
+    /// - [`Part::Round`]: what a single node sends.
+    /// - [`Part::Echo`]: the message of the leader `{to}` that counts as its echo, if there is one.
     pub reply: &'static str,
 }
 
-/// Creates a phrase.
+/// Creates a [`Phrase`] from its fields, to keep the protocols' tables short.
 pub const fn phrase(part: Part, name: &'static str, sentence: &'static str, reply: &'static str) -> Phrase {
     Phrase { part, name, sentence, reply }
 }
 
-/// Where a story uses a rule.
+/// Where the text of a rule appears in the narration.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Use {
-    /// A clause that says why a node refuses.
+    /// A clause that says why a node rejects a request.
     Refusal,
-    /// A clause that says what a node adds to its yes.
+    /// A clause that says what else a positive reply contains.
     Addition,
     /// A clause that says why a leader steps down.
     StepDown,
     /// A clause that says why a node has withdrawn its vote. It follows "n1 had voted for n3, but".
     VoteChange,
-    /// A sentence after that of a request or of an election.
+    /// An extra sentence after the one about a request or an election.
     Remark,
     /// A clause that says why a node delivers or decides.
     Delivery,
     /// Two or three words in a box on the node's line in a diagram of rounds, for a step that no arrow explains.
     Note,
-    /// The sentence of a beat of its own, with this name.
+    /// The sentence of a separate beat with this title.
     Beat(&'static str),
-    /// A beat that says why position `{0}` is not committed. It is left out if an earlier leader has committed that position:
-    /// the node does not know it, but the sentence would mislead.
+    /// A beat that says why index `{0}` is not committed. It is omitted if an earlier leader has committed that index:
+    /// the node does not know that, but the sentence would mislead.
     Obstacle(&'static str),
-    /// A beat that says how a node comes to its value for a new round. It is told in each round, once the value is on the disk.
-    /// Of several that a handler applies, the first in the table is told.
+    /// A beat that says how a node chooses its value for a new round. It appears in each round, once the value is on
+    /// disk. If a handler applies several such rules, the first in [`Narration::reasons`] is narrated.
     Estimate(&'static str),
 }
 
 impl Use {
-    /// Returns the name of its beat, if it has one of its own.
+    /// Returns the title of the beat, if the rule gets a separate one.
     pub fn name(self) -> Option<&'static str> {
         match self {
             Use::Beat(name) | Use::Obstacle(name) | Use::Estimate(name) => Some(name),
@@ -235,22 +246,24 @@ impl Use {
     }
 }
 
-/// A rule of the pseudocode, in the third person. `{to}` is the node that has asked.
+/// A pseudocode rule with the template that narrates it. In the template, `{to}` is the sender of the request.
 pub struct ToldRule {
     pub rule: &'static Rule,
     pub used: Use,
     pub words: &'static str,
 }
 
-/// Creates a told rule. Words that name an operand which the rule lacks do not compile.
+/// Pairs a rule with its template. In a constant, a template that uses an operand which the rule lacks fails to
+/// compile.
 pub const fn told<const N: usize>(rule: TypedRule<N>, used: Use, words: &'static str) -> ToldRule {
     assert!(operand_count(words) <= N, "the words name an operand that the rule lacks");
     ToldRule { rule: rule.0, used, words }
 }
 
-// The words that several protocols share.
+// Templates that several protocols share.
 pub const ACKNOWLEDGES: &str = "acknowledge{s} {what}";
 pub const PROMISES: &str = "promise{s} {epoch}";
+/// The phrase for a leader's replication message, such as AppendEntries.
 pub const LOG: Phrase =
     phrase(Part::Command, "{from} sends {what}", "{from} sends {kind} to {to}, with {what}.", ACKNOWLEDGES);
 pub const PREPARE: Phrase = phrase(

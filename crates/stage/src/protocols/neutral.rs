@@ -1,4 +1,5 @@
-//! Sentences that are true of any protocol, because they rest on the engine's shared types alone.
+//! The default presentation of a protocol, and descriptions of messages and variables that several protocols share.
+//! Everything here uses only the engine's protocol-independent types.
 
 use super::broadcast::orders::Orders;
 use super::facts::{Sent, Speech, Subject};
@@ -11,9 +12,10 @@ use consensus_engine::protocol::{Datum, MessageKind, NodeSet, Problem};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();
 
-/// The view of a protocol without words of its own. Other views take from it what they leave out.
+/// The view of a protocol that defines none. It also supplies the defaults for all other views.
 pub(crate) const VIEW: ProtocolView = ProtocolView {
     id: "",
     message: |_| None,
@@ -42,18 +44,18 @@ pub(crate) const VIEW: ProtocolView = ProtocolView {
     demonstration: None,
 };
 
-/// Guesses whether a kind of message is a vote. A protocol that a user has written has no view, so the name is the only hint:
-/// a vote and a promise declare the same purpose.
+/// Guesses from its name whether a message kind is a vote. For a user-written protocol the name is the only hint,
+/// because votes and promises declare the same `Purpose`.
 pub(crate) fn is_named_as_vote(kind: &MessageKind) -> bool {
     kind.reply && kind.name.contains("Vote")
 }
 
-/// Guesses whether the name that a user has given to a reply leaves its answer open, unlike a name such as `Promise`.
+/// Guesses whether a user-defined reply can mean either yes or no, like `VoteResponse` and unlike `Promise`.
 pub(crate) fn is_named_as_response(kind: &MessageKind) -> bool {
     kind.name.ends_with("Response")
 }
 
-/// Returns the kind of a message and its contents.
+/// Describes a message generically, by its kind and its contents.
 pub fn message(sent: &Sent<'_>) -> Speech {
     let protocol = sent.world.scenario().protocol;
     let kind = protocol.message_kinds().get(usize::from(sent.flight.kind)).map_or("a message", |kind| kind.name);
@@ -88,7 +90,7 @@ pub fn committed(node: &Subject<'_>, position: u64) -> String {
     }
 }
 
-/// Says whom a node takes for the leader.
+/// Says which node this node believes to be the leader.
 pub fn leader(node: &Subject<'_>, leader: &Datum) -> String {
     match leader {
         Datum::Node(leader) if *leader == node.id => "It believes that it leads.".to_owned(),
@@ -104,11 +106,11 @@ pub fn acknowledged(node: &Subject<'_>, positions: &Datum) -> Option<String> {
     for (peer, position) in positions {
         groups.entry(*position).or_default().insert(*peer);
     }
-    let group = |(position, peers): (&u64, &NodeSet)| match position {
+    let describe_group = |(position, peers): (&u64, &NodeSet)| match position {
         0 => format!("no entry by {}", nodes(*peers)),
         _ => format!("up to {} by {}", node.place(*position), nodes(*peers)),
     };
-    let groups: Vec<String> = groups.iter().rev().map(group).collect();
+    let groups: Vec<String> = groups.iter().rev().map(describe_group).collect();
     (!groups.is_empty()).then(|| format!("Acknowledged to it: {}.", groups.join("; ")))
 }
 

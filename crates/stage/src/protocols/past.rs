@@ -1,5 +1,5 @@
-//! The past of each node: its variables after each event that has changed them. The pictures of protocols that decide one
-//! value are drawn from it.
+//! Records the history of selected variables of each node, with a snapshot after every event that changes them. The
+//! visualisations of Paxos, FloodSet and Ben-Or are built from this history.
 
 use crate::perspective::Perspective;
 use crate::state::run;
@@ -8,20 +8,20 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
 use std::collections::VecDeque;
 
-/// The variables of a node from one event on, in the order of `ProtocolView::recorded`.
+/// A snapshot of a node's variables after `event`. A variable is identified by its index in `ProtocolView::recorded`.
 pub struct NodeState {
     pub event: u32,
     pub node: NodeId,
     data: Vec<Datum>,
     texts: Vec<String>,
     /// The number of its writes that have not reached the disk.
-    writes: usize,
+    pending_writes: usize,
     /// Whether the node has started in this event.
-    starts: bool,
+    just_started: bool,
 }
 
 impl NodeState {
-    /// Returns a variable.
+    /// Returns the value of the variable with this index.
     pub fn datum(&self, variable: usize) -> &Datum {
         &self.data[variable]
     }
@@ -31,103 +31,108 @@ impl NodeState {
         &self.texts[variable]
     }
 
-    /// Returns a variable as a number; 0 if it has none.
+    /// Returns a variable as a number, or 0 if it is not one.
     pub fn number(&self, variable: usize) -> u64 {
         self.data[variable].number().unwrap_or(0)
     }
 }
 
-/// The states of all nodes so far, the oldest first. They are kept from view to view.
+/// The snapshots of all nodes so far, oldest first. They are cached between frames.
 #[derive(Default)]
 pub struct Past {
+    /// The branch of the run that was recorded. A run branches when the user rewinds it and intervenes.
     branch: usize,
-    /// The number of events that have been read.
-    read: u32,
+    events_read: u32,
     states: Vec<NodeState>,
-    /// For each node the index of its last state.
-    last: Vec<Option<usize>>,
+    /// For each node, the index of its latest snapshot in `states`.
+    latest: Vec<Option<usize>>,
 }
 
 impl Past {
-    /// Reads these variables in the events up to the cursor.
+    /// Records the variables `names` for all new events up to the session's current event.
     pub(super) fn record(&mut self, session: &Session, names: &[&str]) {
         if names.is_empty() {
             return;
         }
         if self.branch != session.branch() {
+            // A child branch shares the events before its fork. For any other branch, start over.
             let fork = match session.branches()[session.branch()].parent {
                 Some((parent, event)) if parent == self.branch => event,
                 _ => 0,
             };
-            self.forget(fork);
+            self.truncate(fork);
             self.branch = session.branch();
         }
-        let now = session.world().events();
-        if now == self.read + 1 {
+        let event_count = session.world().events();
+        if event_count == self.events_read + 1 {
             self.read_event(session.world(), names);
-        } else if now > self.read {
-            let mut world = session.at(self.read);
-            while world.events() < now && world.step() {
+        } else if event_count > self.events_read {
+            let mut world = session.at(self.events_read);
+            while world.events() < event_count && world.step() {
                 self.read_event(&world, names);
             }
         }
-        self.read = self.read.max(now);
+        self.events_read = self.events_read.max(event_count);
     }
 
-    /// Returns the states that are known in a perspective.
+    /// Returns the snapshots that `perspective` can know: for each node, those up to its last known event.
     pub fn known<'a>(&'a self, perspective: &Perspective<'_>) -> impl Iterator<Item = &'a NodeState> + use<'a> {
         let nodes = run::nodes(perspective.world());
         let until: Vec<u32> = nodes.map(|node| perspective.at(node).map_or(0, World::events)).collect();
         self.states.iter().filter(move |state| state.event < until[state.node.index()])
     }
 
-    /// Returns the known states whose writes have reached the disk, in the order in which they did. A promise or a decision
-    /// that a crash cut short is not among them: no other node has heard of it.
+    /// Returns the known snapshots that are durable, in the order in which their writes finished. This excludes a
+    /// promise or a decision that was lost in a crash, which no other node has heard of.
     pub fn settled<'a>(&'a self, perspective: &Perspective<'_>) -> Vec<&'a NodeState> {
-        // By node: the states that wait for the disk, each with the number of writes that it still waits for.
+        // For each node, the snapshots that are not durable yet, each with its number of unfinished writes.
         let mut waiting: Vec<VecDeque<(usize, &NodeState)>> =
             vec![VecDeque::new(); usize::from(perspective.world().scenario().nodes)];
         let mut settled = Vec::new();
         for state in self.known(perspective) {
             let queue = &mut waiting[state.node.index()];
-            if state.starts {
+            if state.just_started {
                 queue.clear();
             }
             // An event either finishes writes or begins new ones.
-            let finished = queue.back().map_or(0, |(writes, _)| writes.saturating_sub(state.writes));
-            queue.iter_mut().for_each(|(writes, _)| *writes = writes.saturating_sub(finished));
-            queue.push_back((state.writes, state));
-            while let Some((_, state)) = queue.pop_front_if(|(writes, _)| *writes == 0) {
+            let finished =
+                queue.back().map_or(0, |(pending_writes, _)| pending_writes.saturating_sub(state.pending_writes));
+            for (pending_writes, _) in queue.iter_mut() {
+                *pending_writes = pending_writes.saturating_sub(finished);
+            }
+            queue.push_back((state.pending_writes, state));
+            while let Some((_, state)) = queue.pop_front_if(|(pending_writes, _)| *pending_writes == 0) {
                 settled.push(state);
             }
         }
         settled
     }
 
-    /// Forgets everything from an event on.
-    fn forget(&mut self, event: u32) {
+    /// Discards the snapshots from `event` onwards.
+    fn truncate(&mut self, event: u32) {
         self.states.truncate(self.states.partition_point(|state| state.event < event));
-        self.last.clear();
-        self.read = self.read.min(event);
+        self.latest.clear();
+        self.events_read = self.events_read.min(event);
     }
 
     /// Reads the last event of `world`. An event changes the state of one node only.
     fn read_event(&mut self, world: &World, names: &[&str]) {
         let Some(event) = world.trace().events.last() else { return };
-        let (node, starts) = (event.node, event.kind == EventKind::Start);
+        let node = event.node;
+        let just_started = event.kind == EventKind::Start;
         // A crashed node has no variables.
         let Some(data) = select(names, world.cluster().data(node)) else { return };
-        let writes = world.outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();
-        self.last.resize(usize::from(world.scenario().nodes), None);
-        let last = self.last[node.index()].map(|last| &self.states[last]);
-        if !starts && last.is_some_and(|last| last.data == data && last.writes == writes) {
+        let pending_writes = world.outbox(node).filter(|effect| matches!(effect, Effect::Persist)).count();
+        self.latest.resize(usize::from(world.scenario().nodes), None);
+        let last = self.latest[node.index()].map(|last| &self.states[last]);
+        if !just_started && last.is_some_and(|last| last.data == data && last.pending_writes == pending_writes) {
             return;
         }
         let variables = world.cluster().variables(node, &|value| world.values().show(value));
-        let texts = select(names, variables.into_iter().map(|variable| (variable.name, variable.value)).collect())
-            .unwrap_or_default();
-        self.last[node.index()] = Some(self.states.len());
-        self.states.push(NodeState { event: world.events() - 1, node, data, texts, writes, starts });
+        let named_texts = variables.into_iter().map(|variable| (variable.name, variable.value)).collect();
+        let texts = select(names, named_texts).unwrap_or_default();
+        self.latest[node.index()] = Some(self.states.len());
+        self.states.push(NodeState { event: world.events() - 1, node, data, texts, pending_writes, just_started });
     }
 }
 

@@ -1,4 +1,4 @@
-//! What messages carry and nodes deliver, in the few words of a label.
+//! Summarises the contents of messages for the short labels in diagrams, as in "(term 2, A3 at index 4)".
 
 use crate::colour;
 use crate::english::NO_OP;
@@ -10,57 +10,65 @@ use consensus_engine::internal::trace::TraceMessage;
 use consensus_engine::protocol::{Command, Contents, FieldValue, Fields, MessageKind, NodeId, Problem, Purpose};
 use consensus_engine::simulation::World;
 
-/// The most commands, and the most characters, in a list of commands.
-const LISTED: usize = 4;
-const LISTED_CHARS: usize = 28;
+// A list of commands that exceeds either limit is replaced by a count.
+const MAX_LISTED_COMMANDS: usize = 4;
+const MAX_LIST_CHARS: usize = 28;
 
-fn command(world: &World, command: Command) -> String {
+fn command_name(world: &World, command: Command) -> String {
     if command.is_noop() { NO_OP.to_owned() } else { shortened(&colour::name(command, world.values())) }
 }
 
-/// Names a few commands. Of more, it says their number.
+/// Lists `commands` by name, or returns a count such as "7 entries" if the list would be too long.
 #[doc(hidden)]
 pub fn commands(world: &World, commands: &[Command]) -> String {
-    let names: Vec<String> = commands.iter().take(LISTED).map(|own| command(world, *own)).collect();
+    let names: Vec<String> =
+        commands.iter().take(MAX_LISTED_COMMANDS).map(|command| command_name(world, *command)).collect();
     let list = names.join(", ");
+    if commands.len() <= MAX_LISTED_COMMANDS && list.chars().count() <= MAX_LIST_CHARS {
+        return list;
+    }
     match run::problem(world) {
-        _ if commands.len() <= LISTED && list.chars().count() <= LISTED_CHARS => list,
         Problem::Replication => format!("{} entries", commands.len()),
         _ => format!("{} values", commands.len()),
     }
 }
 
-/// Returns what a message carries, as in "term 2" and "A3".
+/// Returns the generic parts of a message's label: its epoch, its commands, and whether it grants or rejects a request.
 #[doc(hidden)]
 pub fn parts(world: &World, kind: &MessageKind, contents: &Contents) -> Vec<String> {
     let carried: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
     let mut parts = Vec::from_iter(epoch(world, contents));
-    parts.extend((!carried.is_empty()).then(|| commands(world, &carried)));
-    // A proposal of Ben-Or answers nothing, so it refuses nothing.
-    let proposes = !kind.reply && run::problem(world) == Problem::Consensus;
+    if !carried.is_empty() {
+        parts.push(commands(world, &carried));
+    }
+    // A Ben-Or proposal without a value has the purpose `Refuse`, but it is not a reply and rejects nothing.
+    let is_proposal = !kind.reply && run::problem(world) == Problem::Consensus;
     let is_vote =
         || protocols::is_vote(world.scenario().protocol, kind).unwrap_or_else(|| neutral::is_named_as_response(kind));
     match contents.purpose {
-        Purpose::Refuse => parts.push(if proposes { "no value" } else { "refused" }.to_owned()),
-        // Other names, such as Promise, say yes themselves.
+        Purpose::Refuse => parts.push(if is_proposal { "no value" } else { "refused" }.to_owned()),
+        // Only votes need this. Other names, such as Promise, already imply agreement.
         Purpose::Support if is_vote() => parts.push("granted".to_owned()),
         _ => {}
     }
     parts
 }
 
-/// Returns the same, or for a vote that can change, its candidate.
+/// Works like [`parts`], but labels a vote with its candidate in elections where nodes can change their votes.
 #[doc(hidden)]
 pub fn of(world: &World, kind: &MessageKind, message: &TraceMessage) -> Vec<String> {
     let voting = protocols::view(world.scenario().protocol).narration.voting.as_ref();
-    match voting.filter(|_| message.contents.purpose == Purpose::AskToLead).and_then(|own| (own.candidate)(message)) {
-        Some((candidate, _)) => vec![format!("for {candidate}")],
-        None => parts(world, kind, &message.contents),
+    if message.contents.purpose == Purpose::AskToLead
+        && let Some(voting) = voting
+        && let Some((candidate, _)) = (voting.candidate)(message)
+    {
+        return vec![format!("for {candidate}")];
     }
+    parts(world, kind, &message.contents)
 }
 
-/// Returns the key fields of a message, such as its term and the index of its entry. The stage and the diagram of rounds show
-/// them after its name.
+/// Returns the key fields that are shown after a message's name, such as its term and log index. The protocol chooses
+/// them, and [`parts`] is the fallback.
 #[doc(hidden)]
 pub fn key_fields(
     world: &World,
@@ -69,10 +77,10 @@ pub fn key_fields(
     contents: &Contents,
     fields: &Fields,
 ) -> Vec<String> {
-    let names = |own: &[Command]| commands(world, own);
-    let label = Labelled { kind: kind.name, from, contents, fields, names: &names };
-    match (protocols::view(world.scenario().protocol).label)(&label) {
-        Some(own) => epoch(world, contents).into_iter().chain(own).collect(),
+    let names = |carried: &[Command]| commands(world, carried);
+    let message = Labelled { kind: kind.name, from, contents, fields, names: &names };
+    match (protocols::view(world.scenario().protocol).label)(&message) {
+        Some(protocol_parts) => epoch(world, contents).into_iter().chain(protocol_parts).collect(),
         None => parts(world, kind, contents),
     }
 }
@@ -89,9 +97,12 @@ pub(crate) fn fields_in_flight(world: &World, id: u32) -> Fields {
     texts.into_iter().map(|(name, text)| (name, FieldValue::Text(text))).collect()
 }
 
-/// Returns the epoch of a message in the paper's word, as in "term 2", if the message names one.
+/// Formats the epoch of a message in the protocol's terminology, as in "term 2". Returns `None` if it has no epoch.
 pub(crate) fn epoch(world: &World, contents: &Contents) -> Option<String> {
-    let word = world.scenario().protocol.epoch_word.filter(|_| contents.epoch > 0)?;
+    if contents.epoch == 0 {
+        return None;
+    }
+    let word = world.scenario().protocol.epoch_word?;
     Some(format!("{word} {}", contents.epoch))
 }
 

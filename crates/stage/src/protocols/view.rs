@@ -1,4 +1,4 @@
-//! All that the page knows about one protocol.
+//! Defines [`ProtocolView`], the table of text and callbacks through which the page presents a protocol.
 
 use super::facts::{FieldKind, Sent, Speech, Subject};
 use super::label::Labelled;
@@ -14,56 +14,58 @@ use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
 
-/// How the page presents one protocol. A view takes what it leaves out from [`neutral::VIEW`](super::neutral::VIEW).
+/// How the page presents one protocol. [`neutral::VIEW`](super::neutral::VIEW) has a default for every field.
 pub struct ProtocolView {
-    /// The id of the protocol.
+    /// The id of the protocol in the engine's registry.
     pub id: &'static str,
-    /// Returns what a message says, or `None` for the neutral sentence.
+    /// Describes a message in a sentence. `None` selects the generic description.
     pub message: fn(&Sent<'_>) -> Option<Speech>,
-    /// Returns the key fields of a message after its epoch, or `None` for its commands and its answer.
+    /// Returns the key fields that follow the epoch in a message's label. `None` selects the generic label, which shows
+    /// the commands and whether a request was granted.
     pub label: fn(&Labelled<'_>) -> Option<Vec<String>>,
-    /// Returns what a message votes for, in a word or two, if that is neither its receiver nor the command that it carries.
+    /// Returns what a message votes for, in a word or two, if that is neither its receiver nor the command that it
+    /// carries.
     pub vote: Option<fn(&Labelled<'_>) -> Option<String>>,
-    /// Returns the label of a message's field. A field without one has only its name in the paper.
+    /// Returns the label and display format of a message field. With `None`, only the field's name is shown.
     pub field: fn(&str) -> Option<(&'static str, FieldKind)>,
-    /// Returns what a variable says. A variable without a sentence is shown as text under its name.
+    /// Describes a node's variable in a sentence. With `None`, its name and raw value are shown.
     pub variable: fn(&str, &Datum, &Subject<'_>) -> Option<String>,
     /// What a node does when a timer with the purpose `Election` fires, as in "starts an election".
     pub election: &'static str,
     /// Returns how a replicated log finds its leader.
     pub election_rule: fn(&Scenario) -> Option<Election>,
-    /// Whether each position of the log is decided by itself, whatever the entries before it are.
+    /// Whether each log index is decided independently of the earlier ones, as in Multi-Paxos.
     pub decides_by_position: bool,
-    /// The variables whose past the picture needs; see [`Past`].
+    /// The variables whose history `picture` needs; see [`Past`].
     pub recorded: &'static [&'static str],
-    /// Returns the picture, with space for a given number of commands beside a node.
+    /// Builds the visualisation beside the nodes. The last argument is the available width, in log cells.
     pub picture: fn(&Perspective<'_>, &Cluster, &Past, u64) -> Picture,
-    /// What the variables mean that have no sentence, by their names.
+    /// (Name, explanation) for the variables that `variable` does not describe.
     pub meanings: &'static [(&'static str, &'static str)],
-    /// The variables whose names in reports have several words, each with the one word that the page shows.
+    /// (Name, identifier) for variables whose names have several words. The page shows the one-word identifier.
     pub identifiers: &'static [(&'static str, &'static str)],
-    /// Returns what the nodes are working on, beside their logs. A viewer sees only its own.
+    /// Returns the work in progress that is shown beside the logs, for all nodes or only for the given one.
     pub work: fn(&World, Option<NodeId>) -> Option<OpenWork>,
-    /// The kinds of message that every node sends to all others in a round. The stage draws those of one receiver at a time,
-    /// so `work` must give each node a tally of them.
+    /// The message kinds that every node sends to all others in a round. The page animates them for one receiver at a
+    /// time, so `work` must give each node a tally of them.
     pub all_to_all: &'static [&'static str],
-    /// The replies that grant or refuse a vote. Their names do not say which, so labels add the answer.
+    /// The replies that grant or reject a vote. Their names do not say which, so labels add the answer.
     pub votes: &'static [&'static str],
-    /// How the beats tell of it.
+    /// The templates for narrating a run step by step.
     pub narration: Narration,
-    /// Returns the claims about a total order that has no leader.
+    /// Returns the statements that explain how a leaderless protocol orders commands in this run.
     pub claims: fn(&World) -> Vec<OrderClaim>,
-    /// Why its logs can differ although no node has crashed.
+    /// The explanation to show if the logs diverge although no node has crashed.
     pub fork: Option<OrderClaim>,
     /// Which node leads next, in a sentence for the comparison of protocols.
     pub succession: &'static str,
-    /// The id of the topic that all its runs are about.
+    /// The id of the teaching topic that all runs of this protocol belong to.
     pub topic: Option<&'static str>,
-    /// The main button, if no single fault in the present run shows what the protocol is for.
+    /// The suggested action, for protocols whose purpose cannot be shown by injecting one fault into the current run.
     pub demonstration: Option<Demonstration>,
 }
 
-/// A button that opens a shipped scenario of the same protocol.
+/// A button that opens a built-in scenario of the same protocol.
 #[derive(Clone, Copy)]
 #[doc(hidden)]
 pub struct Demonstration {

@@ -1,4 +1,4 @@
-//! The words that several pictures share.
+//! User-facing text that the visualisations of several protocols share.
 
-/// The last column of protocols with rounds.
+/// The heading of the last column in a table of rounds, which shows each node's decision.
 pub const DECIDES: &str = "Decides";

@@ -1,4 +1,7 @@
-//! What a node is working on and has not delivered yet, such as its queue. It stands beside the node's list.
+//! The work in progress that is shown beside each node's log, such as its queue or the votes that it has collected.
+//!
+//! It is drawn as *chips* (small labels for pending items), text notes, and tallies. A tally is a row of boxes
+//! (*seats*), one per sender, which fill as messages arrive.
 
 use super::look::Look;
 use crate::english;
@@ -6,17 +9,17 @@ use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
-/// One item of a node's open work.
+/// A small label for one pending item, such as a queued command.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Chip {
-    /// A name, in bold.
+    /// The name of the item, shown in bold.
     pub name: String,
-    /// What follows the name.
+    /// The text after the name, such as a timestamp or a vote.
     pub detail: String,
     pub colour: Option<u8>,
     pub look: Look,
-    /// Whether a coin has chosen the detail, so that a coin is drawn before it.
+    /// Whether `detail` is the result of a coin toss, in which case a coin is drawn before it.
     pub is_tossed: bool,
 }
 
@@ -25,23 +28,23 @@ impl Chip {
         Chip { name: name.into(), detail: detail.into(), colour, look, is_tossed: false }
     }
 
-    /// Returns all its words.
+    /// Returns the name and the detail as one string.
     pub fn words(&self) -> String {
         format!("{} {}", self.name, self.detail).trim().to_owned()
     }
 }
 
-/// The nodes from which a node has one kind of message. The stage draws a seat for each node.
+/// The senders from which a node has received one kind of message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Tally {
-    /// The kind of message, and a letter for it.
+    /// The full and the abbreviated name of the message kind.
     pub names: [&'static str; 2],
     pub have: usize,
     pub need: usize,
-    /// The nodes that are counted in `have`, its own included.
+    /// The senders that are counted in `have`, including the node itself.
     pub heard: NodeSet,
-    /// Whether the node waits for `need` nodes. Otherwise its round ends by the clock.
+    /// Whether the node waits for `need` senders. Otherwise a timer ends its round.
     pub waits: bool,
 }
 
@@ -51,21 +54,21 @@ impl Tally {
         Tally { names, have: heard.len(), need, heard, waits: true }
     }
 
-    /// Returns the tally of a round of flooding, in which `node` has the sets of `others` and its own.
+    /// Returns the tally of a FloodSet round, in which `node` has its own set and those of `others`.
     pub(super) fn of_round(world: &World, node: NodeId, others: NodeSet) -> Tally {
         let heard = others.iter().chain([node]).collect();
         Tally { waits: false, ..Tally::quorum(["sets", "sets"], heard, usize::from(world.scenario().nodes)) }
     }
 }
 
-/// The open work of one node.
+/// The work in progress of one node.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Work {
     pub chips: Vec<Chip>,
-    /// What the node waits for, in several lengths, the longest first.
+    /// Alternative wordings of what the node waits for, longest first.
     pub notes: Vec<String>,
-    /// The note as a picture. The stage prefers it where it has space.
+    /// A graphical form of the notes, which the page prefers if it fits.
     pub tallies: Vec<Tally>,
     /// What the tallies are about: the name of a command, or a round.
     pub subject: Option<String>,
@@ -80,37 +83,41 @@ impl Work {
         Work { tallies: vec![tally], subject: Some(subject), ..self }
     }
 
-    /// Returns all of it as a sentence, for those who do not see the picture.
+    /// Returns a text alternative for screen readers.
     pub fn words(&self) -> String {
-        let chips = self.chips.iter().map(Chip::words);
-        let tallies = self.tallies.iter().filter(|tally| !tally.heard.is_empty());
-        let seats = tallies.map(|tally| format!("{} from {}", tally.names[0], english::nodes(tally.heard)));
-        chips.chain(self.notes.first().or(self.subject.as_ref()).cloned()).chain(seats).collect::<Vec<_>>().join("; ")
+        let mut parts: Vec<String> = self.chips.iter().map(Chip::words).collect();
+        let summary = self.notes.first().or(self.subject.as_ref());
+        parts.extend(summary.cloned());
+        for tally in self.tallies.iter().filter(|tally| !tally.heard.is_empty()) {
+            parts.push(format!("{} from {}", tally.names[0], english::nodes(tally.heard)));
+        }
+        parts.join("; ")
     }
 }
 
-/// The open work of all nodes.
+/// The work in progress of all nodes, with its heading and legends.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct OpenWork {
-    /// What it is, in a word or two.
+    /// A short heading, such as "Queue".
     pub title: &'static str,
-    /// How to read its chips and notes, in a sentence. A figure shows these.
+    /// The legend for static figures, which show chips and notes.
     pub key: &'static str,
-    /// How to read it on the stage, where seats take the place of the notes.
+    /// The legend for the animated view (the *stage*), which shows tallies instead of notes.
     pub stage_key: &'static str,
     /// What the legend calls an acknowledgement, and what it calls a vote.
     pub votes: [&'static str; 2],
     /// Whether each node needs a line for chips above its note.
     pub has_chips: bool,
-    /// By node. A node that is down has none, nor has one that the viewer cannot see into.
+    /// The work of each node, indexed by id. It is empty for a node that is down or hidden from the viewer.
     pub nodes: Vec<Work>,
-    /// The work of the liars' second faces.
+    /// The work of each Byzantine node's second twin. Such a node runs as two twins, called *faces*.
     pub second_faces: Vec<(NodeId, Work)>,
 }
 
 impl OpenWork {
-    /// Returns the open work of a protocol in which `work` gives each node chips. A `viewer` sees only its own.
+    /// Collects the result of `work` for each node, or only for `viewer` if one is given, and reserves a line for
+    /// chips.
     pub(super) fn with_chips(
         world: &World,
         viewer: Option<NodeId>,
@@ -118,20 +125,20 @@ impl OpenWork {
         [key, stage_key]: [&'static str; 2],
         work: fn(&World, NodeId) -> Option<Work>,
     ) -> OpenWork {
-        let seen = |node| if viewer.is_none_or(|viewer| viewer == node) { work(world, node) } else { None };
-        let of_node = |node| match seen(node) {
-            // What the node has taken from its work reaches its list only after the write.
+        let visible_work = |node| if viewer.is_none_or(|viewer| viewer == node) { work(world, node) } else { None };
+        let node_work = |node| match visible_work(node) {
+            // A finished item appears in the log only after its disk write, so explain the gap.
             Some(work) if work.words().is_empty() && world.writing(node) => {
                 Work::new(Vec::new(), vec!["writes to its disk".to_owned()])
             }
             work => work.unwrap_or_default(),
         };
-        let nodes = run::nodes(world).map(of_node).collect();
+        let nodes = run::nodes(world).map(node_work).collect();
         let votes = ["acknowledgement", "vote"];
         OpenWork { title, key, stage_key, votes, has_chips: true, nodes, second_faces: Vec::new() }
     }
 
-    /// Returns the open work of a protocol whose own picture lacks only the seats. A `viewer` sees only its own.
+    /// Works like [`OpenWork::with_chips`], for a protocol that shows only tallies.
     pub(super) fn with_seats(
         world: &World,
         viewer: Option<NodeId>,
@@ -141,11 +148,11 @@ impl OpenWork {
         OpenWork { has_chips: false, ..OpenWork::with_chips(world, viewer, "Open round", [key, key], work) }
     }
 
-    /// Returns the work of a node's face, 0 or 1. An honest node has only the first one.
+    /// Returns the work of twin 0 or 1 of a node. An honest node has only twin 0.
     pub fn of_face(&self, node: NodeId, face: usize) -> Option<&Work> {
         match face {
             0 => self.nodes.get(node.index()),
-            _ => self.second_faces.iter().find(|(liar, _)| *liar == node).map(|(_, work)| work),
+            _ => self.second_faces.iter().find(|(byzantine, _)| *byzantine == node).map(|(_, work)| work),
         }
     }
 }

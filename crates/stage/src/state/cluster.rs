@@ -1,4 +1,7 @@
-//! The nodes, a row for each, and the sides of a divided network.
+//! A snapshot of the cluster for display: the status of each node, and how the network is partitioned.
+//!
+//! The page shows one row per node, grouped by *side*: a connected component of the network. A snapshot is taken from a
+//! [`Perspective`], which is either global or limited to what one node knows.
 
 use crate::perspective::{LastSeen, Perspective};
 use crate::state::run;
@@ -6,7 +9,9 @@ use consensus_engine::protocol::{NodeId, NodeRole, NodeSet, Problem};
 use consensus_engine::scenario::{Scenario, Verb};
 use consensus_engine::simulation::{EventKind, World};
 
-/// What a node does.
+const MICROS_PER_MS: u64 = 1000;
+
+/// The status of a node, in terms that apply to every protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Status {
     /// It starts in the first events of the run.
@@ -16,25 +21,25 @@ pub enum Status {
     Asks,
     Leads,
     Paused,
-    /// It has restarted and asks the others what it has forgotten.
+    /// It has restarted, and is fetching its lost state from the other nodes.
     Recovers,
     Crashed,
 }
 
-/// A node.
+/// The displayed state of one node.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Node {
     pub id: NodeId,
     pub status: Status,
-    /// The role in the words of the paper; empty if the node is not up.
+    /// The role as the protocol's paper names it; empty if the node is not up.
     pub role: &'static str,
     /// The term, ballot, epoch or view.
     pub epoch: u64,
-    /// The delay that is added to each of its messages, ms.
+    /// The delay that is added to each of its messages, in ms.
     pub slow_ms: u64,
     /// Whether it has restarted and does not know yet which of its entries are committed.
     pub restarted: bool,
-    /// The age of what is known about it.
+    /// How old the viewing node's information about this node is.
     pub last_seen: LastSeen,
     /// The running nodes of its side that it reaches in both directions, if some of its links are cut.
     pub reaches: Option<NodeSet>,
@@ -47,36 +52,36 @@ impl Node {
     }
 }
 
-/// Nodes that reach each other.
+/// A connected component of the network, such as one side of a partition.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Side {
     pub nodes: NodeSet,
-    /// How many of them take part: members that are up, not paused and not recovering.
+    /// The number of active nodes: members that are up, not paused and not recovering.
     pub up: usize,
-    /// Whether one of these reaches a quorum of them, or is the sequencer.
+    /// Whether the side can make progress: an active node reaches a quorum, or is the sequencer.
     pub enough: bool,
 }
 
-/// The nodes and the network.
+/// The state of all nodes and of the network at one moment.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cluster {
-    /// The nodes in the order of their numbers.
+    /// The nodes, indexed by id.
     pub nodes: Vec<Node>,
-    /// The sides of the network; a single one if it is whole, or if its cuts do not divide it.
+    /// The connected components of the network. There is only one unless the network is partitioned.
     pub sides: Vec<Side>,
     /// The links that are cut although both nodes are on the same side: from, to.
     pub cuts: Vec<(NodeId, NodeId)>,
-    /// How many nodes a decision needs, if that is a fixed number.
+    /// The quorum size, if the protocol has a fixed one.
     pub need: Option<usize>,
-    /// The members, by the last committed change.
+    /// The members according to the last committed configuration change.
     pub members: NodeSet,
     /// The node without which the protocol stops: a fixed sequencer.
     pub needed_node: Option<NodeId>,
-    /// Whether a person decides what is delivered.
+    /// Whether the user delivers the messages manually.
     pub manual: bool,
-    /// Whether steps of the scenario are still to come, in a run that the visitor has not changed.
+    /// Whether the scenario's script has steps left, and the user has not intervened.
     pub scripted: bool,
-    /// Whether a message is on its way, or can still be sent before the run ends.
+    /// Whether a message is in flight, or can still be sent before the run ends.
     pub sends: bool,
     /// The node whose knowledge is shown; `None` shows everything.
     pub perspective: Option<NodeId>,
@@ -85,26 +90,18 @@ pub struct Cluster {
 }
 
 impl Cluster {
-    /// Returns the cluster at the moment `shown`, µs.
+    /// Takes a snapshot at the displayed time `shown`, in µs.
     pub fn of(perspective: &Perspective<'_>, shown: u64) -> Cluster {
         let world = perspective.world();
         let all = run::nodes(world);
         let need = needed(world);
         let (sides, cuts) = match perspective.viewer() {
-            None => divide(world, need),
-            // A node does not know the network.
+            None => sides_and_cuts(world, need),
+            // A node cannot observe which links are cut.
             Some(_) => (vec![Side { nodes: all.clone().collect(), up: 0, enough: true }], Vec::new()),
         };
-        let mut nodes: Vec<Node> = all.map(|id| node(perspective, id, shown)).collect();
-        for (from, to) in &cuts {
-            for (node, other) in [(from, to), (to, from)] {
-                let side = sides.iter().find(|side| side.nodes.contains(*node)).map(|side| side.nodes);
-                let others = side.unwrap_or_default().difference(NodeSet::of(*node));
-                nodes[node.index()].reaches.get_or_insert(others).remove(*other);
-            }
-        }
-        let up: NodeSet = nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
-        nodes.iter_mut().for_each(|node| node.reaches = node.reaches.map(|reached| reached.intersection(up)));
+        let mut nodes: Vec<Node> = all.map(|id| node_snapshot(perspective, id, shown)).collect();
+        set_reachable_peers(&mut nodes, &sides, &cuts);
         Cluster {
             nodes,
             sides,
@@ -120,7 +117,7 @@ impl Cluster {
         }
     }
 
-    /// Returns the nodes in the order of the rows: side by side.
+    /// Returns the nodes in display order, grouped by side.
     pub fn rows(&self) -> impl Iterator<Item = NodeId> {
         self.sides.iter().flat_map(|side| side.nodes.iter())
     }
@@ -130,21 +127,21 @@ impl Cluster {
         self.sides.len() > 1
     }
 
-    /// Returns the nodes that lead, the one of the highest epoch first.
+    /// Returns the nodes that consider themselves leader, highest epoch first.
     pub fn leaders(&self) -> Vec<&Node> {
         let mut leaders: Vec<&Node> = self.nodes.iter().filter(|node| node.status == Status::Leads).collect();
         leaders.sort_by_key(|node| std::cmp::Reverse(node.epoch));
         leaders
     }
 
-    /// Returns whether a node leads an older epoch than another one does.
+    /// Returns whether `node` is a stale leader, because another node leads a higher epoch.
     #[doc(hidden)]
     pub fn is_outdated(&self, node: &Node) -> bool {
         node.status == Status::Leads && self.leaders().first().is_some_and(|newest| node.epoch < newest.epoch)
     }
 
-    /// Returns whether the epoch of a node is worth showing: there has been more than one, and the node leads or is not in
-    /// the leader's epoch.
+    /// Returns whether the epoch of a node is worth showing: there has been more than one, and the node leads or is not
+    /// in the leader's epoch.
     pub fn shows_epoch(&self, node: &Node) -> bool {
         let newest = self.leaders().first().map(|leader| leader.epoch);
         node.up()
@@ -169,7 +166,7 @@ impl Cluster {
         self.nodes.iter().filter(|node| node.status == Status::Crashed).map(|node| node.id).collect()
     }
 
-    /// Returns the verb that divides the network below the first `rows` rows.
+    /// Returns the scenario action that partitions the network below the first `rows` rows.
     pub fn cut_below(&self, rows: usize) -> Verb {
         let above: NodeSet = self.rows().take(rows).collect();
         let below: NodeSet = self.rows().skip(rows).collect();
@@ -177,11 +174,26 @@ impl Cluster {
     }
 }
 
-fn node(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node {
+/// Sets [`Node::reaches`] for the nodes at both ends of each cut link.
+fn set_reachable_peers(nodes: &mut [Node], sides: &[Side], cuts: &[(NodeId, NodeId)]) {
+    for &(from, to) in cuts {
+        for (node, cut_off_peer) in [(from, to), (to, from)] {
+            let side = sides.iter().find(|side| side.nodes.contains(node)).map(|side| side.nodes);
+            let peers = side.unwrap_or_default().difference(NodeSet::of(node));
+            nodes[node.index()].reaches.get_or_insert(peers).remove(cut_off_peer);
+        }
+    }
+    let up: NodeSet = nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
+    for node in nodes {
+        node.reaches = node.reaches.map(|peers| peers.intersection(up));
+    }
+}
+
+fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node {
     let world = perspective.world();
     let summary = perspective.at(id).and_then(|world| world.cluster().summary(id));
     let role = perspective.at(id).and_then(|world| world.cluster().role(id));
-    // A node cannot see what has become of another one: it shows what it knows.
+    // A node cannot observe that a peer has crashed or paused, so it sees the peer's last known state.
     let visible = perspective.viewer().is_none_or(|viewer| viewer == id);
     let status = match &summary {
         None if !visible => Status::Follows,
@@ -193,6 +205,8 @@ fn node(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node {
         Some(_) if role.is_some_and(NodeRole::in_election) => Status::Asks,
         Some(_) => Status::Follows,
     };
+    // A link's extra delay is the sum over both of its ends, so the loopback link counts this node twice.
+    let slow_us = if perspective.viewer().is_none() { world.network().slowness(id, id) / 2 } else { 0 };
     Node {
         id,
         status,
@@ -202,8 +216,7 @@ fn node(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node {
             None => "",
         },
         epoch: summary.as_ref().map_or(0, |summary| summary.epoch),
-        // A message to itself is slowed down twice.
-        slow_ms: if perspective.viewer().is_none() { world.network().slowness(id, id) / 2000 } else { 0 },
+        slow_ms: slow_us / MICROS_PER_MS,
         restarted: summary.as_ref().is_some_and(|summary| summary.last > 0 && summary.committed == 0)
             && world.frontier() > 1
             && run::faults(world).any(|(_, fault)| fault.node == id && fault.kind == EventKind::Crash),
@@ -212,21 +225,18 @@ fn node(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node {
     }
 }
 
-/// Returns how many nodes a decision needs.
+/// Returns the quorum size, or `None` if the protocol has no known one.
 pub(crate) fn needed(world: &World) -> Option<usize> {
     let Scenario { protocol, settings, .. } = &**world.scenario();
-    // A broadcast counts no quorum, and a program does not say whether it does.
+    // Broadcasts have no quorums, and user-written protocols do not declare theirs.
     if protocol.problem == Problem::Broadcast || crate::state::origin::is_script(protocol) {
         return None;
     }
     protocol.quorum(world.members().len(), settings)
 }
 
-/// Returns the sides of the network, and the cut links within a side.
-///
-/// The network is divided only if "reaches, in at least one direction" has several classes. A node that still hears another
-/// one is on its side.
-fn divide(world: &World, need: Option<usize>) -> (Vec<Side>, Vec<(NodeId, NodeId)>) {
+/// Returns the connected components of the network. A link connects two nodes if it works in at least one direction.
+fn connected_components(world: &World) -> Vec<NodeSet> {
     let network = world.network();
     let all = run::nodes(world);
     let mut sides: Vec<NodeSet> = Vec::new();
@@ -235,28 +245,34 @@ fn divide(world: &World, need: Option<usize>) -> (Vec<Side>, Vec<(NodeId, NodeId
             continue;
         }
         let mut side = NodeSet::of(start);
-        let mut reached = vec![start];
-        while let Some(node) = reached.pop() {
+        let mut to_visit = vec![start];
+        while let Some(node) = to_visit.pop() {
             for other in all.clone() {
                 let linked = !network.blocked(node, other) || !network.blocked(other, node);
                 if linked && side.insert(other) {
-                    reached.push(other);
+                    to_visit.push(other);
                 }
             }
         }
         sides.push(side);
     }
-    let same = |a: NodeId, b: NodeId| sides.iter().any(|side| side.contains(a) && side.contains(b));
-    let pairs = all.clone().flat_map(|from| all.clone().map(move |to| (from, to)));
-    let cuts = pairs.filter(|&(from, to)| same(from, to) && network.blocked(from, to)).collect();
+    sides
+}
+
+/// Returns the sides of the network, and the cut links within a side.
+fn sides_and_cuts(world: &World, quorum: Option<usize>) -> (Vec<Side>, Vec<(NodeId, NodeId)>) {
+    let sides = connected_components(world);
+    let on_same_side = |a: NodeId, b: NodeId| sides.iter().any(|side| side.contains(a) && side.contains(b));
+    let links = run::nodes(world).flat_map(|from| run::nodes(world).map(move |to| (from, to)));
+    let cuts = links.filter(|&(from, to)| on_same_side(from, to) && world.network().blocked(from, to)).collect();
     let sides = sides.iter().map(|&nodes| {
-        let taking_part = nodes.intersection(run::taking_part(world));
-        let enough = match (need, world.needed_node()) {
-            (Some(need), _) => world.largest_neighborhood(taking_part).len() >= need,
-            (None, Some(node)) => taking_part.contains(node),
+        let active = nodes.intersection(run::taking_part(world));
+        let enough = match (quorum, world.needed_node()) {
+            (Some(quorum), _) => world.largest_neighborhood(active).len() >= quorum,
+            (None, Some(node)) => active.contains(node),
             (None, None) => true,
         };
-        Side { nodes, up: taking_part.len(), enough }
+        Side { nodes, up: active.len(), enough }
     });
     (sides.collect(), cuts)
 }
@@ -268,7 +284,7 @@ mod tests {
     use consensus_engine::scenario::Links;
     use consensus_engine::session::Session;
 
-    fn after(verbs: &[Verb]) -> Cluster {
+    fn cluster_after(verbs: &[Verb]) -> Cluster {
         // On links that keep order, a cut in one direction stops the acknowledgements of the other one, too.
         let mut scenario = setup::opening();
         scenario.network.links = Links::AnyOrder;
@@ -284,7 +300,7 @@ mod tests {
 
     #[test]
     fn a_partition_sorts_the_rows_by_side() {
-        let cluster = after(&[Verb::Partition { groups: vec![set(&[0, 2, 4]), set(&[1, 3])] }]);
+        let cluster = cluster_after(&[Verb::Partition { groups: vec![set(&[0, 2, 4]), set(&[1, 3])] }]);
         let sides: Vec<_> = cluster.sides.iter().map(|side| (side.nodes, side.up, side.enough)).collect();
         assert_eq!(sides, [(set(&[0, 2, 4]), 3, true), (set(&[1, 3]), 2, false)]);
         assert_eq!(cluster.rows().map(|node| node.0).collect::<Vec<_>>(), [0, 2, 4, 1, 3]);
@@ -293,7 +309,7 @@ mod tests {
 
     #[test]
     fn a_cut_in_one_direction_does_not_divide_the_network() {
-        let cluster = after(&[Verb::Cut { from: NodeId(0), to: NodeId(1) }]);
+        let cluster = cluster_after(&[Verb::Cut { from: NodeId(0), to: NodeId(1) }]);
         assert_eq!(cluster.sides.len(), 1);
         assert_eq!(cluster.cuts, [(NodeId(0), NodeId(1))]);
     }
@@ -301,7 +317,7 @@ mod tests {
     #[test]
     fn nodes_that_reach_a_third_one_only_stay_on_its_side() {
         let cut = |from, to| Verb::Cut { from: NodeId(from), to: NodeId(to) };
-        let cluster = after(&[cut(0, 1), cut(1, 0)]);
+        let cluster = cluster_after(&[cut(0, 1), cut(1, 0)]);
         assert_eq!(cluster.sides.len(), 1, "both reach n2");
         assert_eq!(cluster.cuts.len(), 2);
         assert_eq!(cluster.nodes[0].reaches, Some(set(&[2, 3, 4])));
@@ -310,7 +326,7 @@ mod tests {
 
     #[test]
     fn a_cut_between_two_rows_separates_what_is_above_from_what_is_below() {
-        let cluster = after(&[]);
+        let cluster = cluster_after(&[]);
         assert_eq!(cluster.cut_below(2), Verb::Partition { groups: vec![set(&[0, 1]), set(&[2, 3, 4])] });
         assert_eq!(cluster.leaders().len(), 1);
         assert_eq!(cluster.need, Some(3));
@@ -318,7 +334,7 @@ mod tests {
 
     #[test]
     fn crashed_nodes_do_not_count_as_up() {
-        let cluster = after(&[Verb::Crash { node: NodeId(1) }, Verb::Crash { node: NodeId(3) }]);
+        let cluster = cluster_after(&[Verb::Crash { node: NodeId(1) }, Verb::Crash { node: NodeId(3) }]);
         assert_eq!(cluster.crashed(), set(&[1, 3]));
         assert_eq!((cluster.sides[0].up, cluster.sides[0].enough), (3, true));
     }

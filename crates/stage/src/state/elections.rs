@@ -1,32 +1,35 @@
-//! The elections that are about to begin.
+//! Finds the nodes that have lost their leader, and the time left on their election timers.
 
 use consensus_engine::protocol::{NodeId, NodeRole, Problem, TimerPurpose};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::World;
 
-/// Returns the nodes without a leader that will start an election, and the time until they do, µs.
+/// Returns the followers that no leader can reach, each with the time from the displayed time `shown` until its
+/// election timeout. Times are in µs.
 pub fn elections(world: &World, shown: u64) -> Vec<(NodeId, u64)> {
     timeouts(world, shown, |role| role == NodeRole::Follower)
 }
 
-/// Does the same as [`elections`], for all nodes with a role that `counts`.
-pub(crate) fn timeouts(world: &World, shown: u64, counts: fn(NodeRole) -> bool) -> Vec<(NodeId, u64)> {
+/// Works like [`elections`], but for all nodes whose role passes `includes_role`.
+///
+/// The result is empty in the asynchronous model, and for protocols that are not replicated logs.
+pub(crate) fn timeouts(world: &World, shown: u64, includes_role: fn(NodeRole) -> bool) -> Vec<(NodeId, u64)> {
     let scenario = world.scenario();
     if scenario.network.model == Model::Asynchronous || scenario.protocol.problem != Problem::Replication {
         return Vec::new();
     }
     let role = |node| world.cluster().role(node);
-    let without_leader = |node: &NodeId| {
-        let reaches = |leader: NodeId| {
+    let has_no_leader = |node: &NodeId| {
+        let is_live_leader = |leader: NodeId| {
             let leads = matches!(role(leader), Some(NodeRole::Leader | NodeRole::ProspectiveLeader));
             leads && !world.network().blocked(leader, *node)
         };
-        role(*node).is_some_and(counts) && !world.up().iter().any(reaches)
+        role(*node).is_some_and(includes_role) && !world.up().iter().any(is_live_leader)
     };
-    let left = |node: NodeId| {
-        let elects = |timer: u8| world.cluster().timer_purpose(node, timer) == TimerPurpose::Election;
-        let (.., at) = world.timers(node).find(|(timer, ..)| elects(*timer))?;
-        Some((node, at.saturating_sub(shown)))
+    let time_left = |node: NodeId| {
+        let is_election_timer = |timer: u8| world.cluster().timer_purpose(node, timer) == TimerPurpose::Election;
+        let (.., deadline) = world.timers(node).find(|(timer, ..)| is_election_timer(*timer))?;
+        Some((node, deadline.saturating_sub(shown)))
     };
-    world.up().iter().filter(without_leader).filter_map(left).collect()
+    world.up().iter().filter(has_no_leader).filter_map(time_left).collect()
 }

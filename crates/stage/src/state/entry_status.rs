@@ -1,4 +1,7 @@
-//! The status of every log entry. The stage, the figures, their captions and the accessible names all take it from here.
+//! Classifies each log entry as stored, chosen, committed or superseded. All views of a run use this classification, so
+//! that they agree.
+//!
+//! An entry is *chosen* as soon as it meets the protocol's commit condition, and *committed* once some node knows that.
 
 use super::node_log::NodeLog;
 use super::origin::is_script;
@@ -7,14 +10,14 @@ use crate::perspective::Perspective;
 use consensus_engine::protocol::{Command, LogEntry, NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
-/// How far a node's copy of an entry has come. The glossary maps these words to the terms of each paper.
+/// The status of one node's copy of an entry. The glossary maps these names to the terms of each paper.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum EntryStatus {
     /// Another entry is chosen at its index, or at an earlier index on which it depends.
     Superseded,
     /// It is in a log, and is not chosen.
     Stored,
-    /// It meets the condition of the protocol's paper, and no node knows that yet.
+    /// It meets the protocol's commit condition, but no node knows that yet.
     Chosen,
     /// Another node knows, or has known, that it is chosen.
     Committed,
@@ -22,7 +25,8 @@ pub enum EntryStatus {
     Known,
 }
 
-/// What makes two entries at one index the same entry. A command alone does not, where a client's retry can give it a new epoch.
+/// The fields that identify an entry at a given index. The command is not always enough, because a client's retry can
+/// append the same command in a new epoch.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Identity {
     /// An entry keeps the term, epoch or view in which it was created.
@@ -32,20 +36,21 @@ pub enum Identity {
 }
 
 impl Identity {
+    /// Returns whether two entries at the same index are the same entry.
     pub fn matches(self, one: LogEntry, other: LogEntry) -> bool {
         one.command == other.command && (self == Identity::Command || one.epoch == other.epoch)
     }
 }
 
-/// The logs of all nodes, as far as a perspective knows them.
+/// The logs of all nodes, seen globally or as far as one node knows them.
 pub struct ClusterLogs<'a> {
     world: &'a World,
     identity: Identity,
     pub logs: Vec<NodeLog<'a>>,
     /// The last committed index.
     pub committed: u64,
-    /// The last index at which an entry is chosen. A single node knows only of committed entries.
-    chosen: u64,
+    /// The last index at which an entry is chosen. From a single node's perspective, it equals `committed`.
+    last_chosen: u64,
 }
 
 impl<'a> ClusterLogs<'a> {
@@ -53,18 +58,19 @@ impl<'a> ClusterLogs<'a> {
         let world = perspective.world();
         let logs: Vec<NodeLog<'a>> = run::nodes(world).filter_map(|id| NodeLog::of(perspective.at(id)?, id)).collect();
         let known = logs.iter().map(|log| log.committed).max().unwrap_or(0);
-        let (committed, chosen) = match perspective.viewer() {
+        let (committed, last_chosen) = match perspective.viewer() {
             Some(_) => (known, known),
             // An entry stays committed when the nodes that knew it have restarted.
             None => (known.max(world.frontier()), world.last_chosen()),
         };
-        ClusterLogs { world, identity, logs, committed, chosen }
+        ClusterLogs { world, identity, logs, committed, last_chosen }
     }
 
     pub fn log(&self, node: NodeId) -> Option<&NodeLog<'a>> {
         self.logs.iter().find(|log| log.id == node)
     }
 
+    /// Returns the logs of `nodes`.
     pub fn among(&self, nodes: NodeSet) -> impl Iterator<Item = &NodeLog<'a>> + Clone {
         self.logs.iter().filter(move |log| nodes.contains(log.id))
     }
@@ -82,29 +88,31 @@ impl<'a> ClusterLogs<'a> {
 
     /// Returns the status of an entry, whichever node holds it.
     pub fn status(&self, index: u64, entry: LogEntry) -> EntryStatus {
-        let chosen = if index <= self.chosen { self.world.chosen_entry(index) } else { None };
+        let chosen = if index <= self.last_chosen { self.world.chosen_entry(index) } else { None };
         if chosen.is_some_and(|chosen| self.identity.matches(chosen, entry)) {
             return if index <= self.committed { EntryStatus::Committed } else { EntryStatus::Chosen };
         }
         // A broken protocol can commit several entries at one index.
         let is_honest = |log: &&NodeLog<'_>| !self.world.lying().contains(log.id);
-        let informed = self.logs.iter().filter(|log| index <= log.committed).filter(is_honest);
-        let mut committed = informed.filter_map(|log| log.entry(index)).peekable();
-        let has_rival = chosen.is_some() || committed.peek().is_some();
+        let committed_logs = self.logs.iter().filter(|log| index <= log.committed).filter(is_honest);
+        let mut committed = committed_logs.filter_map(|log| log.entry(index)).peekable();
+        let is_index_decided = chosen.is_some() || committed.peek().is_some();
         if committed.any(|other| self.identity.matches(other, entry)) {
             EntryStatus::Committed
-        } else if has_rival {
+        } else if is_index_decided {
             EntryStatus::Superseded
         } else {
             EntryStatus::Stored
         }
     }
 
-    /// Returns whether a log differs from the chosen entries before `index`, in a protocol whose entries depend on earlier ones.
+    /// Returns whether a log differs from the chosen entries before `index`, in a protocol whose entries depend on
+    /// earlier ones.
     fn has_diverged_before(&self, log: &NodeLog<'_>, index: u64) -> bool {
-        let is_sequence = self.identity == Identity::EpochAndCommand && !is_script(self.world.scenario().protocol);
-        let is_superseded = |entry| self.status(self.chosen, entry) == EntryStatus::Superseded;
-        is_sequence && index > self.chosen && log.entry(self.chosen).is_some_and(is_superseded)
+        let depends_on_prefix =
+            self.identity == Identity::EpochAndCommand && !is_script(self.world.scenario().protocol);
+        let is_superseded = |entry| self.status(self.last_chosen, entry) == EntryStatus::Superseded;
+        depends_on_prefix && index > self.last_chosen && log.entry(self.last_chosen).is_some_and(is_superseded)
     }
 
     /// Returns whether two nodes have delivered different commands at an index.

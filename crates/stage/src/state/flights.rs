@@ -1,71 +1,85 @@
-//! The messages on their way, with what they carry.
+//! Classifies the in-flight messages by whether they carry new information. Playback uses this to fast-forward through
+//! heartbeats and retransmissions, and to step to the next interesting message.
 
 use crate::state::run;
 use consensus_engine::protocol::{Command, Contents, NodeId, NodeRole, Problem, Purpose};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{InFlight, World};
 
-/// The longest time until the next messages that a visitor wants to follow, µs. Where there are none, the run has still gone on.
-const LONGEST_US: u64 = 1_000_000;
+/// The maximum simulated time for which [`next`] searches for an interesting message, in µs.
+const MAX_LOOKAHEAD_US: u64 = 1_000_000;
 
-/// A message on its way.
+/// An in-flight message with its contents and its classification.
 pub struct Flight<'a> {
     pub flight: &'a InFlight,
     pub contents: Contents,
-    /// What it is to the visitor.
     pub news: News,
 }
 
-/// What a message brings.
+/// Whether a message carries information that is new to its receiver.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum News {
-    /// Something that its receiver does not have yet: a command, a question or an answer.
+    /// A new command, request or reply.
     Yes,
-    /// The news that a command is confirmed.
+    /// Only a new commit index.
     Confirms,
-    /// A sign of life, or what an earlier message brings already.
+    /// A heartbeat or a retransmission.
     No,
 }
 
-/// Returns the messages between nodes, the oldest first. Those behind a cut are left out: they get nowhere.
-pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
-    let travels = |flight: &InFlight| flight.from != flight.to && !world.network().blocked(flight.from, flight.to);
-    // The last position that was sent over each link, and the last that was confirmed.
-    let nodes = usize::from(world.scenario().nodes);
-    let mut links = vec![(0u64, 0u64); nodes * nodes];
-    let committed = |node| world.cluster().summary(node).map_or(u64::MAX, |summary| summary.committed);
-    let committed: Vec<u64> = run::nodes(world).map(committed).collect();
-    let flight = move |(slot, flight): (u32, &'a InFlight)| {
-        let contents = world.message_contents(slot);
-        let last = contents.commands.iter().map(|(position, _)| *position).max().unwrap_or(0);
-        let (sent, confirmed) = &mut links[flight.from.index() * nodes + flight.to.index()];
-        let has = |node, peer| command_towards(world, node, peer, last);
-        let is_held = || has(flight.to, flight.from).is_some_and(|own| Some(own) == has(flight.from, flight.to));
-        // Commands are sent again until they are acknowledged.
-        let known = last > 0 && (last <= *sent || is_held());
-        let confirms = contents.confirmed > committed[flight.to.index()].max(*confirmed);
-        let news = match contents.purpose {
-            Purpose::Alive if !confirms => News::No,
-            Purpose::Store if known && !confirms => News::No,
-            Purpose::Alive | Purpose::Confirm => News::Confirms,
-            Purpose::Store if known => News::Confirms,
-            _ => News::Yes,
-        };
-        (*sent, *confirmed) = (last.max(*sent), contents.confirmed.max(*confirmed));
-        Flight { flight, contents, news }
-    };
-    world.oldest_first(travels).map(flight)
+/// The highest log indexes in the older in-flight messages on one link.
+#[derive(Clone, Default)]
+struct LinkProgress {
+    last_sent: u64,
+    commit_index: u64,
 }
 
-/// Returns the command at a position of the log that `node` shows to `peer`. A liar shows each audience the log of one face.
+/// Returns the in-flight messages, oldest first, except for loopback messages and those on a cut link.
+pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
+    let travels = |flight: &InFlight| flight.from != flight.to && !world.network().blocked(flight.from, flight.to);
+    let node_count = usize::from(world.scenario().nodes);
+    let mut links = vec![LinkProgress::default(); node_count * node_count];
+    // No commit index is new to a node that is down.
+    let commit_index = |node| world.cluster().summary(node).map_or(u64::MAX, |summary| summary.committed);
+    let commit_indexes: Vec<u64> = run::nodes(world).map(commit_index).collect();
+    let classify = move |(slot, flight): (u32, &'a InFlight)| {
+        let contents = world.message_contents(slot);
+        let last_index = contents.commands.iter().map(|(index, _)| *index).max().unwrap_or(0);
+        let link = &mut links[flight.from.index() * node_count + flight.to.index()];
+        // Commands are sent again until they are acknowledged.
+        let is_repeat = last_index > 0 && (last_index <= link.last_sent || receiver_has(world, flight, last_index));
+        let advances_commit = contents.confirmed > commit_indexes[flight.to.index()].max(link.commit_index);
+        let news = match contents.purpose {
+            Purpose::Alive if !advances_commit => News::No,
+            Purpose::Store if is_repeat && !advances_commit => News::No,
+            Purpose::Alive | Purpose::Confirm => News::Confirms,
+            Purpose::Store if is_repeat => News::Confirms,
+            _ => News::Yes,
+        };
+        link.last_sent = link.last_sent.max(last_index);
+        link.commit_index = link.commit_index.max(contents.confirmed);
+        Flight { flight, contents, news }
+    };
+    world.oldest_first(travels).map(classify)
+}
+
+/// Returns whether the receiver of `flight` already has the sender's command at `index`.
+fn receiver_has(world: &World, flight: &InFlight, index: u64) -> bool {
+    let stored = command_towards(world, flight.to, flight.from, index);
+    stored.is_some() && stored == command_towards(world, flight.from, flight.to, index)
+}
+
+/// Returns the command at `position` in the log that `node` presents to `peer`. A Byzantine node runs as two twins with
+/// separate logs, and each peer hears only one of them.
 pub(crate) fn command_towards(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
-    let is_second = world.lying().contains(node) && world.liars().audiences[1].contains(peer);
+    let hears_second_twin = world.lying().contains(node) && world.liars().audiences[1].contains(peer);
     let nodes = world.cluster();
-    let entry = if is_second { nodes.second_log_entry(node, position) } else { nodes.log_entry(node, position) };
+    let entry =
+        if hears_second_twin { nodes.second_log_entry(node, position) } else { nodes.log_entry(node, position) };
     entry.map(|entry| entry.command)
 }
 
-/// Returns whether something is on its way that a visitor wants to follow. Otherwise time may pass quickly.
+/// Returns whether any in-flight message carries new information. If none does, playback may fast-forward.
 pub fn busy(world: &World) -> bool {
     flights(world).any(|flight| flight.news != News::No)
 }
@@ -75,13 +89,12 @@ pub fn is_answer(purpose: Purpose) -> bool {
     matches!(purpose, Purpose::Stored | Purpose::Support | Purpose::Refuse)
 }
 
-/// Returns whether something can come of a message. Nothing does of one to a crashed node, or of one whose epoch is over.
+/// Returns whether a message can have a visible effect. It cannot if its receiver is down or in a later epoch.
 pub fn matters(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> bool {
     let Some(receiver) = world.cluster().summary(flight.to) else { return false };
-    let log = run::is_log(world);
-    if contents.purpose == Purpose::Refuse && log && !world.cluster().role(flight.to).is_some_and(NodeRole::in_election)
-    {
-        // A leader only sends again what was refused.
+    let is_log_rejection = contents.purpose == Purpose::Refuse && run::is_log(world);
+    if is_log_rejection && !world.cluster().role(flight.to).is_some_and(NodeRole::in_election) {
+        // Outside an election, a rejection only makes the leader retransmit.
         return false;
     }
     contents.epoch == 0 || contents.epoch >= receiver.epoch
@@ -91,29 +104,41 @@ pub fn matters(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> b
 pub(crate) fn is_delivered(world: &World, Flight { flight, contents, .. }: &Flight<'_>) -> bool {
     let delivered = || world.application(flight.to).delivered.iter().map(|delivery| delivery.command);
     run::problem(world) == Problem::Broadcast
-        && matches!(contents.commands[..], [(_, command)] if delivered().any(|own| own == command))
+        && matches!(contents.commands[..], [(_, command)] if delivered().any(|earlier| earlier == command))
 }
 
-/// Goes on until questions are on their way that a visitor wants to follow, or the answers to them; for a second at most. Returns
-/// the moment at which they are best seen, µs: shortly before the first one arrives.
+fn is_interesting(world: &World, message: &Flight<'_>) -> bool {
+    message.news == News::Yes && matters(world, message)
+}
+
+/// Returns the receiver and the purpose of a reply, which group it with its siblings. Returns `None` for other
+/// messages.
+fn reply_key(message: &Flight<'_>) -> Option<(NodeId, Purpose)> {
+    let purpose = message.contents.purpose;
+    is_answer(purpose).then_some((message.flight.to, purpose))
+}
+
+/// Advances the session until interesting requests or replies are sent, for at most one simulated second.
+///
+/// Returns the time to display, in µs: when the first of them has travelled three quarters of its way. If there are
+/// none, the session has still advanced, and its current time is returned.
 pub fn next(session: &mut Session) -> u64 {
-    let is_seen = |world: &World, sent: &Flight<'_>| sent.news == News::Yes && matters(world, sent);
     let world = session.world();
-    // With the node that has asked, these answers are a majority. The others are not news any more.
-    let enough = usize::from(world.scenario().nodes) / 2;
-    let answer =
-        |sent: &Flight<'_>| is_answer(sent.contents.purpose).then_some((sent.flight.to, sent.contents.purpose));
-    let seen: Vec<_> = flights(world).filter(|sent| is_seen(world, sent)).filter_map(|sent| answer(&sent)).collect();
-    let latest = world.now() + LONGEST_US;
-    while session.next_at().is_some_and(|at| at <= latest) && session.step() {
+    // This many replies form a majority together with the requester. Further ones are not worth stopping for.
+    let replies_needed = usize::from(world.scenario().nodes) / 2;
+    let shown_messages = flights(world).filter(|message| is_interesting(world, message));
+    let shown_replies: Vec<_> = shown_messages.filter_map(|message| reply_key(&message)).collect();
+    let needs_more_replies =
+        |key: (NodeId, Purpose)| shown_replies.iter().filter(|shown| **shown == key).count() < replies_needed;
+    let deadline = world.now() + MAX_LOOKAHEAD_US;
+    while session.next_at().is_some_and(|at| at <= deadline) && session.step() {
         let world = session.world();
-        let is_news = |sent: &Flight<'_>| {
-            let is_sent_now = world.trace().messages[sent.flight.id as usize].sent + 1 == world.events();
-            is_sent_now
-                && is_seen(world, sent)
-                && answer(sent).is_none_or(|own| seen.iter().filter(|seen| **seen == own).count() < enough)
+        let is_worth_stopping = |message: &Flight<'_>| {
+            let was_just_sent = world.trace().messages[message.flight.id as usize].sent + 1 == world.events();
+            was_just_sent && is_interesting(world, message) && reply_key(message).is_none_or(needs_more_replies)
         };
-        if let Some(arrives_at) = flights(world).filter(is_news).map(|sent| sent.flight.arrives_at).min() {
+        let first_arrival = flights(world).filter(is_worth_stopping).map(|message| message.flight.arrives_at).min();
+        if let Some(arrives_at) = first_arrival {
             let at = world.now() + (arrives_at - world.now()) * 3 / 4;
             session.advance(at);
             return at;
@@ -130,10 +155,12 @@ mod tests {
     use consensus_engine::scenario::library;
 
     #[test]
-    fn a_calm_run_has_quiet_stretches() {
+    fn a_run_without_faults_has_quiet_intervals() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(setup::OPENING_US, 100_000);
-        let (mut busy_for, mut quiet_for, mut most) = (0, 0, 0);
+        let mut busy_for = 0;
+        let mut quiet_for = 0;
+        let mut most = 0;
         while session.world().now() < setup::OPENING_US + 1_000_000 {
             let before = session.world().now();
             let flights = flights(session.world());

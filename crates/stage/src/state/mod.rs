@@ -1,4 +1,5 @@
-//! What a run is like at one moment, as every feature needs it. Nothing here knows how it is shown.
+//! Queries on the state of a simulated run at one moment: its nodes, logs, messages and violations. The page's panels
+//! share them, and they do not depend on layout.
 
 pub mod cluster;
 pub mod deliveries;

@@ -1,10 +1,15 @@
-//! Names the commands of clients in the engine's texts as their cells do: "b5" becomes "B5".
+//! Capitalises the names of client commands in text from the engine, to match the log cells on the page.
+//!
+//! A command is named after its client and its sequence number. The engine writes "b5", and the page shows "B5".
 
 use crate::state::run;
 use consensus_engine::protocol::Value;
 use consensus_engine::simulation::{Op, World, letters};
 
-/// Returns a value as text, with the command of a client named as in its cell.
+/// The characters that may surround a command name.
+const PUNCTUATION: &str = "“”\"()[]{}⟨⟩.,:;=";
+
+/// Formats a value, with any command names in it capitalised.
 pub fn name_value(value: Value, world: &World) -> String {
     let text = crate::colour::operand(value, world.values());
     if matches!(world.values().op(value), Some(Op::Write(..) | Op::Cas(..))) {
@@ -14,29 +19,34 @@ pub fn name_value(value: Value, world: &World) -> String {
     }
 }
 
-/// Returns a sentence of the engine with the commands of clients named as in their cells: "b5" becomes "B5". A value that a
-/// person has typed stays as it is, and so does the name of a node.
+/// Capitalises the command names in `sentence`. Node names and values that the user has typed stay unchanged.
 pub fn name_commands(sentence: &str, world: &World) -> String {
-    let clients = world.scenario().clients.as_ref().map_or(0, |clients| u32::from(clients.count));
-    // A text that the run has not seen gets a new number.
-    let is_typed = |text: &str| world.values().op(world.values().clone().text(text)).is_some();
-    let is_command = |word: &str| {
-        let client = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
-        client.len() < word.len()
-            && (0..clients).any(|number| letters(number) == client)
-            && run::nodes(world).all(|node| node.to_string() != word)
-            && !is_typed(word)
+    let format_token = |token: &str| {
+        let word = token.trim_matches(|character: char| character.is_whitespace() || PUNCTUATION.contains(character));
+        if is_command_name(word, world) { token.to_ascii_uppercase() } else { token.to_owned() }
     };
-    let name = |token: &str| {
-        let word = token.trim_matches(|letter: char| letter.is_whitespace() || "“”\"()[]{}⟨⟩.,:;=".contains(letter));
-        if is_command(word) { token.to_ascii_uppercase() } else { token.to_owned() }
+    let format_segment = |segment: &str| match segment.strip_suffix('”') {
+        Some(quoted) if is_user_value(quoted, world) => segment.to_owned(),
+        _ => segment.split_inclusive([' ', '=']).map(format_token).collect(),
     };
-    let parts = sentence.split_inclusive(['“', '”']);
-    let part = |part: &str| match part.strip_suffix('”') {
-        Some(quoted) if is_typed(quoted) => part.to_owned(),
-        _ => part.split_inclusive([' ', '=']).map(name).collect(),
-    };
-    parts.map(part).collect()
+    sentence.split_inclusive(['“', '”']).map(format_segment).collect()
+}
+
+fn is_command_name(word: &str, world: &World) -> bool {
+    let client_count = world.scenario().clients.as_ref().map_or(0, |clients| u32::from(clients.count));
+    let prefix = word.trim_end_matches(|character: char| character.is_ascii_digit());
+    let ends_with_number = prefix.len() < word.len();
+    ends_with_number
+        && (0..client_count).any(|client| letters(client) == prefix)
+        && run::nodes(world).all(|node| node.to_string() != word)
+        && !is_user_value(word, world)
+}
+
+/// Returns whether `text` is a value that the user has typed in this run.
+fn is_user_value(text: &str, world: &World) -> bool {
+    // Intern the text in a copy of the value table. An unknown text gets a new id, which the original table lacks.
+    let value = world.values().clone().text(text);
+    world.values().op(value).is_some()
 }
 
 #[cfg(test)]
@@ -86,7 +96,7 @@ mod tests {
                 ];
                 for (panel, text) in panels {
                     let is_raw = |part: &&str| {
-                        part.split(|letter: char| !letter.is_alphanumeric()).any(|word| raw.contains(word))
+                        part.split(|character: char| !character.is_alphanumeric()).any(|word| raw.contains(word))
                     };
                     let parts = text.split('"');
                     wrong.extend(parts.filter(is_raw).map(|part| format!("{}, {panel}: {part}", entry.stem)));

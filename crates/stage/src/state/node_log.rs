@@ -1,4 +1,7 @@
-//! The log of one node: from its memory while it runs, and from its disk while it is down.
+//! Reads the log of one node for display: from its memory while it is up, and from its disk while it is down.
+//!
+//! Entries that are no longer in the log are reconstructed from the node's *deliveries*, the commands that it has
+//! handed to its state machine.
 
 use super::deliveries::delivery;
 use super::origin::has_chosen_step;
@@ -11,18 +14,21 @@ use std::collections::BTreeMap;
 /// The number of executed entries that are read from the disk of a crashed node, for their epochs.
 const EXECUTED_ON_DISK: u64 = 100;
 
+/// Read-only access to the log of one node, for any protocol.
 pub struct NodeLog<'a> {
     pub id: NodeId,
-    /// The moment at which the node is known.
+    /// The simulation state from which the log is read. From another node's perspective, this can be a past state.
     pub world: &'a World,
     /// The index of the last entry.
     pub last: u64,
     /// The last index that the node knows to be committed.
     pub committed: u64,
-    /// The commands up to this index are taken from the node's deliveries. A program that shows a log is drawn from that alone.
+    /// The commands up to this index are taken from the node's deliveries. It is 0 for a user-written protocol that
+    /// exposes a log, so that only that log is shown.
     executed: u64,
-    /// The entries that the log in memory does not list: the retained ones, or those on the disk while the node is down.
-    unlisted: BTreeMap<u64, LogEntry>,
+    /// The entries outside the in-memory log, by index: those that the protocol retains separately, or those on disk
+    /// while the node is down.
+    extra_entries: BTreeMap<u64, LogEntry>,
 }
 
 impl<'a> NodeLog<'a> {
@@ -30,19 +36,21 @@ impl<'a> NodeLog<'a> {
     pub fn of(world: &'a World, id: NodeId) -> Option<NodeLog<'a>> {
         let summary = world.cluster().summary(id);
         let is_down = summary.is_none() && world.started(id);
-        if is_down && world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority {
+        let is_diskless = world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority;
+        if is_down && is_diskless {
             return None;
         }
         let executed = if consensus_workbench::shows_log(world, id) { 0 } else { world.application(id).position };
-        let unlisted = if is_down {
+        let extra_entries = if is_down {
             world.cluster().log_on_disk(id, executed.saturating_sub(EXECUTED_ON_DISK))
         } else {
             world.cluster().retained_entries(id).into_iter().collect()
         };
-        let last_unlisted = unlisted.last_key_value().map_or(0, |(index, _)| *index);
-        let last = summary.as_ref().map_or(0, |summary| summary.last).max(last_unlisted).max(executed);
-        let mut log = NodeLog { id, world, last, committed: executed, executed, unlisted };
-        log.committed = log.last_delivered().max(summary.map_or(0, |summary| log.commit_index(&summary)));
+        let last_extra = extra_entries.last_key_value().map_or(0, |(index, _)| *index);
+        let last = summary.as_ref().map_or(0, |summary| summary.last).max(last_extra).max(executed);
+        let mut log = NodeLog { id, world, last, committed: executed, executed, extra_entries };
+        let commit_index = summary.map_or(0, |summary| log.commit_index(&summary));
+        log.committed = log.last_delivered().max(commit_index);
         Some(log)
     }
 
@@ -52,16 +60,17 @@ impl<'a> NodeLog<'a> {
         later.take_while(|index| self.delivered(*index) == self.command(*index)).last().unwrap_or(self.executed)
     }
 
+    /// Returns the commit index that the node reports, capped where the report cannot be trusted.
     fn commit_index(&self, summary: &NodeSummary) -> u64 {
         let world = self.world;
         let claimed = summary.committed.min(summary.last);
         if world.lying().contains(self.id) {
-            // What a Byzantine node takes for committed counts only as far as an honest node has delivered.
+            // A Byzantine node's commit index counts only up to the last index that an honest node has delivered.
             return claimed.min(world.frontier());
         }
-        // A node counts its own copy before that is on its disk. If no other node has one, a crash can still lose the entry.
-        let is_alone = is_log(world) && world.members().len() == 1;
-        if world.writing(self.id) && (is_alone || has_chosen_step(world.scenario().protocol)) {
+        // A node counts its own copy before the disk write finishes, so a crash could still lose the entry.
+        let is_single_member = is_log(world) && world.members().len() == 1;
+        if world.writing(self.id) && (is_single_member || has_chosen_step(world.scenario().protocol)) {
             return claimed.min(world.last_chosen());
         }
         claimed
@@ -78,10 +87,10 @@ impl<'a> NodeLog<'a> {
 
     /// Returns the entry at an index. Its epoch is 0 if that is no longer known.
     pub fn entry(&self, index: u64) -> Option<LogEntry> {
-        let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.unlisted.get(&index).copied());
+        let stored = self.world.cluster().log_entry(self.id, index).or_else(|| self.extra_entries.get(&index).copied());
         let executed = if index <= self.executed { self.delivered(index) } else { None };
         let Some(command) = executed else { return stored };
-        // A snapshot has replaced the entry, or a broken variant has overwritten it.
+        // The stored entry may have been compacted into a snapshot, or overwritten by a deliberately broken protocol.
         let has_command = |entry: &LogEntry| entry.command == command;
         let original = stored.filter(has_command).or_else(|| self.world.chosen_entry(index).filter(has_command));
         Some(original.unwrap_or(LogEntry { epoch: 0, command }))
@@ -94,6 +103,7 @@ impl<'a> NodeLog<'a> {
             let commands = (1..=self.last).filter_map(|index| self.command(index));
             return commands.filter(|command| !command.is_noop()).collect::<IndexSet<_>>().len() as u64;
         }
+        // Apply the rest of the log to the cloned state machine, which skips duplicates.
         for index in application.position + 1..=self.last {
             if let Some(command) = self.command(index) {
                 let is_repeat = application.knows(command);

@@ -1,4 +1,5 @@
-//! What kind of protocol a run has: a built-in one, a broken variant, or a program that a visitor has written.
+//! Classifies the protocol of a run. It is a correct built-in protocol, a *broken variant* (a built-in protocol that
+//! deliberately omits a rule), or a *script* (a protocol that the user has written in JavaScript).
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::erased::program::JAVASCRIPT;
@@ -16,17 +17,19 @@ pub fn is_broken_variant(scenario: &Scenario) -> bool {
     scenario.variant != CORRECT
 }
 
-/// Returns the rule that the variant of a scenario leaves out, in a sentence.
+/// Returns a description of the rule that the scenario's variant omits.
 pub fn missing_rule(scenario: &Scenario) -> Option<&'static str> {
     scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant).map(|variant| variant.rule)
 }
 
-/// Returns whether a protocol is a log that commits by messages from all nodes to all, and not by one node's count.
+/// Returns whether a protocol is a replicated log that commits through all-to-all messages, rather than through a
+/// leader that counts acknowledgements.
 pub fn commits_all_to_all(protocol: &AnyProtocol) -> bool {
-    protocol.is_leaderless_log() || protocol.problem == Problem::Replication && protocol.model().all_to_all
+    protocol.is_leaderless_log() || (protocol.problem == Problem::Replication && protocol.model().all_to_all)
 }
 
-/// Returns whether the entries of a log are chosen before a node commits them. A program does not state its condition for that.
+/// Returns whether an entry is *chosen* (accepted by a quorum) in a separate step before a node learns that and commits
+/// it. Returns `false` for scripts, which do not declare when an entry is chosen.
 pub fn has_chosen_step(protocol: &AnyProtocol) -> bool {
     protocol.problem == Problem::Replication && !protocol.is_leaderless_log() && !is_script(protocol)
 }
@@ -36,22 +39,22 @@ pub fn is_script(protocol: &ProtocolInfo) -> bool {
     protocol.id == JAVASCRIPT
 }
 
-/// Returns whether the protocol of a run is known to be correct: it is one of ours, with all its rules, and has no more
-/// liars than it tolerates.
+/// Returns whether the protocol is known to be correct: it is built in, omits no rule, and runs with no more Byzantine
+/// nodes than it tolerates.
 pub fn is_correct_built_in(scenario: &Scenario) -> bool {
     let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into());
-    let has_few_liars = Liars::read(&scenario.setup()).is_ok_and(|liars| liars.nodes.len() <= tolerated);
-    !is_broken_variant(scenario) && !is_script(scenario.protocol) && has_few_liars
+    let is_within_tolerance = Liars::read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
+    !is_broken_variant(scenario) && !is_script(scenario.protocol) && is_within_tolerance
 }
 
-/// Returns whether a chosen entry is sure to stay: the protocol is correct, and no node has lost its disk.
+/// Returns whether a chosen entry can never be lost: the protocol is correct, and no node has lost its disk.
 pub fn keeps_chosen_entries(world: &World) -> bool {
     is_correct_built_in(world.scenario()) && !world.ledger().is_broken(Assumption::StableStorage)
 }
 
-/// Returns whether the protocol may have no leaders at all: it is a leaderless log, or it was written in JavaScript and none of its
-/// nodes has led.
+/// Returns whether the protocol may have no leaders at all: it is a leaderless log, or it was written in JavaScript and
+/// none of its nodes has led.
 pub fn may_be_leaderless(world: &World) -> bool {
     let protocol = world.scenario().protocol;
-    protocol.is_leaderless_log() || is_script(protocol) && world.leaderships().is_empty()
+    protocol.is_leaderless_log() || (is_script(protocol) && world.leaderships().is_empty())
 }

@@ -1,9 +1,9 @@
-//! Short questions about a run that many features ask.
+//! Small, widely used queries on a [`World`], the state of a simulated run.
 
 use consensus_engine::protocol::{LivenessCondition, MessageKind, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{ClientOperation, Event, LeadershipInterval, MilestoneKind, World};
 
-/// The number of last leaderships among which those that still last are found.
+/// The number of most recent leadership intervals that are searched for current leaders.
 const RECENT_LEADERSHIPS: usize = 25;
 
 /// Returns the problem that the protocol solves.
@@ -21,7 +21,7 @@ pub fn has_decided(world: &World) -> bool {
     problem(world) == Problem::Consensus && world.frontier() > 0
 }
 
-/// Returns all nodes, in the order of their numbers.
+/// Returns the ids of all nodes, in ascending order.
 pub fn nodes(world: &World) -> impl Iterator<Item = NodeId> + Clone + use<> {
     NodeId::all(world.scenario().nodes.into())
 }
@@ -56,20 +56,23 @@ pub fn pending_operations(world: &World) -> impl Iterator<Item = &ClientOperatio
     history.filter(|operation| operation.answered.is_none()).take(world.clients().outstanding())
 }
 
-/// Returns the faults and repairs so far with the numbers of their events, the oldest first.
+/// Returns the faults and repairs so far with their event indexes, oldest first.
 pub fn faults(world: &World) -> impl DoubleEndedIterator<Item = (u32, Event)> {
-    let faults = world.trace().milestones.iter().filter(|mark| mark.kind == MilestoneKind::Fault);
-    faults.filter_map(|mark| Some((mark.event, *world.trace().events.get(mark.event as usize)?)))
+    let faults = world.trace().milestones.iter().filter(|milestone| milestone.kind == MilestoneKind::Fault);
+    faults.filter_map(|milestone| Some((milestone.event, *world.trace().events.get(milestone.event as usize)?)))
 }
 
-/// Returns the words that the trace keeps for a fault, behind a space; empty if it has none.
+/// Returns the trace's description of the fault in `event` with a leading space, or an empty string if there is none.
 pub fn detail(world: &World, event: u32) -> String {
     let details = &world.trace().details;
-    let found = details.get(details.partition_point(|(of, _)| *of < event)).filter(|(of, _)| *of == event);
-    found.map_or_else(String::new, |(_, words)| format!(" {words}"))
+    let index = details.partition_point(|(fault_event, _)| *fault_event < event);
+    match details.get(index) {
+        Some((fault_event, description)) if *fault_event == event => format!(" {description}"),
+        _ => String::new(),
+    }
 }
 
-/// Returns the kind of message with this number.
+/// Returns the protocol's message kind with the index `kind`, or a generic one if the index is out of range.
 pub fn message_kind(world: &World, kind: u8) -> MessageKind {
     let kinds = world.scenario().protocol.message_kinds();
     kinds.get(usize::from(kind)).copied().unwrap_or(MessageKind::new("message", "msg"))

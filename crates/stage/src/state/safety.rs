@@ -1,24 +1,27 @@
-//! Whether a run has left the model on which the safety of its protocol rests.
+//! Checks whether a run has broken an assumption that its protocol needs for safety, such as stable storage.
+//!
+//! There are two sources: the simulation's *ledger* of broken assumptions, and its *lapses*, the intervals in which a
+//! fault suspends the timing bounds.
 
 use consensus_engine::properties::{Assumption, Name};
 use consensus_engine::protocol::{LivenessCondition, ProtocolInfo, TimingModel};
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{Lapse, LapseCause, World};
 
-/// Returns the first assumption that the run has broken and on which the protocol's safety rests.
+/// Returns the first broken assumption that any safety property of the protocol depends on.
 pub fn outside_model(world: &World) -> Option<Assumption> {
-    first_premise(world, None)
+    first_broken_assumption(world, None)
 }
 
-/// Returns the first assumption that the run has broken and on which the safety `property` rests, or with `None` any such property.
-pub(crate) fn first_premise(world: &World, property: Option<&str>) -> Option<Assumption> {
-    let matters = |assumption: &Assumption| rests_on(world.scenario().protocol, property, *assumption);
-    // The ledger learns of a delay only when the message arrives.
-    let lapse = || first_breach(world).map(|(_, assumption)| assumption).filter(matters);
-    world.ledger().broken().iter().map(|broken| broken.assumption).find(matters).or_else(lapse)
+/// Returns the first broken assumption that the safety `property` depends on. `None` means any safety property.
+pub(crate) fn first_broken_assumption(world: &World, property: Option<&str>) -> Option<Assumption> {
+    let is_required = |assumption: &Assumption| rests_on(world.scenario().protocol, property, *assumption);
+    let recorded = world.ledger().broken().iter().map(|broken| broken.assumption).find(is_required);
+    // The ledger records a delay only when the message arrives, but the lapses include messages still in flight.
+    recorded.or_else(|| first_breach(world).map(|(_, assumption)| assumption).filter(is_required))
 }
 
-/// Returns whether a safety `property` of a protocol rests on an assumption, or with `None` whether any does.
+/// Returns whether the safety `property` depends on `assumption`. `None` means any safety property.
 pub(crate) fn rests_on(protocol: &ProtocolInfo, property: Option<&str>, assumption: Assumption) -> bool {
     match assumption {
         // A protocol that recovers its state from other nodes needs no disk.
@@ -30,13 +33,13 @@ pub(crate) fn rests_on(protocol: &ProtocolInfo, property: Option<&str>, assumpti
     }
 }
 
-/// Returns whether the safety of a protocol rests on the bounds of the synchronous model.
+/// Returns whether the safety of a protocol depends on the timing bounds of the synchronous model.
 pub fn rests_on_bounds(protocol: &ProtocolInfo) -> bool {
     protocol.timing == TimingModel::Synchronous
 }
 
-/// Returns the first lapse that breaks an assumption of the model, with that assumption. Within an unstable period, the model
-/// allows every lapse.
+/// Returns the first lapse that breaks an assumption of the model, with that assumption. Within an unstable period, the
+/// model allows every lapse.
 pub(crate) fn first_breach(world: &World) -> Option<(Lapse, Assumption)> {
     let is_allowed = |lapse: &Lapse| {
         let end = lapse.to.unwrap_or(u64::MAX);

@@ -1,4 +1,6 @@
-//! The note beside each side of the network: how many of its nodes take part, and what they can do.
+//! Builds the note shown beside each side of a network partition, such as "Two of five: no quorum".
+//!
+//! The note counts the *active* nodes: members that are up, not paused and not recovering.
 
 use super::cluster::{Cluster, Node, Side, Status};
 use crate::english::{number, upper};
@@ -7,11 +9,11 @@ use consensus_engine::protocol::{NodeId, Problem};
 /// What the nodes of a side can do by themselves.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ability {
-    /// The network is not divided, and fewer nodes take part than a quorum needs.
+    /// The network is not partitioned, but the active nodes are fewer than a quorum.
     TooFew,
     /// One of them reaches a quorum.
     Quorum,
-    /// One of them reaches a quorum, and none of them leads the log.
+    /// One of them reaches a quorum, but they have no leader yet.
     CanElect,
     /// None of them reaches a quorum.
     NoQuorum,
@@ -23,10 +25,10 @@ pub enum Ability {
     Apart,
 }
 
-/// The note of a side.
+/// The size of one side of the network, and whether it can make progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct SideNote {
-    /// How many of its nodes take part.
+    /// The number of active nodes on this side.
     pub have: usize,
     /// The number of all members, or for [`Ability::TooFew`] the size of a quorum.
     pub of: usize,
@@ -36,18 +38,22 @@ pub struct SideNote {
 }
 
 impl SideNote {
-    /// Returns the note of a side; `None` if there is nothing to remark.
+    /// Returns the note for `side`. There is none during start-up, from a single node's perspective, or if the network
+    /// is connected and has enough active nodes.
     pub fn of(cluster: &Cluster, side: &Side, problem: Problem) -> Option<SideNote> {
-        let leads = |node: NodeId| cluster.nodes[node.index()].status == Status::Leads;
-        let starting = cluster.nodes.iter().any(|node| node.status == Status::NotStarted);
-        let (have, need) = (side.up, cluster.need);
-        let can_elect = problem == Problem::Replication && !side.nodes.iter().any(leads) && !cluster.has_no_roles();
+        let is_starting = cluster.nodes.iter().any(|node| node.status == Status::NotStarted);
+        if is_starting || cluster.perspective.is_some() {
+            return None;
+        }
+        let have = side.up;
+        let need = cluster.need;
+        if !cluster.divided() {
+            let quorum = need?;
+            return (have < quorum).then_some(SideNote { have, of: quorum, need, ability: Ability::TooFew });
+        }
+        let is_leader = |node: NodeId| cluster.nodes[node.index()].status == Status::Leads;
+        let can_elect = problem == Problem::Replication && !side.nodes.iter().any(is_leader) && !cluster.has_no_roles();
         let ability = match (need, cluster.needed_node) {
-            _ if starting || cluster.perspective.is_some() => return None,
-            (Some(of), _) if !cluster.divided() => {
-                return (have < of).then_some(SideNote { have, of, need, ability: Ability::TooFew });
-            }
-            _ if !cluster.divided() => return None,
             (Some(_), _) if !side.enough => Ability::NoQuorum,
             (Some(_), _) if can_elect => Ability::CanElect,
             (Some(_), _) => Ability::Quorum,
@@ -58,7 +64,8 @@ impl SideNote {
         Some(SideNote { have, of: cluster.members.len(), need, ability })
     }
 
-    /// Returns the same as [`SideNote::words`], but does not call a recovering or paused node down.
+    /// Works like [`SideNote::words`], but counts recovering and paused nodes as up, and gives the active nodes
+    /// separately.
     #[doc(hidden)]
     pub fn label(self, cluster: &Cluster) -> (String, &'static str) {
         let (title, text) = self.words();
@@ -68,11 +75,11 @@ impl SideNote {
             return (title, text);
         }
         let recovering = up.iter().filter(|node| node.status == Status::Recovers).count();
-        let able = if self.have + recovering == up.len() { "with the log" } else { "taking part" };
-        (format!("{} up, {} {able}, {} needed", up.len(), self.have, self.of), text)
+        let active_label = if self.have + recovering == up.len() { "with the log" } else { "taking part" };
+        (format!("{} up, {} {active_label}, {} needed", up.len(), self.have, self.of), text)
     }
 
-    /// Returns its title and the words below it.
+    /// Returns the note's title and subtitle.
     pub fn words(self) -> (String, &'static str) {
         let text = match self.ability {
             Ability::TooFew => return (format!("{} up, {} needed", self.have, self.of), "no quorum"),

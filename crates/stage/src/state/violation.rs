@@ -1,4 +1,4 @@
-//! A broken guarantee, and the two nodes that disagree.
+//! Selects the violated property to show to the user, and finds two nodes whose logs demonstrate the violation.
 
 use crate::colour;
 use crate::state::deliveries::delivery;
@@ -10,12 +10,16 @@ use consensus_engine::simulation::{Delivery, World};
 
 pub use super::safety::outside_model;
 
-/// A broken guarantee.
+/// The number of most recent log indexes that are searched for a disagreement.
+const MAX_SEARCHED_INDEXES: u64 = 1000;
+
+/// A property that the run has violated.
 #[derive(Clone, Debug, PartialEq)]
 pub struct BrokenGuarantee {
     pub name: &'static str,
-    /// What it says, and where that is written.
+    /// The statement of the property.
     pub says: &'static str,
+    /// The paper and section that state the property.
     pub source: &'static str,
     /// How this run has broken it.
     pub why: String,
@@ -24,78 +28,88 @@ pub struct BrokenGuarantee {
     /// The event that broke it.
     pub event: u32,
     pub disagreement: Option<Disagreement>,
-    /// The broken assumption because of which the protocol does not promise it in this run.
+    /// A broken assumption that excuses the violation: without it, the protocol does not promise the property.
     pub outside: Option<Assumption>,
 }
 
-/// Two nodes that have delivered different commands at one position.
+/// Two nodes that have delivered different commands at the same log index.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Disagreement {
+    /// The log index.
     pub place: u64,
-    /// The first node to deliver a command there, and the one that has delivered another one.
+    /// Each node with the name of its command, in order of delivery.
     pub sides: [(NodeId, String); 2],
-    /// The time between the two, µs.
+    /// The time between the two deliveries, in µs.
     pub later: u64,
     /// Whether a client was told that the first command is committed.
     pub told: bool,
 }
 
 impl BrokenGuarantee {
-    /// Returns the broken guarantee that shows best what went wrong: one because of which two nodes disagree, or else the
-    /// first one.
+    /// Returns the most illustrative violation: one in which two nodes disagree, or else the first one.
     pub fn of(world: &World) -> Option<BrokenGuarantee> {
-        let first = world.monitor().violated()?.name;
+        let first_violated = world.monitor().violated()?.name;
         let violated = |Property { name, source, status, .. }| {
             let Status::Violated { event, why } = status else { return None };
             let (says, source) = source.rsplit_once(". ").unwrap_or((source, ""));
             Some(BrokenGuarantee { name, says, source, why, more: 0, event, disagreement: None, outside: None })
         };
         let broken: Vec<BrokenGuarantee> = world.properties(None).into_iter().filter_map(violated).collect();
-        // Of several names for the same guarantee, the one that speaks of positions comes first. For a program it does not:
-        // the workbench's verdict beside the stage gives the first name.
-        let built_in = world.scenario().protocol.source().is_none();
-        let preferred = broken.iter().filter(|own| built_in && own.name == Name::StateMachineSafety.text());
-        let fork =
-            preferred.chain(&broken).find_map(|own| Some((own, Some(disagreement(world, own.name, own.event)?))));
-        let (shown, disagreement) = fork.or_else(|| Some((broken.iter().find(|own| own.name == first)?, None)))?;
-        let (why, more) = (name_commands(&shown.why, world), broken.len() - 1);
-        let outside = super::safety::first_premise(world, Some(shown.name));
-        Some(BrokenGuarantee { why, more, disagreement, outside, ..*shown })
+        // Among equivalent properties, prefer State Machine Safety, which refers to log indexes. User-written protocols
+        // keep the original order, to match the verdict that the workbench shows for them.
+        let is_built_in = world.scenario().protocol.source().is_none();
+        let preferred =
+            broken.iter().filter(|guarantee| is_built_in && guarantee.name == Name::StateMachineSafety.text());
+        let with_disagreement = preferred.chain(&broken).find_map(|guarantee| {
+            let disagreement = find_disagreement(world, guarantee.name, guarantee.event)?;
+            Some((guarantee, disagreement))
+        });
+        let (shown, disagreement) = match with_disagreement {
+            Some((guarantee, disagreement)) => (guarantee, Some(disagreement)),
+            None => (broken.iter().find(|guarantee| guarantee.name == first_violated)?, None),
+        };
+        Some(BrokenGuarantee {
+            why: name_commands(&shown.why, world),
+            more: broken.len() - 1,
+            disagreement,
+            outside: super::safety::first_broken_assumption(world, Some(shown.name)),
+            ..*shown
+        })
     }
 }
 
-/// Returns the nodes that disagree since `event`.
-fn disagreement(world: &World, property: &str, event: u32) -> Option<Disagreement> {
+/// Finds a log index at which the node that violated `property` in `event` disagrees with another node.
+fn find_disagreement(world: &World, property: &str, event: u32) -> Option<Disagreement> {
     // Only some broadcasts promise an order.
     if run::problem(world) == Problem::Broadcast && property != Name::TotalOrder.text() {
         return None;
     }
     let trace = world.trace();
     let node = trace.events.get(event as usize)?.node;
-    // The last commands that the node has delivered: one of them is at fault.
-    let last = world.application(node).position;
-    let nodes = run::nodes(world);
-    let differs = |place: u64| {
-        let own = delivery(world, node, place)?;
-        let other =
-            |other| Some((other, delivery(world, other, place).filter(|theirs| theirs.command != own.command)?));
-        Some([nodes.clone().filter_map(other).min_by_key(|(_, delivery)| delivery.event)?, (node, own)])
-    };
-    let mut sides = (last.saturating_sub(SEARCHED).max(1)..=last).find_map(differs)?;
+    // The conflicting command is among the node's most recent deliveries.
+    let last_index = world.application(node).position;
+    let first_index = last_index.saturating_sub(MAX_SEARCHED_INDEXES).max(1);
+    let mut sides = (first_index..=last_index).find_map(|index| conflict_at(world, node, index))?;
     sides.sort_by_key(|(_, delivery)| delivery.event);
     let [first, second] = sides.map(|(_, delivery)| delivery);
-    let at = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
+    let time_of = |delivery: Delivery| trace.events.get(delivery.event as usize).map_or(0, |event| event.at);
     let mut operations = world.clients().history().iter().rev();
     Some(Disagreement {
         place: first.position,
         sides: sides.map(|(node, delivery)| (node, colour::name(delivery.command, world.values()))),
-        later: at(second).saturating_sub(at(first)),
+        later: time_of(second).saturating_sub(time_of(first)),
         told: operations.any(|operation| operation.command == first.command && operation.answered.is_some()),
     })
 }
 
-/// The number of positions in which the disagreement is searched.
-const SEARCHED: u64 = 1000;
+/// Returns the earliest delivery at `index` that differs from that of `node`, followed by the delivery of `node`.
+fn conflict_at(world: &World, node: NodeId, index: u64) -> Option<[(NodeId, Delivery); 2]> {
+    let ours = delivery(world, node, index)?;
+    let deliveries = run::nodes(world).filter_map(|peer| Some((peer, delivery(world, peer, index)?)));
+    let conflicting = deliveries.filter(|(_, theirs)| theirs.command != ours.command);
+    let earliest = conflicting.min_by_key(|(_, theirs)| theirs.event)?;
+    Some([earliest, (node, ours)])
+}
 
 #[cfg(test)]
 mod tests {

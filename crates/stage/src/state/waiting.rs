@@ -1,4 +1,4 @@
-//! The commands that stand in logs and are not committed.
+//! Finds the client commands that are stored in a log but not yet committed.
 
 use crate::state::node_log::NodeLog;
 use crate::state::run;
@@ -8,11 +8,13 @@ use indexmap::IndexSet;
 
 /// Returns whether the state machine of some node has applied a command, even if that node has restarted since.
 pub fn is_committed(world: &World, command: Command) -> bool {
-    let applied = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
-    let mut forgotten =
-        (applied + 1..=world.frontier().min(world.last_chosen())).filter_map(|index| world.chosen_entry(index));
-    run::nodes(world).any(|node| world.application(node).knows(command))
-        || forgotten.any(|entry| entry.command == command)
+    if run::nodes(world).any(|node| world.application(node).knows(command)) {
+        return true;
+    }
+    // A restart resets a state machine, so also check the entries that were applied once but are in none of them now.
+    let applied_now = run::nodes(world).map(|node| world.application(node).position).max().unwrap_or(0);
+    let ever_applied = world.frontier().min(world.last_chosen());
+    (applied_now + 1..=ever_applied).filter_map(|index| world.chosen_entry(index)).any(|entry| entry.command == command)
 }
 
 /// Returns the commands of clients that these nodes have, in memory or on disk, and that no node has applied.

@@ -1,12 +1,13 @@
-//! The branches of a run.
+//! The timeline's summary of a branch. A run forks into a new branch when the user rewinds it and then intervenes, for
+//! example by crashing a node.
 
-/// A branch of the run.
+/// One line in the timeline's list of branches.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct BranchLine {
-    /// The branch that it left, and the time, µs; `None` for the original run.
+    /// The index of the parent branch and the time of the fork, in µs; `None` for the original run.
     pub left: Option<(usize, u64)>,
-    /// The end of its computed part, µs.
+    /// The time up to which the branch has been simulated, in µs.
     pub until: u64,
-    /// Its last intervention in words.
+    /// A description of the user's last intervention on this branch.
     pub last_action: String,
 }

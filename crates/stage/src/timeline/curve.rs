@@ -1,4 +1,5 @@
-//! The story of the run: how many commands were committed over time, and what happened.
+//! Computes the timeline's progress chart ([`Story`]): the number of committed commands over time, with markers for
+//! elections and faults, and the intervals in which the network was unstable. All times are in µs.
 
 use crate::network::subjects::is_about_delays;
 use crate::state::deliveries::delivery;
@@ -10,16 +11,16 @@ use consensus_engine::scenario::Scheduler;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, Milestone, MilestoneKind, Period, World};
 
-/// The shortest time that the curve shows, µs. Longer runs double it, so that the curve is rarely drawn again.
-const SHORTEST_US: u64 = 2_400_000;
-/// The same for runs that take a few messages: towards a single decision, and by hand.
-const SHORTEST_FEW_US: u64 = 150_000;
-/// The largest number of steps of the curve. More could not be told apart.
-const STEPS: u64 = 800;
-/// The largest number of marks.
-const MARKS: usize = 60;
+/// The minimum length of the time axis. It doubles as the run grows, so that the chart is rarely rescaled.
+const MIN_SPAN_US: u64 = 2_400_000;
+/// The minimum length for runs with few messages: single-value consensus, and manual delivery.
+const MIN_SHORT_RUN_SPAN_US: u64 = 150_000;
+/// The resolution of the time axis. Finer steps would not be visible.
+const TIME_BUCKETS: u64 = 800;
+/// The maximum number of markers, and of intervals caused by faults. The most recent ones are kept.
+const MAX_MARKS: usize = 60;
 
-/// Something that happened.
+/// The kind of event that a marker shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum MarkKind {
     Elected,
@@ -30,110 +31,104 @@ pub enum MarkKind {
     Violated,
 }
 
-/// Something that happened, and when.
+/// A marker for a notable event on the time axis.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Mark {
-    /// µs.
+    /// The time of the event.
     pub at: u64,
     pub kind: MarkKind,
     pub node: NodeId,
 }
 
-/// A time in which the network holds up progress.
+/// An interval in which the network can prevent progress.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Stretch {
-    /// µs.
     pub from: u64,
-    /// µs; the end of the computed part of the run if it lasts.
+    /// The end of the interval, or the latest simulated time if it is still open.
     pub to: u64,
     pub kind: StretchKind,
 }
 
-/// What the network does in a stretch.
+/// Why the network can prevent progress in an interval.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum StretchKind {
-    /// Δ does not hold: the network is unstable, or a fault such as a cut suspends the bound.
+    /// The delay bound Δ does not hold: the network is unstable, or a fault such as a cut suspends the bound.
     Unstable,
+    /// An adversary schedules the messages.
     Adversary,
 }
 
-/// The story.
+/// The data of the progress chart.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Story {
-    /// The time on the right end of the curve, µs. The left end is the start of the run.
+    /// The time on the right end of the curve, in µs. The left end is the start of the run.
     pub span: u64,
-    /// The moment that the page shows, µs.
+    /// The moment that the page shows, in µs.
     pub now: u64,
-    /// The end of the computed part of the run, µs.
+    /// The time up to which the run has been simulated.
     pub head: u64,
-    /// When the number changed, µs, and to what.
+    /// The points of the step curve, as (time, number of committed commands).
     pub steps: Vec<(u64, u64)>,
     pub marks: Vec<Mark>,
     pub stretches: Vec<Stretch>,
-    /// The end of the last unstable stretch, µs, if it has come and the run is about delays. The end of an earlier one was not GST.
+    /// The global stabilisation time: the end of the last unstable interval. It is `None` while that interval lasts,
+    /// and in runs that are not about message delays.
     pub gst: Option<u64>,
-    /// Since when nothing can be committed, µs.
+    /// The time of the last progress, if the run is stalled.
     pub still_since: Option<u64>,
-    /// The number at the moment that the page shows.
+    /// The value of the curve at `now`.
     pub count: u64,
-    /// What is counted.
+    /// Determines whether the curve counts commits, deliveries or decisions.
     pub problem: Problem,
 }
 
-/// The steps of the curve so far. They are kept from view to view.
+/// The points of the curve so far, cached between frames.
 #[derive(Default)]
 pub struct StoryCache {
     branch: usize,
-    /// The number of milestones that have been read.
-    read: usize,
+    milestones_read: usize,
     steps: Vec<(u64, u64)>,
 }
 
 impl MarkKind {
-    /// Whether it concerns the whole cluster, and not one node.
+    /// Returns whether the event affects the whole cluster rather than one node.
     pub fn concerns_all(self) -> bool {
         matches!(self, MarkKind::Cut | MarkKind::Healed | MarkKind::Violated)
     }
 }
 
 impl Story {
-    /// Returns the story of the present branch up to its newest event.
+    /// Computes the chart of the current branch up to its newest event.
     pub fn of(
         session: &Session,
         status: PlaybackStatus,
         diagnosis: Option<&Diagnosis>,
         cache: &mut StoryCache,
     ) -> Story {
-        let (world, head) = (session.world(), session.head());
+        let world = session.world();
+        let head = session.head();
         let end = head.now().max(status.shown);
         let scenario = world.scenario();
-        let few = scenario.protocol.problem == Problem::Consensus || scenario.network.scheduler == Scheduler::Manual;
-        let shortest = if few { SHORTEST_FEW_US } else { SHORTEST_US };
-        let span = (0..).map(|doubled| shortest << doubled).find(|span| *span >= end).unwrap_or(end);
-        let all = cache.steps(session);
-        let count = all[..all.partition_point(|(at, _)| *at <= status.shown)].last().map_or(0, |(_, count)| *count);
-        // Of several steps at nearly the same time, the last one is seen.
-        let mut steps: Vec<(u64, u64)> = Vec::new();
-        for (at, count) in all {
-            match steps.last_mut() {
-                Some(last) if last.0 * STEPS / span == at * STEPS / span => last.1 = *count,
-                _ => steps.push((*at, *count)),
-            }
-        }
-        let trace = head.trace();
-        let marks = trace.milestones.iter().rev().filter_map(|milestone| mark(head, milestone)).take(MARKS);
-        let mut marks: Vec<Mark> = marks.collect();
-        marks.reverse();
-        marks.dedup_by(|next, last| (next.at, next.kind, next.node) == (last.at, last.kind, last.node));
+        let is_short_run =
+            scenario.protocol.problem == Problem::Consensus || scenario.network.scheduler == Scheduler::Manual;
+        let min_span = if is_short_run { MIN_SHORT_RUN_SPAN_US } else { MIN_SPAN_US };
+        let span = (0..).map(|doublings| min_span << doublings).find(|span| *span >= end).unwrap_or(end);
+        let steps = cache.steps(session);
+        let elapsed_steps = &steps[..steps.partition_point(|(at, _)| *at <= status.shown)];
+        let count = elapsed_steps.last().map_or(0, |(_, count)| *count);
+        let is_stalled = diagnosis.is_some_and(|diagnosis| diagnosis.stuck);
         Story {
             span,
             now: status.shown,
             head: end,
-            steps,
-            marks,
-            stretches: stretches(head, end),
-            gst: head.gst(end).filter(|_| is_about_delays(head)),
-            still_since: diagnosis.filter(|diagnosis| diagnosis.stuck).map(|_| world.progress_at()),
+            steps: downsample(steps, span),
+            marks: recent_marks(head),
+            stretches: disrupted_intervals(head, end),
+            gst: match head.gst(end) {
+                Some(gst) if is_about_delays(head) => Some(gst),
+                _ => None,
+            },
+            still_since: is_stalled.then(|| world.progress_at()),
             count,
             problem: run::problem(world),
         }
@@ -141,32 +136,56 @@ impl Story {
 }
 
 impl StoryCache {
-    /// Returns the steps up to the newest event of the present branch.
+    /// Updates the cache, and returns the points up to the newest event of the current branch.
     fn steps(&mut self, session: &Session) -> &[(u64, u64)] {
         let head = session.head();
         let milestones = &head.trace().milestones;
-        if self.branch != session.branch() || self.read > milestones.len() {
+        if self.branch != session.branch() || self.milestones_read > milestones.len() {
             *self = StoryCache { branch: session.branch(), ..StoryCache::default() };
         }
-        for milestone in milestones.from(self.read) {
+        for milestone in milestones.from(self.milestones_read) {
             let MilestoneKind::Delivered { position } = milestone.kind else { continue };
             let Some(event) = head.trace().events.get(milestone.event as usize) else { continue };
-            let count = self.steps.last().map_or(0, |(_, count)| *count) + u64::from(!idle(head, position));
+            let count =
+                self.steps.last().map_or(0, |(_, count)| *count) + u64::from(!is_noop_or_duplicate(head, position));
             self.steps.push((event.at, count));
         }
-        self.read = milestones.len();
+        self.milestones_read = milestones.len();
         &self.steps
     }
 }
 
-/// Returns the stretches of a run that is computed up to the time `end`, µs.
-fn stretches(head: &World, end: u64) -> Vec<Stretch> {
-    let stretch = |kind| move |period: Period| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
-    let adversary = head.adversary_periods().iter().copied().map(stretch(StretchKind::Adversary));
-    let lapses = head.lapses(end).into_iter().rev().take(MARKS).map(|lapse| Period { from: lapse.from, to: lapse.to });
+/// Merges the points in each time bucket into one, which has the last count.
+fn downsample(steps: &[(u64, u64)], span: u64) -> Vec<(u64, u64)> {
+    let bucket = |at: u64| at * TIME_BUCKETS / span;
+    let mut merged: Vec<(u64, u64)> = Vec::new();
+    for &(at, count) in steps {
+        match merged.last_mut() {
+            Some((last_at, last_count)) if bucket(*last_at) == bucket(at) => *last_count = count,
+            _ => merged.push((at, count)),
+        }
+    }
+    merged
+}
+
+/// Returns the most recent markers, oldest first.
+fn recent_marks(world: &World) -> Vec<Mark> {
+    let newest_first = world.trace().milestones.iter().rev().filter_map(|milestone| mark(world, milestone));
+    let mut marks: Vec<Mark> = newest_first.take(MAX_MARKS).collect();
+    marks.reverse();
+    marks.dedup();
+    marks
+}
+
+/// Returns the unstable intervals up to the time `end`, with overlaps merged, followed by the adversary's intervals.
+fn disrupted_intervals(head: &World, end: u64) -> Vec<Stretch> {
+    let interval = |kind| move |period: Period| Stretch { from: period.from, to: period.to.unwrap_or(end), kind };
+    let adversary = head.adversary_periods().iter().copied().map(interval(StretchKind::Adversary));
+    let lapses =
+        head.lapses(end).into_iter().rev().take(MAX_MARKS).map(|lapse| Period { from: lapse.from, to: lapse.to });
     let mut unstable: Vec<Stretch> =
-        head.unstable_periods().chain(lapses).map(stretch(StretchKind::Unstable)).collect();
-    unstable.sort_by_key(|stretch| stretch.from);
+        head.unstable_periods().chain(lapses).map(interval(StretchKind::Unstable)).collect();
+    unstable.sort_by_key(|interval| interval.from);
     unstable.dedup_by(|next, last| {
         let overlaps = next.from <= last.to;
         if overlaps {
@@ -177,15 +196,16 @@ fn stretches(head: &World, end: u64) -> Vec<Stretch> {
     unstable.into_iter().chain(adversary).collect()
 }
 
-/// Returns whether the command at a position has no effect, or had it before. Nodes that have restarted may not know it.
-fn idle(world: &World, position: u64) -> bool {
+/// Returns whether the command at `position` is a no-op or a duplicate. It checks all nodes, because a restarted node
+/// has forgotten its deliveries.
+fn is_noop_or_duplicate(world: &World, position: u64) -> bool {
     run::nodes(world).find_map(|node| delivery(world, node, position)).is_some_and(|delivery| !delivery.applied)
 }
 
 fn mark(world: &World, milestone: &Milestone) -> Option<Mark> {
     let Event { at, kind, node, .. } = *world.trace().events.get(milestone.event as usize)?;
     let (node, kind) = match (milestone.kind, kind) {
-        // Proposers of one value come and go.
+        // Single-value consensus has only short-lived proposers, which are not worth a marker.
         (MilestoneKind::Elected { .. }, _) if run::problem(world) == Problem::Consensus => return None,
         (MilestoneKind::Elected { .. }, _) => (milestone.node, MarkKind::Elected),
         (MilestoneKind::Violated { .. }, _) => (milestone.node, MarkKind::Violated),
@@ -257,11 +277,12 @@ mod tests {
         assert_eq!(after.marks.last().map(|mark| (mark.kind, mark.node)), Some((MarkKind::Crashed, leader)));
     }
 
-    /// A node that has restarted has forgotten what it delivered, an empty command among them.
+    /// A restarted node has forgotten its deliveries, including which of them were no-ops.
     #[test]
-    fn a_restart_changes_no_number() {
+    fn a_restart_does_not_change_the_count() {
         let mut session = Session::new(setup::opening()).unwrap();
-        let (mut cache, leader) = (StoryCache::default(), NodeId(2));
+        let mut cache = StoryCache::default();
+        let leader = NodeId(2);
         session.play(1_500_000, 100_000);
         let before = story(&session, 1_500_000, &mut cache).count;
         assert!(session.perform(Verb::Crash { node: leader }));

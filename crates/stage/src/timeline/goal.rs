@@ -1,15 +1,15 @@
-//! The events up to which a run can be played.
+//! The stop conditions of "run until", which plays a run until, for example, a leader is elected.
 
 use consensus_engine::properties::Status;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 
-/// An event, or a state of the run.
+/// A condition at which playback stops.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
     /// A node becomes leader.
     Leader,
-    /// This number of further positions is delivered, or the value is decided.
+    /// This many more log entries are delivered, or the value is decided.
     Delivered(u64),
     /// A promised property is violated.
     Violated,
@@ -17,7 +17,7 @@ pub enum Goal {
     Stalled,
 }
 
-/// The goals on offer.
+/// The goals that the user can choose from.
 pub const GOALS: [Goal; 5] = [Goal::Leader, Goal::Delivered(1), Goal::Delivered(10), Goal::Violated, Goal::Stalled];
 
 /// The progress of a run towards a goal.
@@ -29,29 +29,29 @@ pub enum RunUntil {
     Missed(Goal),
 }
 
-/// The number of events between two diagnoses, each of which takes longer than an event.
+/// The number of events between two checks for a stall. A check costs more than simulating an event.
 const DIAGNOSIS_INTERVAL: u32 = 16;
 
 /// The number of events between two checks of liveness properties, which time alone can violate.
 const LIVENESS_INTERVAL: u32 = 256;
 
 impl Goal {
-    /// Returns whether the last event has reached the goal. `frontier` is that of the world where the run towards the goal
-    /// began.
+    /// Returns whether the last event has reached the goal. `frontier` is the highest log index that any node had
+    /// delivered when playback towards the goal began.
     pub fn reached(self, session: &Session, frontier: u64) -> bool {
         let world = session.world();
         match self {
             Goal::Delivered(more) => world.frontier() >= frontier + more,
-            Goal::Leader => last_event_has_mark(world, |kind| matches!(kind, MilestoneKind::Elected { .. })),
+            Goal::Leader => last_event_has_milestone(world, |kind| matches!(kind, MilestoneKind::Elected { .. })),
             Goal::Violated => {
                 let check_liveness = world.events().is_multiple_of(LIVENESS_INTERVAL);
-                just_violated(world) || check_liveness && self.holds(session)
+                just_violated(world) || (check_liveness && self.holds(session))
             }
             Goal::Stalled => world.events().is_multiple_of(DIAGNOSIS_INTERVAL) && self.holds(session),
         }
     }
 
-    /// Returns whether the goal describes the present state, whatever the last event was.
+    /// Returns whether the current state meets the goal. Goals that describe an event rather than a state never do.
     pub fn holds(self, session: &Session) -> bool {
         match self {
             Goal::Violated => {
@@ -65,12 +65,12 @@ impl Goal {
 
 /// Returns whether the last event has violated a property.
 pub(crate) fn just_violated(world: &World) -> bool {
-    last_event_has_mark(world, |kind| matches!(kind, MilestoneKind::Violated { .. }))
+    last_event_has_milestone(world, |kind| matches!(kind, MilestoneKind::Violated { .. }))
 }
 
-fn last_event_has_mark(world: &World, wanted: impl Fn(MilestoneKind) -> bool) -> bool {
-    let marks = world.trace().milestones.iter().rev();
-    marks.take_while(|mark| mark.event + 1 == world.events()).any(|mark| wanted(mark.kind))
+fn last_event_has_milestone(world: &World, predicate: impl Fn(MilestoneKind) -> bool) -> bool {
+    let milestones = world.trace().milestones.iter().rev();
+    milestones.take_while(|milestone| milestone.event + 1 == world.events()).any(|milestone| predicate(milestone.kind))
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! The bar at the bottom: the clock, the curve of progress, and the branches.
+//! The data for the timeline at the bottom of the page: the playback controls, the chart of commits over time, and the
+//! branches that result from rewinding a run and changing it.
 
 mod branch;
 pub mod clock;

@@ -1,19 +1,19 @@
-//! How the run is being played.
+//! The playback state that the player passes to the views: the displayed time, the speed, and whether it is paused.
 
 use super::goal::RunUntil;
 
-/// How the run is being played.
+/// The state of playback in one frame.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct PlaybackStatus {
-    /// The moment that the page shows, µs. It lies at or after the last event.
+    /// The simulated time that the page displays, in µs. It is at or after the time of the last event.
     pub shown: u64,
     /// Whether the run is playing.
     pub playing: bool,
-    /// Virtual seconds per second.
+    /// Simulated seconds per real second.
     pub speed: f64,
-    /// Whether time passes faster because nothing is on its way that a visitor wants to follow.
+    /// Whether playback is fast-forwarding because no in-flight message carries new information.
     pub quiet: bool,
-    /// The last goal, and whether the run has reached it.
+    /// The most recent "run until" request and its outcome.
     pub run_until: Option<RunUntil>,
 }
 

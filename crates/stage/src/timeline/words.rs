@@ -1,4 +1,4 @@
-//! The bar at the bottom.
+//! The user-facing text of the timeline at the bottom of the page: its playback controls, progress chart and branches.
 
 use crate::timeline::curve::{MarkKind, StretchKind};
 use crate::timeline::goal::Goal;
@@ -13,10 +13,11 @@ pub const NEXT_MESSAGES: &str = "Next messages";
 pub const SCRUB: &str = "Timeline: drag to go back";
 pub const SPEED: &str = "Speed";
 pub const QUIET: &str = "fast-forward";
+/// The accessible name of the group of buttons that open the detail panels.
 pub const CLOSER: &str = "More views";
 #[doc(hidden)]
 pub const DIAGRAM: &str = "Diagram";
-/// The released name of `DIAGRAM`.
+/// An alias of `DIAGRAM`, kept for backward compatibility.
 pub const HISTORY: &str = DIAGRAM;
 pub const CLIENTS: &str = "Clients";
 pub const PROPERTIES: &str = "Guarantees";
@@ -29,7 +30,7 @@ pub const TAKEN_BACK: &str = "undone";
 pub const TREE: &str = "Branches";
 pub const TREE_NOTE: &str = "A change in the past starts a new branch. The old branch stays.";
 
-/// How fast time passes, in virtual seconds per second.
+/// Formats a playback speed, given in simulated seconds per real second.
 pub fn speed(speed: f64) -> String {
     if speed == 1.0 {
         "Real time".to_owned()
@@ -40,7 +41,7 @@ pub fn speed(speed: f64) -> String {
     }
 }
 
-/// What happened at a mark of the curve.
+/// Returns the label of an event marker on the progress chart.
 pub fn mark(kind: MarkKind, node: NodeId) -> String {
     match kind {
         MarkKind::Elected => format!("{node} leads"),
@@ -52,9 +53,10 @@ pub fn mark(kind: MarkKind, node: NodeId) -> String {
     }
 }
 
+/// The label of the global stabilisation time, after which the delay bound Δ holds.
 pub const GST: &str = "GST";
 
-/// What the network does in a stretch of the curve.
+/// Returns the label of an interval in which the network can prevent progress.
 pub fn stretch(kind: StretchKind) -> &'static str {
     match kind {
         // The label must also fit a pause or a changed clock, which leave the network stable.
@@ -63,39 +65,40 @@ pub fn stretch(kind: StretchKind) -> &'static str {
     }
 }
 
-/// The number at the end of the curve.
+/// Returns the label for the current value of the progress chart.
 pub fn count(problem: Problem, count: u64) -> String {
     match (problem, count) {
         (Problem::Consensus, 0) => "no node has decided yet".to_owned(),
         (Problem::Consensus, _) => "decided".to_owned(),
-        // Nodes can have delivered different messages, so all of them together can be more.
+        // Nodes may have delivered different messages, so the total across all nodes can be higher.
         (Problem::Broadcast, _) => format!("up to {count} delivered per node"),
         (Problem::Replication, 1) => "1 command committed".to_owned(),
         (Problem::Replication, _) => format!("{count} commands committed"),
     }
 }
 
-/// Nothing has been committed for some time.
+/// Returns the label of a stall that has lasted `us` microseconds.
 pub fn nothing_for(us: u64) -> String {
     format!("nothing for {}", crate::english::short_seconds(us))
 }
 
-/// A goal, as a clause.
+/// Describes a stop condition as a clause, such as "a node is elected".
 pub fn goal(goal: Goal, problem: Problem) -> String {
-    let (one, many, done) = match problem {
+    let (singular, plural, participle) = match problem {
         Problem::Broadcast => ("message", "messages", "delivered"),
         Problem::Consensus | Problem::Replication => ("command", "commands", "committed"),
     };
     match goal {
         Goal::Leader => "a node is elected".to_owned(),
         Goal::Delivered(_) if problem == Problem::Consensus => "a value is decided".to_owned(),
-        Goal::Delivered(1) => format!("one more {one} is {done}"),
-        Goal::Delivered(more) => format!("{more} more {many} are {done}"),
+        Goal::Delivered(1) => format!("one more {singular} is {participle}"),
+        Goal::Delivered(more) => format!("{more} more {plural} are {participle}"),
         Goal::Violated => "a guarantee is broken".to_owned(),
         Goal::Stalled => "progress stalls".to_owned(),
     }
 }
 
+/// Returns the label of a branch: when it forked, and the user's last action on it.
 pub fn branch(number: usize, line: &super::branch::BranchLine) -> String {
     let name = match line.left {
         None => "original run".to_owned(),
@@ -104,11 +107,12 @@ pub fn branch(number: usize, line: &super::branch::BranchLine) -> String {
     if line.last_action.is_empty() { name } else { format!("{name}: {}", line.last_action) }
 }
 
+/// Formats the playback position from the time in µs and the number of events so far.
 pub fn at(now: u64, event: u32) -> String {
     format!("{} s, {event} {}", crate::english::seconds(now), if event == 1 { "event" } else { "events" })
 }
 
-/// Whether the run has reached a goal.
+/// Reports the outcome of a "run until" request.
 pub fn run_until(goal: Goal, problem: Problem, reached: bool) -> String {
     let goal = self::goal(goal, problem);
     if reached { format!("Stopped: {goal}.") } else { format!("This has not happened for a long time: {goal}.") }

@@ -1,4 +1,7 @@
-//! Ben-Or.
+//! Configures how the page presents Ben-Or's randomised binary consensus.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod seats;
@@ -21,6 +24,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     },
     narration: narration::NARRATION,
     topic: Some("flp"),
+    // One-word display names for the variables whose names contain spaces.
     identifiers: &[
         ("reported 0", "reported[0]"),
         ("reported 1", "reported[1]"),
@@ -28,6 +32,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         ("proposed 1", "proposed[1]"),
         ("proposed ?", "proposed[?]"),
     ],
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("x", "Its estimate"),
         ("proposal", "Its proposal in this round"),
@@ -43,4 +48,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

@@ -1,11 +1,15 @@
-//! How the beats tell of Ben-Or.
+//! Text templates for the step-by-step narration of Ben-Or's randomised binary consensus.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::narration::*;
 use consensus_engine::protocols::ben_or::pseudocode as rule;
 
-const TOSSES: Use = Use::Estimate("{from} toss{es} a coin");
-const SHARES_COIN: Use = Use::Estimate("the shared coin shows {0}");
-const SHARED_COIN: &str =
+const LOCAL_COIN_STEP: Use = Use::Estimate("{from} toss{es} a coin");
+const SHARED_COIN_STEP: Use = Use::Estimate("the shared coin shows {0}");
+const SHARED_COIN_TEXT: &str =
     "{from} {has} seen no value among the proposals. So {it} take{s} {0} from the coin that all nodes share.";
 
 pub const NARRATION: Narration = Narration {
@@ -28,22 +32,23 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::ADOPT,
             Use::Estimate("{from} adopt{s} {0}"),
-            "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided {0}. So \
-         {it} take{s} {0} into the next round, and toss{es} no coin.",
+            "{from} know{s} that {1} proposed {0}. That is too few for a decision, but another node may have decided \
+             {0}. So {it} take{s} {0} into the next round, and toss{es} no coin.",
         ),
         told(
             rule::NOT_ADOPTED,
-            TOSSES,
-            "{from} {has} seen {0} among the proposals, and should adopt it. Without that rule, a coin chooses instead.",
+            LOCAL_COIN_STEP,
+            "{from} {has} seen {0} among the proposals, and should adopt it. Without that rule, a coin chooses \
+             instead.",
         ),
         told(
             rule::JOIN,
             Use::Estimate("{from} skip{s} to round {1}"),
-            "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the report. \
-         That rule is not in the paper.",
+            "{from} {is} behind when a report of round {1} arrives. So {each} joins that round with the value of the \
+             report. That rule is not in the paper.",
         ),
-        told(rule::GLOBAL_COIN, SHARES_COIN, SHARED_COIN),
-        told(rule::TOSS_SHARED, SHARES_COIN, SHARED_COIN),
+        told(rule::GLOBAL_COIN, SHARED_COIN_STEP, SHARED_COIN_TEXT),
+        told(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
         told(
             rule::TOSS,
             TOSSES,

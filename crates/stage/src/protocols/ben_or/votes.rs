@@ -1,4 +1,6 @@
-//! Ben-Or: the estimate that each node reports in each round, and how it came to its next one.
+//! Builds the table that visualises Ben-Or's randomised consensus, with a row per node and a column per round.
+//!
+//! Each cell has the estimate (0 or 1) that the node reported in that round, and how it chose its next estimate.
 
 use crate::colour::Label;
 use crate::perspective::Perspective;
@@ -12,13 +14,20 @@ use indexmap::IndexMap;
 
 /// The variables of a node that are recorded, by their names in the protocol.
 pub const VARIABLES: [&str; 6] = ["k", "x", "proposal", "decided", "proposed 0", "proposed 1"];
+// Indexes into `VARIABLES`.
 const ROUND: usize = 0;
 const ESTIMATE: usize = 1;
 const PROPOSAL: usize = 2;
 const DECIDED: usize = 3;
 const PROPOSED: [usize; 2] = [4, 5];
 
-/// How a node came to its next estimate.
+/// The width of a round's column, in log cells.
+const CELLS_PER_ROUND: u64 = 3;
+// Bounds on the number of rounds for which the table makes room.
+const MIN_ROUNDS: u64 = 2;
+const MAX_ROUNDS: u64 = 5;
+
+/// How a node chose its next estimate.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Reason {
     /// It has received no proposal with a value, and has tossed a coin.
@@ -33,95 +42,113 @@ pub enum Reason {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Vote {
     pub value: Label,
-    /// How it came to its next estimate; `None` if it has none yet.
+    /// How the node chose its next estimate; `None` if it has none yet.
     pub next: Option<Reason>,
-    /// That estimate. A node that joins another one may skip rounds.
+    /// The next estimate. It can be for a much later round, because a lagging node skips rounds.
     pub becomes: Option<Label>,
 }
 
-/// The rounds.
+/// The table of the most recent rounds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Votes {
     /// The number of each round that is shown, and how many nodes have reported 0 and 1 in it.
     pub rounds: Vec<(u64, [usize; 2])>,
-    /// By node, one for each round that is shown.
+    /// The cells, indexed by node and then by column.
     pub votes: Vec<Vec<Option<Vote>>>,
-    /// By node.
+    /// The decided value of each node.
     pub decisions: Vec<Option<Label>>,
     /// How many coins have been tossed.
     pub coins: usize,
 }
 
-/// An estimate, and the next one with its reason.
-type Estimate = (Value, Option<(Value, Reason)>);
+/// A node's estimate in one round.
+#[derive(Clone)]
+struct Estimate {
+    value: Value,
+    /// The estimate that replaced it, and why.
+    next: Option<(Value, Reason)>,
+}
 
 impl Votes {
-    /// Returns the reports so far, as far as they fit into a row with space for `capacity` commands.
+    /// Builds the table from the nodes' recorded states. `capacity` is the available width, in log cells.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, capacity: u64) -> Votes {
-        let (world, nodes) = (perspective.world(), cluster.nodes.len());
+        let world = perspective.world();
+        let node_count = cluster.nodes.len();
         let label = |value: Value| Label::value(value, world.values());
-        let mut estimates: Vec<IndexMap<u64, Estimate>> = vec![IndexMap::new(); nodes];
+        // For each node, its estimates by round.
+        let mut estimates: Vec<IndexMap<u64, Estimate>> = vec![IndexMap::new(); node_count];
         let mut proposals: IndexMap<(NodeId, u64), Option<Value>> = IndexMap::new();
-        let mut decisions = vec![None; nodes];
-        let mut before: Vec<Option<&NodeState>> = vec![None; nodes];
+        let mut decisions = vec![None; node_count];
+        let mut previous_states: Vec<Option<&NodeState>> = vec![None; node_count];
         let mut coins = 0;
         for state in past.settled(perspective) {
-            let (place, round) = (state.node.index(), state.number(ROUND));
-            decisions[place] = state.datum(DECIDED).value().map(label).or(decisions[place].take());
+            let node = state.node.index();
+            let round = state.number(ROUND);
+            if let Some(decided) = state.datum(DECIDED).value() {
+                decisions[node] = Some(label(decided));
+            }
             proposals.insert((state.node, round), state.datum(PROPOSAL).values().first().copied());
-            let last = before[place].replace(state);
+            let previous = previous_states[node].replace(state);
             let Some(value) = state.datum(ESTIMATE).value() else { continue };
-            if last.is_some_and(|last| last.number(ROUND) == round) {
+            if previous.is_some_and(|previous| previous.number(ROUND) == round) {
                 continue;
             }
             // A node that has lost its disk may report again in a round that it has been in.
-            estimates[place].insert(round, (value, None));
-            let Some(last) = last else { continue };
-            let Some((_, next)) = estimates[place].get_mut(&last.number(ROUND)) else { continue };
-            let reason = reason(world, last, state, &proposals);
+            estimates[node].insert(round, Estimate { value, next: None });
+            let Some(previous) = previous else { continue };
+            let Some(previous_estimate) = estimates[node].get_mut(&previous.number(ROUND)) else { continue };
+            let reason = reason_for_estimate(world, previous, state, &proposals);
             coins += usize::from(reason == Reason::Coin);
-            *next = Some((value, reason));
+            previous_estimate.next = Some((value, reason));
         }
         let newest = estimates.iter().flat_map(IndexMap::keys).copied().max().unwrap_or(0);
-        let shown = (newest + 1).saturating_sub((capacity / 3).clamp(2, 5)).max(1)..=newest;
+        let max_columns = (capacity / CELLS_PER_ROUND).clamp(MIN_ROUNDS, MAX_ROUNDS);
+        let shown_rounds = (newest + 1).saturating_sub(max_columns).max(1)..=newest;
         let tally = |round: u64| {
             let reported = estimates.iter().filter_map(|estimates| estimates.get(&round));
-            (round, [Value(0), Value(1)].map(|value| reported.clone().filter(|(own, _)| *own == value).count()))
+            let count = |value: Value| reported.clone().filter(|estimate| estimate.value == value).count();
+            (round, [count(Value(0)), count(Value(1))])
         };
-        let vote = |(value, next): &Estimate| Vote {
+        let vote = |Estimate { value, next }: &Estimate| Vote {
             value: label(*value),
             next: next.map(|(_, reason)| reason),
             becomes: next.map(|(value, _)| label(value)),
         };
-        let row = |own: &IndexMap<u64, Estimate>| shown.clone().map(|round| own.get(&round).map(vote)).collect();
-        let (rounds, votes) = (shown.clone().map(tally).collect(), estimates.iter().map(row).collect());
+        let row = |by_round: &IndexMap<u64, Estimate>| {
+            shown_rounds.clone().map(|round| by_round.get(&round).map(vote)).collect()
+        };
+        let rounds = shown_rounds.clone().map(tally).collect();
+        let votes = estimates.iter().map(row).collect();
         Votes { rounds, votes, decisions, coins }
     }
 }
 
-/// Returns why the message that led from `last` to `state` began a new round.
-fn reason(
+/// Infers how a node chose its estimate when a message took it from `previous` to `state`, in a new round.
+fn reason_for_estimate(
     world: &World,
-    last: &NodeState,
+    previous: &NodeState,
     state: &NodeState,
     proposals: &IndexMap<(NodeId, u64), Option<Value>>,
 ) -> Reason {
     let event = world.trace().events[state.event as usize];
-    if event.aux == (BenOrMessage::Report { round: 0, value: Value(0) }).kind() {
+    // For a message arrival, `aux` is the kind of the message.
+    let report_kind = BenOrMessage::Report { round: 0, value: Value(0) }.kind();
+    if event.aux == report_kind {
         return Reason::Joined;
     }
-    let proposed = proposals.get(&(event.peer, last.number(ROUND))).copied().flatten();
-    let proposers = |place: usize| {
-        let mut nodes = last.datum(PROPOSED[place]).nodes();
-        if proposed == Some(Value(place as u32)) {
+    // `previous` does not yet include the proposal that has just arrived.
+    let arrived_proposal = proposals.get(&(event.peer, previous.number(ROUND))).copied().flatten();
+    let proposer_count = |bit: usize| {
+        let mut nodes = previous.datum(PROPOSED[bit]).nodes();
+        if arrived_proposal == Some(Value(bit as u32)) {
             nodes.insert(event.peer);
         }
         nodes.len()
     };
-    // This variant adopts a value only with as many proposals as decide it.
+    // This deliberately broken variant adopts a value only when it has enough proposals to decide it.
     let never_adopts =
         VARIANTS.iter().any(|variant| variant.id == world.scenario().variant && variant.broken == Broken::AdoptLate);
-    if proposers(0) + proposers(1) > 0 && !never_adopts { Reason::Majority } else { Reason::Coin }
+    if proposer_count(0) + proposer_count(1) > 0 && !never_adopts { Reason::Majority } else { Reason::Coin }
 }
 
 #[cfg(test)]

@@ -1,4 +1,7 @@
-//! The messages, the variables and the picture of Ben-Or in words.
+//! User-facing text for Ben-Or's randomised binary consensus.
+//!
+//! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
+//! visualisation are here too.
 
 use crate::english::count;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
@@ -7,8 +10,10 @@ use consensus_engine::protocol::Datum;
 use consensus_engine::protocols::ben_or::BenOr;
 use consensus_engine::protocols::ben_or::message::BenOrMessage;
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, value) = (sent.to(), sent.commands());
+    let to = sent.to();
+    let value = sent.commands();
     Some(Speech::new(match *sent.message::<BenOr>()? {
         BenOrMessage::Report { round, .. } => format!("reports its estimate {value} to {to} in round {round}"),
         BenOrMessage::Proposal { round, value: Some(_) } => format!("proposes {value} to {to} in round {round}"),
@@ -17,6 +22,7 @@ pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     }))
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some(match name {
         "k" => ("Round", FieldKind::Plain),
@@ -27,6 +33,7 @@ pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("k", Datum::Number(0)) => "It has not begun a round.".to_owned(),
@@ -48,15 +55,15 @@ pub fn vote(round: u64) -> String {
 
 /// Says how many nodes have reported 0 and 1.
 pub fn tally([zeros, ones]: [usize; 2]) -> String {
-    let part = |(nodes, value): (usize, u8)| {
-        (nodes > 0).then(|| format!("{}\u{a0}{value}", count(nodes, "reports", "report")))
-    };
-    [(zeros, 0), (ones, 1)].into_iter().filter_map(part).collect::<Vec<_>>().join(", ")
+    let reported = [(zeros, 0), (ones, 1)].into_iter().filter(|(nodes, _)| *nodes > 0);
+    let parts: Vec<String> =
+        reported.map(|(nodes, value)| format!("{}\u{a0}{value}", count(nodes, "reports", "report"))).collect();
+    parts.join(", ")
 }
 
 pub const COIN: &str = "tosses a coin";
 pub const COIN_NOTE: &str = "A node that receives no proposal with a value tosses a coin for its next estimate.";
-/// Stands before the estimate that a node takes over when it joins a later round.
+/// The prefix of the estimate that a node copies when it joins a later round.
 pub const COPIES: &str = "copies ";
 
 /// Says that a node has received a proposal for a value, which becomes its estimate.

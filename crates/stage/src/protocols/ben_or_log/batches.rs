@@ -1,4 +1,8 @@
-//! The open epoch of a node: a chip for each batch with commands or with a coin, and one for the undecided rest.
+//! Shows each node's progress in the current epoch of the randomised log.
+//!
+//! In an epoch, every node contributes a batch of commands, and the nodes run Ben-Or to vote each batch in or out. A
+//! batch gets a *chip* (a small label) if it has commands, or if a coin toss chose the vote on it. One more chip counts
+//! the other undecided batches.
 
 use crate::colour::Names;
 use crate::protocols::facts::state_of;
@@ -10,47 +14,25 @@ use consensus_engine::protocols::ben_or_log::{BenOrLog, Standing};
 use consensus_engine::simulation::World;
 
 const TITLE: &str = "Batches of the open epoch";
-const KEY: &str = "After the line come the batches with commands, and the node’s vote on each: in, out, or chosen by a \
-                       coin. A dashed frame means that the vote is not decided yet.";
-const STAGE_KEY: &str = "Nodes vote each batch of commands in or out; dashed means undecided. Each box stands for a node, and fills when \
-                         its message arrives.";
-/// The most batches with commands that have room for the names of their nodes.
-const NAMED: usize = 3;
+const FIGURE_LEGEND: &str = "After the line come the batches with commands, and the node’s vote on each: in, out, or \
+                             chosen by a coin. A dashed frame means that the vote is not decided yet.";
+const PAGE_LEGEND: &str = "Nodes vote each batch of commands in or out; dashed means undecided. Each box stands for a \
+                           node, and fills when its message arrives.";
+/// With more non-empty batches than this, the chips omit the batches' owners to save space.
+const MAX_BATCHES_WITH_OWNER: usize = 3;
 
+/// Returns the progress of all nodes, or only that of `viewer` if one is given.
 pub fn of(world: &World, viewer: Option<NodeId>) -> Option<OpenWork> {
+    // The legend's names for the acknowledgement symbol and the vote symbol.
     let votes = ["batches without commands", "vote or proposal"];
-    Some(OpenWork { votes, ..OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work) })
+    Some(OpenWork { votes, ..OpenWork::with_chips(world, viewer, TITLE, [FIGURE_LEGEND, PAGE_LEGEND], node_progress) })
 }
 
-fn work(world: &World, node: NodeId) -> Option<Work> {
+fn node_progress(world: &World, node: NodeId) -> Option<Work> {
     let state = state_of::<BenOrLog>(world, node)?;
     let Some(step) = state.last_step() else { return Some(Work::default()) };
-    let vote = |is_in| if is_in { "in" } else { "out" };
-    let names = Names::new(world.values());
-    let is_blank = |owner: &NodeId| state.batch(*owner).is_empty();
-    let has_room = run::nodes(world).filter(|owner| !is_blank(owner)).count() <= NAMED;
-    let chip = |owner: NodeId| {
-        let (detail, look) = match state.standing(owner) {
-            Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), Look::Waiting),
-            _ if is_blank(&owner) => return None,
-            Standing::Gathering(true) => (String::new(), Look::Waiting),
-            Standing::Voting(is_in) => (vote(is_in).to_owned(), Look::Waiting),
-            Standing::Decided(true) => (vote(true).to_owned(), Look::Confirmed),
-            Standing::Decided(false) => (vote(false).to_owned(), Look::Replaced),
-            _ => return None,
-        };
-        let batch = state.batch(owner);
-        let (name, colour) = batch.first().map(|command| names.of(*command)).unzip();
-        let more = if batch.len() > 1 { "…" } else { "" };
-        let name = match name {
-            Some(name) if has_room => format!("{owner}: {name}{more}"),
-            Some(name) => format!("{name}{more}"),
-            None => owner.to_string(),
-        };
-        let is_tossed = matches!(state.standing(owner), Standing::Tossed(_));
-        Some(Chip { is_tossed, ..Chip::new(name, detail, colour.flatten(), look) })
-    };
-    let (doing, kind, subject) = match step.round() {
+    let (activity, kind, subject) = match step.round() {
+        // Before the first round of voting, the nodes exchange their batches in three steps.
         0 => {
             let kind = match step.number {
                 1 => "Batch",
@@ -63,14 +45,49 @@ fn work(world: &World, node: NodeId) -> Option<Work> {
         round => (format!("votes of round {round}"), "Votes", format!("round {round}")),
     };
     let Wait::Quorum { have, need, .. } = world.cluster().waits(node).pop()? else { return None };
-    let notes = vec![format!("{doing}: heard {} of the {need} it needs", have.len()), doing];
-    // The epoch also waits for the votes on batches that are empty, or unknown to this node.
-    let open = run::nodes(world).filter(is_blank).filter(|owner| matches!(state.standing(*owner), Standing::Voting(_)));
-    let rest = Some(open.count()).filter(|open| *open > 0);
-    let rest = rest.map(|open| Chip::new(format!("+{open}"), "undecided", None, Look::Waiting));
-    let mut chips: Vec<Chip> = run::nodes(world).filter_map(chip).chain(rest).collect();
-    // Only the first chips may have room, and a coin must not be left out.
-    chips.sort_by_key(|chip| !chip.is_tossed);
-    let work = Work::new(chips, notes);
+    let notes = vec![format!("{activity}: heard {} of the {need} it needs", have.len()), activity];
+    let work = Work::new(chips(world, state), notes);
     Some(work.with_tally(Tally::quorum([kind, kind], have, need), subject))
+}
+
+fn chips(world: &World, state: &BenOrLog) -> Vec<Chip> {
+    let names = Names::new(world.values());
+    let is_empty = |owner: &NodeId| state.batch(*owner).is_empty();
+    let show_owner = run::nodes(world).filter(|owner| !is_empty(owner)).count() <= MAX_BATCHES_WITH_OWNER;
+    let mut chips: Vec<Chip> =
+        run::nodes(world).filter_map(|owner| batch_chip(state, owner, &names, show_owner)).collect();
+
+    // The epoch also waits for the votes on batches that are empty, or unknown to this node.
+    let is_undecided = |owner: &NodeId| matches!(state.standing(*owner), Standing::Voting(_));
+    let undecided = run::nodes(world).filter(is_empty).filter(is_undecided).count();
+    if undecided > 0 {
+        chips.push(Chip::new(format!("+{undecided}"), "undecided", None, Look::Waiting));
+    }
+    // Put coin tosses first, so that they stay visible if not all chips fit.
+    chips.sort_by_key(|chip| !chip.is_tossed);
+    chips
+}
+
+/// Returns the chip for the batch of `owner`, or `None` if that batch is not shown individually.
+fn batch_chip(state: &BenOrLog, owner: NodeId, names: &Names<'_>, show_owner: bool) -> Option<Chip> {
+    let batch = state.batch(owner);
+    let standing = state.standing(owner);
+    let vote = |is_in| if is_in { "in" } else { "out" };
+    let (detail, look) = match standing {
+        Standing::Tossed(is_in) => (format!("coin: {}", vote(is_in)), Look::Waiting),
+        _ if batch.is_empty() => return None,
+        Standing::Gathering(true) => (String::new(), Look::Waiting),
+        Standing::Voting(is_in) => (vote(is_in).to_owned(), Look::Waiting),
+        Standing::Decided(true) => (vote(true).to_owned(), Look::Confirmed),
+        Standing::Decided(false) => (vote(false).to_owned(), Look::Replaced),
+        _ => return None,
+    };
+    let ellipsis = if batch.len() > 1 { "…" } else { "" };
+    let (name, colour) = match batch.first().map(|command| names.of(*command)) {
+        Some((name, colour)) if show_owner => (format!("{owner}: {name}{ellipsis}"), colour),
+        Some((name, colour)) => (format!("{name}{ellipsis}"), colour),
+        None => (owner.to_string(), None),
+    };
+    let is_tossed = matches!(standing, Standing::Tossed(_));
+    Some(Chip { is_tossed, ..Chip::new(name, detail, colour, look) })
 }

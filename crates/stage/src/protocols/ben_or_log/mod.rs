@@ -1,4 +1,8 @@
-//! The randomised log. Beside each log stands how the node votes on each batch of the open epoch.
+//! Configures how the page presents the randomised log, which runs Ben-Or in each epoch to decide which nodes' batches
+//! of commands to append. Each node's votes on the current batches appear beside its log.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod batches;
 mod narration;
@@ -16,6 +20,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     vote: Some(narration::vote),
     narration: narration::NARRATION,
     topic: Some("flp"),
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("batches", "Nodes whose batches of this epoch it knows"),
         ("pending", "Commands that wait for its next batch"),
@@ -27,4 +32,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

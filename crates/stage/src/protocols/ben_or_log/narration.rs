@@ -1,4 +1,9 @@
-//! How the beats tell of the randomised log.
+//! Text templates for the step-by-step narration of the randomised log, which runs Ben-Or in each epoch to decide which
+//! nodes' batches of commands to append.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::{Labelled, listed};
 use crate::protocols::narration::*;
@@ -9,26 +14,26 @@ pub const NARRATION: Narration = Narration {
     phrases: &[
         (
             "Batch",
-            everybody("the batches of {epoch}", "Step 1: a node sends its batch of pending commands to all others."),
+            round_phrase("the batches of {epoch}", "Step 1: a node sends its batch of pending commands to all others."),
         ),
-        ("Echo", everybody("the echoes of {epoch}", "Step 2: a node passes on all batches that it knows.")),
+        ("Echo", round_phrase("the echoes of {epoch}", "Step 2: a node passes on all batches that it knows.")),
         (
             "Union",
-            everybody(
+            round_phrase(
                 "the unions of {epoch}",
                 "Step 3: a node passes on all batches once more, so that most reach every node.",
             ),
         ),
         (
             "Votes",
-            everybody(
+            round_phrase(
                 "the votes of {epoch}, round {#round}",
                 "A node votes on each batch: at first, “in” if it knows the batch.",
             ),
         ),
         (
             "Proposals",
-            everybody(
+            round_phrase(
                 "the proposals of {epoch}, round {#round}",
                 "For each batch, a node proposes “in” or “out” if a majority has voted so.",
             ),
@@ -41,35 +46,40 @@ pub const NARRATION: Narration = Narration {
     )],
     commit: Some("The vote on every batch is decided, and {from} is the first to commit {what}."),
     premise: Some(
-        "Echo and Union spread the batches. Votes and Proposals are a round of Ben-Or for each node: is its batch kept? \
-         A coin is tossed only if the votes differ.",
+        "Echo and Union spread the batches. Votes and Proposals are a round of Ben-Or for each node: is its \
+         batch kept? A coin is tossed only if the votes differ.",
     ),
     ..Narration::NEUTRAL
 };
 
-/// Returns the phrase of a round whose single messages are not worth a word.
-const fn everybody(name: &'static str, sentence: &'static str) -> Phrase {
+/// Creates the phrase for an all-to-all round that is narrated as a whole, not message by message.
+const fn round_phrase(name: &'static str, sentence: &'static str) -> Phrase {
     phrase(Part::Round, name, sentence, "")
 }
 
-/// A batch shows its commands. Later messages name each batch by its node.
+/// Returns the key fields for a message's label. `Batch` lists its commands, and later messages identify each batch by
+/// the node that owns it.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Batch" => Some(vec![sent.commands().unwrap_or_else(|| "empty".to_owned())]),
-        "Echo" | "Union" => Some(vec![format!("has {}", batches(sent.within("batches", "of"))?)]),
+        "Echo" | "Union" => Some(vec![format!("has {}", describe_batches(sent.within("batches", "of"))?)]),
         _ => {
-            let round = format!("round {}", sent.number("round")?);
-            let votes =
-                ["in", "out"].into_iter().filter_map(|side| Some(format!("{side}: {}", listed(voted(sent, side))?)));
-            Some([round].into_iter().chain(votes).collect())
+            let mut parts = vec![format!("round {}", sent.number("round")?)];
+            for vote in ["in", "out"] {
+                if let Some(owners) = listed(owners_with_vote(sent, vote)) {
+                    parts.push(format!("{vote}: {owners}"));
+                }
+            }
+            Some(parts)
         }
     }
 }
 
 /// Sums up the votes or proposals on all batches, as in "3 in" or "n1 out".
 pub fn vote(sent: &Labelled<'_>) -> Option<String> {
+    // Only votes and proposals have a round.
     sent.field("round")?;
-    Some(match (voted(sent, "in"), voted(sent, "out")) {
+    Some(match (owners_with_vote(sent, "in"), owners_with_vote(sent, "out")) {
         ([], []) => "none".to_owned(),
         (included, []) => format!("{} in", included.len()),
         (_, [excluded]) => format!("{} out", listed([excluded])?),
@@ -78,14 +88,16 @@ pub fn vote(sent: &Labelled<'_>) -> Option<String> {
 }
 
 /// Returns the nodes whose batches a message votes "in", or "out".
-fn voted<'a>(sent: &'a Labelled<'_>, side: &str) -> &'a [FieldValue] {
-    match sent.field(side) {
+fn owners_with_vote<'a>(sent: &'a Labelled<'_>, vote: &str) -> &'a [FieldValue] {
+    match sent.field(vote) {
         Some(FieldValue::List(nodes) | FieldValue::Set(nodes)) => nodes,
         _ => &[],
     }
 }
 
-/// Names batches by their nodes.
-fn batches<'a>(nodes: impl IntoIterator<Item = &'a FieldValue>) -> Option<String> {
-    listed(nodes).map(|nodes| format!("{} of {nodes}", if nodes.contains(',') { "batches" } else { "batch" }))
+/// Describes batches by their owners, as in "batches of n0, n2".
+fn describe_batches<'a>(nodes: impl IntoIterator<Item = &'a FieldValue>) -> Option<String> {
+    let owners = listed(nodes)?;
+    let noun = if owners.contains(',') { "batches" } else { "batch" };
+    Some(format!("{noun} of {owners}"))
 }

@@ -1,4 +1,7 @@
-//! The messages and variables of the randomised log in words.
+//! User-facing text for the randomised log, which runs Ben-Or in each epoch to decide which nodes' batches of commands
+//! to append.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::english::nodes;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
@@ -6,6 +9,7 @@ use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeSet};
 use consensus_engine::protocols::ben_or_log::{BenOrLog, Message, Step};
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     Some(Speech::new(match sent.message::<BenOrLog>()? {
@@ -15,8 +19,8 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         Message::Step(step) if step.number == 1 => {
             format!("sends {to} its batch for epoch {}, with {}", step.epoch, sent.commands())
         }
-        Message::Step(step) if step.round() == 0 => format!("passes {} on to {to}", batches(step.batches())),
-        Message::Step(step) => format!("tells {to} {}", votes(step)),
+        Message::Step(step) if step.round() == 0 => format!("passes {} on to {to}", describe_batches(step.batches())),
+        Message::Step(step) => format!("tells {to} {}", describe_votes(step)),
         Message::Decided { epoch, entries, .. } if entries.is_empty() => {
             format!("tells {to} that epoch {epoch} is decided, and adds no command")
         }
@@ -26,20 +30,22 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     }))
 }
 
-fn batches(of: NodeSet) -> String {
-    match of.len() {
+fn describe_batches(owners: NodeSet) -> String {
+    match owners.len() {
         0 => "no batch".to_owned(),
-        1 => format!("the batch of {}", nodes(of)),
-        _ => format!("the batches of {}", nodes(of)),
+        1 => format!("the batch of {}", nodes(owners)),
+        _ => format!("the batches of {}", nodes(owners)),
     }
 }
 
-fn votes(step: &Step) -> String {
-    let ([against, with], round) = (step.values.map(batches), step.round());
+fn describe_votes(step: &Step) -> String {
+    let [against, in_favour] = step.values.map(describe_batches);
+    let round = step.round();
     let verb = if step.proposes() { "has seen a majority" } else { "votes" };
-    format!("that in round {round} it {verb} for {with}, and against {against}")
+    format!("that in round {round} it {verb} for {in_favour}, and against {against}")
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     let label = match name {
         "commands" => return Some(("Commands", FieldKind::Commands)),
@@ -57,6 +63,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some((label, FieldKind::Plain))
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum.number()) {
         ("epoch", Some(epoch)) => format!("Its open epoch is {epoch}."),

@@ -1,4 +1,4 @@
-//! Compares the orders in which nodes have delivered messages.
+//! Compares the orders in which nodes have delivered broadcast messages, to show whether they agree on a total order.
 
 use crate::colour::Label;
 use consensus_engine::protocol::{Command, NodeId};
@@ -12,13 +12,14 @@ pub struct Inversion {
     pub messages: [Label; 2],
 }
 
-/// The deliveries of all nodes, with a number for each message. A second delivery of a message is left out.
+/// The delivery order of every node. Repeated deliveries of a message are ignored.
 pub(super) struct Deliveries {
+    /// All delivered messages. A message's index in this set is its id.
     messages: IndexSet<Command>,
-    /// By node: the messages in its order.
+    /// For each node, the message ids in delivery order.
     orders: Vec<Vec<usize>>,
-    /// By node and message: its place in that order.
-    places: Vec<Vec<Option<usize>>>,
+    /// `ranks[node][message]` is the index of the message in the node's order, if the node has delivered it.
+    ranks: Vec<Vec<Option<usize>>>,
 }
 
 impl Deliveries {
@@ -27,18 +28,8 @@ impl Deliveries {
         let mut messages = IndexSet::new();
         let mut orders: Vec<Vec<usize>> =
             nodes.map(|commands| commands.map(|command| messages.insert_full(command).0).collect()).collect();
-        let places = orders.iter_mut().map(|order| {
-            let (mut places, mut next) = (vec![None; messages.len()], 0..);
-            order.retain(|message| {
-                let first = places[*message].is_none();
-                if first {
-                    places[*message] = next.next();
-                }
-                first
-            });
-            places
-        });
-        Deliveries { places: places.collect(), messages, orders }
+        let ranks = orders.iter_mut().map(|order| deduplicate_and_rank(order, messages.len())).collect();
+        Deliveries { messages, orders, ranks }
     }
 
     /// Returns the number of messages that some node has delivered.
@@ -51,9 +42,9 @@ impl Deliveries {
         self.orders[node.index()].len()
     }
 
-    /// Returns the different orders in which `nodes` have delivered the messages that all of them have delivered.
+    /// Returns the distinct delivery orders of `nodes`, restricted to the messages that all of them have delivered.
     pub fn common_orders(&self, nodes: &[NodeId]) -> Vec<Vec<usize>> {
-        let is_common = |message: usize| nodes.iter().all(|node| self.places[node.index()][message].is_some());
+        let is_common = |message: usize| nodes.iter().all(|node| self.ranks[node.index()][message].is_some());
         let common: Vec<bool> = (0..self.total()).map(is_common).collect();
         let mut orders: Vec<Vec<usize>> = Vec::new();
         for node in nodes {
@@ -65,15 +56,16 @@ impl Deliveries {
         orders
     }
 
-    /// Returns how many pairs of those messages stand in different orders, and how many pairs there are.
+    /// Counts the pairs of messages that all `nodes` have delivered. Returns (pairs whose order differs between nodes,
+    /// all pairs).
     pub fn pairs(&self, nodes: &[NodeId]) -> (usize, usize) {
         let common = self.common_orders(nodes).into_iter().next().unwrap_or_default();
         let pairs = (0..common.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
-        let differs = |(earlier, later): &(usize, usize)| {
-            let mut places = nodes.iter().map(|node| &self.places[node.index()]);
-            places.any(|places| places[common[*earlier]] > places[common[*later]])
+        let is_inverted = |(earlier, later): &(usize, usize)| {
+            let mut ranks = nodes.iter().map(|node| &self.ranks[node.index()]);
+            ranks.any(|ranks| ranks[common[*earlier]] > ranks[common[*later]])
         };
-        (pairs.clone().filter(differs).count(), pairs.count())
+        (pairs.clone().filter(is_inverted).count(), pairs.count())
     }
 
     /// Returns the latest inversion between the first two nodes that have one.
@@ -81,10 +73,26 @@ impl Deliveries {
         let all = NodeId::all(self.orders.len());
         let mut pairs = all.clone().flat_map(|one| all.clone().skip(one.index() + 1).map(move |other| (one, other)));
         pairs.find_map(|(one, other)| {
-            let places = &self.places[other.index()];
-            let shared = self.orders[one.index()].iter().rev().filter(|message| places[**message].is_some());
-            let (first, second) = shared.clone().skip(1).zip(shared).find(|(a, b)| places[**a] > places[**b])?;
-            Some(Inversion { nodes: [one, other], messages: [first, second].map(|own| label(self.messages[*own])) })
+            let ranks = &self.ranks[other.index()];
+            let newest_first = self.orders[one.index()].iter().rev().filter(|message| ranks[**message].is_some());
+            let mut consecutive = newest_first.clone().skip(1).zip(newest_first);
+            let (earlier, later) = consecutive.find(|(earlier, later)| ranks[**earlier] > ranks[**later])?;
+            Some(Inversion { nodes: [one, other], messages: [earlier, later].map(|id| label(self.messages[*id])) })
         })
     }
+}
+
+/// Removes repeated ids from `order`, and returns the index of each message in what remains.
+fn deduplicate_and_rank(order: &mut Vec<usize>, message_count: usize) -> Vec<Option<usize>> {
+    let mut ranks = vec![None; message_count];
+    let mut next_rank = 0;
+    order.retain(|message| {
+        let is_first = ranks[*message].is_none();
+        if is_first {
+            ranks[*message] = Some(next_rank);
+            next_rank += 1;
+        }
+        is_first
+    });
+    ranks
 }

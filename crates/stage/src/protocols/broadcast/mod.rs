@@ -1,4 +1,8 @@
-//! The broadcasts without total order. They share their messages and their picture.
+//! Configures how the page presents best-effort, reliable, FIFO and causal broadcast. They share their message types
+//! and their visualisation.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 pub mod comparison;
 pub mod held_back;
@@ -10,10 +14,12 @@ use super::view::Demonstration;
 use super::{Presenter, ProtocolView, neutral};
 use consensus_engine::protocols::{best_effort, causal, fifo, reliable};
 
+// Node variables that several broadcasts have, as (name, explanation).
 const SEEN: (&str, &str) = ("seen", "Messages received without a gap, per node");
 const UNACKED: (&str, &str) = ("unacked", "Messages that each node has yet to acknowledge");
 const HELD_BACK: (&str, &str) = ("pending", "Messages held back, each with its origin and its number");
 
+/// The settings that all four broadcasts share.
 const SHARED: ProtocolView = ProtocolView {
     label: words::label,
     field: words::field,
@@ -23,6 +29,8 @@ const SHARED: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The boolean parameter of `words::message` says whether the protocol relays messages. The texts in `narration` are
+/// templates, whose placeholders are listed in `beats::template`.
 pub(super) const VIEWS: [ProtocolView; 4] = [
     ProtocolView {
         id: "best-effort",
@@ -70,7 +78,8 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
                 told(
                     causal::pseudocode::WAIT_FOR_CAUSE,
                     HOLDS_BACK,
-                    "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is still missing.",
+                    "{from} {has} received {0}. By its vector clock, a message of {3} comes first, and that one is \
+                     still missing.",
                 ),
                 told(causal::pseudocode::DELIVER_PENDING, Use::Delivery, WAS_PENDING),
             ],
@@ -81,6 +90,7 @@ pub(super) const VIEWS: [ProtocolView; 4] = [
     },
 ];
 
+// The parts of the views that belong to the stable public API.
 pub const BEST_EFFORT: Presenter = VIEWS[0].presenter();
 pub const RELIABLE: Presenter = VIEWS[1].presenter();
 pub const FIFO: Presenter = VIEWS[2].presenter();

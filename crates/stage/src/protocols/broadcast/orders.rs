@@ -1,4 +1,6 @@
-//! Broadcasts: what each node has delivered, in its order, and where two neighbouring nodes differ.
+//! Builds the visualisation of a broadcast: one row per node, with its messages in delivery order.
+//!
+//! Lines connect the same message in adjacent rows, so lines cross where two nodes disagree about the order.
 
 use super::comparison::{Deliveries, Inversion};
 use crate::colour::{Label, Names};
@@ -8,7 +10,7 @@ use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::simulation::World;
 use std::rc::Rc;
 
-/// A line that joins a message with the same one in the next row, from column to column.
+/// A line from the message in column `from` to the same message in column `to` of the next row.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Join {
     pub from: usize,
@@ -19,7 +21,7 @@ pub struct Join {
 /// The messages that a node has delivered.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Sequence {
-    /// One for each column.
+    /// The message in each visible column.
     pub messages: Vec<Option<Label>>,
     /// The lines to the next row; none in the last row of each side of the network.
     pub joins: Vec<Join>,
@@ -39,7 +41,7 @@ impl Sequence {
 /// The orders in which the nodes have delivered the messages.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Orders {
-    /// By node.
+    /// The row of each node, indexed by id.
     pub sequences: Vec<Rc<Sequence>>,
     /// Whether there are earlier messages than those in the first column.
     pub earlier: bool,
@@ -47,66 +49,71 @@ pub struct Orders {
     pub total: usize,
     /// How many of them have been delivered by every node that is up.
     pub common: usize,
-    /// The number of different orders in which these nodes have delivered those messages.
+    /// The number of distinct orders in which the nodes that are up have delivered the `common` messages.
     pub orders: usize,
     /// Two nodes, up or crashed, that disagree about the order of two messages of the whole run.
     pub inversion: Option<Inversion>,
-    /// Among the messages in the columns that every node that is up has delivered: how many pairs stand in different
-    /// orders, and how many pairs there are.
+    /// (Pairs whose order differs between nodes, all pairs), among the visible messages that every node that is up has
+    /// delivered.
     pub pairs: (usize, usize),
     /// The node that numbers all messages, if there is one.
     pub sequencer: Option<NodeId>,
 }
 
-/// By how many columns the messages move when there is no space left.
-const STRIDE: usize = 4;
+/// The number of columns by which the rows scroll when they are full.
+const SCROLL_STEP: usize = 4;
 
 impl Orders {
-    /// Returns the last messages, as far as they fit into `capacity` columns.
+    /// Builds the rows from the most recent messages that fit into `capacity` columns.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, capacity: u64) -> Orders {
         let world = perspective.world();
-        let capacity = usize::try_from(capacity).unwrap_or(usize::MAX).max(STRIDE + 1);
+        let capacity = usize::try_from(capacity).unwrap_or(usize::MAX).max(SCROLL_STEP + 1);
         let worlds: Vec<Option<&World>> = cluster.nodes.iter().map(|node| perspective.at(node.id)).collect();
-        let delivered = |place: usize| worlds[place].map(|world| &world.application(NodeId(place as u8)).delivered);
-        let longest = (0..worlds.len()).filter_map(|place| Some(delivered(place)?.len())).max().unwrap_or(0);
-        let first = (longest + 1).saturating_sub(capacity).next_multiple_of(STRIDE);
-        let columns = longest.saturating_sub(first);
-        let shown = |place| (first..longest).filter_map(move |at| Some(delivered(place)?.get(at)?.command));
-        let lists: Vec<Vec<Command>> = (0..worlds.len()).map(|place| shown(place).collect()).collect();
+        let delivered = |node: usize| worlds[node].map(|world| &world.application(NodeId(node as u8)).delivered);
+        let longest = (0..worlds.len()).filter_map(|node| Some(delivered(node)?.len())).max().unwrap_or(0);
+        let first_visible = (longest + 1).saturating_sub(capacity).next_multiple_of(SCROLL_STEP);
+        let columns = longest.saturating_sub(first_visible);
+        let visible_commands =
+            |node| (first_visible..longest).filter_map(move |index| Some(delivered(node)?.get(index)?.command));
+        let rows: Vec<Vec<Command>> = (0..worlds.len()).map(|node| visible_commands(node).collect()).collect();
         let names = Names::new(world.values());
         let label = |command: &Command| names.label(*command);
-        let joins = |node: NodeId| {
-            let side: Vec<NodeId> = cluster.side(node).nodes.iter().collect();
-            let next = side.iter().position(|other| *other == node).and_then(|place| side.get(place + 1));
-            let Some(next) = next.map(|next| &lists[next.index()]) else { return Vec::new() };
-            let join = |(from, command): (usize, &Command)| {
-                let to = next.iter().rposition(|other| other == command)?;
-                Some(Join { from, to, colour: label(command).colour })
-            };
-            lists[node.index()].iter().enumerate().filter_map(join).collect()
+        let all_commands = |node| {
+            delivered(node).into_iter().flat_map(|deliveries| deliveries.iter()).map(|delivery| delivery.command)
         };
-        let all = |place| delivered(place).into_iter().flat_map(|list| list.iter()).map(|delivery| delivery.command);
-        let whole = Deliveries::new((0..worlds.len()).map(all));
+        let whole_run = Deliveries::new((0..worlds.len()).map(all_commands));
         let sequence = |node: NodeId| {
             let mut messages: Vec<Option<Label>> =
-                lists[node.index()].iter().map(|command| Some(label(command))).collect();
+                rows[node.index()].iter().map(|command| Some(label(command))).collect();
             messages.resize(columns, None);
-            let delivered = whole.count(node);
-            Rc::new(Sequence { messages, joins: joins(node), delivered, missing: whole.total() - delivered })
+            let delivered = whole_run.count(node);
+            let joins = joins_to_next_row(node, cluster, &rows, &names);
+            Rc::new(Sequence { messages, joins, delivered, missing: whole_run.total() - delivered })
         };
         let up: Vec<NodeId> = cluster.nodes.iter().filter(|node| node.up()).map(|node| node.id).collect();
-        let orders = whole.common_orders(&up);
+        let orders = whole_run.common_orders(&up);
         Orders {
             sequences: cluster.nodes.iter().map(|node| sequence(node.id)).collect(),
-            earlier: first > 0,
-            total: whole.total(),
+            earlier: first_visible > 0,
+            total: whole_run.total(),
             common: orders.first().map_or(0, Vec::len),
             orders: orders.len(),
-            inversion: whole.inversion(|command| label(&command)),
-            pairs: Deliveries::new(lists.iter().map(|list| list.iter().copied())).pairs(&up),
+            inversion: whole_run.inversion(|command| label(&command)),
+            pairs: Deliveries::new(rows.iter().map(|deliveries| deliveries.iter().copied())).pairs(&up),
             sequencer: world.needed_node(),
         }
     }
+}
+
+/// Returns the lines from the row of `node` to the next row on the same side of the network.
+fn joins_to_next_row(node: NodeId, cluster: &Cluster, rows: &[Vec<Command>], names: &Names<'_>) -> Vec<Join> {
+    let next_node = cluster.side(node).nodes.iter().skip_while(|other| *other != node).nth(1);
+    let Some(next_node) = next_node else { return Vec::new() };
+    let join = |(from, command): (usize, &Command)| {
+        let to = rows[next_node.index()].iter().rposition(|other| other == command)?;
+        Some(Join { from, to, colour: names.label(*command).colour })
+    };
+    rows[node.index()].iter().enumerate().filter_map(join).collect()
 }
 
 #[cfg(test)]
@@ -126,7 +133,10 @@ mod tests {
     fn crossed_lines_are_different_orders() {
         let orders = orders("fifo-two-orders");
         assert_eq!((orders.common, orders.orders, orders.pairs), (2, 2, (1, 1)));
-        let crossed = |sequence: &Rc<Sequence>| matches!(sequence.joins[..], [one, other] if (one.from < other.from) != (one.to < other.to));
+        let crossed = |sequence: &Rc<Sequence>| {
+            let [one, other] = sequence.joins[..] else { return false };
+            (one.from < other.from) != (one.to < other.to)
+        };
         assert!(orders.sequences.iter().any(crossed));
         assert_eq!(orders.sequencer, None);
     }

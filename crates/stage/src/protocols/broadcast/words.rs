@@ -1,4 +1,7 @@
-//! The messages, the variables and the picture of a broadcast in words.
+//! User-facing text for best-effort, reliable, FIFO and causal broadcast.
+//!
+//! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
+//! visualisation are here too.
 
 use super::comparison::Inversion;
 use super::orders::{Orders, Sequence};
@@ -8,8 +11,10 @@ use crate::protocols::label::Labelled;
 use consensus_engine::protocol::{Datum, NodeId};
 use consensus_engine::protocols::dissemination::{Broadcast, DeliveryRule, Message};
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, name) = (sent.to(), quoted(sent));
+    let to = sent.to();
+    let name = quoted(sent);
     Some(Speech::new(match sent.message::<Broadcast<R, RELAYS>>()? {
         Message::Data { .. } => format!("sends its message {name} to {to}"),
         Message::Relay { envelope, .. } => format!("relays {name}, which {} broadcast, to {to}", envelope.origin),
@@ -17,7 +22,7 @@ pub(super) fn message<R: DeliveryRule, const RELAYS: bool>(sent: &Sent<'_>) -> O
     }))
 }
 
-/// A message names its vector timestamp if it has one, and an acknowledgement the number that it acknowledges.
+/// Returns the key fields for a message's label: the acknowledged number, or the payload and its vector timestamp.
 pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Ack" => Some(vec![format!("for message {} on the link", sent.number("link")?)]),
@@ -25,11 +30,12 @@ pub(crate) fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     }
 }
 
-/// Returns the broadcast message that a message carries. Its text can be any word, so it stands in quotation marks.
+/// Returns the payload of a message in quotation marks, because it can be arbitrary text.
 pub(crate) fn quoted(sent: &Sent<'_>) -> String {
     format!("“{}”", sent.commands())
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub(crate) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some(match name {
         "m" => ("Message", FieldKind::Commands),
@@ -41,8 +47,9 @@ pub(crate) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub(crate) fn variable(name: &str, datum: &Datum, _: &Subject<'_>) -> Option<String> {
-    let messages = messages(usize::try_from(datum.number()?).ok()?);
+    let messages = message_count(usize::try_from(datum.number()?).ok()?);
     match name {
         "delivered" => Some(format!("It has delivered {messages}.")),
         "lsn" => Some(format!("It has broadcast {messages}.")),
@@ -50,7 +57,7 @@ pub(crate) fn variable(name: &str, datum: &Datum, _: &Subject<'_>) -> Option<Str
     }
 }
 
-fn messages(number: usize) -> String {
+fn message_count(number: usize) -> String {
     if number == 0 { "no message".to_owned() } else { count(number, "message", "messages") }
 }
 
@@ -72,28 +79,30 @@ pub fn order(orders: &Orders) -> Option<String> {
             first = first.text,
             second = second.text
         )),
-        None => skipped(orders).or_else(|| {
+        None => describe_skipped_message(orders).or_else(|| {
             let comparable = orders.sequences.iter().filter(|sequence| sequence.delivered > 1).count() > 1;
             comparable.then(|| "No two nodes disagree about the order of two messages.".to_owned())
         }),
     }
 }
 
-/// Says that a node has delivered a message without one that another node delivered before it. Their orders will differ if
-/// it delivers that one, too.
-fn skipped(orders: &Orders) -> Option<String> {
-    // A message that a row seems to lack may stand further left.
+/// Describes a node that has skipped a message which another node delivered earlier. Their orders will differ if it
+/// delivers that message later.
+fn describe_skipped_message(orders: &Orders) -> Option<String> {
+    // A message that seems to be missing may just have scrolled out of view.
     if orders.earlier {
         return None;
     }
     let row = |node: NodeId| orders.sequences[node.index()].messages.iter().flatten().map(|label| &label.text);
-    let has = |node: NodeId, text| row(node).any(|own| own == text);
-    let all = || NodeId::all(orders.sequences.len());
-    all().flat_map(|node| all().map(move |other| (node, other))).find_map(|(node, other)| {
-        let mut rest = row(other).skip_while(|text| has(node, *text));
-        let (first, second) = (rest.next()?, rest.find(|text| has(node, *text))?);
+    let has_delivered = |node: NodeId, text| row(node).any(|delivered| delivered == text);
+    let nodes = || NodeId::all(orders.sequences.len());
+    nodes().flat_map(|node| nodes().map(move |other| (node, other))).find_map(|(node, other)| {
+        let mut rest = row(other).skip_while(|text| has_delivered(node, *text));
+        let first = rest.next()?;
+        let second = rest.find(|text| has_delivered(node, *text))?;
         Some(format!("{node} has delivered “{second}” without “{first}”, which {other} delivered before it."))
     })
 }
 
+/// The legend for the lines between the rows.
 pub const CROSSED: &str = "Each line connects one message across two rows.";

@@ -1,8 +1,12 @@
-//! FloodSet: why a value took more than one round to reach a node.
+//! Explains why a value took more than one round to reach a node in FloodSet.
+//!
+//! In each round, every node sends the set of values that it knows to all others. A value can therefore stay hidden
+//! from a node only through crashes, late messages or lost messages.
 
 use super::flooding::Flooding;
 use consensus_engine::protocol::{NodeId, NodeSet, Value};
 use consensus_engine::simulation::{MessageStatus, World};
+use std::cmp::Reverse;
 
 /// A value that a node still lacked at the end of a round, although another node had it in time to send it.
 ///
@@ -30,34 +34,58 @@ impl Concealment {
     /// Returns the value that was hidden longest from a node that is up.
     pub(super) fn longest(world: &World, nodes: &[Flooding], values: &[Value]) -> Option<Concealment> {
         let running = NodeId::all(nodes.len()).filter(|node| !nodes[node.index()].crashed);
-        let pairs = running.flat_map(|node| (0..values.len()).map(move |value| (node, value)));
-        let hidden = pairs.filter_map(|(node, value)| {
-            let own = &nodes[node.index()];
-            let learned = own.learned(values[value]);
-            let rounds = learned.map_or(own.ended(), |learned| learned.round.saturating_sub(1));
-            let in_time = nodes.iter().any(|other| other.learned(values[value]).is_some_and(|had| had.round < rounds));
-            in_time.then_some((rounds, learned.is_none(), std::cmp::Reverse(value), node))
-        });
-        let (rounds, still, std::cmp::Reverse(value), from) = hidden.max()?;
-        let (crashed, late, lost) = Default::default();
-        let mut found = Concealment { value, from, rounds, revealed: !still, crashed, late, lost };
-        for (sender, own) in NodeId::all(nodes.len()).zip(nodes) {
-            let Some(learned) = own.learned(values[value]).filter(|learned| learned.round < rounds) else { continue };
-            // The sender's set has the value from the next round on.
-            let began = own.rounds.get(learned.round as usize).copied();
-            let messages = &world.trace().messages;
-            let first = began.and_then(|began| {
-                let later = messages.from(messages.partition_point(|message| message.sent < began));
-                later.into_iter().find(|message| (message.from, message.to) == (sender, from))
-            });
-            match first.map(|message| message.status) {
-                Some(MessageStatus::Lost | MessageStatus::LostAtOnce) => found.lost.insert(sender),
-                None if own.crashed => found.crashed.insert(sender),
-                _ if learned.from.is_some() && !own.relays => continue,
-                None if !own.relays && began.is_some() => continue,
-                _ => found.late.insert(sender),
+        let pairs = running.flat_map(|node| (0..values.len()).map(move |index| (node, index)));
+        let candidates = pairs.filter_map(|(node, index)| Concealment::detect(nodes, node, values[index], index));
+        // On a tie, prefer a value that is still hidden, and then the first value.
+        let mut longest =
+            candidates.max_by_key(|hidden| (hidden.rounds, !hidden.revealed, Reverse(hidden.value), hidden.from))?;
+        let value = values[longest.value];
+        longest.classify_senders(world, nodes, value);
+        Some(longest)
+    }
+
+    /// Checks whether `value` was hidden from `node`. The sets of senders in the result are still empty.
+    fn detect(nodes: &[Flooding], node: NodeId, value: Value, value_index: usize) -> Option<Concealment> {
+        let history = &nodes[node.index()];
+        let learned = history.learned(value);
+        let rounds = learned.map_or(history.rounds_ended(), |learned| learned.round.saturating_sub(1));
+        let knew_in_time = |peer: &Flooding| peer.learned(value).is_some_and(|learned| learned.round < rounds);
+        if !nodes.iter().any(knew_in_time) {
+            return None;
+        }
+        Some(Concealment {
+            value: value_index,
+            from: node,
+            rounds,
+            revealed: learned.is_some(),
+            crashed: NodeSet::default(),
+            late: NodeSet::default(),
+            lost: NodeSet::default(),
+        })
+    }
+
+    /// Adds each node that knew `value` in time to `crashed`, `late` or `lost`.
+    fn classify_senders(&mut self, world: &World, nodes: &[Flooding], value: Value) {
+        for (sender, history) in NodeId::all(nodes.len()).zip(nodes) {
+            let Some(learned) = history.learned(value).filter(|learned| learned.round < self.rounds) else { continue };
+            // The sender first sends the value in the round after it learned it.
+            let next_round_start = history.round_starts.get(learned.round as usize).copied();
+            let status = next_round_start.and_then(|event| first_message_status(world, sender, self.from, event));
+            match status {
+                Some(MessageStatus::Lost | MessageStatus::LostAtOnce) => self.lost.insert(sender),
+                None if history.crashed => self.crashed.insert(sender),
+                // In the variant that does not relay values, the sender never tried to send this one.
+                _ if learned.from.is_some() && !history.relays => continue,
+                None if !history.relays && next_round_start.is_some() => continue,
+                _ => self.late.insert(sender),
             };
         }
-        Some(found)
     }
+}
+
+/// Returns the status of the first message from `from` to `to` that was sent in or after `event`.
+fn first_message_status(world: &World, from: NodeId, to: NodeId, event: u32) -> Option<MessageStatus> {
+    let messages = &world.trace().messages;
+    let mut later = messages.from(messages.partition_point(|message| message.sent < event));
+    later.find(|message| message.from == from && message.to == to).map(|message| message.status)
 }

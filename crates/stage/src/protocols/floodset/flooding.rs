@@ -1,4 +1,6 @@
-//! FloodSet: what one node has learned in which round.
+//! Reconstructs from a FloodSet node's recorded states which values it learned, in which round and from whom.
+//!
+//! In each round of FloodSet, every node sends the set `W` of the values that it knows to all others.
 
 use crate::protocols::past::NodeState;
 use consensus_engine::protocol::{NodeId, Value};
@@ -6,13 +8,17 @@ use consensus_engine::simulation::{Event, EventKind};
 
 /// The variables of a node that are recorded, by their names in the protocol.
 pub const VARIABLES: [&str; 5] = ["proposal", "instance", "round", "W", "decided"];
+// Indexes into `VARIABLES`.
 const PROPOSAL: usize = 0;
 const INSTANCE: usize = 1;
 const ROUND: usize = 2;
 const KNOWN: usize = 3;
 pub const DECIDED: usize = 4;
 
-/// How a value came into a node's set.
+/// The value of `Event::aux` that marks a `Start` event as a restart.
+const RESTART: u8 = 1;
+
+/// When and from whom a node learned a value.
 #[derive(Clone, Copy)]
 pub(super) struct Learned {
     pub value: Value,
@@ -22,12 +28,13 @@ pub(super) struct Learned {
     pub from: Option<NodeId>,
 }
 
-/// One node's last run of the rounds.
+/// The history of one node in its latest instance of the protocol.
 #[derive(Clone, Default)]
 pub(super) struct Flooding {
+    /// The instance number. A node starts a new instance if its set is still empty after the last round.
     pub instance: u64,
     /// The event in which it began each round, from round 1 on.
-    pub rounds: Vec<u32>,
+    pub round_starts: Vec<u32>,
     pub learned: Vec<Learned>,
     pub proposal: Option<Value>,
     pub decided: bool,
@@ -42,18 +49,18 @@ impl Flooding {
         self.learned.iter().copied().find(|learned| learned.value == value)
     }
 
-    pub fn began(&self) -> u64 {
-        self.rounds.len() as u64
+    pub fn rounds_begun(&self) -> u64 {
+        self.round_starts.len() as u64
     }
 
-    /// Returns the number of rounds that it has ended.
-    pub fn ended(&self) -> u64 {
-        self.began().saturating_sub(u64::from(!self.decided))
+    /// Returns the number of completed rounds. The latest round is in progress until the node decides.
+    pub fn rounds_ended(&self) -> u64 {
+        if self.decided { self.rounds_begun() } else { self.rounds_begun().saturating_sub(1) }
     }
 
-    /// Adds a state of the node, and the event that led to it.
-    pub fn read(&mut self, state: &NodeState, event: &Event) {
-        self.crashed |= event.kind == EventKind::Start && event.aux == 1;
+    /// Updates the history with the node's next state, which `event` produced.
+    pub fn record(&mut self, state: &NodeState, event: &Event) {
+        self.crashed |= event.kind == EventKind::Start && event.aux == RESTART;
         if self.crashed {
             return;
         }
@@ -63,11 +70,11 @@ impl Flooding {
         let from = (event.kind == EventKind::Arrive).then_some(event.peer);
         for &value in state.datum(KNOWN).values() {
             if self.learned(value).is_none() {
-                self.learned.push(Learned { value, round: self.began(), from });
+                self.learned.push(Learned { value, round: self.rounds_begun(), from });
             }
         }
-        if state.number(ROUND) > self.began() {
-            self.rounds.push(state.event);
+        if state.number(ROUND) > self.rounds_begun() {
+            self.round_starts.push(state.event);
         }
         self.proposal = state.datum(PROPOSAL).value();
         self.decided = state.datum(DECIDED).value().is_some();
@@ -75,11 +82,11 @@ impl Flooding {
 
     /// Returns whether its set has `value` at the end of `round`, or by now if the round is not over.
     pub fn knows(&self, value: Value, round: u64) -> bool {
-        self.learned(value).is_some_and(|learned| learned.round <= round) || self.waiting() == Some(value)
+        self.learned(value).is_some_and(|learned| learned.round <= round) || self.pending_proposal() == Some(value)
     }
 
     /// Returns the value that it will add to its set when round 1 begins.
-    pub fn waiting(&self) -> Option<Value> {
-        if self.rounds.is_empty() { self.proposal } else { None }
+    pub fn pending_proposal(&self) -> Option<Value> {
+        if self.round_starts.is_empty() { self.proposal } else { None }
     }
 }

@@ -1,4 +1,5 @@
-//! FloodSet: the set of each node after each round, and the path of a value that took more than one round.
+//! Builds the table that visualises FloodSet, in which every node sends all values that it knows to all others in each
+//! round. The table shows each node's set after each round, and the path of a value that had to be relayed.
 
 use super::concealment::Concealment;
 use super::flooding::{DECIDED, Flooding, Learned};
@@ -11,6 +12,10 @@ use consensus_engine::protocols::floodset::variant::{Broken, VARIANTS};
 
 pub use super::flooding::VARIABLES;
 
+// Bounds on the number of rounds for which the table makes room.
+const MIN_ROUNDS: u64 = 2;
+const MAX_ROUNDS: u64 = 5;
+
 /// What every node knows at the end of a round.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Round {
@@ -18,34 +23,34 @@ pub struct Round {
     pub number: u64,
     /// Whether all nodes that are up have ended it.
     pub over: bool,
-    /// By node: whether its set has each of the values. `None` for a node that has crashed before the end of the round, or
-    /// has not begun it.
+    /// `known[node][value]` says whether the node's set has the value. It is `None` for a node that crashed before the
+    /// end of the round, or has not begun it.
     pub known: Vec<Option<Vec<bool>>>,
     /// The nodes that have yet to begin it.
     pub behind: NodeSet,
 }
 
-/// A step on the way of a value: in this round, the second node heard of it from the first one.
+/// One hop on the path of a value: in `round`, the node `to` learned it from the node `from`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Step {
     pub round: u64,
     pub from: NodeId,
     pub to: NodeId,
-    /// By how many rows the way leads down; negative if it leads up.
+    /// The row of `to` minus the row of `from`.
     pub rows: i32,
 }
 
-/// What the nodes know.
+/// The table of the values that each node knows in the most recent rounds.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Knowledge {
     /// All values that are in some set, in the order in which they were first proposed.
     pub values: Vec<Label>,
     pub rounds: Vec<Round>,
-    /// The value that has passed through most nodes, and its way. There is none if every value came from its proposer.
+    /// The index of the value with the longest path, and that path. `None` if no value had to be relayed.
     pub hidden: Option<(usize, Vec<Step>)>,
     /// The value that a node lacked longest, and why.
     pub concealment: Option<Concealment>,
-    /// By node.
+    /// The decided value of each node.
     pub decisions: Vec<Option<Label>>,
     /// For each crashed node the round in which it crashed.
     pub crashed: Vec<(NodeId, u64)>,
@@ -56,74 +61,52 @@ pub struct Knowledge {
 }
 
 impl Knowledge {
-    /// Returns what the nodes have known so far, as far as it fits into a row with space for `capacity` commands.
+    /// Builds the table from the nodes' recorded states. `capacity` is the available width, in log cells.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, capacity: u64) -> Knowledge {
         let world = perspective.world();
         let label = |value: Value| Label::value(value, world.values());
-        let relays =
-            !VARIANTS.iter().any(|variant| variant.id == world.scenario().variant && variant.broken == Broken::OwnOnly);
-        let mut nodes = vec![Flooding { relays, ..Flooding::default() }; cluster.nodes.len()];
-        for state in past.known(perspective) {
-            nodes[state.node.index()].read(state, &world.trace().events[state.event as usize]);
-        }
-        let instance = nodes.iter().map(|own| own.instance).max().unwrap_or(0);
-        for (own, node) in nodes.iter_mut().zip(&cluster.nodes) {
-            own.crashed |= node.status == Status::Crashed;
-            // It was left behind in a run of the rounds that had no value.
-            if own.crashed && own.instance < instance && own.learned.is_empty() {
-                *own = Flooding { crashed: true, ..Flooding::default() };
-            }
-        }
+        let nodes = node_histories(perspective, cluster, past);
         let mut decisions = vec![None; nodes.len()];
         for state in past.settled(perspective) {
             let decision = &mut decisions[state.node.index()];
             *decision = decision.take().or(state.datum(DECIDED).value().map(label));
         }
-        let in_sets = nodes.iter().flat_map(|own| own.learned.iter().map(|learned| learned.value).chain(own.waiting()));
+        let in_sets = nodes
+            .iter()
+            .flat_map(|node| node.learned.iter().map(|learned| learned.value).chain(node.pending_proposal()));
         let mut values: Vec<Value> = in_sets.collect();
         values.sort();
         values.dedup();
-        let those = |wanted: &dyn Fn(&Flooding) -> bool| -> NodeSet {
-            NodeId::all(nodes.len()).filter(|node| wanted(&nodes[node.index()])).collect()
-        };
-        let round = |number: u64| {
-            let known = |own: &Flooding| {
-                let reached = if own.crashed { own.ended() } else { own.began() };
-                (number <= reached).then(|| values.iter().map(|value| own.knows(*value, number)).collect())
-            };
-            Round {
-                number,
-                over: nodes.iter().all(|own| own.crashed || own.decided || own.ended() >= number),
-                known: nodes.iter().map(known).collect(),
-                behind: those(&|own| !own.crashed && !own.decided && own.began() < number),
-            }
-        };
-        let newest = nodes.iter().map(Flooding::began).max().unwrap_or(0);
-        // A value is at least two thirds as wide as a command.
-        let most = ((capacity * 3 / 2 + 1) / values.len().max(1) as u64).clamp(2, 5);
-        let rows: Vec<NodeId> = cluster.rows().collect();
-        let paths = (0..values.len()).flat_map(|value| rows.iter().map(move |node| (value, *node)));
-        let hidden = paths
-            .map(|(value, node)| (value, path(values[value], node, &nodes, &rows)))
-            .filter(|(_, path)| path.len() > 1)
-            .max_by_key(|(value, path)| (path.len(), std::cmp::Reverse(*value)));
-        let with_value = nodes.iter().filter(|own| !own.learned.is_empty()).map(|own| own.instance).min();
+        let newest_round = nodes.iter().map(Flooding::rounds_begun).max().unwrap_or(0);
+        // A value is at least two thirds as wide as a log cell.
+        let values_per_row = capacity * 3 / 2 + 1;
+        let max_columns = (values_per_row / values.len().max(1) as u64).clamp(MIN_ROUNDS, MAX_ROUNDS);
+        let shown_rounds = (newest_round + 1).saturating_sub(max_columns)..=newest_round;
+        let crashed = nodes_where(&nodes, |node| node.crashed);
+        let first_instance_with_value =
+            nodes.iter().filter(|node| !node.learned.is_empty()).map(|node| node.instance).min();
         Knowledge {
             values: values.iter().copied().map(label).collect(),
-            rounds: ((newest + 1).saturating_sub(most)..=newest).map(round).collect(),
-            hidden,
+            rounds: shown_rounds.map(|number| round_column(number, &nodes, &values)).collect(),
+            hidden: longest_path(cluster, &nodes, &values),
             // One node cannot know what became of the messages that it did not receive.
-            concealment: perspective.viewer().is_none().then(|| Concealment::longest(world, &nodes, &values)).flatten(),
+            concealment: if perspective.viewer().is_none() {
+                Concealment::longest(world, &nodes, &values)
+            } else {
+                None
+            },
             decisions,
-            crashed: those(&|own| own.crashed).iter().map(|node| (node, nodes[node.index()].began())).collect(),
-            too_late: those(&|own| {
-                !own.learned.is_empty() && own.proposal.is_some_and(|value| !own.knows(value, own.began()))
+            crashed: crashed.iter().map(|node| (node, nodes[node.index()].rounds_begun())).collect(),
+            too_late: nodes_where(&nodes, |node| {
+                !node.learned.is_empty() && node.proposal.is_some_and(|value| !node.knows(value, node.rounds_begun()))
             }),
-            began_again: those(&|own| with_value.is_some_and(|first| own.instance > first)),
+            began_again: nodes_where(&nodes, |node| {
+                first_instance_with_value.is_some_and(|first| node.instance > first)
+            }),
         }
     }
 
-    /// Returns whether the way of the hidden value leads through a cell.
+    /// Returns whether the path in `hidden` passes through the given cell.
     pub fn on_path(&self, node: NodeId, round: u64, value: usize) -> bool {
         let touches =
             |step: &Step| (step.to, step.round) == (node, round) || (step.from, step.round) == (node, round + 1);
@@ -131,15 +114,62 @@ impl Knowledge {
     }
 }
 
-/// Returns the messages that brought a value to `to`. The way ends at a sender that was in a later round than its
-/// receiver, because it would lead backwards in the picture.
+/// Replays the recorded states into one history per node.
+fn node_histories(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past) -> Vec<Flooding> {
+    let world = perspective.world();
+    let relays =
+        !VARIANTS.iter().any(|variant| variant.id == world.scenario().variant && variant.broken == Broken::OwnOnly);
+    let mut histories = vec![Flooding { relays, ..Flooding::default() }; cluster.nodes.len()];
+    for state in past.known(perspective) {
+        histories[state.node.index()].record(state, &world.trace().events[state.event as usize]);
+    }
+    let newest_instance = histories.iter().map(|history| history.instance).max().unwrap_or(0);
+    for (history, node) in histories.iter_mut().zip(&cluster.nodes) {
+        history.crashed |= node.status == Status::Crashed;
+        // Discard the rounds of a node that crashed in an earlier instance of the protocol, before it had any value.
+        if history.crashed && history.instance < newest_instance && history.learned.is_empty() {
+            *history = Flooding { crashed: true, ..Flooding::default() };
+        }
+    }
+    histories
+}
+
+fn nodes_where(nodes: &[Flooding], predicate: impl Fn(&Flooding) -> bool) -> NodeSet {
+    NodeId::all(nodes.len()).filter(|node| predicate(&nodes[node.index()])).collect()
+}
+
+fn round_column(number: u64, nodes: &[Flooding], values: &[Value]) -> Round {
+    let known_values = |node: &Flooding| {
+        let last_round = if node.crashed { node.rounds_ended() } else { node.rounds_begun() };
+        (number <= last_round).then(|| values.iter().map(|value| node.knows(*value, number)).collect())
+    };
+    Round {
+        number,
+        over: nodes.iter().all(|node| node.crashed || node.decided || node.rounds_ended() >= number),
+        known: nodes.iter().map(known_values).collect(),
+        behind: nodes_where(nodes, |node| !node.crashed && !node.decided && node.rounds_begun() < number),
+    }
+}
+
+/// Returns the index of the value with the longest path, and that path, if it has more than one hop.
+fn longest_path(cluster: &Cluster, nodes: &[Flooding], values: &[Value]) -> Option<(usize, Vec<Step>)> {
+    let rows: Vec<NodeId> = cluster.rows().collect();
+    let pairs = (0..values.len()).flat_map(|index| rows.iter().map(move |node| (index, *node)));
+    pairs
+        .map(|(index, node)| (index, path(values[index], node, nodes, &rows)))
+        .filter(|(_, path)| path.len() > 1)
+        .max_by_key(|(index, path)| (path.len(), std::cmp::Reverse(*index)))
+}
+
+/// Returns the hops that brought `value` to `to`. Tracing stops at a sender that did not learn the value in an earlier
+/// round than its receiver, because that hop would point backwards in the table.
 fn path(value: Value, mut to: NodeId, nodes: &[Flooding], rows: &[NodeId]) -> Vec<Step> {
-    let place = |node: NodeId| rows.iter().position(|other| *other == node).unwrap_or(0) as i32;
+    let row_of = |node: NodeId| rows.iter().position(|other| *other == node).unwrap_or(0) as i32;
     let mut steps = Vec::new();
     while let Some(Learned { round, from: Some(from), .. }) = nodes[to.index()].learned(value)
         && nodes[from.index()].learned(value).is_some_and(|earlier| earlier.round < round)
     {
-        steps.push(Step { round, from, to, rows: place(to) - place(from) });
+        steps.push(Step { round, from, to, rows: row_of(to) - row_of(from) });
         to = from;
     }
     steps.reverse();

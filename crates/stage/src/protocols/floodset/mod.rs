@@ -1,4 +1,8 @@
-//! FloodSet.
+//! Configures how the page presents FloodSet, a synchronous consensus protocol in which nodes exchange their known
+//! values for f + 1 rounds.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 pub mod concealment;
 mod flooding;
@@ -24,6 +28,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     label: narration::label,
     narration: narration::NARRATION,
     topic: Some("rounds"),
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("begun", "Rounds that it has begun, including the wait before the first round"),
         ("instance", "Earlier attempts that ended without a value"),
@@ -35,4 +40,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

@@ -1,4 +1,9 @@
-//! How the beats tell of FloodSet.
+//! Text templates for the step-by-step narration of FloodSet, a synchronous consensus protocol in which nodes exchange
+//! their known values for f + 1 rounds.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -35,7 +40,7 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A message shows its set of values.
+/// Returns the key field for a message's label: its set of values, in braces.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     Some(vec![format!("{{{}}}", sent.commands().unwrap_or_default())])
 }

@@ -1,4 +1,8 @@
-//! The FloodSet log. Beside each log stands the set of the open epoch.
+//! Configures how the page presents the FloodSet log, whose nodes exchange their known commands for f + 1 synchronous
+//! rounds per epoch. Each node's set for the current epoch appears beside its log.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 
@@ -20,36 +24,45 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     label: narration::label,
     narration: narration::NARRATION,
     topic: Some("rounds"),
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("pending", "Commands that wait for the next epoch"),
         ("W", "Commands of this epoch that it knows"),
         ("begun", "Rounds that it has begun, including the wait before the first round"),
     ],
-    work: |world, viewer| Some(OpenWork::with_chips(world, viewer, TITLE, [KEY, STAGE_KEY], work)),
+    work: |world, viewer| Some(OpenWork::with_chips(world, viewer, TITLE, [FIGURE_LEGEND, PAGE_LEGEND], node_progress)),
     all_to_all: &["Flood"],
     claims,
     fork: Some(OrderClaim::UnequalSets),
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();
 
 const TITLE: &str = "Open epoch";
-const KEY: &str = "After the line come the commands that each node floods in this epoch. It appends them when the \
-                              last round ends. A command marked “next” waits for the next round 1.";
-const STAGE_KEY: &str = "Each node floods the commands after the line, and appends them after the last round. Each box stands for a node, and fills when its set arrives.";
+const FIGURE_LEGEND: &str = "After the line come the commands that each node floods in this epoch. It appends them \
+                             when the last round ends. A command marked “next” waits for the next round 1.";
+const PAGE_LEGEND: &str = "Each node floods the commands after the line, and appends them after the last round. Each \
+                           box stands for a node, and fills when its set arrives.";
 
+/// Returns the statements that the page may make about how the log grows in this run.
 fn claims(world: &World) -> Vec<OrderClaim> {
-    let is_kept = world.ledger().is_clean() && world.network().whole() && world.lapses(world.now()).is_empty();
-    OrderClaim::of_log(world, OrderClaim::Flooding(world.faults().unwrap_or(0) + 1), is_kept && !world.is_held_up())
+    let assumptions_hold = world.ledger().is_clean() && world.network().whole() && world.lapses(world.now()).is_empty();
+    let is_live = assumptions_hold && !world.is_held_up();
+    let rounds_per_epoch = world.faults().unwrap_or(0) + 1;
+    OrderClaim::of_log(world, OrderClaim::Flooding(rounds_per_epoch), is_live)
 }
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 fn message(sent: &Sent<'_>) -> Option<Speech> {
     let flood = sent.message::<FloodSetLog>()?;
-    let (to, commands) = (sent.to(), sent.commands());
+    let to = sent.to();
+    let commands = sent.commands();
     Some(Speech::new(format!("tells {to} in round {} of epoch {} that it knows {commands}", flood.round, flood.epoch)))
 }
 
+/// Returns the label and the display format of the message field `name`.
 fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some(match name {
         "epoch" => ("Epoch", FieldKind::Plain),
@@ -59,6 +72,7 @@ fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum.number()) {
         ("epoch", Some(epoch)) => format!("It is in epoch {epoch}."),
@@ -68,8 +82,11 @@ fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     })
 }
 
-fn work(world: &World, node: NodeId) -> Option<Work> {
-    let (state, names) = (state_of::<FloodSetLog>(world, node)?, Names::new(world.values()));
+/// Returns what is shown beside a node's log: its round, the senders that it has heard from, and a *chip* (a small
+/// label) for each command that it floods now or will flood in the next epoch.
+fn node_progress(world: &World, node: NodeId) -> Option<Work> {
+    let state = state_of::<FloodSetLog>(world, node)?;
+    let names = Names::new(world.values());
     if world.cluster().role(node) == Some(NodeRole::Stopped) {
         let notes = ["has crashed before, and takes no part", "takes no part"].map(str::to_owned).into();
         return Some(Work::new(Vec::new(), notes));

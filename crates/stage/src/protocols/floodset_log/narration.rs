@@ -1,4 +1,9 @@
-//! How the beats tell of the FloodSet log.
+//! Text templates for the step-by-step narration of the FloodSet log, whose nodes exchange their known commands for
+//! f + 1 synchronous rounds per epoch.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -23,7 +28,7 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A message shows its round, and its set of commands.
+/// Returns the key fields for a message's label: its round, and its set of commands in braces.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     Some(vec![format!("round {}", sent.number("round")?), format!("{{{}}}", sent.commands().unwrap_or_default())])
 }

@@ -1,4 +1,8 @@
-//! Lamport's total order. Its picture is that of the other broadcasts, with each node's queue beside it.
+//! Configures how the page presents Lamport's total-order broadcast, which orders messages by logical timestamp. It
+//! shares the visualisation of the other broadcasts, and adds each node's queue.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod queue;
@@ -16,6 +20,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     variable: words::variable,
     label: narration::label,
     narration: narration::NARRATION,
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("queue", "Messages that wait, each with its timestamp and its sender"),
         ("heard[]", "Highest timestamp processed, per node"),
@@ -30,11 +35,14 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();
 
+/// Returns the statements that the page may make about this run: why delivery is blocked, or else how it is ordered.
 fn claims(world: &World) -> Vec<OrderClaim> {
-    let (absent, all) = (order::absent(world), run::nodes(world));
-    let mut links = all.clone().flat_map(|to| all.clone().map(move |from| (from, to)));
+    let absent = order::absent(world);
+    let nodes = run::nodes(world);
+    let mut links = nodes.clone().flat_map(|to| nodes.clone().map(move |from| (from, to)));
     if !absent.is_empty() {
         vec![OrderClaim::StopsWithout(absent), OrderClaim::WaitsForAll]
     } else if let Some((from, to)) = links.find(|(from, to)| world.network().blocked(*from, *to)) {

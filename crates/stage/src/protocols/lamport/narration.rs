@@ -1,4 +1,9 @@
-//! How the beats tell of Lamport’s total order.
+//! Text templates for the step-by-step narration of Lamport's total-order broadcast, which orders messages by logical
+//! timestamp.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -25,12 +30,14 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::TIE,
             Use::Beat("two timestamps are equal"),
-            "{from} {has} {0} and {1}, both with the timestamp {2}. {0} comes first, because its sender {3} has the lower number.",
+            "{from} {has} {0} and {1}, both with the timestamp {2}. {0} comes first, because its sender {3} has the \
+             lower number.",
         ),
         told(
             rule::TIE_BY_ARRIVAL,
             Use::Beat("two timestamps are equal"),
-            "{from} {has} {0} and {1}, both with the timestamp {2}. Without a rule for ties, {0} stays first because it came first.",
+            "{from} {has} {0} and {1}, both with the timestamp {2}. Without a rule for ties, {0} stays first because \
+             it came first.",
         ),
         told(
             rule::OVERTAKE,
@@ -39,14 +46,17 @@ pub const NARRATION: Narration = Narration {
         ),
     ],
     premise: Some(
-        "Links are FIFO and clocks only rise, so no lower or equal timestamp can follow. One crash would stop all nodes.",
+        "Links are FIFO and clocks only rise, so no lower or equal timestamp can follow. One crash would stop all \
+         nodes.",
     ),
     ..Narration::NEUTRAL
 };
 
-/// A broadcast shows the pair by which it is sorted, and an acknowledgement its timestamp and its subject.
+/// Returns the key fields for a message's label: the sort key of a broadcast, or the timestamp of an acknowledgement
+/// and the origin of the acknowledged message.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let (time, sender) = (sent.number("t")?, sent.from);
+    let time = sent.number("t")?;
+    let sender = sent.from;
     Some(match sent.commands() {
         Some(command) => vec![format!("{command}: ({time}, {sender})"), "sorted by (t, sender)".to_owned()],
         None => vec![format!("t = {time}"), format!("has a message of {}", sent.text("origin")?)],

@@ -1,10 +1,13 @@
-//! The messages and variables of Lamport's total order in words.
+//! User-facing text for Lamport's total-order broadcast, which orders messages by logical timestamp.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::protocols::broadcast;
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use consensus_engine::protocol::Datum;
 use consensus_engine::protocols::lamport::{Lamport, Message};
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     Some(Speech::new(match sent.message::<Lamport>()? {
@@ -20,6 +23,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     }))
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     let label = match name {
         "t" => "Timestamp",
@@ -32,6 +36,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     Some((label, FieldKind::Plain))
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     match name {
         "clock" => Some(format!("Its logical clock is {}.", datum.number()?)),

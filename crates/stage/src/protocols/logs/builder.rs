@@ -1,4 +1,5 @@
-//! Arranges the entries of all logs in columns, with a commit line for each side of the network.
+//! Builds the [`Logs`] table: one row per node, one column per visible log index, and a commit line for each side of a
+//! partitioned network.
 
 use super::columns::Window;
 use super::{Cell, Holders, Line, List, Logs, Look};
@@ -17,28 +18,29 @@ use consensus_engine::simulation::World;
 use indexmap::IndexSet;
 use std::rc::Rc;
 
-/// How many entries are searched for a node's last committed command.
-const SEARCHED: usize = 100;
+/// The maximum number of entries that are searched for a node's last committed command.
+const MAX_SEARCHED_ENTRIES: usize = 100;
 
 pub struct LogsBuilder<'a> {
     world: &'a World,
     cluster: &'a Cluster,
-    all: ClusterLogs<'a>,
+    cluster_logs: ClusterLogs<'a>,
     names: Names<'a>,
-    /// The Byzantine nodes whose second faces share the columns.
-    liars: NodeSet,
-    /// For each side: the index up to which it has the committed log.
+    /// The Byzantine nodes. Each runs as two twins, and the second twin's log must fit into the columns too.
+    byzantine: NodeSet,
+    /// For each side, the length of the committed prefix that its nodes store.
     committed_by_side: Vec<u64>,
-    /// Whether a superseded entry is sure to be replaced. Outside its model, a protocol may commit that entry too.
+    /// Whether a superseded entry is sure to be replaced. A broken protocol, or one whose assumptions are violated, may
+    /// commit that entry too.
     is_safe: bool,
 }
 
 /// The indexes that are shown.
 struct Columns {
     indexes: Vec<u64>,
-    /// The first of the recent indexes. The columns before it are pinned.
+    /// The first index of the logs' visible tail. Columns before it are *pinned*: kept visible although they are older.
     first_recent: u64,
-    /// Whether a single index is shown because only that one matters.
+    /// Whether the caller has asked for a single index.
     is_single: bool,
     /// For each column, whether two nodes have delivered different commands there.
     disputed: Vec<bool>,
@@ -47,62 +49,67 @@ struct Columns {
 impl<'a> LogsBuilder<'a> {
     pub fn new(perspective: &Perspective<'a>, cluster: &'a Cluster) -> LogsBuilder<'a> {
         let world = perspective.world();
-        let all = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
-        let committed_on = |side| if cluster.divided() { committed_prefix(&all, side) } else { all.committed };
+        let cluster_logs = ClusterLogs::of(perspective, protocols::identity(world.scenario().protocol));
+        let committed_on =
+            |side| if cluster.divided() { committed_prefix(&cluster_logs, side) } else { cluster_logs.committed };
         LogsBuilder {
             world,
             cluster,
             committed_by_side: cluster.sides.iter().map(committed_on).collect(),
-            all,
+            cluster_logs,
             names: Names::new(world.values()),
-            liars: if perspective.viewer().is_none() { world.lying() } else { NodeSet::default() },
+            byzantine: if perspective.viewer().is_none() { world.lying() } else { NodeSet::default() },
             is_safe: keeps_chosen_entries(world),
         }
     }
 
+    /// Builds a table of about `capacity` columns that includes the index `focus`, or one with just the index `only`.
     pub fn build(&self, capacity: u64, only: Option<u64>, focus: Option<u64>) -> Logs {
         let window = self.window(capacity, focus);
         let first_recent = window.first;
         let indexes = only.map_or_else(|| self.indexes(window), |index| vec![index]);
-        let disputed = indexes.iter().map(|index| self.all.is_disputed(*index)).collect();
+        let disputed = indexes.iter().map(|index| self.cluster_logs.is_disputed(*index)).collect();
         let columns = Columns { indexes, first_recent, is_single: only.is_some(), disputed };
         let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
+        let applied_counts = self.cluster_logs.logs.iter().map(|log| log.world.application(log.id).applied);
         Logs {
-            lists: self.cluster.nodes.iter().map(|node| Rc::new(self.list(node.id, &columns))).collect(),
-            lines: sides.map(|(side, committed)| self.line(side, *committed, &columns)).collect(),
-            holders: self.all.logs.iter().filter_map(|log| self.holders(log, &columns)).collect(),
+            lists: self.cluster.nodes.iter().map(|node| Rc::new(self.row(node.id, &columns))).collect(),
+            lines: sides.map(|(side, committed)| self.commit_line(side, *committed, &columns)).collect(),
+            holders: self.cluster_logs.logs.iter().filter_map(|log| self.holders(log, &columns)).collect(),
             earlier: first_recent > 1,
-            confirmed: self.all.logs.iter().map(|log| log.world.application(log.id).applied).max().unwrap_or(0),
+            confirmed: applied_counts.max().unwrap_or(0),
             columns: columns.indexes,
         }
     }
 
-    /// Returns the end of the longest log.
-    fn last(&self) -> u64 {
-        let second_faces = self.liars.iter().filter_map(|liar| self.world.cluster().second_summary(liar));
-        self.all.logs.iter().map(|log| log.last).chain(second_faces.map(|(face, _)| face.last)).max().unwrap_or(0)
+    /// Returns the last index of the longest log.
+    fn last_index(&self) -> u64 {
+        let second_twins = self.byzantine.iter().filter_map(|node| self.world.cluster().second_summary(node));
+        let last_indexes = self.cluster_logs.logs.iter().map(|log| log.last);
+        last_indexes.chain(second_twins.map(|(twin, _)| twin.last)).max().unwrap_or(0)
     }
 
+    /// Chooses the visible tail of the logs, and the older indexes to pin.
     fn window(&self, capacity: u64, focus: Option<u64>) -> Window {
-        let last = self.last();
+        let last = self.last_index();
         let last_command = |(side, committed): (&Side, &u64)| {
-            self.all.among(side.nodes).filter_map(|log| self.last_committed_command(log, *committed)).max()
+            self.cluster_logs.among(side.nodes).filter_map(|log| self.last_committed_command(log, *committed)).max()
         };
         let sides = self.cluster.sides.iter().zip(&self.committed_by_side);
-        let mut wanted: Vec<u64> = sides.filter_map(last_command).collect();
+        let mut keep_visible: Vec<u64> = sides.filter_map(last_command).collect();
         // Progress depends on the entry after the commit line.
         if let [committed] = self.committed_by_side[..]
             && committed < last
         {
-            wanted.push(committed + 1);
+            keep_visible.push(committed + 1);
         }
-        let window = Window::of(last, capacity, &wanted);
+        let window = Window::of(last, capacity, &keep_visible);
         match focus {
             Some(focus) if !window.shows(focus) => {
-                // Only a few indexes can be pinned, so the focus takes the place of all but one.
-                wanted.truncate(1);
-                wanted.push(focus);
-                Window::of(last, capacity, &wanted)
+                // Only two indexes can be pinned, so drop all but one to make room for the focus.
+                keep_visible.truncate(1);
+                keep_visible.push(focus);
+                Window::of(last, capacity, &keep_visible)
             }
             _ => window,
         }
@@ -110,24 +117,26 @@ impl<'a> LogsBuilder<'a> {
 
     fn indexes(&self, Window { first, pinned }: Window) -> Vec<u64> {
         let has_client_command = |index: u64| {
-            let second = self.liars.iter().filter_map(|liar| self.world.cluster().second_log_entry(liar, index));
-            let entries = self.all.logs.iter().filter_map(|log| log.entry(index));
-            entries.chain(second).any(|entry| !entry.command.is_noop())
+            let twin_entries =
+                self.byzantine.iter().filter_map(|node| self.world.cluster().second_log_entry(node, index));
+            let entries = self.cluster_logs.logs.iter().filter_map(|log| log.entry(index));
+            entries.chain(twin_entries).any(|entry| !entry.command.is_noop())
         };
-        // The no-ops with which leaders begin have no column before the first client's command. In the failing run of a
-        // program, they may be what has gone wrong.
-        let shows_all = self.world.scenario().protocol.source().is_some() && self.world.network().manual();
-        let recent = (first..=self.last()).skip_while(|index| first == 1 && !shows_all && !has_client_command(*index));
+        // Hide the no-ops before the first client command. The exception is a user-written protocol under manual
+        // delivery, as in the replay of a failure, where the no-ops may be the cause.
+        let shows_noops = self.world.scenario().protocol.source().is_some() && self.world.network().manual();
+        let hides_leading_noops = first == 1 && !shows_noops;
+        let recent = (first..=self.last_index()).skip_while(|index| hides_leading_noops && !has_client_command(*index));
         pinned.into_iter().chain(recent).collect()
     }
 
-    /// Returns the index of the last committed command of a client that a log has up to the index `until`.
+    /// Returns the index of the last committed client command in `log`, at or before `until`.
     fn last_committed_command(&self, log: &NodeLog<'_>, until: u64) -> Option<u64> {
         let is_committed_command = |index: &u64| {
-            let entry = self.all.entry(log, *index);
+            let entry = self.cluster_logs.entry(log, *index);
             entry.is_some_and(|(entry, status)| !entry.command.is_noop() && status >= EntryStatus::Committed)
         };
-        (1..=until.min(log.last)).rev().take(SEARCHED).find(is_committed_command)
+        (1..=until.min(log.last)).rev().take(MAX_SEARCHED_ENTRIES).find(is_committed_command)
     }
 
     fn committed_on_side_of(&self, node: NodeId) -> u64 {
@@ -135,28 +144,28 @@ impl<'a> LogsBuilder<'a> {
         self.committed_by_side[side.unwrap_or(0)]
     }
 
-    fn line(&self, side: &Side, committed: u64, columns: &Columns) -> Line {
-        let logs = self.all.among(side.nodes);
+    fn commit_line(&self, side: &Side, committed: u64, columns: &Columns) -> Line {
+        let logs = self.cluster_logs.among(side.nodes);
         let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
         let commands = logs.flat_map(|log| (committed + 1..=log.last).filter_map(|index| log.command(index)));
         // A retried command counts once.
         let waiting: IndexSet<Command> = commands.filter(|command| !command.is_noop()).collect();
         let is_applied = |command: &&Command| match self.cluster.perspective {
             None => is_committed(self.world, **command),
-            Some(_) => self.all.logs.iter().any(|log| log.world.application(log.id).knows(**command)),
+            Some(_) => self.cluster_logs.logs.iter().any(|log| log.world.application(log.id).knows(**command)),
         };
         let confirmed_elsewhere = waiting.iter().filter(is_applied).count();
         Line {
             after: columns.indexes.partition_point(|index| *index <= committed),
-            known_elsewhere: self.cluster.divided() && known < committed && committed == self.all.committed,
+            known_elsewhere: self.cluster.divided() && known < committed && committed == self.cluster_logs.committed,
             waiting: waiting.len() - confirmed_elsewhere,
             confirmed_elsewhere,
             stands_still: !side.enough,
         }
     }
 
-    fn list(&self, node: NodeId, columns: &Columns) -> List {
-        let Some(log) = self.all.log(node) else {
+    fn row(&self, node: NodeId, columns: &Columns) -> List {
+        let Some(log) = self.cluster_logs.log(node) else {
             let cells = vec![None; columns.indexes.len()];
             return List { node, cells, before: None, earlier: false, last_committed: None };
         };
@@ -169,7 +178,7 @@ impl<'a> LogsBuilder<'a> {
         if !columns.is_single && !shows_committed {
             let index = self.last_committed_command(log, committed.min(columns.first_recent - 1));
             last_committed = index.and_then(|index| {
-                self.all.entry(log, index).map(|(entry, status)| Cell::new(index, entry, status, &self.names))
+                self.cluster_logs.entry(log, index).map(|(entry, status)| Cell::new(index, entry, status, &self.names))
             });
         }
         let shows_recent =
@@ -183,13 +192,13 @@ impl<'a> LogsBuilder<'a> {
         }
     }
 
-    /// Returns a cell of a log whose side has the committed log up to the index `committed`.
+    /// Returns the cell of `log` in `column`. `committed` is the length of the committed prefix on the node's side.
     fn cell(&self, log: &NodeLog<'_>, committed: u64, columns: &Columns, column: usize) -> Option<Cell> {
         let index = columns.indexes[column];
-        let (entry, status) = self.all.entry(log, index)?;
+        let (entry, status) = self.cluster_logs.entry(log, index)?;
         let mut cell = Cell::new(index, entry, status, &self.names);
         // An entry is struck through once its side has the entry that will replace it.
-        if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.liars.contains(log.id) {
+        if status == EntryStatus::Superseded && index <= committed && self.is_safe && !self.byzantine.contains(log.id) {
             cell.look = Look::Replaced;
         }
         cell.numbered =
@@ -203,7 +212,7 @@ impl<'a> LogsBuilder<'a> {
     fn is_repeat(&self, command: Command, committed: u64, indexes: &[u64]) -> bool {
         let Some((&index, earlier)) = indexes.split_last() else { return false };
         let deliveries = |index: u64| {
-            let all = self.all.logs.iter().filter_map(move |log| delivery(log.world, log.id, index));
+            let all = self.cluster_logs.logs.iter().filter_map(move |log| delivery(log.world, log.id, index));
             all.filter(|delivery| delivery.command == command)
         };
         if index <= committed {
@@ -212,6 +221,7 @@ impl<'a> LogsBuilder<'a> {
         earlier.iter().any(|earlier| *earlier <= committed && deliveries(*earlier).next().is_some())
     }
 
+    /// Returns the replica count on which a leader's next commit depends, or `None` if the node is not counting.
     fn holders(&self, log: &NodeLog<'_>, columns: &Columns) -> Option<Holders> {
         // A new leader may not know yet that an entry is committed.
         let committed = self.committed_on_side_of(log.id);
@@ -222,12 +232,14 @@ impl<'a> LogsBuilder<'a> {
     }
 }
 
-/// Returns the index up to which the nodes of a side together have the committed log.
-fn committed_prefix(all: &ClusterLogs<'_>, side: &Side) -> u64 {
-    let logs = all.among(side.nodes);
+/// Returns the length of the committed prefix that the nodes of `side` store between them.
+fn committed_prefix(cluster_logs: &ClusterLogs<'_>, side: &Side) -> u64 {
+    let logs = cluster_logs.among(side.nodes);
     let known = logs.clone().map(|log| log.committed).max().unwrap_or(0);
     let has_committed_entry = |index: &u64| {
-        logs.clone().filter_map(|log| all.entry(log, *index)).any(|(_, status)| status >= EntryStatus::Committed)
+        logs.clone()
+            .filter_map(|log| cluster_logs.entry(log, *index))
+            .any(|(_, status)| status >= EntryStatus::Committed)
     };
-    (known + 1..=all.committed).take_while(has_committed_entry).last().unwrap_or(known)
+    (known + 1..=cluster_logs.committed).take_while(has_committed_entry).last().unwrap_or(known)
 }

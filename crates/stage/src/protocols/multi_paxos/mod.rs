@@ -1,4 +1,7 @@
-//! Multi-Paxos.
+//! Configures how the page presents Multi-Paxos.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod words;
@@ -17,6 +20,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     label: narration::label,
     narration: narration::NARRATION,
     succession: "Any node may take over, and learns what a quorum has accepted.",
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("ballot", "Its own present ballot"),
         ("promises", "Nodes that have promised that ballot"),
@@ -32,4 +36,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

@@ -1,4 +1,8 @@
-//! How the beats tell of Multi-Paxos.
+//! Text templates for the step-by-step narration of Multi-Paxos.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -29,16 +33,17 @@ pub const NARRATION: Narration = Narration {
     commit_rules: &[CommitRule {
         rule: rule::COUNT_ACCEPTOR.0,
         counted: Counted::FirstEntry,
-        sentence: "A quorum has accepted {what} for slot {position} in {epoch}{quorum}, so {from} learns that it is chosen, \
-                   and commits it.",
-        further: "It also commits {what}, which a quorum had already accepted, but which had to wait for slot {position}.",
+        sentence: "A quorum has accepted {what} for slot {position} in {epoch}{quorum}, so {from} learns that it \
+                   is chosen, and commits it.",
+        further: "It also commits {what}, which a quorum had already accepted, but which had to wait for \
+                  slot {position}.",
     }],
     removal: Some("{from} replace{s} {what} with what a higher ballot has proposed there."),
     succession: Succession::Ballots,
     ..Narration::NEUTRAL
 };
 
-/// A proposal and its acceptance name their slot, and a refusal what its sender has promised.
+/// Returns the key fields for a message's label: the slot of `Accept` and `Accepted`, or the promised ballot of `Nack`.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Accept" => Some(vec![format!("{} in slot {}", sent.commands()?, sent.number("slot")?)]),

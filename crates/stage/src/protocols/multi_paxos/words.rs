@@ -1,23 +1,28 @@
-//! The messages and variables of Multi-Paxos in words.
+//! User-facing text for Multi-Paxos.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::protocols::facts::{self, FieldKind, Sent, Speech, Subject};
 use crate::protocols::{neutral, paxos};
 use consensus_engine::protocol::{Datum, NodeRole};
 use consensus_engine::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
 
+/// The leader's role, and the protocol's name for it.
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     use MultiPaxosMessage::*;
-    let (to, ballot) = (sent.to(), sent.contents.epoch);
-    let carries = !sent.contents.commands.is_empty();
+    let to = sent.to();
+    let ballot = sent.contents.epoch;
+    let has_commands = !sent.contents.commands.is_empty();
     Some(match *sent.message::<MultiPaxos>()? {
         Prepare { first, .. } => Speech::by(
             (NodeRole::Candidate, "proposer"),
             format!("requests a promise from {to} for ballot {ballot}, for all slots from {first} on"),
         ),
         Promise { .. } => {
-            let reports = if carries { format!(", and reports {}", sent.commands()) } else { String::new() };
+            let reports = if has_commands { format!(", and reports {}", sent.commands()) } else { String::new() };
             Speech::new(format!("promises {to} to reject ballots below {ballot}{reports}"))
         }
         Accept { slot, .. } => {
@@ -37,6 +42,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -54,6 +60,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("maxBal", _) => paxos::words::promise(datum),

@@ -1,4 +1,5 @@
-//! Paxos: a column for each ballot, with what every acceptor promised and accepted.
+//! Builds the table that visualises single-decree Paxos, with a row per acceptor and a column per ballot ([`Attempt`]).
+//! Each cell shows what the acceptor promised and accepted in that ballot.
 
 use crate::colour::Label;
 use crate::perspective::Perspective;
@@ -12,11 +13,12 @@ use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The variables of a node that the picture shows, by their names in the paper.
+/// The variables of a node that the table shows, by their names in the paper.
 pub const VARIABLES: [&str; 7] = ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided"];
 /// All variables that are recorded.
 pub(super) const RECORDED: [&str; 8] =
     ["proposal", "maxBal", "maxVBal", "maxVal", "ballot", "phase", "decided", "promises"];
+// Indexes into `RECORDED`.
 const PROPOSAL: usize = 0;
 const PROMISED: usize = 1;
 #[doc(hidden)]
@@ -34,7 +36,7 @@ const PROMISES: usize = 7;
 pub struct Acceptor {
     /// Whether it has promised to reject lower ballots.
     pub promised: bool,
-    /// The value that it had accepted before, as its promise says, and the ballot in which it did.
+    /// The previously accepted value and its ballot, as reported in the promise.
     pub had: Option<(Label, u64)>,
     /// Whether the proposer picked its value without this promise.
     pub unheard: bool,
@@ -44,15 +46,15 @@ pub struct Acceptor {
     pub too_late: bool,
     /// Whether it has decided the value of this ballot.
     pub knows: bool,
-    /// Whether it is one of those that have chosen the value, and then whether it is the first and the last one in a group
-    /// of neighbouring rows.
+    /// Set if the acceptor is in the quorum that chose the value, which is drawn with a frame. The flags say whether
+    /// this row is the top and the bottom of a group of adjacent framed rows.
     pub frame: Option<(bool, bool)>,
 }
 
-/// A ballot.
+/// One ballot: a proposer's attempt to get a value chosen.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempt {
-    /// The ballot number, as messages and variables have it.
+    /// The ballot number that appears in messages and variables.
     pub ballot: u64,
     /// Its rank among the ballots of the run, from 1.
     pub number: usize,
@@ -63,7 +65,7 @@ pub struct Attempt {
     pub wanted: Option<Label>,
     /// The value that it proposes, once a quorum has promised.
     pub proposes: Option<Label>,
-    /// By node.
+    /// What each acceptor did in this ballot, indexed by node id.
     pub acceptors: Vec<Acceptor>,
     /// How many acceptors have accepted that value in this ballot.
     pub accepted: usize,
@@ -77,23 +79,25 @@ impl Attempt {
         self.proposes.is_some() && self.wanted.is_some() && self.wanted != self.proposes
     }
 
-    /// Returns an acceptor whose promise told the proposer of another value than it proposes, and that value.
+    /// Returns an acceptor whose promise the proposer counted but whose reported value it did not propose, and that
+    /// value.
     pub fn ignored(&self) -> Option<(NodeId, &Label)> {
-        self.had_others().find(|(node, _)| !self.acceptors[node.index()].unheard)
+        self.conflicting_reports().find(|(node, _)| !self.acceptors[node.index()].unheard)
     }
 
     /// Returns an acceptor with another value whose promise came too late for the proposer, and that value.
     pub fn ignored_late(&self) -> Option<(NodeId, &Label)> {
-        self.had_others().find(|(node, _)| self.acceptors[node.index()].unheard)
+        self.conflicting_reports().find(|(node, _)| self.acceptors[node.index()].unheard)
     }
 
-    fn had_others(&self) -> impl Iterator<Item = (NodeId, &Label)> {
+    /// Returns the acceptors that reported a value other than the proposed one, each with that value.
+    fn conflicting_reports(&self) -> impl Iterator<Item = (NodeId, &Label)> {
         let acceptors = NodeId::all(self.acceptors.len()).zip(&self.acceptors);
-        let had = acceptors.filter_map(|(node, acceptor)| acceptor.had.as_ref().map(|(value, _)| (node, value)));
-        had.filter(|(_, value)| self.proposes.as_ref().is_some_and(|proposes| proposes != *value))
+        let reports = acceptors.filter_map(|(node, acceptor)| acceptor.had.as_ref().map(|(value, _)| (node, value)));
+        reports.filter(|(_, value)| self.proposes.as_ref().is_some_and(|proposes| proposes != *value))
     }
 
-    /// Returns the acceptors on whose promises the proposer goes on.
+    /// Returns the acceptors whose promises the proposer has counted.
     pub fn heard(&self) -> NodeSet {
         let acceptors = self.acceptors.iter().zip(NodeId::all(self.acceptors.len()));
         acceptors.filter(|(acceptor, _)| acceptor.promised && !acceptor.unheard).map(|(_, node)| node).collect()
@@ -110,15 +114,15 @@ impl Attempt {
     }
 }
 
-/// A column of the picture.
+/// A column of the table.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Column {
     Attempt(Rc<Attempt>),
-    /// This many attempts in which no value was chosen.
+    /// A placeholder for this many ballots that are hidden to save space.
     Folded(usize),
 }
 
-/// All ballots.
+/// The table of all ballots.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempts {
     pub columns: Vec<Column>,
@@ -128,7 +132,7 @@ pub struct Attempts {
     pub count: usize,
     /// How many acceptors must accept.
     pub need: usize,
-    /// By node: the value that it was asked to propose.
+    /// For each node, the value that it was asked to propose.
     pub wants: Vec<Option<Label>>,
     /// The nodes that know the decision.
     pub know: NodeSet,
@@ -136,7 +140,7 @@ pub struct Attempts {
     pub possible: Vec<Label>,
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Helpers for the page. They are not part of the stable API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use super::{Acceptor, Attempt, Attempts};
@@ -153,61 +157,61 @@ pub mod internal {
         attempt.proposes.is_some() && acceptor.accepted.is_none() && !acceptor.too_late && higher.any(takes_part)
     }
 
-    /// Returns whether the column of a ballot shows that an acceptor has decided. A decision stands under the ballots that
-    /// have chosen the value. A broken variant can decide without one; then it stands under those that propose it.
+    /// Returns whether an acceptor's decision is shown in this ballot's column. A decision appears under the ballots
+    /// that chose the value. If a deliberately broken variant decides an unchosen value, it appears under those that
+    /// propose it.
     pub fn shows_decision(acceptor: &Acceptor, attempt: &Attempt, attempts: &Attempts) -> bool {
         let is_chosen = || attempts.shown().any(|other| other.chosen && other.proposes == attempt.proposes);
         acceptor.knows && (attempt.chosen || !is_chosen())
     }
 }
 
-/// How many of the last attempts are shown when earlier ones are folded.
-const LAST: usize = 2;
+/// The number of ballots that are shown after the folded ones.
+const TRAILING_COLUMNS: usize = 2;
+
+/// Returns how many ballots fit into the width of `capacity` log cells, if their promises are shown.
+fn max_detailed_columns(capacity: u64) -> u64 {
+    const CELLS_PER_BALLOT: u64 = 4;
+    (capacity.saturating_add(1) / CELLS_PER_BALLOT).clamp(2, 4)
+}
+
+/// Returns how many ballots fit into the width of `capacity` log cells, if their promises are hidden.
+fn max_compact_columns(capacity: u64) -> usize {
+    const CELLS_PER_BALLOT: u64 = 2;
+    (capacity / CELLS_PER_BALLOT).clamp(3, 7) as usize
+}
 
 impl Attempts {
-    /// Returns the ballots so far, as far as they fit into a row with space for `capacity` commands.
+    /// Builds the table from the nodes' recorded states. `capacity` is the available width, in log cells.
     pub fn of(perspective: &Perspective<'_>, cluster: &Cluster, past: &Past, capacity: u64) -> Attempts {
         let world = perspective.world();
-        let nodes = cluster.nodes.len();
-        let need = cluster.need.unwrap_or(nodes);
-        let mut ballots = Ballots::new(world, nodes);
-        past.settled(perspective).into_iter().for_each(|state| ballots.read(state));
+        let node_count = cluster.nodes.len();
+        let need = cluster.need.unwrap_or(node_count);
+        let mut ballots = Ballots::new(world, node_count);
+        for state in past.settled(perspective) {
+            ballots.record(state);
+        }
         let rows: Vec<NodeId> = cluster.rows().collect();
-        let label = |node: usize, variable| ballots.last[node].and_then(|state| label(world, state, variable));
-        let number = |node: usize, variable| ballots.last[node].map_or(0, |state| state.number(variable));
-        let finish = |(i, mut attempt): (usize, Attempt)| {
-            attempt.number = i + 1;
-            let proposes = attempt.proposes.clone();
-            attempt.accepted =
-                attempt.acceptors.iter().filter(|acceptor| proposes.is_some() && acceptor.accepted == proposes).count();
-            attempt.chosen = attempt.accepted >= need;
-            let heard = ballots.heard.get(&attempt.ballot);
-            let reached = ballots.reached_by_accept(attempt.proposer, attempt.ballot);
-            for (acceptor, node) in attempt.acceptors.iter_mut().zip(NodeId::all(nodes)) {
-                acceptor.unheard = acceptor.promised && heard.is_some_and(|heard| !heard.contains(node));
-                acceptor.too_late = acceptor.accepted.is_none()
-                    && number(node.index(), PROMISED) > attempt.ballot
-                    && reached.is_none_or(|reached| reached.contains(node));
-                acceptor.knows = proposes.is_some() && label(node.index(), DECIDED) == proposes;
-            }
+        let mut attempts = Vec::with_capacity(ballots.attempts.len());
+        for (index, mut attempt) in ballots.attempts.values().cloned().enumerate() {
+            attempt.number = index + 1;
+            ballots.fill_in_outcome(&mut attempt, need);
             if attempt.chosen {
                 attempt.draw_frame(&rows);
             }
-            Rc::new(attempt)
-        };
-        let attempts: Vec<Rc<Attempt>> = ballots.attempts.values().cloned().enumerate().map(finish).collect();
-        let wants: Vec<Option<Label>> = (0..nodes).map(|node| label(node, PROPOSAL)).collect();
-        let know = NodeId::all(nodes).filter(|node| label(node.index(), DECIDED).is_some()).collect();
-        // An attempt with its promises is as wide as four commands, and one without them as wide as two.
-        // The attempts of an adversary have no end, and the picture should not change after the first ones.
-        let detailed =
-            !world.network().adversarial() && attempts.len() as u64 <= (capacity.saturating_add(1) / 4).clamp(2, 4);
-        let most = if detailed { attempts.len() } else { (capacity / 2).clamp(3, 7) as usize };
-        // A node without an accepted value proposes its own.
-        let up = cluster.nodes.iter().filter(|node| node.up()).map(|node| node.id.index());
-        let up = up.map(|node| (number(node, ACCEPTED_IN), label(node, ACCEPTED).or_else(|| wants[node].clone())));
-        let possible = possible(&up.collect::<Vec<_>>(), need);
-        Attempts { detailed, count: attempts.len(), columns: fold(attempts, most), need, wants, know, possible }
+            attempts.push(Rc::new(attempt));
+        }
+        let wants = NodeId::all(node_count).map(|node| ballots.latest_label(node, PROPOSAL)).collect();
+        let know = NodeId::all(node_count).filter(|node| ballots.latest_label(*node, DECIDED).is_some()).collect();
+        let up = cluster.nodes.iter().filter(|node| node.up());
+        let candidates: Vec<_> = up.map(|node| ballots.candidate_value(node.id)).collect();
+        let possible = possible_values(&candidates, need);
+
+        // An adversary causes endless ballots, so start with the compact layout rather than switch to it later.
+        let count = attempts.len();
+        let detailed = !world.network().adversarial() && count as u64 <= max_detailed_columns(capacity);
+        let max_columns = if detailed { count } else { max_compact_columns(capacity) };
+        Attempts { detailed, count, columns: fold(attempts, max_columns), need, wants, know, possible }
     }
 
     /// Returns the attempts that are shown.
@@ -224,8 +228,8 @@ impl Attempts {
         if self.chosen().is_none() { acceptors.find_map(|acceptor| acceptor.accepted.as_ref()) } else { None }
     }
 
-    /// Returns whether a ballot proposes another value than one that was accepted in the ballot before, and no promise that
-    /// its proposer heard reported that one.
+    /// Returns whether some ballot drops a value that was accepted in the previous ballot, because none of the promises
+    /// that its proposer counted reported that value.
     pub fn changes_value(&self) -> bool {
         let ballots: Vec<&Attempt> = self.shown().collect();
         ballots.windows(2).any(|pair| {
@@ -242,12 +246,12 @@ impl Attempts {
     }
 }
 
-/// Returns a variable that holds a value.
+/// Returns the label of the value in `variable`, if it holds one.
 fn label(world: &World, state: &NodeState, variable: usize) -> Option<Label> {
     state.datum(variable).value().map(|value| Label::value(value, world.values()))
 }
 
-/// The ballots, as the states of the nodes reveal them one after the other.
+/// Reconstructs the ballots from the sequence of recorded node states.
 struct Ballots<'a> {
     world: &'a World,
     owners: BallotOwners,
@@ -258,7 +262,7 @@ struct Ballots<'a> {
     heard: BTreeMap<u64, NodeSet>,
     /// The event in which a ballot entered phase 2, by its proposer and its number.
     proposed_in: BTreeMap<(NodeId, u64), u32>,
-    /// By node: its last state.
+    /// The latest state of each node.
     last: Vec<Option<&'a NodeState>>,
 }
 
@@ -267,12 +271,50 @@ impl<'a> Ballots<'a> {
         let proposed = world.monitor().snapshot().proposed.into_iter();
         let proposed = proposed.map(|(_, ballot, _, command)| (ballot, command.value)).collect();
         let owners = BallotOwners::read(&world.scenario().setup()).expect("the settings of a run");
-        let (attempts, heard, proposed_in) = Default::default();
-        Ballots { world, owners, proposed, attempts, heard, proposed_in, last: vec![None; nodes] }
+        Ballots {
+            world,
+            owners,
+            proposed,
+            attempts: BTreeMap::new(),
+            heard: BTreeMap::new(),
+            proposed_in: BTreeMap::new(),
+            last: vec![None; nodes],
+        }
     }
 
-    /// Returns the proposer, and the nodes that the Accept of its ballot has reached or is on its way to. Returns `None` if
-    /// the ballot is not in phase 2.
+    fn latest_label(&self, node: NodeId, variable: usize) -> Option<Label> {
+        label(self.world, self.last[node.index()]?, variable)
+    }
+
+    fn latest_number(&self, node: NodeId, variable: usize) -> u64 {
+        self.last[node.index()].map_or(0, |state| state.number(variable))
+    }
+
+    /// Returns a node's last accepted ballot and value. A node that has accepted nothing contributes its own proposal.
+    fn candidate_value(&self, node: NodeId) -> (u64, Option<Label>) {
+        let value = self.latest_label(node, ACCEPTED).or_else(|| self.latest_label(node, PROPOSAL));
+        (self.latest_number(node, ACCEPTED_IN), value)
+    }
+
+    /// Sets the fields of `attempt` that can be computed only after all states have been recorded.
+    fn fill_in_outcome(&self, attempt: &mut Attempt, quorum: usize) {
+        let proposed = attempt.proposes.clone();
+        let is_proposed = |value: &Option<Label>| proposed.is_some() && *value == proposed;
+        attempt.accepted = attempt.acceptors.iter().filter(|acceptor| is_proposed(&acceptor.accepted)).count();
+        attempt.chosen = attempt.accepted >= quorum;
+        let heard = self.heard.get(&attempt.ballot);
+        let reached = self.reached_by_accept(attempt.proposer, attempt.ballot);
+        for (acceptor, node) in attempt.acceptors.iter_mut().zip(NodeId::all(self.last.len())) {
+            acceptor.unheard = acceptor.promised && heard.is_some_and(|heard| !heard.contains(node));
+            acceptor.too_late = acceptor.accepted.is_none()
+                && self.latest_number(node, PROMISED) > attempt.ballot
+                && reached.is_none_or(|reached| reached.contains(node));
+            acceptor.knows = is_proposed(&self.latest_label(node, DECIDED));
+        }
+    }
+
+    /// Returns the proposer, and the nodes that the Accept of its ballot has reached or is on its way to. Returns
+    /// `None` if the ballot is not in phase 2.
     fn reached_by_accept(&self, proposer: NodeId, ballot: u64) -> Option<NodeSet> {
         let from = *self.proposed_in.get(&(proposer, ballot))?;
         // The trace does not keep the ballot of a message, but a proposer sends the Accepts of one ballot at a time.
@@ -289,7 +331,7 @@ impl<'a> Ballots<'a> {
         Some(accepts.map(|message| message.to).chain([proposer]).collect())
     }
 
-    /// Returns a ballot, which begins in `event` if it is new.
+    /// Returns the entry for `ballot`. A missing entry is created, with `event` as its start.
     fn attempt(&mut self, ballot: u64, event: u32) -> &mut Attempt {
         let nodes = self.last.len();
         self.attempts.entry(ballot).or_insert_with(|| Attempt {
@@ -305,34 +347,39 @@ impl<'a> Ballots<'a> {
         })
     }
 
-    fn read(&mut self, state: &'a NodeState) {
-        let (world, place) = (self.world, state.node.index());
-        let last = self.last[place].replace(state);
-        let was = |variable| last.map_or(0, |last| last.number(variable));
-        let (own, promise, accepted_in) = (state.number(BALLOT), state.number(PROMISED), state.number(ACCEPTED_IN));
-        if own > 0 && !self.heard.contains_key(&own) {
-            self.attempt(own, state.event).wanted = label(world, state, PROPOSAL);
+    /// Updates the ballots with a node's next state, first as a proposer and then as an acceptor.
+    fn record(&mut self, state: &'a NodeState) {
+        let world = self.world;
+        let node = state.node.index();
+        let previous = self.last[node].replace(state);
+        let previous_promise = previous.map_or(0, |previous| previous.number(PROMISED));
+        let own_ballot = state.number(BALLOT);
+        let promise = state.number(PROMISED);
+        let accepted_in = state.number(ACCEPTED_IN);
+        if own_ballot > 0 && !self.heard.contains_key(&own_ballot) {
+            self.attempt(own_ballot, state.event).wanted = label(world, state, PROPOSAL);
             if state.number(PHASE) == 2 {
                 // The promise that has just arrived completes the quorum.
-                let mut heard = last.map(|last| last.datum(PROMISES).nodes()).unwrap_or_default();
+                let mut heard = previous.map(|previous| previous.datum(PROMISES).nodes()).unwrap_or_default();
                 heard.insert(world.trace().events[state.event as usize].peer);
-                self.heard.insert(own, heard);
-                self.proposed_in.insert((state.node, own), state.event);
-                let value = self.proposed.get(&own).map(|value| Label::value(*value, world.values()));
-                self.attempt(own, state.event).proposes = value;
+                self.heard.insert(own_ballot, heard);
+                self.proposed_in.insert((state.node, own_ballot), state.event);
+                let value = self.proposed.get(&own_ballot).map(|value| Label::value(*value, world.values()));
+                self.attempt(own_ballot, state.event).proposes = value;
             }
         }
         // An acceptance raises the promise as well, but it sends no Promise.
-        if promise > was(PROMISED) && promise != accepted_in {
-            let acceptor = &mut self.attempt(promise, state.event).acceptors[place];
+        if promise > previous_promise && promise != accepted_in {
+            let acceptor = &mut self.attempt(promise, state.event).acceptors[node];
             acceptor.promised = true;
             acceptor.had = label(world, state, ACCEPTED).map(|value| (value, accepted_in));
         }
         if accepted_in > 0 {
-            let (attempt, value) = (self.attempt(accepted_in, state.event), label(world, state, ACCEPTED));
+            let attempt = self.attempt(accepted_in, state.event);
+            let value = label(world, state, ACCEPTED);
             attempt.proposes = attempt.proposes.take().or_else(|| value.clone());
-            // A proposer that has forgotten a ballot may propose another value in it. The picture follows the first one.
-            let accepted = &mut attempt.acceptors[place].accepted;
+            // A proposer that has forgotten a ballot may propose a second value in it. The table shows the first value.
+            let accepted = &mut attempt.acceptors[node].accepted;
             if *accepted != attempt.proposes {
                 *accepted = value;
             }
@@ -341,23 +388,24 @@ impl<'a> Ballots<'a> {
 }
 
 impl Attempt {
-    /// Draws a frame around those that have accepted. `rows` are the nodes from top to bottom.
+    /// Frames the acceptors of the proposed value. `rows` lists the nodes from top to bottom.
     fn draw_frame(&mut self, rows: &[NodeId]) {
         let inside: Vec<bool> =
             rows.iter().map(|node| self.acceptors[node.index()].accepted == self.proposes).collect();
         for (row, node) in rows.iter().enumerate().filter(|(row, _)| inside[*row]) {
-            let (first, last) = (row == 0 || !inside[row - 1], inside.get(row + 1) != Some(&true));
-            self.acceptors[node.index()].frame = Some((first, last));
+            let is_top = row == 0 || !inside[row - 1];
+            let is_bottom = inside.get(row + 1) != Some(&true);
+            self.acceptors[node.index()].frame = Some((is_top, is_bottom));
         }
     }
 }
 
-/// Returns the values that some majority would choose by itself: its proposer repeats the value with the highest ballot.
-/// `nodes` have each a value with its ballot.
-fn possible(nodes: &[(u64, Option<Label>)], need: usize) -> Vec<Label> {
-    let at_most = |ballot: u64| nodes.iter().filter(|(other, _)| *other <= ballot).count() >= need;
+/// Returns the values that some quorum would choose on its own, given each node's (ballot, value). A proposer adopts
+/// the value with the highest ballot in its quorum.
+fn possible_values(nodes: &[(u64, Option<Label>)], quorum: usize) -> Vec<Label> {
+    let is_highest_in_some_quorum = |ballot: u64| nodes.iter().filter(|(other, _)| *other <= ballot).count() >= quorum;
     let mut values: Vec<Label> = Vec::new();
-    for (_, value) in nodes.iter().filter(|(ballot, _)| at_most(*ballot)) {
+    for (_, value) in nodes.iter().filter(|(ballot, _)| is_highest_in_some_quorum(*ballot)) {
         if let Some(value) = value.as_ref().filter(|value| !values.contains(value)) {
             values.push(value.clone());
         }
@@ -365,17 +413,26 @@ fn possible(nodes: &[(u64, Option<Label>)], need: usize) -> Vec<Label> {
     values
 }
 
-/// Folds the middle if there are more than `most` attempts. The attempt that chose the value stays.
-fn fold(attempts: Vec<Rc<Attempt>>, most: usize) -> Vec<Column> {
+/// Collapses the middle ballots into one column if there are more than `max_columns`. The first ballot that chose a
+/// value stays visible.
+fn fold(attempts: Vec<Rc<Attempt>>, max_columns: usize) -> Vec<Column> {
     let count = attempts.len();
-    if count <= most {
+    if count <= max_columns {
         return attempts.into_iter().map(Column::Attempt).collect();
     }
-    let first = most - 1 - LAST;
+    let leading = max_columns - 1 - TRAILING_COLUMNS;
     let chosen = attempts.iter().position(|attempt| attempt.chosen).unwrap_or(count);
-    let last = if (first..count - LAST).contains(&chosen) { [chosen, count - 1] } else { [count - 2, count - 1] };
-    let shown = |place: usize| Column::Attempt(attempts[place].clone());
-    (0..first).map(shown).chain([Column::Folded(count - first - LAST)]).chain(last.map(shown)).collect()
+    let trailing = if (leading..count - TRAILING_COLUMNS).contains(&chosen) {
+        [chosen, count - 1]
+    } else {
+        [count - 2, count - 1]
+    };
+    let column = |index: usize| Column::Attempt(attempts[index].clone());
+    (0..leading)
+        .map(column)
+        .chain([Column::Folded(count - leading - TRAILING_COLUMNS)])
+        .chain(trailing.map(column))
+        .collect()
 }
 
 #[cfg(test)]
@@ -484,7 +541,8 @@ mod tests {
         while session.step() {
             followed.follow(&session);
         }
-        let (followed, replayed) = (attempts(&session, &mut followed), attempts(&session, &mut Past::default()));
+        let followed = attempts(&session, &mut followed);
+        let replayed = attempts(&session, &mut Past::default());
         assert_eq!(followed, replayed);
         assert!(followed.chosen().is_some() && followed.know.len() == 5);
     }

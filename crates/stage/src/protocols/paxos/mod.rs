@@ -1,4 +1,7 @@
-//! Paxos.
+//! Configures how the page presents single-decree Paxos.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 pub mod attempts;
 mod narration;
@@ -15,7 +18,6 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: words::variable,
     election: "begins a new ballot",
-
     decides_by_position: true,
     recorded: &attempts::RECORDED,
     picture: |perspective, cluster, past, capacity| {
@@ -24,6 +26,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     label: narration::label,
     narration: narration::NARRATION,
     topic: Some("paxos"),
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("known", "Nodes that it knows to have decided"),
         ("maxVBal", "The ballot in which it last accepted a value"),
@@ -36,4 +39,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

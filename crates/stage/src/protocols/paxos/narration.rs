@@ -1,4 +1,8 @@
-//! How the beats tell of Paxos.
+//! Text templates for the step-by-step narration of single-decree Paxos.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -41,13 +45,13 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A promise says what its sender has accepted, and a refusal what it has promised.
+/// Returns the key fields for a message's label: the accepted value of `Promise`, or the promised ballot of `Nack`.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let words = match (sent.kind, sent.number("maxVBal")) {
+    let text = match (sent.kind, sent.number("maxVBal")) {
         ("Promise", Some(ballot)) => format!("has {} from ballot {ballot}", sent.commands()?),
         ("Promise", None) => "no value".to_owned(),
         ("Nack", _) => format!("promised {}", sent.number("maxBal")?),
         _ => return None,
     };
-    Some(vec![words])
+    Some(vec![text])
 }

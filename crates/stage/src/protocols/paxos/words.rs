@@ -1,4 +1,7 @@
-//! The messages, the variables and the picture of Paxos in words.
+//! User-facing text for single-decree Paxos.
+//!
+//! The page shows these descriptions when the user inspects a message or a node. The labels of the protocol's
+//! visualisation are here too.
 
 use super::attempts::internal::{has_missed_accept, shows_decision};
 use super::attempts::{Acceptor, Attempt, Attempts};
@@ -9,9 +12,12 @@ use consensus_engine::protocol::{Datum, NodeId, NodeRole, NodeSet};
 use consensus_engine::protocols::paxos::Paxos;
 use consensus_engine::protocols::paxos::message::PaxosMessage;
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     use PaxosMessage::*;
-    let (to, ballot, value) = (sent.to(), sent.contents.epoch, sent.commands());
+    let to = sent.to();
+    let ballot = sent.contents.epoch;
+    let value = sent.commands();
     Some(match *sent.message::<Paxos>()? {
         Prepare { .. } => {
             Speech::by((NodeRole::Candidate, "proposer"), format!("requests a promise from {to} for ballot {ballot}"))
@@ -29,11 +35,12 @@ pub(super) fn message(sent: &Sent<'_>) -> Option<Speech> {
     })
 }
 
-/// Returns what a Nack says.
+/// Describes a `Nack` message.
 pub(crate) fn rejects(to: &str, ballot: u64, promised: u64) -> String {
     format!("tells {to} that it rejects ballot {ballot}: it has promised ballot {promised}")
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -47,7 +54,7 @@ pub(super) fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
-/// Says what `maxBal` forbids.
+/// Describes an acceptor's `maxBal`, the highest ballot that it has promised.
 pub(crate) fn promise(ballot: &Datum) -> String {
     match ballot.number() {
         Some(ballot) => format!("It has promised to reject ballots below {ballot}."),
@@ -55,6 +62,7 @@ pub(crate) fn promise(ballot: &Datum) -> String {
     }
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("maxBal", _) => promise(datum),
@@ -70,24 +78,26 @@ pub(super) fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<
     })
 }
 
+// Labels in the table of ballots.
 pub const PROMISED: &str = "promised";
 pub const ACCEPTED: &str = "accepted";
 pub const HAS_NOTHING: &str = "had no value";
 pub const ATTEMPT: &str = "ballot";
 pub const BY: &str = "by";
+/// Follows the number of hidden ballots, as in "5 more ballots".
 pub const AGAIN: [&str; 2] = ["more", "ballots"];
 pub const TOLD: &str = "learned it";
 pub const TOO_LATE: &str = "Too late: this acceptor has promised a higher ballot.";
 pub const MISSED: &str = "missed it";
 pub const OPEN: &str = "not yet";
 
-/// The words before, between and after the values of a proposer: "n4 wanted blue but proposes red".
+// The fragments of a proposer's caption, as in "n4 wanted blue but proposes red".
 pub const WANTED: &str = "wanted";
 pub const WANTS: &str = "wants";
 pub const BUT_PROPOSES: &str = "but proposes";
 pub const PROPOSES: &str = "proposes";
 
-/// Says what a value beside a node means.
+/// Returns the legend for a value that one node has accepted. `need` is the quorum size.
 pub fn one_acceptance(need: usize) -> String {
     format!("Accepted by this node. A value is chosen only when a quorum of {} accepts it in one ballot.", number(need))
 }
@@ -103,7 +113,7 @@ pub fn title(attempt: &Attempt) -> String {
     format!("Ballot {}", attempt.ballot)
 }
 
-/// Says why a ballot without a value has lost acceptors.
+/// Explains that a ballot was preempted before its proposer picked a value.
 pub fn too_late(attempt: &Attempt) -> String {
     format!("Too late: a higher ballot was promised before {} proposed a value in this one.", attempt.proposer)
 }
@@ -117,7 +127,7 @@ pub fn has(acceptor: &Acceptor) -> String {
     }
 }
 
-/// Says how far a ballot has come: a title if its value is chosen, and a sentence.
+/// Returns the outcome of a ballot as (title, description). The title is empty unless its value is chosen.
 pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     let accepted = format!("Accepted by {} of {}", number(attempt.accepted), number(attempt.acceptors.len()));
     let deciders = attempt.acceptors.iter().filter(|acceptor| shows_decision(acceptor, attempt, attempts)).count();
@@ -126,13 +136,20 @@ pub fn outcome(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
         all if all == attempt.acceptors.len() => "Every node has decided it.".to_owned(),
         some => format!("{} decided it.", upper(&count(some, "node has", "nodes have"))),
     };
-    let Attempt { proposes: Some(value), chosen: true, .. } = attempt else {
-        let all = NodeId::all(attempt.acceptors.len());
-        let missed: NodeSet = all.filter(|node| has_missed_accept(*node, attempt, attempts)).collect();
-        let lost =
-            if missed.is_empty() { String::new() } else { format!(" The Accept never reached {}.", nodes(missed)) };
-        let short = format!("{accepted}; a quorum is {}.{lost}", number(attempts.need));
-        return (String::new(), if deciders == 0 { short } else { format!("{short} {decided}") });
-    };
-    (format!("{} is chosen.", quoted(value.text.to_string())), format!("{accepted} in one ballot. {decided}"))
+    if attempt.chosen
+        && let Some(value) = &attempt.proposes
+    {
+        let title = format!("{} is chosen.", quoted(value.text.to_string()));
+        return (title, format!("{accepted} in one ballot. {decided}"));
+    }
+    let mut description = format!("{accepted}; a quorum is {}.", number(attempts.need));
+    let acceptors = NodeId::all(attempt.acceptors.len());
+    let missed: NodeSet = acceptors.filter(|node| has_missed_accept(*node, attempt, attempts)).collect();
+    if !missed.is_empty() {
+        description += &format!(" The Accept never reached {}.", nodes(missed));
+    }
+    if deciders > 0 {
+        description += &format!(" {decided}");
+    }
+    (String::new(), description)
 }

@@ -1,4 +1,8 @@
-//! PBFT. Beside each log stand the votes on its next command.
+//! Configures how the page presents PBFT (Practical Byzantine Fault Tolerance). The votes for each replica's next
+//! command appear beside its log.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod votes;
@@ -20,6 +24,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     narration: narration::NARRATION,
     succession: "The next node in line leads, and all nodes vote twice on each command.",
     topic: Some("liars"),
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("changing", "Whether it waits for that view to begin"),
         ("accepted", "Commands that it has accepted in this view, each with its sequence number"),
@@ -32,22 +37,26 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();
 
+/// The leader's role, and the protocol's name for it.
 const PRIMARY: (NodeRole, &str) = (NodeRole::Leader, "primary");
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 fn message(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, what) = (sent.to(), sent.commands());
+    let to = sent.to();
+    let commands = sent.commands();
     Some(match *sent.message::<Pbft>()? {
-        Message::Request { .. } => Speech::new(format!("passes the request {what} on to {to}")),
+        Message::Request { .. } => Speech::new(format!("passes the request {commands} on to {to}")),
         Message::PrePrepare { view, number, .. } => {
-            Speech::by(PRIMARY, format!("tells {to} that {what} has sequence number {number} in view {view}"))
+            Speech::by(PRIMARY, format!("tells {to} that {commands} has sequence number {number} in view {view}"))
         }
         Message::Prepare { number, .. } => {
-            Speech::new(format!("tells {to} that it has accepted {what} for sequence number {number}"))
+            Speech::new(format!("tells {to} that it has accepted {commands} for sequence number {number}"))
         }
         Message::Commit { number, .. } => {
-            Speech::new(format!("tells {to} that a quorum has accepted {what} for sequence number {number}"))
+            Speech::new(format!("tells {to} that a quorum has accepted {commands} for sequence number {number}"))
         }
         Message::ViewChange { view, .. } => Speech::new(format!("tells {to} that it is changing to view {view}")),
         Message::NewView { view, .. } => Speech::new(format!("shows {to} the reports with which view {view} begins")),
@@ -55,11 +64,12 @@ fn message(sent: &Sent<'_>) -> Option<Speech> {
         Message::Status { executed, .. } => {
             Speech::new(format!("tells {to} that it has executed up to sequence number {executed}"))
         }
-        Message::Executed { .. } => Speech::new(format!("helps {to} catch up, with {what}")),
+        Message::Executed { .. } => Speech::new(format!("helps {to} catch up, with {commands}")),
         _ => return None,
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -77,6 +87,7 @@ fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum.number()) {
         ("view", Some(view)) => format!("Its view is {view}."),

@@ -1,4 +1,8 @@
-//! How the beats tell of PBFT.
+//! Text templates for the step-by-step narration of PBFT (Practical Byzantine Fault Tolerance).
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::{self, Labelled};
 use crate::protocols::narration::*;
@@ -57,7 +61,8 @@ pub const NARRATION: Narration = Narration {
     }],
     removal: Some("{from} give{s} up what {it} had accepted and not executed: {what}."),
     timeout: Some(
-        "{from} has waited too long for a command to be executed, and suspects the primary {to}. It sets its pending commands aside.",
+        "{from} has waited too long for a command to be executed, and suspects the primary {to}. It sets its pending \
+         commands aside.",
     ),
     succession: Succession::Views,
     premise: Some(
@@ -67,26 +72,33 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A vote names its sequence number, and a view change the commands that keep theirs.
+/// Returns the key fields for a message's label: the command and its sequence number or, in a view change, the prepared
+/// commands. Fields have the paper's names: `v` is the view, `n` the sequence number, `m` a command, `P` the prepared
+/// set, and `V` the VIEW-CHANGE messages.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let prepared: IndexSet<Command> = match sent.kind {
         "REQUEST" => return Some(vec![format!("{}, passed on", sent.commands()?)]),
-        "VIEW-CHANGE" => commands(sent.within("P", "m")),
-        "NEW-VIEW" => commands(sent.within("V", "P").into_iter().flat_map(|own| label::within(own, "m"))),
+        "VIEW-CHANGE" => distinct_commands(sent.within("P", "m")),
+        "NEW-VIEW" => distinct_commands(
+            sent.within("V", "P").into_iter().flat_map(|prepared_set| label::within(prepared_set, "m")),
+        ),
         _ => {
-            let first_view = (sent.number("v")? == 0).then(|| "view 0".to_owned());
-            return Some(
-                first_view.into_iter().chain([format!("{} as no. {}", sent.commands()?, sent.number("n")?)]).collect(),
-            );
+            let mut parts = Vec::new();
+            // The caller adds the view only if it is above 0.
+            if sent.number("v")? == 0 {
+                parts.push("view 0".to_owned());
+            }
+            parts.push(format!("{} as no. {}", sent.commands()?, sent.number("n")?));
+            return Some(parts);
         }
     };
     let names = if prepared.is_empty() { "none".to_owned() } else { (sent.names)(&Vec::from_iter(prepared)) };
     Some(vec![format!("prepared: {names}")])
 }
 
-fn commands<'a>(values: impl IntoIterator<Item = &'a FieldValue>) -> IndexSet<Command> {
+fn distinct_commands<'a>(values: impl IntoIterator<Item = &'a FieldValue>) -> IndexSet<Command> {
     values
         .into_iter()
-        .filter_map(|value| if let FieldValue::Command(own) = value { Some(*own) } else { None })
+        .filter_map(|value| if let FieldValue::Command(command) = value { Some(*command) } else { None })
         .collect()
 }

@@ -1,4 +1,7 @@
-//! Raft.
+//! Configures how the page presents Raft.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod words;
@@ -13,12 +16,14 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: words::variable,
     election_rule: |scenario| {
-        Some(Election::Votes { pre_vote: !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false))) })
+        let pre_vote = !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false)));
+        Some(Election::Votes { pre_vote })
     },
     label: narration::label,
     votes: &["RequestVoteResponse", "PreVoteResponse"],
     narration: narration::NARRATION,
     succession: "The first node with enough votes leads. Its log must be at least as up to date as its voters’.",
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("heard since check", "Nodes that have answered since it last checked for a quorum"),
         ("lastApplied", "Index of the last entry that it has applied"),
@@ -36,4 +41,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

@@ -1,10 +1,15 @@
-//! How the beats tell of Raft.
+//! Text templates for the step-by-step narration of Raft.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
 use consensus_engine::protocol::Purpose;
 use consensus_engine::protocols::raft::pseudocode as rule;
 
+// Reasons for rejecting both a vote and a pre-vote.
 const NEWER_LOG: &str = "{its} log{plural} {is} more up to date than {to}’s";
 const HEARS_LEADER: &str = "{it} still believe{s} that {0} leads";
 const LEASE: &str = "a leader’s lease may rely on {them}";
@@ -52,8 +57,8 @@ pub const NARRATION: Narration = Narration {
         told(
             rule::OLDER_ENTRY,
             Use::Obstacle("{from} may not commit yet"),
-            "A majority has the entry at index {0}, but it is of term {1}. {from} counts copies only for entries of its own \
-         term, {2}.",
+            "A majority has the entry at index {0}, but it is of term {1}. {from} counts copies only for entries of \
+             its own term, {2}.",
         ),
         told(
             rule::READ_LOCALLY,
@@ -73,9 +78,13 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// A candidate says where its log ends, and a leader where its entries belong.
+/// Returns the key fields for a message's label, such as a candidate's last log entry or the index of appended entries.
+/// Rejections get `None`, which selects the generic label.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
-    let words = match (sent.kind, &sent.contents.commands[..]) {
+    if sent.contents.purpose == Purpose::Refuse {
+        return None;
+    }
+    let text = match (sent.kind, &sent.contents.commands[..]) {
         ("RequestVote" | "PreVote", _) => match sent.number("lastLogIndex")? {
             0 => "empty log".to_owned(),
             index => format!("log ends at {index} in term {}", sent.number("lastLogTerm")?),
@@ -88,5 +97,5 @@ pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
         }
         _ => return None,
     };
-    (sent.contents.purpose != Purpose::Refuse).then(|| vec![words])
+    Some(vec![text])
 }

@@ -1,12 +1,16 @@
-//! Raft's messages and variables in words.
+//! User-facing text for Raft.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeRole, Purpose};
 use consensus_engine::protocols::raft::{Raft, RaftMessage};
 
+/// The leader's role, and the protocol's name for it.
 const LEADER: (NodeRole, &str) = (NodeRole::Leader, "leader");
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     use RaftMessage::*;
     let to = sent.to();
@@ -53,6 +57,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -79,6 +84,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("currentTerm", Datum::Number(term)) => format!("It is in term {term}."),

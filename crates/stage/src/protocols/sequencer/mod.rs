@@ -1,4 +1,8 @@
-//! The fixed sequencer. Its picture and its variables are those of the other broadcasts.
+//! Configures how the page presents total-order broadcast with a fixed sequencer, a node that numbers all messages. It
+//! shares the visualisation and the variables of the other broadcasts.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod words;
@@ -12,6 +16,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     field: words::field,
     variable: broadcast::words::variable,
     narration: narration::NARRATION,
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("unacked", "Messages that each node has yet to acknowledge"),
         ("pending", "Messages held back, each with its sequence number"),
@@ -21,4 +26,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

@@ -1,4 +1,9 @@
-//! How the beats tell of the fixed sequencer.
+//! Text templates for the step-by-step narration of total-order broadcast with a fixed sequencer, a node that numbers
+//! all messages.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::broadcast;
 use crate::protocols::label::Labelled;
@@ -32,7 +37,7 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// An order names the sequence number that it assigns.
+/// Returns the key fields for a message's label. `Order` shows the sequence number that it assigns.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "Order" => Some(vec![format!("{} as no. {}", sent.commands()?, sent.number("seqnum")?)]),

@@ -1,12 +1,16 @@
-//! The messages to and from the sequencer in words.
+//! User-facing text for total-order broadcast with a fixed sequencer, a node that numbers all messages.
+//!
+//! The page shows these descriptions when the user inspects a message.
 
 use crate::protocols::broadcast;
 use crate::protocols::facts::{FieldKind, Sent, Speech};
 use consensus_engine::protocol::NodeRole;
 use consensus_engine::protocols::sequencer::{Message, Sequencer};
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
-    let (to, name) = (sent.to(), broadcast::words::quoted(sent));
+    let to = sent.to();
+    let name = broadcast::words::quoted(sent);
     Some(match sent.message::<Sequencer>()? {
         Message::Request { .. } => Speech::new(format!("requests a sequence number for {name} from {to}")),
         Message::Order { seqnum, .. } => {
@@ -16,6 +20,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     if name == "seqnum" { Some(("Sequence number", FieldKind::Plain)) } else { broadcast::words::field(name) }
 }

@@ -1,4 +1,7 @@
-//! Viewstamped Replication.
+//! Configures how the page presents Viewstamped Replication.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod words;
@@ -16,12 +19,14 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     election_rule: |_| Some(Election::Turns),
     narration: narration::NARRATION,
     succession: "The next node in line leads.",
+    // One-word display names for the variables whose names contain spaces.
     identifiers: &[
         ("view-number on disk", "saved-view"),
         ("STARTVIEWCHANGE from", "joined"),
         ("DOVIEWCHANGE from", "reports"),
         ("RECOVERYRESPONSE from", "answers"),
     ],
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("status", "Its status"),
         ("op-number", "Entries in its log"),
@@ -37,4 +42,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

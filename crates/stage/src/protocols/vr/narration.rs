@@ -1,4 +1,8 @@
-//! How the beats tell of Viewstamped Replication.
+//! Text templates for the step-by-step narration of Viewstamped Replication.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::label::Labelled;
 use crate::protocols::narration::*;
@@ -54,7 +58,7 @@ pub const NARRATION: Narration = Narration {
     ..Narration::NEUTRAL
 };
 
-/// The messages of normal operation name their op-number.
+/// Returns the key fields for a message's label: the op-number `n` of `PREPARE` and `PREPAREOK`.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     match sent.kind {
         "PREPARE" => Some(vec![format!("{} as op {}", sent.commands()?, sent.number("n")?)]),

@@ -1,20 +1,25 @@
-//! The messages and variables of Viewstamped Replication in words.
+//! User-facing text for Viewstamped Replication.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::protocols::facts::{FieldKind, Sent, Speech, Subject};
 use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeRole};
 use consensus_engine::protocols::vr::{Vr, VrMessage};
 
+/// The leader's role, and the protocol's name for it.
 const PRIMARY: (NodeRole, &str) = (NodeRole::Leader, "primary");
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     use VrMessage::*;
     let to = sent.to();
+    // The fields have the paper's names: `v` is the view, `n` the op-number and `k` the commit-number.
     Some(match *sent.message::<Vr>()? {
         Prepare { n, .. } => Speech::by(PRIMARY, format!("tells {to} to append {} at op-number {n}", sent.commands())),
         PrepareOk { v, n: 0, .. } => Speech::new(format!("tells {to} that it is in view {v}, with an empty log")),
         PrepareOk { .. } => Speech::new(format!("tells {to} that it has the log up to {}", sent.stored())),
-        // A backup sends it too, to a replica that is behind.
+        // No role is given, because a backup also sends COMMIT, to a lagging replica.
         Commit { v, k: 0 } => {
             Speech::new(format!("tells {to} that view {v} is running, with no entry known to be committed"))
         }
@@ -34,6 +39,7 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -49,6 +55,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("view-number", Datum::Number(view)) => match node.world.cluster().role(node.id)? {

@@ -1,4 +1,7 @@
-//! Zab.
+//! Configures how the page presents Zab, ZooKeeper's atomic broadcast.
+//!
+//! A `ProtocolView` holds a protocol's user-facing text and display callbacks, and documents each field. Fields that
+//! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
 mod words;
@@ -16,12 +19,14 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     election_rule: |_| Some(Election::NewestHistory),
     narration: narration::NARRATION,
     succession: "The node with the newest history in a quorum leads, and its followers copy that history.",
+    // One-word display names for the variables whose names contain spaces.
     identifiers: &[
         ("CEPOCH of", "joined"),
         ("ACK-E of", "promisers"),
         ("NEWLEADER sent to", "recipients"),
         ("ACK-LD of", "synced"),
     ],
+    // The node's variables, as (name, explanation for the user).
     meanings: &[
         ("state", "Whether it is looking for a leader, following or leading"),
         ("round", "Its election round"),
@@ -34,4 +39,5 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
     ..neutral::VIEW
 };
 
+/// The part of the view that belongs to the stable public API.
 pub const PRESENTER: Presenter = VIEW.presenter();

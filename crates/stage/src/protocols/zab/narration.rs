@@ -1,4 +1,8 @@
-//! How the beats tell of Zab.
+//! Text templates for the step-by-step narration of Zab, ZooKeeper's atomic broadcast.
+//!
+//! `phrase` gives a message kind its role, title, sentence and reply text. `told` attaches an explanation to a rule of
+//! the pseudocode. In a template, `{from}` is the acting node or nodes, `{what}` the payload, and `{0}` the rule's
+//! first operand. Placeholders such as `{s}` and `{has}` agree with the subject; `beats::template` lists them all.
 
 use crate::protocols::facts::state_of;
 use crate::protocols::label::Labelled;
@@ -11,6 +15,7 @@ use consensus_engine::simulation::World;
 
 pub const NARRATION: Narration = Narration {
     phrases: &[
+        // Notifications are narrated through `voting` below, so they need no sentence.
         ("Notification", phrase(Part::Call, "{kind}", "", "")),
         (
             "CEPOCH",
@@ -87,12 +92,14 @@ pub const NARRATION: Narration = Narration {
             "whose history is of a later epoch",
             "whose history ends with a higher zxid",
             "which has an equally new history and a higher id",
-            "which has lost fewer elections in a row. That rule is not in the paper, and takes priority over history and id",
+            "which has lost fewer elections in a row. That rule is not in the paper, and takes priority over history \
+             and id",
         ],
     }),
     ..Narration::NEUTRAL
 };
 
+/// Returns the candidate that a notification votes for, with its current epoch and last zxid (epoch, counter).
 fn candidate(message: &TraceMessage) -> Option<(NodeId, History)> {
     match (message.field("leader")?, message.field("currentEpoch")?, message.field("zxid")?) {
         (FieldValue::Node(node), FieldValue::Number(epoch), FieldValue::Tuple(zxid)) => {
@@ -102,12 +109,13 @@ fn candidate(message: &TraceMessage) -> Option<(NodeId, History)> {
     }
 }
 
+/// Returns the current epoch and the last zxid of `node`, by which it is ranked as a candidate.
 fn history(world: &World, node: NodeId) -> Option<History> {
-    let own = state_of::<Zab>(world, node)?.own_vote();
-    Some([own.epoch, own.zxid.epoch, own.zxid.counter].map(u64::from))
+    let own_vote = state_of::<Zab>(world, node)?.own_vote();
+    Some([own_vote.epoch, own_vote.zxid.epoch, own_vote.zxid.counter].map(u64::from))
 }
 
-/// A vote names its candidate, and a message about a transaction its zxid.
+/// Returns the key fields for a message's label: the candidate of a vote, or the zxid (id) of a transaction.
 pub fn label(sent: &Labelled<'_>) -> Option<Vec<String>> {
     let text = match sent.kind {
         "Notification" => vote(sent)?,

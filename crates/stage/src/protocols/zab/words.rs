@@ -1,10 +1,13 @@
-//! Zab's messages and variables in words.
+//! User-facing text for Zab, ZooKeeper's atomic broadcast.
+//!
+//! The page shows these descriptions when the user inspects a message or a node.
 
 use crate::protocols::facts::{self, FieldKind, Place, Sent, Speech, Subject};
 use crate::protocols::neutral;
 use consensus_engine::protocol::{Datum, NodeRole};
 use consensus_engine::protocols::zab::{Body, Mode, Sync, Zab, ZabMessage, Zxid};
 
+/// Describes an in-flight message, as a sentence whose subject (the sender) is added later.
 pub fn message(sent: &Sent<'_>) -> Option<Speech> {
     let to = sent.to();
     let body = match sent.message::<Zab>()? {
@@ -18,19 +21,21 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
         ZabMessage::Notification { .. } => return None,
         ZabMessage::Channel { body, .. } => body,
     };
-    let transaction = |zxid: &Zxid, place: Place| match place.command {
+    let transaction = |zxid: &Zxid, entry: Place| match entry.command {
         Some(command) => format!("transaction {zxid} ({})", facts::name(sent.world, command)),
         None => format!("transaction {zxid}"),
     };
-    let follower = |predicate| Speech::by((NodeRole::Follower, "follower"), predicate);
+    let from_follower = |predicate| Speech::by((NodeRole::Follower, "follower"), predicate);
     Some(match body {
-        Body::Cepoch { epoch: 0 } => follower(format!("joins {to}, and reports that it has promised no epoch")),
-        Body::Cepoch { epoch } => follower(format!("joins {to}, and reports that it last promised epoch {epoch}")),
+        Body::Cepoch { epoch: 0 } => from_follower(format!("joins {to}, and reports that it has promised no epoch")),
+        Body::Cepoch { epoch } => from_follower(format!("joins {to}, and reports that it last promised epoch {epoch}")),
         Body::NewEpoch { epoch } => Speech::new(format!("proposes epoch {epoch} to {to}")),
-        Body::AckEpoch { promise: true, .. } => follower(format!("promises {to} the new epoch, and sends its history")),
-        Body::AckEpoch { .. } => follower(format!("sends {to} its history, but no promise for the new epoch")),
+        Body::AckEpoch { promise: true, .. } => {
+            from_follower(format!("promises {to} the new epoch, and sends its history"))
+        }
+        Body::AckEpoch { .. } => from_follower(format!("sends {to} its history, but no promise for the new epoch")),
         Body::NewLeader { epoch, sync, .. } => {
-            let how = match (sync, sent.contents.commands.is_empty()) {
+            let sync_action = match (sync, sent.contents.commands.is_empty()) {
                 (Sync::Diff, true) => "keep its own as it is".to_owned(),
                 (Sync::Trunc, true) => "truncate its own".to_owned(),
                 (Sync::Snap, true) => "empty its own".to_owned(),
@@ -38,22 +43,23 @@ pub fn message(sent: &Sent<'_>) -> Option<Speech> {
                 (Sync::Trunc, false) => format!("truncate its own and add {}", sent.commands()),
                 (Sync::Snap, false) => format!("replace its own with {}", sent.commands()),
             };
-            Speech::new(format!("tells {to} to adopt the history of epoch {epoch}: {how}"))
+            Speech::new(format!("tells {to} to adopt the history of epoch {epoch}: {sync_action}"))
         }
-        Body::AckLeader { .. } => follower(format!("tells {to} that it has adopted the new history")),
+        Body::AckLeader { .. } => from_follower(format!("tells {to} that it has adopted the new history")),
         Body::CommitLeader { .. } => Speech::new(format!("tells {to} that the new history is committed")),
         Body::Propose { txn } => {
             Speech::new(format!("proposes {} to {to} as transaction {}", sent.commands(), txn.zxid))
         }
-        Body::Ack { zxid } => follower(format!("acknowledges {} to {to}", transaction(zxid, sent.places.stored))),
+        Body::Ack { zxid } => from_follower(format!("acknowledges {} to {to}", transaction(zxid, sent.places.stored))),
         Body::Commit { zxid } => {
             Speech::new(format!("tells {to} that {} is committed", transaction(zxid, sent.places.committed)))
         }
         Body::Ping => Speech::new(format!("sends {to} a heartbeat")),
-        Body::Pong => follower(format!("acknowledges a heartbeat from {to}")),
+        Body::Pong => from_follower(format!("acknowledges a heartbeat from {to}")),
     })
 }
 
+/// Returns the label and the display format of the message field `name`.
 pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     use FieldKind::*;
     Some(match name {
@@ -75,6 +81,7 @@ pub fn field(name: &str) -> Option<(&'static str, FieldKind)> {
     })
 }
 
+/// Describes the node's variable `name`, whose value is `datum`. Returns `None` if it has no description.
 pub fn variable(name: &str, datum: &Datum, node: &Subject<'_>) -> Option<String> {
     Some(match (name, datum) {
         ("acceptedEpoch", Datum::Number(0)) => "It has promised no epoch.".to_owned(),
