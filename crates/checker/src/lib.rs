@@ -3,14 +3,15 @@
 //! # Where to start
 //!
 //! 1. [`checker::answer::ask`] searches all runs of a small cluster; [`checker`] lists the parts of that search.
-//! 2. [`checker::walks`] takes random walks through a cluster that is too large for it.
+//! 2. [`checker::walks`] takes random walks through a cluster that is too large for an exhaustive search.
 //! 3. [`swarm`] simulates random scenarios, and minimises those that fail.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable items.
+//! This crate is internal and can change in any release. Programs use `consensus-engine`, which re-exports its stable
+//! items.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so it is empty in that build.
 #![cfg(not(all(test, target_arch = "wasm32")))]
-// One recording must give one trace on every machine.
+// Runs must be reproducible on every machine, so floating-point arithmetic is forbidden.
 #![deny(clippy::float_arithmetic)]
 
 pub mod checker;

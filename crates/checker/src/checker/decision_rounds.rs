@@ -1,5 +1,7 @@
-//! "The coin against the adversary": the number of rounds until a run decides, over many seeds. Every run decides with
-//! probability 1 (M. Ben-Or 1983). When it does so depends on chance and on the scheduler.
+//! Runs a randomised consensus protocol with many seeds, and builds a histogram of the rounds that it needs to decide.
+//!
+//! Every run decides with probability 1 (M. Ben-Or 1983), but the round depends on the coin tosses and on the
+//! scheduler.
 
 use super::adversary::FlpAdversary;
 use consensus_simulation::scenario::{Network, Scenario, Scheduler, Stop, Verb};
@@ -7,35 +9,38 @@ use consensus_simulation::simulation::{Options, World};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The highest number of events in one run.
-const EVENTS: u64 = 20_000;
+/// The lower limit on the message delay.
+const MIN_DELAY_US: u64 = 1000;
+/// A run that has not decided after this many events counts as undecided.
+const MAX_EVENTS: u64 = 20_000;
 
-/// Runs of a scenario in the asynchronous model, seed by seed.
+/// Runs a scenario in the asynchronous model once per seed, and counts the decisions in each round.
 pub struct DecisionRounds {
     scenario: Scenario,
-    /// One adversary for all runs: the results of handlers are the same for every seed.
+    /// The adversarial scheduler, if used. All runs share it, because its cached handler results do not depend on the
+    /// seed.
     adversary: Option<Rc<FlpAdversary>>,
     seeds: u32,
     done: u32,
-    /// By round, from the first: the number of runs that decided in it.
-    rounds: Vec<u32>,
+    /// Element `i` is the number of runs that decided in round `i + 1`.
+    runs_by_round: Vec<u32>,
     undecided: u32,
 }
 
 impl DecisionRounds {
     /// Prepares runs with the seeds from 1 to `seeds`.
     pub fn new(scenario: &Scenario, scheduler: Scheduler, seeds: u32) -> DecisionRounds {
-        let network = Network::asynchronous(scenario.network.min_us.max(1000), scheduler);
-        let stop = Stop { at_us: None, events: Some(EVENTS), quiescent: true };
-        // Proposals and crashes are kept. All other steps of the script belong to one schedule.
+        let network = Network::asynchronous(scenario.network.min_us.max(MIN_DELAY_US), scheduler);
+        let stop = Stop { at_us: None, events: Some(MAX_EVENTS), quiescent: true };
+        // Keep only proposals and crashes. The other script steps make sense only for one particular schedule.
         let mut script = scenario.script.clone();
         script.retain(|step| matches!(step.verb, Verb::Propose { .. } | Verb::Crash { .. }));
         let scenario = Scenario { network, stop, script, ..scenario.clone() };
         let adversary = (scheduler == Scheduler::Adversary).then(|| Rc::new(FlpAdversary::new(&scenario)));
-        DecisionRounds { scenario, adversary, seeds, done: 0, rounds: Vec::new(), undecided: 0 }
+        DecisionRounds { scenario, adversary, seeds, done: 0, runs_by_round: Vec::new(), undecided: 0 }
     }
 
-    /// Executes the next run. Returns `false` if all are done. An error is one sentence.
+    /// Executes the run for the next seed. Returns `false` if no seed is left.
     pub fn toss(&mut self) -> Result<bool, String> {
         if self.done >= self.seeds {
             return Ok(false);
@@ -47,14 +52,15 @@ impl DecisionRounds {
         if let Some(adversary) = &self.adversary {
             world.consult(adversary.clone());
         }
-        while world.frontier() == 0 && world.step() {}
-        let views = world.up().iter().filter_map(|node| world.cluster().summary(node));
-        let round = views.map(|view| view.epoch).max().unwrap_or(0) as usize;
-        if world.frontier() == 0 {
+        let has_decided = |world: &World| world.frontier() > 0;
+        while !has_decided(&world) && world.step() {}
+        let summaries = world.up().iter().filter_map(|node| world.cluster().summary(node));
+        let round = summaries.map(|summary| summary.epoch).max().unwrap_or(0) as usize;
+        if !has_decided(&world) {
             self.undecided += 1;
         } else {
-            self.rounds.resize(self.rounds.len().max(round), 0);
-            if let Some(count) = self.rounds.get_mut(round.saturating_sub(1)) {
+            self.runs_by_round.resize(self.runs_by_round.len().max(round), 0);
+            if let Some(count) = self.runs_by_round.get_mut(round.saturating_sub(1)) {
                 *count += 1;
             }
         }
@@ -66,8 +72,8 @@ impl DecisionRounds {
         self.done
     }
 
-    /// Returns, by round from the first, how many runs decided in it; and how many runs did not decide.
+    /// Returns the number of runs that decided in each round, starting at round 1, and the number of undecided runs.
     pub fn counts(&self) -> (&[u32], u32) {
-        (&self.rounds, self.undecided)
+        (&self.runs_by_round, self.undecided)
     }
 }

@@ -1,41 +1,43 @@
-//! Depth-first order: the newest state first. Only states next to a single path wait, not a whole level.
+//! The frontier of a depth-first search: a stack of states that have been discovered but not yet expanded.
+//!
+//! It holds only the successors along one path, whereas a breadth-first search holds a whole level.
 
 use super::batch::Batch;
 use super::model::Model;
 use super::results::{Frontier, SearchResults, StopReason};
 use super::visited::Visited;
 
-/// A waiting state.
+/// A state that waits to be expanded.
 #[derive(Debug)]
-struct Waiting<S> {
+struct StackEntry<S> {
     state: S,
     depth: u32,
-    /// The number of the step that led to it.
+    /// The index of the step that led to this state, among the steps of its parent.
     ordinal: u32,
 }
 
-/// The size of a [`Waiting`] without its state.
-const WAITING_BYTES: u64 = 8;
+/// The size of a [`StackEntry`] without its state.
+const ENTRY_OVERHEAD_BYTES: u64 = 8;
 
 /// The frontier of a depth-first search.
 #[derive(Debug)]
 pub struct Depth<S> {
-    stack: Vec<Waiting<S>>,
+    stack: Vec<StackEntry<S>>,
     stacked_bytes: u64,
-    /// The numbers of the steps to the current state.
+    /// The path to the state that is being expanded, as the ordinal of each step.
     trail: Vec<u32>,
-    /// Whether a state was left out because it is too deep.
-    cut: bool,
+    /// Whether a state was skipped because of the bound on depth.
+    hit_depth_bound: bool,
 }
 
 impl<S> Default for Depth<S> {
     fn default() -> Self {
-        Depth { stack: Vec::new(), stacked_bytes: 0, trail: Vec::new(), cut: false }
+        Depth { stack: Vec::new(), stacked_bytes: 0, trail: Vec::new(), hit_depth_bound: false }
     }
 }
 
 impl<S: Clone> Depth<S> {
-    /// Expands one state. Returns the number of expanded states.
+    /// Expands the state on top of the stack and returns 1. Returns 0 if that state is too deep or the stack is empty.
     pub fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
@@ -43,13 +45,13 @@ impl<S: Clone> Depth<S> {
         visited: &mut Visited,
         batch: &mut Batch<S, M::Action>,
     ) -> u64 {
-        let Some(Waiting { state, depth, ordinal }) = self.stack.pop() else {
-            results.ended = Some(if self.cut { StopReason::Depth } else { StopReason::Exhausted });
+        let Some(StackEntry { state, depth, ordinal }) = self.stack.pop() else {
+            results.ended = Some(if self.hit_depth_bound { StopReason::Depth } else { StopReason::Exhausted });
             return 0;
         };
-        self.stacked_bytes -= model.bytes(&state) as u64 + WAITING_BYTES;
+        self.stacked_bytes -= model.bytes(&state) as u64 + ENTRY_OVERHEAD_BYTES;
         if depth >= results.bounds.depth {
-            self.cut = true;
+            self.hit_depth_bound = true;
             return 0;
         }
         self.trail.truncate(depth as usize - 1);
@@ -68,8 +70,8 @@ impl<S> Frontier<S> for Depth<S> {
     #[inline]
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32 {
         let depth = self.trail.len() as u32 + 1;
-        self.stack.push(Waiting { state, depth, ordinal });
-        self.stacked_bytes += bytes as u64 + WAITING_BYTES;
+        self.stack.push(StackEntry { state, depth, ordinal });
+        self.stacked_bytes += bytes as u64 + ENTRY_OVERHEAD_BYTES;
         depth
     }
 
@@ -84,6 +86,6 @@ impl<S> Frontier<S> for Depth<S> {
     }
 
     fn bytes(&self) -> u64 {
-        self.stacked_bytes + self.trail.capacity() as u64 * 4
+        self.stacked_bytes + self.trail.capacity() as u64 * size_of::<u32>() as u64
     }
 }

@@ -1,119 +1,125 @@
-//! How each state was first reached, in about ten bits per state.
+//! Stores the tree of a breadth-first search in about ten bits per state, so that the path to any state can be rebuilt.
 //!
-//! A breadth-first search expands states in the order in which it discovered them. So two numbers are enough: how many
-//! states each expanded state has discovered, and the number of the step to each of them. States are not kept: a path
-//! is replayed from its beginning.
+//! The search expands states in the order in which it discovered them, so no parent pointers are needed. It is enough
+//! to store how many children each state has, and each child's *ordinal*: the index of the step that led to it, among
+//! the steps of its parent. The states themselves are not stored, because a path can be replayed from its ordinals.
 
 use super::pages::Pages;
 
-/// The value of a byte that says that the number of the step is in `larger`.
-const LARGE: u8 = u8::MAX;
+/// Stored in `ordinals` for an ordinal that is in `large_ordinals`.
+const OVERFLOW_MARKER: u8 = u8::MAX;
 
-/// The parent of every state. Parent 0 stands for the start of the search, which has discovered the initial states.
-/// State *i*, in the order of discovery, is parent *i* + 1.
+/// The search tree. Parent 0 is a virtual root, whose children are the initial states. State *i*, in the order of
+/// discovery, is parent *i* + 1.
 #[derive(Clone, Debug, Default)]
 pub struct Lineage {
-    /// For each state, the number of the step that led to it among the steps of its parent.
+    /// The ordinal of each state, in the order of discovery.
     ordinals: Pages<u8>,
-    /// By state: the numbers that do not fit into a byte.
-    larger: Vec<(u64, u32)>,
-    /// For each parent, a 0 for every state that it has discovered, then a 1.
-    families: Pages<u64>,
-    /// The last word of `families`, and the number of its bits in use.
+    /// `(state, ordinal)` for the ordinals that are too large for `ordinals`, sorted by state.
+    large_ordinals: Vec<(u64, u32)>,
+    /// A bit string with each parent's number of children in unary: a 0 per child, then a 1.
+    child_counts: Pages<u64>,
+    /// The incomplete last word of `child_counts`, which is filled from the lowest bit.
     word: u64,
-    used: u32,
-    /// The number of parents that have their 1.
-    closed: u64,
+    /// The number of bits of `word` that are filled.
+    used_bits: u32,
+    /// The number of parents that have been fully expanded.
+    closed_parents: u64,
 }
 
 impl Lineage {
-    /// Records that the current parent discovers a state by its step number `ordinal`.
+    /// Adds a child of the current parent, reached by the step with index `ordinal`.
     #[inline]
     pub fn push(&mut self, ordinal: u32) {
-        if ordinal >= u32::from(LARGE) {
-            self.larger.push((self.ordinals.items(), ordinal));
+        if ordinal >= u32::from(OVERFLOW_MARKER) {
+            self.large_ordinals.push((self.ordinals.count(), ordinal));
         }
-        self.ordinals.push(ordinal.min(u32::from(LARGE)) as u8);
-        self.bit(0);
+        self.ordinals.push(ordinal.min(u32::from(OVERFLOW_MARKER)) as u8);
+        self.push_bit(0);
     }
 
-    /// Ends the steps of the current parent and goes to the next one.
+    /// Marks the current parent as fully expanded, and moves on to the next one.
     #[inline]
     pub fn close(&mut self) {
-        self.bit(1);
-        self.closed += 1;
+        self.push_bit(1);
+        self.closed_parents += 1;
     }
 
     /// Returns the number of the current parent.
     pub fn parent(&self) -> u64 {
-        self.closed
+        self.closed_parents
     }
 
     /// Returns the number of states that are not completely expanded.
     pub fn open(&self) -> u64 {
-        (self.ordinals.items() + 1).saturating_sub(self.closed)
+        (self.ordinals.count() + 1).saturating_sub(self.closed_parents)
     }
 
     #[inline]
-    fn bit(&mut self, bit: u64) {
-        self.word |= bit << self.used;
-        self.used += 1;
-        if self.used == 64 {
-            self.families.push(self.word);
-            (self.word, self.used) = (0, 0);
+    fn push_bit(&mut self, bit: u64) {
+        self.word |= bit << self.used_bits;
+        self.used_bits += 1;
+        if self.used_bits == u64::BITS {
+            self.child_counts.push(self.word);
+            self.word = 0;
+            self.used_bits = 0;
         }
     }
 
     fn ordinal(&self, state: u64) -> u32 {
         match self.ordinals.get(state) {
-            Some(LARGE) => {
-                let at = self.larger.binary_search_by_key(&state, |(state, _)| *state).expect("every larger number");
-                self.larger[at].1
+            Some(OVERFLOW_MARKER) => {
+                let index =
+                    self.large_ordinals.binary_search_by_key(&state, |(state, _)| *state).expect("every larger number");
+                self.large_ordinals[index].1
             }
             ordinal => u32::from(ordinal.expect("a state that was discovered")),
         }
     }
 
-    /// Returns the numbers of the steps to `parent`. The first one chooses among the initial states.
+    /// Returns the ordinals of the steps from the root to `parent`. The first one selects an initial state.
     pub fn trail(&self, mut parent: u64) -> Vec<u32> {
         let mut trail = Vec::new();
-        // Both are counted down while `families` is read from its end.
-        let (mut discovered, mut under_way) = (self.ordinals.items(), self.closed);
-        let mut words = self.families.items();
-        let (mut word, mut used) = (self.word, self.used);
+        // Scan the bit string backwards. These are the numbers of 0s and of 1s before the cursor.
+        let mut discovered = self.ordinals.count();
+        let mut current_parent = self.closed_parents;
+        let mut word_index = self.child_counts.count();
+        let (mut word, mut used_bits) = (self.word, self.used_bits);
         while let Some(state) = parent.checked_sub(1) {
-            // Find the word with the 0 of `state`,
+            // Skip whole words until the one that contains the 0 of `state`.
             loop {
                 let ones = u64::from(word.count_ones());
-                let zeros = u64::from(used) - ones;
+                let zeros = u64::from(used_bits) - ones;
                 if discovered - zeros <= state {
                     break;
                 }
                 discovered -= zeros;
-                under_way -= ones;
-                words -= 1;
-                (word, used) = (self.families.get(words).expect("a word before"), 64);
+                current_parent -= ones;
+                word_index -= 1;
+                (word, used_bits) = (self.child_counts.get(word_index).expect("a word before"), u64::BITS);
             }
-            // and then the bit, from the top.
+            // Move back to that 0, bit by bit. The number of 1s before it identifies the parent of `state`.
             while discovered > state {
-                used -= 1;
-                if word >> used == 1 {
-                    under_way -= 1;
-                    word ^= 1 << used;
+                used_bits -= 1;
+                if word >> used_bits == 1 {
+                    current_parent -= 1;
+                    word ^= 1 << used_bits;
                 } else {
                     discovered -= 1;
                 }
             }
             trail.push(self.ordinal(state));
-            parent = under_way;
+            parent = current_parent;
         }
         trail.reverse();
         trail
     }
 
-    /// Returns the memory that it takes, in bytes.
+    /// Returns the memory usage in bytes.
     pub fn bytes(&self) -> u64 {
-        self.ordinals.bytes() + self.families.bytes() + (self.larger.capacity() * size_of::<(u64, u32)>()) as u64
+        self.ordinals.bytes()
+            + self.child_counts.bytes()
+            + (self.large_ordinals.capacity() * size_of::<(u64, u32)>()) as u64
     }
 }
 

@@ -1,6 +1,8 @@
-//! The present moment of a run and the steps that may come next: which decisions can still be reached (M. Fischer, N.
-//! Lynch, M. Paterson 1985), and how each next step changes that. In a run that an adversary schedules, also which
-//! steps it avoids.
+//! Computes the valence of a run's current state, and how each possible next step would change it.
+//!
+//! The *valence* says which decisions are still reachable (M. Fischer, N. Lynch, M. Paterson 1985). Decisions are found
+//! in two ways: cheaply, by letting each majority run in isolation, and by a bounded search. If the adversarial
+//! scheduler, which tries to prevent a decision, controls the run, the report also lists the steps that it avoids.
 
 use super::adversary::{Decision, Next, ReachByMajorities};
 use super::answer_report::words;
@@ -16,49 +18,57 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// The highest number of states in the search from the present moment, and in that from the state after a next step.
-const STATES_NOW: u64 = 60_000;
-const STATES_AFTER_STEP: u64 = 12_000;
+/// The bound on distinct states for the search from the current state.
+const MAX_STATES_FROM_START: u64 = 60_000;
+/// The bound on distinct states for the search that follows each next step.
+const MAX_STATES_AFTER_STEP: u64 = 12_000;
 
-/// A next step, or one of its possible results.
+/// A possible next step. A step that makes random choices appears once per outcome.
 struct NextStep {
     trace_step: TraceStep,
-    /// The messages of the run that it may deliver.
+    /// The IDs of the identical in-flight messages of which the step delivers one.
     messages: Vec<u32>,
     after: State,
+    /// The decisions that are reachable from `after`, once they have been computed.
     decisions: Option<ReachableDecisions>,
 }
 
-/// Examines the present moment and its next steps, in slices.
+/// The effect of a step on the valence: a [`StepReport::kind`] and a description.
+type ValenceEffect = (&'static str, String);
+
+/// An incremental analysis of the current state and its next steps. Call [`Lookahead::run`] until it returns `false`.
 pub struct Lookahead {
     scenario: Arc<Scenario>,
     proposals: Vec<String>,
     restarts_at_once: bool,
     values: Values,
     model: Rc<ClusterModel>,
-    /// The index whose decision is open.
+    /// The zero-based log index whose decision is analysed.
     index: usize,
-    reach: Option<ReachByMajorities>,
+    /// Finds decisions by running each majority in isolation.
+    majority_runs: Option<ReachByMajorities>,
+    /// The search in progress, if any.
     search: Option<ValenceSearch<Rc<ClusterModel>>>,
-    now: Option<ReachableDecisions>,
+    /// The decisions that are reachable from `start`, once they have been computed.
+    current: Option<ReachableDecisions>,
     start: State,
     next_steps: Vec<NextStep>,
     adversary: Option<AdversaryStatus>,
-    /// The epochs of the no-ops that leaders may decide, where no-ops count as decisions. Their values are counted down
-    /// from the highest number.
-    noops: Vec<u64>,
+    /// The epochs (terms) whose no-op entries count as distinct decisions. The no-op of `noop_epochs[i]` is represented
+    /// by `Value(u32::MAX - i)`.
+    noop_epochs: Vec<u64>,
 }
 
 /// What an adversary has achieved so far, and the next step that it takes.
 struct AdversaryStatus {
     deliveries: u32,
     undecided: bool,
-    /// With the id of the message that the step delivers.
+    /// The next step, and the ID of the message that it delivers, if any.
     next: Option<(TraceStep, Option<u32>)>,
 }
 
 impl Lookahead {
-    /// Begins at the present moment of `world`. An error is one sentence.
+    /// Prepares the analysis of the current state of `world`.
     pub fn new(world: &World, question: &Question) -> Result<Lookahead, String> {
         let scenario = world.scenario().clone();
         if scenario.protocol.problem == Problem::Broadcast {
@@ -67,8 +77,10 @@ impl Lookahead {
         let origin = Origin::Run(world);
         let mut question = question.clone();
         if scenario.network.model == Model::Synchronous {
-            // The rounds are counted and come to an end, and only crashes make them differ.
-            (question.bounds.timeouts, question.bounds.crashes) = (UNCOUNTED - 1, question.bounds.crashes.max(1));
+            // A synchronous run has finitely many rounds, so allow as many timeouts as can be counted. Allow a crash
+            // too, because only crashes make such runs differ.
+            question.bounds.timeouts = UNCOUNTED - 1;
+            question.bounds.crashes = question.bounds.crashes.max(1);
         }
         let model = Rc::new(ClusterModel::of(origin, &question)?);
         let start = model.starts()[0].clone();
@@ -76,22 +88,22 @@ impl Lookahead {
         let show = |value| values.show(value);
         let next_step = |(step, after, _)| {
             let trace_step = model.describe(&start, step, &show);
-            let messages = messages_of(world, &trace_step);
+            let messages = matching_message_ids(world, &trace_step);
             NextStep { trace_step, messages, after, decisions: None }
         };
         let next_steps = model.steps(&start).into_iter().map(next_step).collect();
         let restarts_at_once = model.cache().restarts_at_once();
-        // In the synchronous model a majority cannot run by itself.
-        let majorities_run = scenario.network.model != Model::Synchronous;
+        // In the synchronous model, a majority cannot run in isolation.
+        let can_isolate = scenario.network.model != Model::Synchronous;
         Ok(Lookahead {
             proposals: origin.proposals().map(str::to_owned).collect(),
             restarts_at_once,
             index: valence::place(&model, &start),
-            reach: if majorities_run { ReachByMajorities::of(&scenario, world) } else { None },
+            majority_runs: if can_isolate { ReachByMajorities::of(&scenario, world) } else { None },
             adversary: (scenario.network.scheduler == Scheduler::Adversary).then(|| AdversaryStatus::of(world)),
             search: None,
-            now: None,
-            noops: Vec::new(),
+            current: None,
+            noop_epochs: Vec::new(),
             scenario,
             values,
             model,
@@ -100,110 +112,111 @@ impl Lookahead {
         })
     }
 
-    /// Expands up to `budget` more states. Returns whether the examination goes on.
+    /// Expands up to `budget` more states. Returns `false` once the analysis is complete.
     pub fn run(&mut self, budget: u64) -> bool {
-        // First the present moment, then one step after the other.
-        let next = match &self.now {
+        // Analyse the current state first (`None`), and then each next step.
+        let step_index = match &self.current {
             None => None,
-            Some(now) => {
-                let next = self.next_steps.iter().position(|step| step.decisions.is_none());
-                let Some(next) = next else { return false };
-                if now.settled && now.reached.is_empty() {
-                    // No step reaches more than can be reached now.
-                    self.next_steps[next].decisions = Some(now.clone());
+            Some(current) => {
+                let step_index = self.next_steps.iter().position(|step| step.decisions.is_none());
+                let Some(step_index) = step_index else { return false };
+                if current.settled && current.reached.is_empty() {
+                    // If no decision is reachable now, none is reachable after a step.
+                    self.next_steps[step_index].decisions = Some(current.clone());
                     return true;
                 }
-                Some(next)
+                Some(step_index)
             }
         };
         let decisions = if self.majorities_only() {
-            let reached = self.by_majorities(next);
+            let reached = self.majority_decisions(step_index);
             ReachableDecisions { settled: reached.len() > 1, reached, states: 0, depth: 0 }
         } else {
             if self.search.is_none() {
-                self.search = Some(self.search_from(next));
+                self.search = Some(self.search_from(step_index));
             }
             let Some(decisions) = self.search.as_mut().and_then(|search| search.run(budget)) else { return true };
             self.search = None;
             decisions
         };
-        match next {
-            Some(next) => self.next_steps[next].decisions = Some(decisions),
-            None => self.now = Some(decisions),
+        match step_index {
+            Some(step_index) => self.next_steps[step_index].decisions = Some(decisions),
+            None => self.current = Some(decisions),
         }
         true
     }
 
-    /// Creates the search from the present moment, or from the state after a next step.
-    fn search_from(&mut self, next: Option<usize>) -> ValenceSearch<Rc<ClusterModel>> {
-        let mut known = self.by_majorities(next);
-        let (start, states) = match next {
-            Some(next) => (&self.next_steps[next].after, STATES_AFTER_STEP),
-            None => (&self.start, STATES_NOW),
+    /// Creates the search from the state after the given step, or from the current state for `None`.
+    fn search_from(&mut self, step_index: Option<usize>) -> ValenceSearch<Rc<ClusterModel>> {
+        let mut known = self.majority_decisions(step_index);
+        let (start, max_states) = match step_index {
+            Some(step_index) => (&self.next_steps[step_index].after, MAX_STATES_AFTER_STEP),
+            None => (&self.start, MAX_STATES_FROM_START),
         };
-        // No step reaches another decision than can be reached now. But it may use up the bounds that a decision needs.
-        let only = self.now.as_ref().filter(|now| now.settled && now.reached.len() == 1);
-        known.retain(|value| only.is_none_or(|now| now.reached.contains(value)));
-        let search = ValenceSearch::new(self.model.clone(), start, self.index, known, states);
-        if only.is_some() { search.for_one() } else { search }
+        // No step from a univalent state makes another decision reachable. A search is still needed, because the step
+        // may use up the timeouts or crashes that the one decision requires.
+        let univalent = self.current.as_ref().filter(|current| current.settled && current.reached.len() == 1);
+        known.retain(|value| univalent.is_none_or(|current| current.reached.contains(value)));
+        let search = ValenceSearch::new(self.model.clone(), start, self.index, known, max_states);
+        if univalent.is_some() { search.for_one() } else { search }
     }
 
-    /// Returns the decisions of majorities that run by themselves, from now or from the state after a next step.
-    fn by_majorities(&mut self, next: Option<usize>) -> Vec<Value> {
-        let Some(reach) = &mut self.reach else { return Vec::new() };
-        let decisions = match next.map(|next| &self.next_steps[next].trace_step) {
-            None => reach.now(),
-            // A crash, or a step with several results.
+    /// Returns what isolated majorities decide after the given step, or from the current state for `None`.
+    fn majority_decisions(&mut self, step_index: Option<usize>) -> Vec<Value> {
+        let Some(runs) = &mut self.majority_runs else { return Vec::new() };
+        let decisions = match step_index.map(|step_index| &self.next_steps[step_index].trace_step) {
+            None => runs.now(),
+            // Majority runs cannot start with a step that makes random choices or is interrupted by a crash.
             Some(step) if !step.answers.is_empty() || step.cut.is_some() => Vec::new(),
             Some(TraceStep { node, what: TraceAction::Deliver { from, digest, .. }, .. }) => {
-                reach.after(Next::Deliver { from: *from, to: *node, digest: *digest })
+                runs.after(Next::Deliver { from: *from, to: *node, digest: *digest })
             }
-            Some(TraceStep { node, what: TraceAction::Fire(timer), .. }) => reach.after(Next::Fire(*node, *timer)),
+            Some(TraceStep { node, what: TraceAction::Fire(timer), .. }) => runs.after(Next::Fire(*node, *timer)),
             Some(_) => Vec::new(),
         };
-        decisions.into_iter().map(|decision| self.value(decision)).collect()
+        decisions.into_iter().map(|decision| self.decision_value(decision)).collect()
     }
 
-    /// Returns whether only the decisions of majorities count. In a log, the no-ops of leaders are decisions as well,
-    /// and there are too many states for a search.
+    /// Returns whether to skip the search and rely on majority runs alone. This applies to a replicated log under the
+    /// adversary: leaders' no-ops count as decisions there, and there are too many states to search.
     fn majorities_only(&self) -> bool {
         self.adversary.is_some() && self.scenario.protocol.problem == Problem::Replication
     }
 
-    /// Returns the value of a decision.
-    fn value(&mut self, (epoch, command): Decision) -> Value {
+    /// Returns the value that represents a decision, allocating one for the no-op of a new epoch.
+    fn decision_value(&mut self, (epoch, command): Decision) -> Value {
         if !command.is_noop() || !self.majorities_only() {
             return command.value;
         }
-        let at = self.noops.iter().position(|known| *known == epoch).unwrap_or_else(|| {
-            self.noops.push(epoch);
-            self.noops.len() - 1
+        let index = self.noop_epochs.iter().position(|known| *known == epoch).unwrap_or_else(|| {
+            self.noop_epochs.push(epoch);
+            self.noop_epochs.len() - 1
         });
-        Value(u32::MAX - at as u32)
+        Value(u32::MAX - index as u32)
     }
 }
 
-/// Returns the messages of the run that `step` may deliver.
-fn messages_of(world: &World, step: &TraceStep) -> Vec<u32> {
+/// Returns the IDs of the in-flight messages that have the sender, receiver and content that `step` delivers.
+fn matching_message_ids(world: &World, step: &TraceStep) -> Vec<u32> {
     let TraceAction::Deliver { from, digest, .. } = step.what else { return Vec::new() };
-    let same = |(slot, flight): &(u32, &InFlight)| {
-        (flight.from, flight.to) == (from, step.node) && world.cluster().digest(*slot) == digest
+    let is_match = |(slot, message): &(u32, &InFlight)| {
+        (message.from, message.to) == (from, step.node) && world.cluster().digest(*slot) == digest
     };
-    world.in_flight().filter(same).map(|(_, flight)| flight.id).collect()
+    world.in_flight().filter(is_match).map(|(_, message)| message.id).collect()
 }
 
 impl AdversaryStatus {
     fn of(world: &World) -> AdversaryStatus {
-        let deliveries = world.trace().events.iter();
-        let deliveries =
-            deliveries.filter(|event| event.kind == simulation::EventKind::Arrive && event.node != event.peer);
+        let events = world.trace().events.iter();
+        let deliveries = events.filter(|event| event.kind == simulation::EventKind::Arrive && event.node != event.peer);
         AdversaryStatus {
             deliveries: deliveries.count() as u32,
             undecided: world.frontier() == 0,
-            next: next_step(world),
+            next: adversary_next_step(world),
         }
     }
 
+    /// Returns whether `step` is the one that the adversary takes next.
     fn takes(&self, step: &NextStep) -> bool {
         self.next.as_ref().is_some_and(|(next, id)| match id {
             Some(id) => step.messages.contains(id),
@@ -212,14 +225,14 @@ impl AdversaryStatus {
     }
 }
 
-/// Returns the next step that the adversary takes after `world`, with the id of the message that it delivers. `None` if
-/// it delivers a message that is not sent yet.
-fn next_step(world: &World) -> Option<(TraceStep, Option<u32>)> {
+/// Simulates ahead to find the adversary's next step, and the ID of the message that it delivers. Returns `None` if the
+/// run ends first, or if that message has not been sent yet.
+fn adversary_next_step(world: &World) -> Option<(TraceStep, Option<u32>)> {
     let step = |node, what| TraceStep { node, what, answers: Vec::new(), cut: None };
-    let mut next = world.clone();
-    while next.step() {
-        // Writes and messages from a node to itself come between two steps of the adversary.
-        let event = *next.trace().events.last()?;
+    let mut future = world.clone();
+    while future.step() {
+        // Skip disk writes and a node's messages to itself, which the adversary does not schedule.
+        let event = *future.trace().events.last()?;
         match event.kind {
             simulation::EventKind::Fire => return Some((step(event.node, TraceAction::Fire(event.aux)), None)),
             simulation::EventKind::Arrive | simulation::EventKind::Lose if event.node != event.peer => {
@@ -235,14 +248,14 @@ fn next_step(world: &World) -> Option<(TraceStep, Option<u32>)> {
     None
 }
 
-/// What is known so far, as JSON.
+/// The results of the analysis so far, which the page receives as JSON.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct LookaheadReport {
-    /// The [kind of valence](Valence::word) of the present moment; empty until it is known.
+    /// The [kind of valence](Valence::word) of the current state; empty until it is known.
     pub kind: String,
-    /// That valence in a word or two, with its value.
+    /// A short label for the valence, such as "bivalent" or "0-valent".
     pub word: String,
-    /// That valence in a sentence.
+    /// A sentence that explains the valence.
     pub says: String,
     /// The possible next steps whose effect is known.
     pub steps: Vec<StepReport>,
@@ -253,41 +266,41 @@ pub struct LookaheadReport {
 /// A possible next step.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct StepReport {
-    /// The messages whose delivery is this step; none for other steps.
+    /// The IDs of the messages that this step can deliver; empty if it is not a delivery.
     pub messages: Vec<u32>,
-    /// The step in words.
+    /// A description of the step.
     pub step: String,
-    /// The kind of valence after the step, "decides" or "chance".
+    /// The kind of valence after the step; or "decides"; or "chance" if the effect depends on a random choice.
     pub kind: String,
-    /// The effect of the step on the valence, in words.
+    /// A description of the step's effect on the valence.
     pub makes: String,
 }
 
 /// The choice of an adversary.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct AdversaryReport {
-    /// The number of deliveries so far, in words.
+    /// A message that says how many deliveries have happened, and whether anything is decided.
     pub survived: String,
-    /// The next step.
+    /// A description of the step that the adversary takes next.
     pub picks: Option<String>,
     /// The steps that would settle the decision.
     pub avoids: Vec<String>,
 }
 
-/// The report.
 impl Lookahead {
-    /// Returns what is known so far.
+    /// Builds a report of the results so far.
     pub fn report(&self) -> LookaheadReport {
         let mut report = LookaheadReport::default();
-        if let Some(now) = &self.now {
-            report.kind = now.valence().word().to_owned();
-            (report.word, report.says) = self.describe(now);
+        if let Some(current) = &self.current {
+            report.kind = current.valence().word().to_owned();
+            (report.word, report.says) = self.describe(current);
         }
         let mut avoids = Vec::new();
         for (next, effects) in self.effects() {
-            let step = self.words(&TraceStep { answers: Vec::new(), ..next.trace_step.clone() });
+            let step = self.describe_step(&TraceStep { answers: Vec::new(), ..next.trace_step.clone() });
             let kind = if let [(kind, _)] = effects[..] { kind } else { "chance" };
-            let makes = effects.iter().map(|(_, effect)| effect.as_str()).collect::<Vec<_>>().join(", or, by chance, ");
+            let descriptions: Vec<&str> = effects.iter().map(|(_, description)| description.as_str()).collect();
+            let makes = descriptions.join(", or, by chance, ");
             let settles = effects.iter().any(|(kind, _)| matches!(*kind, "univalent" | "decides"));
             if settles && self.adversary.as_ref().is_some_and(|adversary| !adversary.takes(next)) {
                 avoids.push(format!("{step}: {makes}"));
@@ -300,27 +313,27 @@ impl Lookahead {
                 if adversary.undecided { " survived: nothing is decided" } else { ", and something is decided" };
             AdversaryReport {
                 survived: format!("{deliveries} deliveries{outcome}"),
-                picks: adversary.next.as_ref().map(|(step, _)| self.words(step)),
+                picks: adversary.next.as_ref().map(|(step, _)| self.describe_step(step)),
                 avoids,
             }
         });
         report
     }
 
-    fn words(&self, step: &TraceStep) -> String {
+    fn describe_step(&self, step: &TraceStep) -> String {
         words(&self.scenario, self.restarts_at_once, &self.proposals, step)
     }
 
-    /// Returns the steps whose effect is known, each once. A step with several results has several effects.
-    fn effects(&self) -> Vec<(&NextStep, Vec<(&'static str, String)>)> {
-        let mut steps: Vec<(&NextStep, Vec<(&'static str, String)>)> = Vec::new();
+    /// Groups the known effects by step. A step that makes random choices can have several effects.
+    fn effects(&self) -> Vec<(&NextStep, Vec<ValenceEffect>)> {
+        let mut steps: Vec<(&NextStep, Vec<ValenceEffect>)> = Vec::new();
         for next in &self.next_steps {
             let Some(effect) = self.effect(next) else { continue };
-            let same = |other: &NextStep| {
+            let is_same_step = |other: &NextStep| {
                 let (one, other) = (&next.trace_step, &other.trace_step);
                 (one.node, &one.what, one.cut) == (other.node, &other.what, other.cut)
             };
-            match steps.iter_mut().find(|(other, _)| same(other)) {
+            match steps.iter_mut().find(|(other, _)| is_same_step(other)) {
                 Some((_, effects)) if !effects.contains(&effect) => effects.push(effect),
                 Some(_) => {}
                 None => steps.push((next, vec![effect])),
@@ -329,72 +342,79 @@ impl Lookahead {
         steps
     }
 
-    fn name(&self, value: Value) -> String {
-        match self.noops.get((u32::MAX - value.0) as usize) {
+    fn value_name(&self, value: Value) -> String {
+        match self.noop_epochs.get((u32::MAX - value.0) as usize) {
             Some(epoch) => format!("the no-op of {} {epoch}", self.scenario.protocol.epoch_word()),
             None if value == Command::NOOP.value => "no-op".to_owned(),
             None => self.values.show(value),
         }
     }
 
-    fn list(&self, reached: &[Value]) -> String {
-        english::and(reached.iter().map(|value| self.name(*value)))
+    fn list_values(&self, reached: &[Value]) -> String {
+        english::and(reached.iter().map(|value| self.value_name(*value)))
     }
 
-    /// Returns the decision at the open index in `state`, if there is one.
+    /// Returns the name of the value that `state` has decided at the analysed index, if any.
     fn decision(&self, state: &State) -> Option<String> {
         let cache = self.model.cache();
         let command = cache.history(state.history).decision(self.index)?;
         Some(if command.is_noop() { "a no-op".to_owned() } else { self.values.show(command.value) })
     }
 
-    /// Describes the valence of the present moment by a word and a sentence.
-    fn describe(&self, now: &ReachableDecisions) -> (String, String) {
-        let open = self.list(&now.reached);
-        let word = self.valence_word(now);
-        let sentence = match now.valence() {
-            Valence::Bivalent if now.reached.len() > 2 => format!("{open} can all still be decided"),
-            Valence::Bivalent => format!("{open} can both still be decided"),
-            Valence::Univalent(_) => format!("within the bounds only {open} can be decided any more"),
+    /// Returns a label and an explanation for the valence of the current state.
+    fn describe(&self, current: &ReachableDecisions) -> (String, String) {
+        let reachable = self.list_values(&current.reached);
+        let label = self.valence_label(current);
+        let explanation = match current.valence() {
+            Valence::Bivalent if current.reached.len() > 2 => format!("{reachable} can all still be decided"),
+            Valence::Bivalent => format!("{reachable} can both still be decided"),
+            Valence::Univalent(_) => format!("within the bounds only {reachable} can be decided any more"),
             Valence::Undecided => "within the bounds nothing is decided at all".to_owned(),
-            Valence::NotSettled if open.is_empty() => String::new(),
-            Valence::NotSettled => format!("{open} can be decided, the rest is open"),
+            Valence::NotSettled if reachable.is_empty() => String::new(),
+            Valence::NotSettled => format!("{reachable} can be decided, the rest is open"),
         };
         if self.scenario.protocol.problem == Problem::Replication {
             let position = format!("{} {}", self.scenario.protocol.position_word, self.index + 1);
-            return (word, if sentence.is_empty() { position } else { format!("{position}: {sentence}") });
+            return (label, if explanation.is_empty() { position } else { format!("{position}: {explanation}") });
         }
         match self.decision(&self.start) {
-            Some(value) => (word, format!("{value} is decided")),
-            None => (word, sentence),
+            Some(value) => (label, format!("{value} is decided")),
+            None => (label, explanation),
         }
     }
 
-    fn valence_word(&self, decisions: &ReachableDecisions) -> String {
+    fn valence_label(&self, decisions: &ReachableDecisions) -> String {
         match decisions.valence() {
-            Valence::Univalent(_) => format!("{}-valent", self.list(&decisions.reached)),
+            Valence::Univalent(_) => format!("{}-valent", self.list_values(&decisions.reached)),
             Valence::NotSettled => "not settled within the bound".to_owned(),
             valence => valence.word().to_owned(),
         }
     }
 
-    /// Returns the effect of a step on the valence: its kind and a sentence.
-    fn effect(&self, next: &NextStep) -> Option<(&'static str, String)> {
-        let (decisions, now) = (next.decisions.as_ref()?, self.now.as_ref()?);
+    /// Returns the effect of a step on the valence, or `None` if it has not been computed yet.
+    fn effect(&self, next: &NextStep) -> Option<ValenceEffect> {
+        let decisions = next.decisions.as_ref()?;
+        let current = self.current.as_ref()?;
         if let (None, Some(value)) = (self.decision(&self.start), self.decision(&next.after)) {
             let verb = if self.scenario.protocol.problem == Problem::Replication { "commits" } else { "decides" };
             return Some(("decides", format!("{verb} {value}")));
         }
         if self.majorities_only() && decisions.reached.len() == 1 {
-            return Some(("univalent", format!("leaves only {} within the bounds", self.list(&decisions.reached))));
+            return Some((
+                "univalent",
+                format!("leaves only {} within the bounds", self.list_values(&decisions.reached)),
+            ));
         }
-        let (valence, word) = (decisions.valence(), self.valence_word(decisions));
+        let valence = decisions.valence();
+        let label = self.valence_label(decisions);
         let effect = match valence {
-            Valence::NotSettled if decisions.reached.is_empty() => word,
-            Valence::NotSettled => format!("{} can be decided, the rest is not settled", self.list(&decisions.reached)),
-            _ if valence == now.valence() => format!("keeps it {word}"),
+            Valence::NotSettled if decisions.reached.is_empty() => label,
+            Valence::NotSettled => {
+                format!("{} can be decided, the rest is not settled", self.list_values(&decisions.reached))
+            }
+            _ if valence == current.valence() => format!("keeps it {label}"),
             Valence::Undecided => "nothing is decided after it, within the bounds".to_owned(),
-            _ => format!("makes it {word}"),
+            _ => format!("makes it {label}"),
         };
         Some((valence.word(), effect))
     }

@@ -1,20 +1,22 @@
 //! Removes unnecessary steps from a counterexample.
 //!
-//! A breadth-first search finds a shortest counterexample first. One that was found depth first, by stages or in a run
-//! may have unnecessary steps. They are removed one by one, from the last to the first, as long as the rest still
-//! violates the property (DSLabs calls this a trace minimiser).
+//! A breadth-first search finds a shortest counterexample, but one from a depth-first search, a search through
+//! intermediate goals or a simulated run may contain unnecessary steps. They are removed one by one, from last to
+//! first, as long as the rest still violates the property (DSLabs calls this a trace minimiser).
 
 use super::shrinker::{Pass, Shrinker};
 
-/// Removes steps, one at a time, until every remaining step is necessary. `breaks` returns how many of the first steps
-/// of a candidate are enough to violate the property, or `None` if it does not violate it.
-pub fn minimize<A: Clone>(steps: &[A], mut breaks: impl FnMut(&[A]) -> Option<usize>) -> Vec<A> {
-    let round = || [Pass::backward((), 1)];
-    let (mut kept, mut shrinker) = (steps.to_vec(), Shrinker::new(round()));
-    while let Some(((), removed)) = shrinker.next(|()| kept.len(), round) {
+/// Removes steps, one at a time, until every remaining step is necessary. `failing_prefix` returns the length of the
+/// prefix of a candidate that violates the property, or `None` if the candidate does not violate it.
+pub fn minimize<A: Clone>(steps: &[A], mut failing_prefix: impl FnMut(&[A]) -> Option<usize>) -> Vec<A> {
+    // Removal is the only kind of edit, so the edit type is `()`.
+    let passes = || [Pass::backward((), 1)];
+    let mut kept = steps.to_vec();
+    let mut shrinker = Shrinker::new(passes());
+    while let Some(((), removed)) = shrinker.next(|()| kept.len(), passes) {
         let mut candidate = kept.clone();
         candidate.drain(removed);
-        if let Some(length) = breaks(&candidate) {
+        if let Some(length) = failing_prefix(&candidate) {
             candidate.truncate(length);
             kept = candidate;
             shrinker.accept();

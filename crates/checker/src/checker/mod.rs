@@ -1,21 +1,22 @@
-//! The checker: all runs within bounds, instead of one.
+//! An explicit-state model checker, which explores all runs of a cluster within given bounds.
 //!
-//! The search knows nothing of clusters:
-//! - [`model`]: states, steps and properties of a model; `two_phase`: a published specification, to measure the speed;
-//! - [`search`]: the search, in slices; `breadth` and `depth` are its two orders, `results` what it finds; `threads`
-//!   continue a breadth-first search together;
-//! - `batch`: steps that are looked up together in the `visited` states; `lineage`, `queue` and `pages` keep the paths
-//!   and the waiting states in little memory;
-//! - [`replay()`]: a path from the numbers of its steps; `minimize`: a counterexample without unnecessary steps.
+//! The search itself is generic:
+//! - [`model`] defines the trait for a searchable system. `two_phase` implements it for two-phase commit, as a
+//!   benchmark.
+//! - [`search`] runs the search incrementally, in `breadth`-first or `depth`-first order, and collects its `results`.
+//!   `threads` parallelises the breadth-first search.
+//! - `batch` groups steps, so that their states are looked up together in the `visited` set.
+//! - `lineage`, `queue` and `pages` store paths and unexpanded states compactly.
+//! - [`replay()`] rebuilds a path from its step indices, and `minimize` shortens a counterexample.
 //!
-//! [`cluster`] is the model of a cluster that runs a protocol. These modules search it:
-//! - [`answer`], `answer_report`: the answer to a question about a scenario; `request`: the question as JSON;
-//! - `valence`: the decisions that can still be reached; `lookahead`: the same, and the effect of each next step;
-//! - `adversary`: the scheduler that keeps a run undecided; `decision_rounds`: the rounds until Ben-Or's protocol
-//!   decides.
+//! [`cluster`] models a cluster that runs a protocol. These modules build on it:
+//! - [`answer`] checks a scenario, `answer_report` formats the result, and `request` parses the options from JSON.
+//! - `valence` finds the decisions that are still reachable, and `lookahead` shows how each next step changes them.
+//! - `adversary` is a scheduler that keeps a run undecided.
+//! - `decision_rounds` counts the rounds that Ben-Or's protocol needs to decide.
 //!
-//! [`walks`] take the same steps at random, where there are too many states for a search. `observer` finds the acts that
-//! local rules judge, and `shrinker` is the loop that makes every kind of failure smaller.
+//! [`walks`] takes random steps when there are too many states to search. `observer` checks single steps against local
+//! rules, such as "a committed entry is durable". `shrinker` is the shared loop that minimises failing cases.
 
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod adversary;
@@ -57,7 +58,7 @@ pub use replay::replay;
 pub use results::{Bounds, StopReason, StopWhen};
 pub use search::{Order, Progress, Search};
 
-/// What the workbench shares with the checker. It is not offered to programs.
+/// Items shared with the workbench crate. They are not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use super::observer::{Observer, States, Step};

@@ -1,4 +1,4 @@
-//! Models that can be searched: states, and the steps between them.
+//! The interface between the model checker and the system that it checks: states, steps and properties.
 
 use consensus_protocols::fingerprint;
 use std::fmt::Debug;
@@ -6,9 +6,9 @@ use std::hash::Hash;
 
 /// A system that can be searched.
 ///
-/// The search knows a state by [`Model::fingerprint`] and a path by the numbers of its steps. So all methods must
-/// depend on the model and the state alone, the order of steps included. Then counts, counterexamples and their order
-/// are the same on every machine.
+/// The search identifies a state by its [`Model::fingerprint`], and a path by the indices of its steps. All methods
+/// must therefore be deterministic, including the order of the steps. This makes counts and counterexamples the same on
+/// every machine.
 pub trait Model: Sized {
     /// A configuration of the system. The smaller it is, the faster the search.
     type State: Clone + Hash;
@@ -18,57 +18,57 @@ pub trait Model: Sized {
     /// Returns the initial states.
     fn initial(&self) -> Vec<Self::State>;
 
-    /// Passes every step from `state` to `steps`, in an order that the state determines.
+    /// Passes every step that is enabled in `state` to `steps`, in a deterministic order.
     fn successors(&self, state: &Self::State, steps: &mut impl Steps<Self>);
 
-    /// Returns the state after a step that was passed to [`Steps::deferred`]. Other models need not implement it.
+    /// Builds the state after a step that was passed to [`Steps::deferred`]. Only models that defer steps need this.
     fn build(&self, _before: &Self::State, _action: &Self::Action, _fingerprint: u64) -> Self::State {
         unreachable!("a model that defers its states must implement `build`")
     }
 
-    /// Returns the properties that are judged, at most 64. Each is known by its index.
+    /// Returns the properties to check, at most 64. A property is identified by its index in this list.
     fn properties(&self) -> Vec<ModelProperty>;
 
-    /// Returns the marks of a state, one bit per property: set if an [`PropertyKind::Always`] property is violated or a
-    /// [`PropertyKind::Sometimes`] property is seen. Called once for each distinct state.
+    /// Checks a state and returns its *marks*: a bit mask in which bit `i` is set if the state violates property `i`
+    /// ([`PropertyKind::Always`]) or satisfies it ([`PropertyKind::Sometimes`]). Called once per distinct state.
     fn judge(&self, state: &Self::State) -> u64;
 
-    /// Returns the fingerprint of a state: equal for states that count as one (under a symmetry, the fingerprint of a
-    /// common representative), different for others. See `fingerprint`.
+    /// Returns a hash that identifies the state. States with equal fingerprints are treated as one state, so a model
+    /// can reduce symmetry by hashing a canonical representative.
     fn fingerprint(&self, state: &Self::State) -> u64 {
         fingerprint::of(state)
     }
 
-    /// Estimates the memory of a waiting state in bytes.
+    /// Estimates the memory that a queued state uses, in bytes.
     fn bytes(&self, _state: &Self::State) -> usize {
         size_of::<Self::State>()
     }
 }
 
-/// Receives the steps from a state.
+/// A sink for the steps that [`Model::successors`] generates.
 pub trait Steps<M: Model> {
-    /// Receives the step `action` to `state`.
+    /// Adds a step that takes `action` and leads to `state`.
     fn step(&mut self, action: M::Action, state: M::State) {
         self.marked(action, state, 0);
     }
 
-    /// Receives the step `action` to `state`. The step itself has marks, like a state in [`Model::judge`]: for what the
-    /// step shows and the state after it does not. They count even if that state is known already.
+    /// Adds a step with its own marks (see [`Model::judge`]), for properties that depend on the transition and cannot
+    /// be read from `state`. These marks count even if `state` has already been visited.
     fn marked(&mut self, action: M::Action, state: M::State, marks: u64);
 
-    /// Receives a step whose state costs more than its [`Model::fingerprint`]. A search ignores `state`, and calls
-    /// [`Model::build`] later if the fingerprint is new. A model defers either all of its steps or none.
+    /// Adds a step whose state is more expensive to build than its [`Model::fingerprint`]. A search ignores `state`,
+    /// and calls [`Model::build`] later if the fingerprint is new. A model must defer all of its steps or none.
     fn deferred(&mut self, action: M::Action, _fingerprint: u64, marks: u64, state: impl FnOnce() -> M::State) {
         self.marked(action, state(), marks);
     }
 }
 
-/// A property of a model.
+/// An invariant or a reachability condition that the search checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct ModelProperty {
-    /// Its name.
+    /// The name shown in reports.
     pub name: &'static str,
-    /// What the search checks.
+    /// Whether the property must hold always or at least once.
     pub kind: PropertyKind,
 }
 
@@ -78,27 +78,27 @@ impl ModelProperty {
         ModelProperty { name, kind: PropertyKind::Always }
     }
 
-    /// Creates a property that some state or step must show.
+    /// Creates a property that at least one state or step must satisfy.
     pub const fn sometimes(name: &'static str) -> Self {
         ModelProperty { name, kind: PropertyKind::Sometimes }
     }
 }
 
-/// What a search checks of a property.
+/// Whether a property is an invariant or a reachability condition.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum PropertyKind {
-    /// It holds in every reachable state and step. One that violates it is a counterexample.
+    /// The property must hold in every reachable state and step. A path to a violation is a counterexample.
     Always,
-    /// Some reachable state or step shows it. Without such properties, a model in which nothing happens would pass.
+    /// Some reachable state or step must satisfy the property. This catches models in which nothing happens.
     Sometimes,
 }
 
-/// A path of a model: its first state, and its steps, each with the state after it.
+/// An execution of a model.
 #[derive(Clone, Debug)]
 pub struct Path<M: Model> {
-    /// The first state.
+    /// The initial state from which the path starts.
     pub start: M::State,
-    /// The steps.
+    /// Each action, with the state that it leads to.
     pub steps: Vec<(M::Action, M::State)>,
 }
 
@@ -108,7 +108,7 @@ impl<M: Model> Path<M> {
         self.steps.last().map_or(&self.start, |(_, state)| state)
     }
 
-    /// Returns its depth: the number of its states, the first one included.
+    /// Returns the number of states on the path, including the initial one.
     pub fn depth(&self) -> u32 {
         self.steps.len() as u32 + 1
     }

@@ -1,9 +1,9 @@
-//! A list that only grows, page by page. Its items are never moved, so that it never needs twice its size.
+//! An append-only list for the search's per-state records. It grows by fixed-size pages, so unlike a `Vec` it never
+//! needs twice its memory for a reallocation.
 
-/// The size of a page in bytes.
-const PAGE: usize = 1 << 16;
+const PAGE_BYTES: usize = 1 << 16;
 
-/// The list.
+/// A paged list. All pages but the last are full.
 #[derive(Clone, Debug)]
 pub struct Pages<T> {
     pages: Vec<Vec<T>>,
@@ -16,21 +16,21 @@ impl<T> Default for Pages<T> {
 }
 
 impl<T: Copy> Pages<T> {
-    const ITEMS: usize = PAGE / size_of::<T>();
+    const ITEMS_PER_PAGE: usize = PAGE_BYTES / size_of::<T>();
 
     /// Appends an item.
     #[inline]
     pub fn push(&mut self, item: T) {
         match self.pages.last_mut() {
-            Some(page) if page.len() < Self::ITEMS => page.push(item),
-            _ => self.turn(item),
+            Some(page) if page.len() < Self::ITEMS_PER_PAGE => page.push(item),
+            _ => self.push_to_new_page(item),
         }
     }
 
     #[cold]
-    fn turn(&mut self, item: T) {
+    fn push_to_new_page(&mut self, item: T) {
         // The first page grows with its items, so that small searches stay small.
-        let capacity = if self.pages.is_empty() { 0 } else { Self::ITEMS };
+        let capacity = if self.pages.is_empty() { 0 } else { Self::ITEMS_PER_PAGE };
         let mut page = Vec::with_capacity(capacity);
         page.push(item);
         self.pages.push(page);
@@ -39,18 +39,18 @@ impl<T: Copy> Pages<T> {
     /// Returns the item at `index`, if there is one.
     pub fn get(&self, index: u64) -> Option<T> {
         let index = index as usize;
-        self.pages.get(index / Self::ITEMS)?.get(index % Self::ITEMS).copied()
+        self.pages.get(index / Self::ITEMS_PER_PAGE)?.get(index % Self::ITEMS_PER_PAGE).copied()
     }
 
     /// Returns the number of items.
-    pub fn items(&self) -> u64 {
-        let full = self.pages.len().saturating_sub(1) * Self::ITEMS;
-        (full + self.pages.last().map_or(0, Vec::len)) as u64
+    pub fn count(&self) -> u64 {
+        let in_full_pages = self.pages.len().saturating_sub(1) * Self::ITEMS_PER_PAGE;
+        (in_full_pages + self.pages.last().map_or(0, Vec::len)) as u64
     }
 
-    /// Returns the memory that it takes, in bytes.
+    /// Returns the memory usage in bytes.
     pub fn bytes(&self) -> u64 {
-        let last = self.pages.last().map_or(0, |page| page.capacity() * size_of::<T>());
-        (self.pages.len().saturating_sub(1) * PAGE + last) as u64
+        let last_page_bytes = self.pages.last().map_or(0, |page| page.capacity() * size_of::<T>());
+        (self.pages.len().saturating_sub(1) * PAGE_BYTES + last_page_bytes) as u64
     }
 }

@@ -1,32 +1,32 @@
-//! Replays a path from the numbers of its steps.
+//! Rebuilds the states and actions of a path. To save memory, a search stores only the index of each step.
 
 use super::model::{Model, Path, Steps};
 
-/// Returns the path that begins in the initial state number `choices[0]` and takes the steps with the following
-/// numbers, or `None` if the model has no such path.
+/// Replays a path. `choices[0]` is the index of an initial state, and each later element is an index into the
+/// successors of the state reached so far. Returns `None` if the model has no such path.
 pub fn replay<M: Model>(model: &M, choices: &[u32]) -> Option<Path<M>> {
     let (first, rest) = choices.split_first()?;
     let start = model.initial().into_iter().nth(*first as usize)?;
     let mut path = Path { start, steps: Vec::with_capacity(rest.len()) };
     for choice in rest {
-        let mut chooser = StepChooser { before: *choice, chosen: None };
+        let mut chooser = StepChooser { to_skip: *choice, chosen: None };
         model.successors(path.end(), &mut chooser);
         path.steps.push(chooser.chosen?);
     }
     Some(path)
 }
 
-/// Skips steps until the chosen one.
+/// Skips `to_skip` steps and keeps the next one.
 struct StepChooser<M: Model> {
-    before: u32,
+    to_skip: u32,
     chosen: Option<(M::Action, M::State)>,
 }
 
 impl<M: Model> Steps<M> for StepChooser<M> {
     fn marked(&mut self, action: M::Action, state: M::State, _marks: u64) {
         if self.chosen.is_none() {
-            match self.before.checked_sub(1) {
-                Some(before) => self.before = before,
+            match self.to_skip.checked_sub(1) {
+                Some(to_skip) => self.to_skip = to_skip,
                 None => self.chosen = Some((action, state)),
             }
         }

@@ -1,4 +1,4 @@
-//! A question to the checker as JSON, as the page sends it to the worker.
+//! Parses the JSON request with which the page asks its web worker to run the model checker.
 //!
 //! ```json
 //! { "order": "breadth", "crashes": 1, "crashes_at": [0, 2], "timeouts": { "Election": 2, "Heartbeat@0": 1 },
@@ -6,10 +6,11 @@
 //!   "without": ["learners"], "properties": ["Agreement"], "states": 1000000, "depth": 40, "megabytes": 500 }
 //! ```
 //!
-//! Every field is optional. `timeouts` may be one number for all timers; `"Heartbeat@0"` is the timer of node 0. An
-//! unknown field or a value out of range is an error, one sentence.
+//! Every field is optional. `timeouts` limits how often timers fire, and may be one number for all timers;
+//! `"Heartbeat@0"` is the timer of node 0. `without` disables state-space reductions. An unknown field or a value out
+//! of range is an error.
 //!
-//! A question with the field `walks` asks for random walks: `{ "walks": 4000, "seed": 1, "steps": 400 }`.
+//! A request with the field `walks` asks for random walks instead: `{ "walks": 4000, "seed": 1, "steps": 400 }`.
 
 use super::cluster::{self, EnabledReductions, Question};
 use super::walks::Plan;
@@ -21,86 +22,97 @@ use consensus_simulation::scenario::json::{self, found, unsigned};
 use consensus_simulation::scenario::{Names, Scenario};
 use serde_json::Value;
 
-/// The default bound on memory, which a browser's tab can provide.
+/// The default memory bound, chosen to fit into a browser tab.
 const MEGABYTES: u64 = 500;
+const BYTES_PER_MEGABYTE: u64 = 1 << 20;
+const MAX_MEGABYTES: u64 = 1 << 20;
+/// The largest accepted value of `lost_disks` and of `retries`.
+const MAX_SMALL_COUNT: u64 = 15;
 
-/// A question, with the order and the bounds of the search.
+/// A request for an exhaustive search.
 #[derive(Clone, Debug)]
 pub struct CheckRequest {
-    /// The question.
+    /// What to check: the properties, the bounds on faults and the reductions.
     pub question: Question,
-    /// The order of the search.
+    /// Whether to search breadth first or depth first.
     pub order: Order,
-    /// The bounds of the search.
+    /// The limits on depth, states and memory.
     pub bounds: Bounds,
 }
 
 impl CheckRequest {
-    /// Reads a question about `scenario`.
+    /// Parses a request. Timer names and node numbers are validated against `scenario`.
     pub fn from_json(text: &str, scenario: &Scenario) -> Result<CheckRequest, String> {
         let Value::Object(fields) = json::parse(text.as_bytes())? else {
             return Err("a question is a JSON object".to_owned());
         };
-        let bounds = Bounds { bytes: MEGABYTES << 20, ..Bounds::NONE };
-        let mut asked = CheckRequest { question: Question::default(), order: Order::Breadth, bounds };
-        asked.question.bounds.timeouts = CheckRequest::usual_timeouts(scenario);
+        let bounds = Bounds { bytes: MEGABYTES * BYTES_PER_MEGABYTE, ..Bounds::NONE };
+        let mut request = CheckRequest { question: Question::default(), order: Order::Breadth, bounds };
+        request.question.bounds.timeouts = CheckRequest::usual_timeouts(scenario);
         for (name, value) in &fields {
-            asked.set(name, value, scenario).map_err(|wanted| format!("{name}: {wanted}, not {}", found(value)))?;
+            request
+                .set_field(name, value, scenario)
+                .map_err(|expected| format!("{name}: {expected}, not {}", found(value)))?;
         }
-        Ok(asked)
+        Ok(request)
     }
 
-    /// Returns the default bound on the timeouts of a node. A synchronous log gets those of one epoch, without which it
-    /// would commit nothing.
+    /// Returns the default limit on how often each timer may fire. A synchronous replicated log gets f + 2, enough for
+    /// one epoch, because it could commit nothing with fewer.
     pub fn usual_timeouts(scenario: &Scenario) -> u8 {
         let protocol = scenario.protocol;
-        let has_epochs = (protocol.timing, protocol.problem) == (TimingModel::Synchronous, Problem::Replication);
+        let is_synchronous_log =
+            (protocol.timing, protocol.problem) == (TimingModel::Synchronous, Problem::Replication);
         match protocol.faults(scenario.nodes.into(), &scenario.settings) {
-            Some(f) if has_epochs => f as u8 + 2,
+            Some(f) if is_synchronous_log => f as u8 + 2,
             _ => Question::default().bounds.timeouts,
         }
     }
 
-    /// Sets a field. An error says which values are expected.
-    fn set(&mut self, name: &str, value: &Value, scenario: &Scenario) -> Result<(), String> {
+    /// Applies one JSON field to the request. The error says which values are expected.
+    fn set_field(&mut self, name: &str, value: &Value, scenario: &Scenario) -> Result<(), String> {
         let number =
             |min, max| unsigned(value, min, max).ok_or_else(|| format!("expected a number from {min} to {max}"));
         let bounds = &mut self.question.bounds;
         match name {
             "order" => {
-                self.order = match value {
-                    _ if json::is_word(value, "breadth") => Order::Breadth,
-                    _ if json::is_word(value, "depth") => Order::Depth,
-                    _ => return Err("expected \"breadth\" or \"depth\"".to_owned()),
-                }
+                self.order = if json::is_word(value, "breadth") {
+                    Order::Breadth
+                } else if json::is_word(value, "depth") {
+                    Order::Depth
+                } else {
+                    return Err("expected \"breadth\" or \"depth\"".to_owned());
+                };
             }
             "crashes" => bounds.crashes = number(0, 255)? as u8,
-            "crashes_at" => bounds.crashes_at = Some(nodes(value, scenario).ok_or("expected an array of nodes")?),
-            "lost_disks" => bounds.lost_disks = number(0, 15)? as u8,
+            "crashes_at" => bounds.crashes_at = Some(parse_nodes(value, scenario).ok_or("expected an array of nodes")?),
+            "lost_disks" => bounds.lost_disks = number(0, MAX_SMALL_COUNT)? as u8,
             "restarts" => bounds.restarts = value.as_bool().ok_or("expected true or false")?,
-            "retries" => bounds.retries = number(0, 15)? as u8,
+            "retries" => bounds.retries = number(0, MAX_SMALL_COUNT)? as u8,
             "clients_stay" => bounds.clients_stay = value.as_bool().ok_or("expected true or false")?,
             "commands" => bounds.commands = number(0, 255)? as u8,
             "epochs" => bounds.epochs = Some(number(0, u64::MAX)?),
             "states" => self.bounds.states = number(1, u64::MAX)?,
             "depth" => self.bounds.depth = number(1, u32::MAX.into())? as u32,
-            "megabytes" => self.bounds.bytes = number(1, 1 << 20)? << 20,
+            "megabytes" => self.bounds.bytes = number(1, MAX_MEGABYTES)? * BYTES_PER_MEGABYTE,
             "timeouts" => match value {
                 Value::Object(timers) => {
-                    for (timer, most) in timers {
-                        let most = unsigned(most, 0, 255).ok_or("expected numbers from 0 to 255")?;
-                        bound_timer(bounds, timer, most as u8, scenario)?;
+                    for (timer, max_timeouts) in timers {
+                        let max_timeouts = unsigned(max_timeouts, 0, 255).ok_or("expected numbers from 0 to 255")?;
+                        bound_timer(bounds, timer, max_timeouts as u8, scenario)?;
                     }
                 }
                 _ => bounds.timeouts = number(0, 255)? as u8,
             },
             "without" => {
-                for reduction in texts(value)? {
-                    *named(&mut self.question.reductions, reduction).ok_or("expected names of reductions")? = false;
+                for reduction in parse_strings(value)? {
+                    let enabled =
+                        named(&mut self.question.reductions, reduction).ok_or("expected names of reductions")?;
+                    *enabled = false;
                 }
             }
             "properties" => {
-                for name in texts(value)? {
+                for name in parse_strings(value)? {
                     self.question.only.push(Name::of(name).ok_or("expected names of properties")?);
                 }
             }
@@ -110,15 +122,15 @@ impl CheckRequest {
     }
 }
 
-/// Reads a question that asks for random walks. Returns `None` if it has no field `walks`.
+/// Parses a request for random walks. Returns `None` if the request has no field `walks`.
 pub fn walks(text: &str) -> Result<Option<Plan>, InputError> {
-    let question = json::parse(text.as_bytes()).map_err(InputError::Unreadable)?;
-    let Some(fields) = question.as_object().filter(|fields| fields.contains_key("walks")) else { return Ok(None) };
+    let request = json::parse(text.as_bytes()).map_err(InputError::Unreadable)?;
+    let Some(fields) = request.as_object().filter(|fields| fields.contains_key("walks")) else { return Ok(None) };
     let mut plan = Plan::default();
     for (name, value) in fields {
         let number = |min, max| {
-            let wrong = || format!("{name}: expected a number from {min} to {max}, not {}", found(value));
-            unsigned(value, min, max).ok_or_else(wrong).map_err(InputError::Unreadable)
+            let error_message = || format!("{name}: expected a number from {min} to {max}, not {}", found(value));
+            unsigned(value, min, max).ok_or_else(error_message).map_err(InputError::Unreadable)
         };
         match name.as_str() {
             "walks" => plan.walks = number(1, u64::MAX)?,
@@ -130,22 +142,26 @@ pub fn walks(text: &str) -> Result<Option<Plan>, InputError> {
     Ok(Some(plan))
 }
 
-fn texts(value: &Value) -> Result<impl Iterator<Item = &str>, String> {
+fn parse_strings(value: &Value) -> Result<impl Iterator<Item = &str>, String> {
     match value {
-        Value::Array(all) if all.iter().all(Value::is_string) => Ok(all.iter().filter_map(Value::as_str)),
+        Value::Array(items) if items.iter().all(Value::is_string) => Ok(items.iter().filter_map(Value::as_str)),
         _ => Err("expected an array of names".to_owned()),
     }
 }
 
-fn nodes(value: &Value, scenario: &Scenario) -> Option<NodeSet> {
-    value.as_array()?.iter().map(|node| Some(NodeId(unsigned(node, 0, u64::from(scenario.nodes) - 1)? as u8))).collect()
+fn parse_nodes(value: &Value, scenario: &Scenario) -> Option<NodeSet> {
+    let parse_node = |node: &Value| {
+        let id = unsigned(node, 0, u64::from(scenario.nodes) - 1)?;
+        Some(NodeId(id as u8))
+    };
+    value.as_array()?.iter().map(parse_node).collect()
 }
 
 /// Bounds how often a timer may fire: `"Election"` at each node, `"Election@2"` at node 2.
 pub fn bound_timer(
     bounds: &mut cluster::ClusterBounds,
     name: &str,
-    most: u8,
+    max_timeouts: u8,
     scenario: &Scenario,
 ) -> Result<(), String> {
     let timers = Names::of(scenario.protocol).timers;
@@ -153,16 +169,16 @@ pub fn bound_timer(
     let timer = timers.iter().position(|timer| *timer == kind);
     let timer = timer.ok_or_else(|| format!("the timers are {}", timers.join(", ")))?;
     let Some(node) = node else {
-        bounds.timeouts_of[timer] = Some(most);
+        bounds.timeouts_of[timer] = Some(max_timeouts);
         return Ok(());
     };
     let node = node.parse().ok().filter(|node| *node < scenario.nodes);
     let node = node.ok_or_else(|| format!("the nodes are 0 to {}", scenario.nodes - 1))?;
-    bounds.timeouts_at.push((timer as u8, NodeId(node), most));
+    bounds.timeouts_at.push((timer as u8, NodeId(node), max_timeouts));
     Ok(())
 }
 
-/// Returns the switch of a reduction by its name in `consensus check --no-NAME`.
+/// Returns the flag that enables the reduction `name`, spelled as in `consensus check --no-NAME`.
 pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'a mut bool> {
     Some(match name {
         "set" => &mut reductions.set,

@@ -1,30 +1,35 @@
-//! What a search finds, in either order: counts, the reason to stop, and the path to each finding.
+//! The bookkeeping that breadth-first and depth-first search share: state counts, stop conditions and paths to
+//! findings.
+//!
+//! A property is *found* when an `Always` property is violated or a `Sometimes` property is satisfied. The *marks* of a
+//! state or step are a bit mask of the properties found there. A step's *ordinal* is its index among the steps of its
+//! state, and a *trail* is a path written as ordinals.
 
 use super::batch::Batch;
 
-/// The bounds at which a search stops although there are more states.
+/// Resource limits that stop a search before it has explored every state.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Bounds {
-    /// The highest number of states on a path. Exact in breadth-first order. In depth-first order, a state that was
+    /// The maximum number of states on a path. Exact in breadth-first order. In depth-first order, a state that was
     /// first reached by a long path is not expanded again when a shorter one is found.
     pub depth: u32,
-    /// The highest number of distinct states.
+    /// The maximum number of distinct states.
     pub states: u64,
-    /// The highest number of bytes, as [`super::Progress::bytes`] counts them. Checked every few hundred states.
+    /// The maximum memory usage, as counted by [`super::Progress::bytes`]. Checked every few hundred states.
     pub bytes: u64,
 }
 
 impl Bounds {
-    /// No bound.
+    /// Bounds that never stop a search.
     pub const NONE: Bounds = Bounds { depth: u32::MAX, states: u64::MAX, bytes: u64::MAX };
 }
 
-/// The findings after which a search stops. Both are sets of properties, one bit each.
+/// The findings that stop a search. Both fields are bit masks of properties.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct StopWhen {
-    /// It stops as soon as one of these is violated or seen.
+    /// Stop as soon as one of these properties is found.
     pub any: u64,
-    /// It stops as soon as all of these are violated or seen, unless the set is empty.
+    /// Stop as soon as all of these properties are found. Ignored if it is 0.
     pub all: u64,
 }
 
@@ -39,13 +44,13 @@ impl StopWhen {
 pub enum StopReason {
     /// Every state was expanded.
     Exhausted,
-    /// It has found what it searched for.
+    /// The [`StopWhen`] condition was met.
     Found,
     /// There are longer paths than the bound allows.
     Depth,
     /// There are more states than the bound allows.
     States,
-    /// It needs more memory than the bound allows.
+    /// The search needs more memory than the bound allows.
     Bytes,
 }
 
@@ -63,23 +68,23 @@ impl StopReason {
 
 /// The discovered states that wait to be expanded, in the order of the search.
 pub trait Frontier<S> {
-    /// Adds the new state to which step number `ordinal` of the current state leads. Returns its depth.
+    /// Adds a new state, reached from the current state by the step `ordinal`. Returns the new state's depth.
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32;
 
-    /// Ends the steps of the current state.
+    /// Marks the current state as fully expanded.
     fn close(&mut self);
 
-    /// Returns the numbers of the steps to the current state, followed by `ordinal`.
+    /// Returns the trail to the current state, followed by `ordinal`.
     fn trail(&self, ordinal: u32) -> Vec<u32>;
 
     /// Returns the number of waiting states.
     fn waiting(&self) -> u64;
 
-    /// Returns the memory that it takes, in bytes.
+    /// Returns the memory usage in bytes.
     fn bytes(&self) -> u64;
 }
 
-/// The findings of a search.
+/// The counters and findings of a search so far.
 #[derive(Debug)]
 pub struct SearchResults {
     /// See [`super::Progress::generated`].
@@ -92,9 +97,8 @@ pub struct SearchResults {
     pub levels: Vec<u64>,
     /// Why the search has stopped, if it has.
     pub ended: Option<StopReason>,
-    /// The bounds of the search.
     pub bounds: Bounds,
-    /// For each property, the number of distinct states that violate or show it.
+    /// For each property, the number of distinct states in which it was found.
     pub counts: Vec<u64>,
     stop_when: StopWhen,
     found: u64,
@@ -102,10 +106,11 @@ pub struct SearchResults {
 }
 
 impl SearchResults {
-    /// Creates the findings for this number of properties.
+    /// Creates empty results for a model with the given number of properties.
     pub fn new(properties: usize, bounds: Bounds, stop_when: StopWhen) -> Self {
         assert!(properties <= 64, "at most 64 properties");
-        let (counts, trails) = (vec![0; properties], vec![None; properties]);
+        let counts = vec![0; properties];
+        let trails = vec![None; properties];
         SearchResults {
             generated: 0,
             unique: 0,
@@ -120,22 +125,22 @@ impl SearchResults {
         }
     }
 
-    /// Returns the properties that are violated or seen.
+    /// Returns the bit mask of the properties found so far.
     pub fn found(&self) -> u64 {
         self.found
     }
 
-    /// Returns the other properties.
+    /// Returns the bit mask of the properties not yet found.
     pub fn wanted(&self) -> u64 {
         !self.found
     }
 
-    /// Returns the numbers of the steps to the first violation or sight of a property.
+    /// Returns the trail to the state or step where `property` was first found.
     pub fn trail(&self, property: usize) -> Option<&[u32]> {
         self.trails.get(property)?.as_deref()
     }
 
-    /// Counts a new state with these marks.
+    /// Increments the count of each property in the `marks` of a new state.
     #[inline]
     pub fn count(&mut self, mut marks: u64) {
         while marks != 0 {
@@ -149,44 +154,51 @@ impl SearchResults {
         self.bounds.states - self.unique
     }
 
-    /// Admits a batch that was judged, step by step. A search that stops within a batch stops at the same step,
-    /// whatever the size of the batch.
+    /// Merges a checked batch into the results, and moves its new states to `frontier`. Steps are processed in order,
+    /// so the step at which a search stops does not depend on the batch size.
     pub fn admit<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
         let Batch { steps, candidates, ends, fresh, marks, new, discoveries, .. } = batch;
-        let mut states = new.drain(..).zip(&*discoveries);
-        let before = self.generated;
+        let mut new_states = new.drain(..).zip(&*discoveries);
+        let generated_before_batch = self.generated;
         self.generated += u64::from(*steps);
-        let (mut fresh, mut marks) = (fresh.iter().copied(), marks.iter().copied());
-        let (mut new, mut marked) = (fresh.next(), marks.next());
+        // Merge two sorted lists of candidate indices: the steps to new states, and the steps that have marks.
+        let mut new_steps = fresh.iter().copied();
+        let mut marked_steps = marks.iter().copied();
+        let mut next_new = new_steps.next();
+        let mut next_marked = marked_steps.next();
+        // Each `end` closes the range of candidates of one expanded state.
         for &end in &*ends {
             loop {
-                let next = new.unwrap_or(end).min(marked.map_or(end, |(at, _)| at));
-                if next >= end {
+                let marked_index = next_marked.map_or(end, |(index, _)| index);
+                let index = next_new.unwrap_or(end).min(marked_index);
+                if index >= end {
                     break;
                 }
-                let candidate = candidates[next as usize];
+                let candidate = candidates[index as usize];
                 let ordinal = candidate.ordinal;
-                let generated = before + u64::from(candidate.before);
-                let mut news = 0;
-                if new == Some(next) {
+                let generated = generated_before_batch + u64::from(candidate.before);
+                let mut found_here = 0;
+                if next_new == Some(index) {
                     if self.states_left() == 0 {
                         self.generated = generated;
                         self.ended = Some(StopReason::States);
                         return;
                     }
-                    new = fresh.next();
+                    next_new = new_steps.next();
                     self.unique += 1;
-                    let (state, discovery) = states.next().expect("every new state within the bound");
-                    news = discovery.marks;
-                    self.count(news);
+                    let (state, discovery) = new_states.next().expect("every new state within the bound");
+                    found_here = discovery.marks;
+                    self.count(found_here);
                     self.depth = self.depth.max(frontier.discover(ordinal, state, discovery.bytes as usize));
                 }
-                if let Some((_, bits)) = marked.filter(|(at, _)| *at == next) {
-                    marked = marks.next();
-                    news |= bits;
+                if let Some((_, step_marks)) = next_marked
+                    && marked_index == index
+                {
+                    next_marked = marked_steps.next();
+                    found_here |= step_marks;
                 }
-                if news & self.wanted() != 0 {
-                    self.record(news, || frontier.trail(ordinal));
+                if found_here & self.wanted() != 0 {
+                    self.record(found_here, || frontier.trail(ordinal));
                     if self.ended.is_some() {
                         self.generated = generated + 1;
                         return;
@@ -197,13 +209,13 @@ impl SearchResults {
         }
     }
 
-    /// Records the path to the first mark of each property in `marks`.
+    /// Stores the trail for each property in `marks` that is found for the first time, and checks the stop condition.
     #[cold]
     fn record(&mut self, marks: u64, trail: impl Fn() -> Vec<u32>) {
-        let news = marks & self.wanted();
-        self.found |= news;
+        let newly_found = marks & self.wanted();
+        self.found |= newly_found;
         for (property, slot) in self.trails.iter_mut().enumerate() {
-            if news >> property & 1 == 1 {
+            if newly_found >> property & 1 == 1 {
                 *slot = Some(trail());
             }
         }

@@ -1,4 +1,7 @@
-//! A search through all states of a model, in slices.
+//! An exhaustive search of a model's states. It runs incrementally, so that the caller can show progress or cancel.
+//!
+//! To *expand* a state is to generate its successors. A property is *found* when an `Always` property is violated or a
+//! `Sometimes` property is satisfied.
 
 use super::batch::Batch;
 use super::breadth::Breadth;
@@ -8,7 +11,7 @@ use super::replay::replay;
 use super::results::{Bounds, Frontier, SearchResults, StopReason, StopWhen};
 use super::visited::Visited;
 
-/// The number of expanded states between two checks of the memory.
+/// The number of states to expand between checks of the memory bound.
 const MEMORY_CHECK_INTERVAL: u64 = 256;
 
 /// The order in which states are expanded.
@@ -23,12 +26,12 @@ pub enum Order {
 /// The progress of a search.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Progress {
-    /// The number of initial states and of steps from expanded states.
+    /// The number of states generated, including duplicates: the initial states plus one per step.
     pub generated: u64,
     /// The number of distinct states.
     pub unique: u64,
-    /// The highest number of states on a path, the first and the last one included. In breadth-first order, on a
-    /// shortest path.
+    /// The number of states on the longest path so far, including both ends. In breadth-first order, only shortest
+    /// paths count.
     pub depth: u32,
     /// The number of states that wait to be expanded.
     pub waiting: u64,
@@ -52,7 +55,7 @@ impl<S> AnyFrontier<S> {
     }
 }
 
-/// A search. [`Search::run`] continues it; all results are available at any time.
+/// A resumable search. [`Search::run`] advances it, and the results so far can be read at any time.
 pub struct Search<M: Model> {
     model: M,
     results: SearchResults,
@@ -66,14 +69,15 @@ impl<M: Model> Search<M> {
     pub fn new(model: M, order: Order, bounds: Bounds) -> Self {
         let properties = model.properties();
         let always = properties.iter().enumerate().filter(|(_, property)| property.kind == PropertyKind::Always);
-        let any = always.fold(0, |any, (index, _)| any | 1 << index);
+        let any = always.fold(0, |mask, (index, _)| mask | 1 << index);
         Self::until(model, order, bounds, StopWhen { any, all: 0 })
     }
 
-    /// Creates a search that stops at other findings.
+    /// Creates a search with a custom stop condition.
     pub fn until(model: M, order: Order, bounds: Bounds, stop_when: StopWhen) -> Self {
         let mut results = SearchResults::new(model.properties().len(), bounds, stop_when);
-        let (mut visited, mut batch) = (Visited::default(), Batch::default());
+        let mut visited = Visited::default();
+        let mut batch = Batch::default();
         batch.begin(&model);
         batch.look_up(&mut visited);
         batch.judge(&model, results.states_left());
@@ -95,13 +99,13 @@ impl<M: Model> Search<M> {
 
     /// Expands up to `budget` more states.
     pub fn run(&mut self, budget: u64) -> Progress {
-        let mut left = budget;
-        while left > 0 && self.results.ended.is_none() {
+        let mut remaining = budget;
+        while remaining > 0 && self.results.ended.is_none() {
             let Search { model, results, visited, batch, frontier, .. } = self;
-            let before = left;
-            while left > 0 && before - left < MEMORY_CHECK_INTERVAL && results.ended.is_none() {
-                left -= match frontier {
-                    AnyFrontier::Breadth(breadth) => breadth.advance(model, results, visited, batch, left),
+            let remaining_at_check = remaining;
+            while remaining > 0 && remaining_at_check - remaining < MEMORY_CHECK_INTERVAL && results.ended.is_none() {
+                remaining -= match frontier {
+                    AnyFrontier::Breadth(breadth) => breadth.advance(model, results, visited, batch, remaining),
                     AnyFrontier::Depth(depth) => depth.advance(model, results, visited, batch),
                 };
             }
@@ -110,9 +114,9 @@ impl<M: Model> Search<M> {
         self.progress()
     }
 
-    /// Does the same as [`Search::run`], on several threads where that helps: in breadth-first order, on large levels.
-    /// Counts, findings and paths are those of one thread, but a bound on memory may stop the search a little earlier
-    /// or later.
+    /// Expands up to `budget` more states, using several threads for the large levels of a breadth-first search.
+    /// Counts, findings and paths equal those of [`Search::run`], but the memory bound may stop the search slightly
+    /// earlier or later.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_on(&mut self, threads: usize, budget: u64) -> Progress
     where
@@ -123,7 +127,7 @@ impl<M: Model> Search<M> {
         self.run_watched(threads, budget, &|_| ())
     }
 
-    /// Does the same as [`Search::run_on`], and passes the progress to `watch` after each slice of the work.
+    /// Runs like [`Search::run_on`], and periodically reports the progress to `watch`.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn run_watched(&mut self, threads: usize, budget: u64, watch: &(dyn Fn(Progress) + Sync)) -> Progress
     where
@@ -131,21 +135,21 @@ impl<M: Model> Search<M> {
         M::State: Send,
         M::Action: Send,
     {
-        let threads = threads.min(super::threads::MOST);
+        let threads = threads.min(super::threads::MAX_THREADS);
         let pool = rayon::ThreadPoolBuilder::new().num_threads(threads).build().expect("the system can start threads");
-        let mut left = budget;
+        let mut remaining = budget;
         pool.install(|| {
             let mut workers = super::threads::WorkerPool::new(rayon::current_num_threads());
-            while left > 0 && self.results.ended.is_none() {
+            while remaining > 0 && self.results.ended.is_none() {
                 let Search { model, results, visited, frontier, .. } = self;
-                let shared = match frontier {
-                    AnyFrontier::Breadth(breadth) => workers.round(model, results, visited, breadth, left),
+                let expanded_in_parallel = match frontier {
+                    AnyFrontier::Breadth(breadth) => workers.run_round(model, results, visited, breadth, remaining),
                     AnyFrontier::Depth(_) => None,
                 };
-                left -= shared.unwrap_or_else(|| {
-                    let slice = left.min(MEMORY_CHECK_INTERVAL);
-                    self.run(slice);
-                    slice
+                remaining -= expanded_in_parallel.unwrap_or_else(|| {
+                    let sequential_budget = remaining.min(MEMORY_CHECK_INTERVAL);
+                    self.run(sequential_budget);
+                    sequential_budget
                 });
                 self.check_memory();
                 watch(self.progress());
@@ -160,46 +164,46 @@ impl<M: Model> Search<M> {
         }
     }
 
-    /// Returns the progress.
+    /// Returns the current counters, and the reason for stopping if the search has ended.
     pub fn progress(&self) -> Progress {
         let SearchResults { generated, unique, depth, ended, .. } = self.results;
         let bytes = self.visited.bytes() + self.frontier.get().bytes();
         Progress { generated, unique, depth, waiting: self.frontier.get().waiting(), bytes, ended }
     }
 
-    /// Returns the number of distinct states at each depth that is complete. Only a breadth-first search knows it.
+    /// Returns the number of distinct states in each complete level. Empty for a depth-first search.
     pub fn levels(&self) -> &[u64] {
         &self.results.levels
     }
 
-    /// Returns the model.
+    /// Returns the model that is being searched.
     pub fn model(&self) -> &M {
         &self.model
     }
 
-    /// Returns the first property for which there is a counterexample.
+    /// Returns the index of the first property that has a counterexample.
     pub fn broken(&self) -> Option<usize> {
         let properties = self.model.properties();
         (0..properties.len()).find(|index| properties[*index].kind == PropertyKind::Always && self.found(*index))
     }
 
-    /// Returns whether `property` is violated or seen.
+    /// Returns whether `property` has been violated (for `Always`) or satisfied (for `Sometimes`).
     pub fn found(&self, property: usize) -> bool {
         self.results.found() >> property & 1 == 1
     }
 
-    /// Returns, for each property, the number of distinct states that violate or show it.
+    /// Returns, for each property, the number of distinct states in which it was found.
     pub fn counts(&self) -> &[u64] {
         &self.results.counts
     }
 
-    /// Returns the numbers of the steps to the first violation or sight of `property`, for [`replay`]. The first number
-    /// chooses among the initial states.
+    /// Returns the step indices that lead to where `property` was first found, as input for [`replay`]. The first index
+    /// selects an initial state.
     pub fn trail(&self, property: usize) -> Option<&[u32]> {
         self.results.trail(property)
     }
 
-    /// Returns the path to the first violation or sight of `property`. In breadth-first order there is no shorter one.
+    /// Returns the path to where `property` was first found. In breadth-first order, it is a shortest path.
     pub fn path(&self, property: usize) -> Option<Path<M>> {
         let trail = self.trail(property)?;
         Some(replay(&self.model, trail).expect("a model whose steps depend on the state alone"))

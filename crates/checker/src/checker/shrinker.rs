@@ -1,12 +1,13 @@
-//! The loop that shrinks a failing case: the steps of a counterexample, a walk, a script, or the moves of a run.
+//! Schedules the edits that shrink a failing test case, such as a counterexample, a random walk or a script.
 //!
-//! The loop only says which edit comes next. Its caller applies the edit and runs the candidate, and so can work in slices.
-//! Rounds of passes follow each other until a whole round has had no success.
+//! The shrinker only chooses the next edit. The caller applies it and runs the candidate, and can therefore pause
+//! between attempts. A *pass* tries one kind of edit across the whole case, and a *round* is a list of passes. Rounds
+//! repeat until one has no successful edit.
 
 use std::collections::VecDeque;
 use std::ops::Range;
 
-/// Tries one kind of edit on `width` indices at a time, from every `stride`-th index.
+/// Tries one kind of edit on ranges of `width` indices, which start at multiples of `stride`.
 #[derive(Clone, Copy, Debug)]
 pub struct Pass<E> {
     pub edit: E,
@@ -33,24 +34,25 @@ pub fn halvings(width: usize) -> impl Iterator<Item = usize> {
     std::iter::successors(Some(width), |width| Some(width / 2)).take_while(|width| *width > 0)
 }
 
-/// The position of the loop.
+/// An iterator-like source of edits. `E` is the caller's type for the kinds of edit.
 #[derive(Clone, Debug)]
 pub struct Shrinker<E> {
-    /// The rest of the round, beginning with the present pass.
+    /// The remaining passes of this round, starting with the current one.
     passes: VecDeque<Pass<E>>,
-    /// The border between the indices that the pass has tried and the others; `None` before its first edit.
-    border: Option<usize>,
+    /// The boundary between tried and untried indices in the current pass; `None` before its first edit.
+    cursor: Option<usize>,
+    /// Whether an edit has been accepted in this round.
     improved: bool,
 }
 
 impl<E: Copy> Shrinker<E> {
-    /// Begins with the passes of the first round.
+    /// Creates a shrinker whose first round consists of `passes`.
     pub fn new(passes: impl IntoIterator<Item = Pass<E>>) -> Self {
-        Shrinker { passes: passes.into_iter().collect(), border: None, improved: false }
+        Shrinker { passes: passes.into_iter().collect(), cursor: None, improved: false }
     }
 
-    /// Returns the next edit and its indices, or `None` if the case is as small as it gets. `count_of` counts the indices that the
-    /// smallest case so far has for an edit, and `next_round` lists the passes of another round.
+    /// Returns the next edit and the indices to apply it to, or `None` when shrinking is finished. `count_of` returns
+    /// how many items of the current case an edit can apply to, and `next_round` returns the passes of a new round.
     pub fn next<R: IntoIterator<Item = Pass<E>>>(
         &mut self,
         count_of: impl Fn(E) -> usize,
@@ -63,23 +65,26 @@ impl<E: Copy> Shrinker<E> {
             let Pass { edit, width, stride, backward } = *self.passes.front()?;
             let count = count_of(edit);
             let start = if backward {
-                self.border.unwrap_or(count).min(count).checked_sub(1).map(|last| last - last % stride)
+                let untried = self.cursor.unwrap_or(count).min(count);
+                untried.checked_sub(1).map(|last| last - last % stride)
             } else {
-                Some(self.border.unwrap_or(0)).filter(|start| *start < count)
+                let start = self.cursor.unwrap_or(0);
+                (start < count).then_some(start)
             };
-            self.border = start.map(|start| if backward { start } else { start + stride });
-            match start {
-                Some(start) => return Some((edit, start..count.min(start + width))),
-                None => self.passes.pop_front(),
-            };
+            self.cursor = start.map(|start| if backward { start } else { start + stride });
+            if let Some(start) = start {
+                return Some((edit, start..count.min(start + width)));
+            }
+            self.passes.pop_front();
         }
     }
 
-    /// Records that the case still fails after the last edit, so that the caller keeps the edit.
+    /// Records that the caller has kept the last edit, because the case still fails.
     pub fn accept(&mut self) {
         self.improved = true;
-        if let (Some(Pass { stride, backward: false, .. }), Some(border)) = (self.passes.front(), &mut self.border) {
-            *border = border.saturating_sub(*stride);
+        // A forward pass retries the same range, because later items may have moved into it.
+        if let (Some(Pass { stride, backward: false, .. }), Some(cursor)) = (self.passes.front(), &mut self.cursor) {
+            *cursor = cursor.saturating_sub(*stride);
         }
     }
 }

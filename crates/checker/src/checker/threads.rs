@@ -1,8 +1,12 @@
-//! A breadth-first search on several threads, with the counts and findings of one.
+//! A parallel breadth-first search whose counts and findings equal those of the sequential search.
 //!
-//! Each round has three phases that all threads share. First the states are expanded, batch by batch. Then the
-//! fingerprints after them are looked up, table by table and in the order of the batches, so that the earliest step to a
-//! new state discovers it. Then the new states are built and judged. At last one thread admits the batches in order.
+//! Each round has three parallel phases and a sequential one:
+//!
+//! 1. Expand the states, one batch per task.
+//! 2. Look up the successors' fingerprints, one shard of the visited set per task. Each task goes through the batches
+//!    in order, so a new state is always discovered by the earliest step that leads to it.
+//! 3. Build the new states and check their properties.
+//! 4. Merge the batches into the results, in order.
 
 use super::batch::Batch;
 use super::breadth::Breadth;
@@ -12,56 +16,65 @@ use super::visited::{SHARDS, Visited, VisitedTable, shard};
 use rayon::prelude::*;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// The highest number of threads.
-pub const MOST: usize = 256;
-/// Batches per thread and round, since some take longer than others.
-const BATCHES: usize = 8;
-/// The approximate size of a batch in bytes. After each phase the threads wait for each other, so rounds should be long.
+pub const MAX_THREADS: usize = 256;
+/// Each thread gets several batches per round to balance the load, since some batches take longer than others.
+const BATCHES_PER_THREAD: usize = 8;
+/// The approximate size of a batch. It is large, because the threads wait for each other after every phase.
 const BATCH_BYTES: u64 = 1 << 20;
 
-/// The number of fingerprints whose homes are touched before they are looked up.
-const TOUCHED: usize = 64;
+/// The number of fingerprints whose buckets are prefetched together before their lookup.
+const PREFETCH_COUNT: usize = 64;
 
-/// The batches of the threads, which are kept from round to round.
+/// The buffers of the worker threads, which are reused in every round.
 pub struct WorkerPool<S, A> {
     batches: Vec<Batch<S, A>>,
-    prints: Vec<SortedPrints>,
+    fingerprints: Vec<ShardedFingerprints>,
 }
 
-/// The fingerprints of a batch's candidates, sorted by table, each with the number of its candidate; and which are new.
-struct SortedPrints {
+/// The fingerprints of one batch's candidates (the steps that may lead to new states), grouped by shard.
+struct ShardedFingerprints {
+    /// `(fingerprint, candidate index)`, sorted by shard.
     sorted: Vec<(u64, u32)>,
+    /// The end of each shard's range in `sorted`.
     ends: [u32; SHARDS],
-    fresh: Vec<AtomicBool>,
+    /// For each candidate, whether it leads to an unvisited state.
+    is_new: Vec<AtomicBool>,
 }
 
-impl SortedPrints {
+impl ShardedFingerprints {
+    /// Groups the fingerprints of `batch` by shard, with a stable counting sort.
     fn sort<S, A>(&mut self, batch: &Batch<S, A>) {
-        let prints = || batch.candidates.iter().map(|candidate| candidate.print);
+        let fingerprints = || batch.candidates.iter().map(|candidate| candidate.print);
         self.ends = [0; SHARDS];
-        prints().for_each(|print| self.ends[shard(print)] += 1);
+        fingerprints().for_each(|fingerprint| self.ends[shard(fingerprint)] += 1);
         let mut start = 0;
         for end in &mut self.ends {
-            start += std::mem::replace(end, start);
+            let shard_len = *end;
+            *end = start;
+            start += shard_len;
         }
-        // Now `ends` has the starts. Each moves to its end while the fingerprints of its table are filled in.
+        // `ends` now holds the start of each range. Filling a range advances its entry to the end.
         self.sorted.resize(batch.candidates.len(), (0, 0));
-        for (at, print) in prints().enumerate() {
-            let index = &mut self.ends[shard(print)];
-            self.sorted[*index as usize] = (print, at as u32);
+        for (candidate_index, fingerprint) in fingerprints().enumerate() {
+            let index = &mut self.ends[shard(fingerprint)];
+            self.sorted[*index as usize] = (fingerprint, candidate_index as u32);
             *index += 1;
         }
-        self.fresh.clear();
-        self.fresh.resize_with(batch.candidates.len(), AtomicBool::default);
+        self.is_new.clear();
+        self.is_new.resize_with(batch.candidates.len(), AtomicBool::default);
     }
 
-    fn look_up(&self, number: usize, table: &mut VisitedTable) {
-        let start = number.checked_sub(1).map_or(0, |before| self.ends[before]);
-        for some in self.sorted[start as usize..self.ends[number] as usize].chunks(TOUCHED) {
-            std::hint::black_box(some.iter().fold(0, |all, (print, _)| all ^ table.touch(*print)));
-            for (print, at) in some {
-                if table.insert(*print) {
-                    self.fresh[*at as usize].store(true, Ordering::Relaxed);
+    /// Inserts one shard's fingerprints into its `table`, and flags the candidates that are new.
+    fn look_up(&self, shard_index: usize, table: &mut VisitedTable) {
+        let start = shard_index.checked_sub(1).map_or(0, |before| self.ends[before]);
+        for chunk in self.sorted[start as usize..self.ends[shard_index] as usize].chunks(PREFETCH_COUNT) {
+            // Prefetch the buckets. `black_box` keeps the compiler from removing the reads.
+            std::hint::black_box(
+                chunk.iter().fold(0, |checksum, (fingerprint, _)| checksum ^ table.touch(*fingerprint)),
+            );
+            for (fingerprint, candidate_index) in chunk {
+                if table.insert(*fingerprint) {
+                    self.is_new[*candidate_index as usize].store(true, Ordering::Relaxed);
                 }
             }
         }
@@ -69,17 +82,17 @@ impl SortedPrints {
 }
 
 impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
-    /// Creates a pool of this number of threads.
+    /// Allocates the buffers for `threads` threads.
     pub fn new(threads: usize) -> Self {
-        let count = threads * BATCHES;
-        let prints = || SortedPrints { sorted: Vec::new(), ends: [0; SHARDS], fresh: Vec::new() };
-        let batches = std::iter::repeat_with(Batch::default).take(count).collect();
-        WorkerPool { batches, prints: std::iter::repeat_with(prints).take(count).collect() }
+        let batch_count = threads * BATCHES_PER_THREAD;
+        let fingerprints = || ShardedFingerprints { sorted: Vec::new(), ends: [0; SHARDS], is_new: Vec::new() };
+        let batches = std::iter::repeat_with(Batch::default).take(batch_count).collect();
+        WorkerPool { batches, fingerprints: std::iter::repeat_with(fingerprints).take(batch_count).collect() }
     }
 
     /// Expands up to `budget` states in one round. Returns their number, or `None` if the level is too small for
     /// several threads.
-    pub fn round<M: Model<State = S, Action = A> + Sync>(
+    pub fn run_round<M: Model<State = S, Action = A> + Sync>(
         &mut self,
         model: &M,
         results: &mut SearchResults,
@@ -87,30 +100,31 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
         breadth: &mut Breadth<S>,
         budget: u64,
     ) -> Option<u64> {
-        let WorkerPool { batches, prints } = self;
-        let most = budget.min(breadth.level());
-        let count = batches.len() as u64;
-        if rayon::current_num_threads() < 2 || most < 2 * count {
+        let WorkerPool { batches, fingerprints } = self;
+        let max_states = budget.min(breadth.level());
+        let batch_count = batches.len() as u64;
+        if rayon::current_num_threads() < 2 || max_states < 2 * batch_count {
             return None;
         }
-        let size = breadth.states_for(results.generated, BATCH_BYTES).min(most / count);
-        let (wanted, states_left) = (results.wanted(), results.states_left());
+        let batch_size = breadth.states_for(results.generated, BATCH_BYTES).min(max_states / batch_count);
+        let wanted = results.wanted();
+        let states_left = results.states_left();
         // One thread at a time fills the next batch, while the others expand theirs.
-        let filled = batches.iter_mut().zip(&mut *prints).map(|(batch, prints)| {
-            breadth.fill(model, batch, size);
-            (batch, prints)
+        let filled = batches.iter_mut().zip(&mut *fingerprints).map(|(batch, fingerprints)| {
+            breadth.fill(model, batch, batch_size);
+            (batch, fingerprints)
         });
-        filled.par_bridge().for_each(|(batch, prints)| {
+        filled.par_bridge().for_each(|(batch, fingerprints)| {
             batch.expand(model, wanted);
-            prints.sort(batch);
+            fingerprints.sort(batch);
         });
-        // One table at a time, or one thread would often be done long before the others.
-        visited.tables().par_iter_mut().with_max_len(1).enumerate().for_each(|(number, table)| {
-            prints.iter().for_each(|prints| prints.look_up(number, table));
+        // Use one task per table. With larger tasks, some threads would finish long before the others.
+        visited.tables().par_iter_mut().with_max_len(1).enumerate().for_each(|(shard_index, table)| {
+            fingerprints.iter().for_each(|fingerprints| fingerprints.look_up(shard_index, table));
         });
-        batches.par_iter_mut().zip(&*prints).with_max_len(1).for_each(|(batch, prints)| {
-            let fresh = (0..).zip(&prints.fresh).filter(|(_, fresh)| fresh.load(Ordering::Relaxed));
-            batch.fresh.extend(fresh.map(|(at, _)| at));
+        batches.par_iter_mut().zip(&*fingerprints).with_max_len(1).for_each(|(batch, fingerprints)| {
+            let new_candidates = (0..).zip(&fingerprints.is_new).filter(|(_, is_new)| is_new.load(Ordering::Relaxed));
+            batch.fresh.extend(new_candidates.map(|(index, _)| index));
             batch.judge(model, states_left);
         });
         for batch in batches {
@@ -119,6 +133,6 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
             }
         }
         breadth.enter(results);
-        Some(size * count)
+        Some(batch_size * batch_count)
     }
 }

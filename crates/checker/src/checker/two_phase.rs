@@ -1,17 +1,20 @@
-//! Gray and Lamport's two-phase commit: *Consensus on Transaction Commit* (ACM TODS 2006), the specification `TwoPhase`
-//! of its appendix, action by action. Messages are a set: what was sent can be received at any time and many times.
+//! A model of two-phase commit, used to test and benchmark the search.
+//!
+//! It follows the specification `TwoPhase` in the appendix of Gray and Lamport, *Consensus on Transaction Commit* (ACM
+//! TODS 2006), action by action. One transaction manager (TM) coordinates several resource managers (RMs). Messages
+//! form a set: once sent, a message can be received at any time and any number of times.
 
 use crate::checker::model::{Model, ModelProperty, Steps};
 use consensus_protocols::fingerprint::scramble;
 
-/// The most resource managers that a state has room for.
+/// The maximum number of resource managers that fit into a [`State`].
 pub const MOST: u32 = 15;
 
 /// The specification, with its number of resource managers.
 #[derive(Clone, Copy, Debug)]
 pub struct TwoPhase {
     managers: u32,
-    /// `TMCommit` without "the TM has received *Prepared* from all": wrong.
+    /// Injects a bug: `TMCommit` does not wait for *Prepared* from all resource managers.
     hasty: bool,
 }
 
@@ -23,7 +26,7 @@ pub struct TwoPhase {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct State(u64);
 
-/// The actions, in the specification's spelling.
+/// The actions, named as in the specification.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Action {
     /// The TM commits the transaction.
@@ -36,22 +39,22 @@ pub enum Action {
     RmPrepare(u8),
     /// A resource manager aborts on its own.
     RmChooseToAbort(u8),
-    /// A resource manager is told to commit.
+    /// A resource manager receives the *Commit* message.
     RmRcvCommitMsg(u8),
-    /// A resource manager is told to abort.
+    /// A resource manager receives the *Abort* message.
     RmRcvAbortMsg(u8),
 }
 
 const TM_DONE: u64 = 1 << 60;
 const TM_ABORTED: u64 = 1 << 61;
-const COMMIT: u64 = 1 << 62;
-const ABORT: u64 = 1 << 63;
+const COMMIT_SENT: u64 = 1 << 62;
+const ABORT_SENT: u64 = 1 << 63;
 
-/// `TCConsistent`: no resource manager has committed while another has aborted.
+/// The index of the property `TCConsistent`: no resource manager has committed while another has aborted.
 pub const CONSISTENT: usize = 0;
-/// Some run commits everywhere.
+/// The index of the property that all resource managers commit in some run.
 pub const ALL_COMMIT: usize = 1;
-/// Some run aborts everywhere.
+/// The index of the property that all resource managers abort in some run.
 pub const ALL_ABORT: usize = 2;
 
 impl TwoPhase {
@@ -60,19 +63,20 @@ impl TwoPhase {
         TwoPhase { managers: managers.clamp(1, MOST), hasty: false }
     }
 
-    /// A transaction manager that commits before all are prepared.
+    /// Creates a deliberately broken model, whose TM can commit before all resource managers are prepared.
     pub fn hasty(managers: u32) -> Self {
         TwoPhase { hasty: true, ..Self::new(managers) }
     }
 
-    fn all(self) -> u64 {
+    /// Returns a mask with one bit per resource manager.
+    fn all_managers(self) -> u64 {
         (1 << self.managers) - 1
     }
 
-    /// The managers that have committed and those that have aborted.
+    /// Returns the bit masks of the committed and of the aborted resource managers.
     fn outcomes(self, state: State) -> (u64, u64) {
         let (low, high) = (state.0, state.0 >> MOST);
-        (high & !low & self.all(), high & low & self.all())
+        (high & !low & self.all_managers(), high & low & self.all_managers())
     }
 }
 
@@ -87,27 +91,31 @@ impl Model for TwoPhase {
     #[inline]
     fn successors(&self, &State(state): &State, steps: &mut impl Steps<Self>) {
         if state & TM_DONE == 0 {
-            if self.hasty || state >> (2 * MOST) & self.all() == self.all() {
-                steps.step(Action::TmCommit, State(state | TM_DONE | COMMIT));
+            let tm_prepared = state >> (2 * MOST) & self.all_managers();
+            if self.hasty || tm_prepared == self.all_managers() {
+                steps.step(Action::TmCommit, State(state | TM_DONE | COMMIT_SENT));
             }
-            steps.step(Action::TmAbort, State(state | TM_DONE | TM_ABORTED | ABORT));
+            steps.step(Action::TmAbort, State(state | TM_DONE | TM_ABORTED | ABORT_SENT));
         }
         for manager in 0..self.managers {
-            let me = manager as u8;
-            let (low, high) = (1 << manager, 1 << (manager + MOST));
-            let (received, sent) = (1 << (manager + 2 * MOST), 1 << (manager + 3 * MOST));
+            let id = manager as u8;
+            // This manager's bit in each of the four sets. `low` and `high` together encode its state.
+            let low = 1 << manager;
+            let high = 1 << (manager + MOST);
+            let received = 1 << (manager + 2 * MOST);
+            let sent = 1 << (manager + 3 * MOST);
             if state & TM_DONE == 0 && state & sent != 0 {
-                steps.step(Action::TmRcvPrepared(me), State(state | received));
+                steps.step(Action::TmRcvPrepared(id), State(state | received));
             }
             if state & (low | high) == 0 {
-                steps.step(Action::RmPrepare(me), State(state | low | sent));
-                steps.step(Action::RmChooseToAbort(me), State(state | low | high));
+                steps.step(Action::RmPrepare(id), State(state | low | sent));
+                steps.step(Action::RmChooseToAbort(id), State(state | low | high));
             }
-            if state & COMMIT != 0 {
-                steps.step(Action::RmRcvCommitMsg(me), State(state & !low | high));
+            if state & COMMIT_SENT != 0 {
+                steps.step(Action::RmRcvCommitMsg(id), State(state & !low | high));
             }
-            if state & ABORT != 0 {
-                steps.step(Action::RmRcvAbortMsg(me), State(state | low | high));
+            if state & ABORT_SENT != 0 {
+                steps.step(Action::RmRcvAbortMsg(id), State(state | low | high));
             }
         }
     }
@@ -124,11 +132,11 @@ impl Model for TwoPhase {
     fn judge(&self, state: &State) -> u64 {
         let (committed, aborted) = self.outcomes(*state);
         u64::from(committed != 0 && aborted != 0) << CONSISTENT
-            | u64::from(committed == self.all()) << ALL_COMMIT
-            | u64::from(aborted == self.all()) << ALL_ABORT
+            | u64::from(committed == self.all_managers()) << ALL_COMMIT
+            | u64::from(aborted == self.all_managers()) << ALL_ABORT
     }
 
-    /// One to one: no two states share a fingerprint.
+    /// Returns a collision-free fingerprint, since `scramble` is a bijection.
     #[inline]
     fn fingerprint(&self, state: &State) -> u64 {
         scramble(state.0)

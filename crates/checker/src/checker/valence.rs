@@ -2,8 +2,8 @@
 //! be the set of decision values of configurations reachable from C. C is bivalent if |V| = 2. C is univalent if |V| =
 //! 1, let us say 0-valent or 1-valent according to the corresponding decision value."
 //!
-//! A decision that a search has found can be reached, whatever the bounds. That no other decision can be reached is
-//! known only if the search has seen every state within the bounds. Otherwise the valence is not settled.
+//! This module computes the valence by a bounded search. Any decision that it finds is certainly reachable. Ruling out
+//! other decisions requires exploring every state within the bounds; otherwise the valence is *not settled*.
 
 use super::cluster::{ClusterModel, ClusterStep, State};
 use super::model::{Model, ModelProperty, Steps};
@@ -13,22 +13,22 @@ use consensus_protocols::protocol::{Problem, Value};
 use std::cell::RefCell;
 use std::ops::Deref;
 
-/// The number of expanded states between two looks at the findings.
-const SLICE: u64 = 256;
+/// The number of states to expand before checking again whether enough decisions have been found.
+const POLL_INTERVAL: u64 = 256;
 
-/// The highest number of decisions that are distinguished.
-const MOST: usize = 4;
+/// The maximum number of distinct decisions that get a property bit of their own.
+const MAX_DECISIONS: usize = 4;
 
 /// The decisions that can be reached from a configuration.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ReachableDecisions {
-    /// These decisions, in the order of their numbers. The search stops at two.
+    /// The decided values, sorted. The search stops once it has found two.
     pub reached: Vec<Value>,
     /// Whether the valence is settled: two decisions were reached, or every state within the bounds was seen.
     pub settled: bool,
-    /// The number of distinct states.
+    /// The number of distinct states that the search visited.
     pub states: u64,
-    /// The highest number of states on a path.
+    /// The number of states on the longest path that the search followed.
     pub depth: u32,
 }
 
@@ -41,12 +41,12 @@ pub enum Valence {
     Univalent(Value),
     /// No decision can be reached within the bounds.
     Undecided,
-    /// There are more states than the bound allows.
+    /// The search reached its bound on states before the valence was known.
     NotSettled,
 }
 
 impl Valence {
-    /// Returns the valence in one or two words.
+    /// Returns a short label, such as "bivalent".
     pub fn word(self) -> &'static str {
         match self {
             Valence::Bivalent => "bivalent",
@@ -58,7 +58,7 @@ impl Valence {
 }
 
 impl ReachableDecisions {
-    /// Returns the valence.
+    /// Classifies the configuration by the number of reachable decisions.
     pub fn valence(&self) -> Valence {
         match self.reached[..] {
             [_, _, ..] => Valence::Bivalent,
@@ -69,13 +69,13 @@ impl ReachableDecisions {
     }
 }
 
-/// Returns the index whose decision is open: the only one, or the first free one in a log.
+/// Returns the zero-based index of the decision to analyse: 0 for single-value consensus, or the next index of a log.
 pub fn place(model: &ClusterModel, start: &State) -> usize {
     let cache = model.cache();
     if cache.checked.problem == Problem::Replication { cache.history(start.history).places() } else { 0 }
 }
 
-/// A cluster model up to its decisions. Steps after a decision change nothing.
+/// Wraps a cluster model so that a state with a decision at `index` has no successors, since a decision is final.
 struct UntilDecision<S> {
     model: S,
     start: State,
@@ -107,17 +107,17 @@ impl<S: Deref<Target = ClusterModel>> Model for UntilDecision<S> {
     }
 
     fn properties(&self) -> Vec<ModelProperty> {
-        vec![ModelProperty::sometimes("a value is decided"); MOST]
+        vec![ModelProperty::sometimes("a value is decided"); MAX_DECISIONS]
     }
 
     fn judge(&self, state: &State) -> u64 {
         let Some(value) = self.decided(state) else { return 0 };
         let mut values = self.values.borrow_mut();
-        let at = values.iter().position(|known| *known == value).unwrap_or_else(|| {
+        let bit = values.iter().position(|known| *known == value).unwrap_or_else(|| {
             values.push(value);
             values.len() - 1
         });
-        if at < MOST { 1 << at } else { 0 }
+        if bit < MAX_DECISIONS { 1 << bit } else { 0 }
     }
 
     fn fingerprint(&self, state: &State) -> u64 {
@@ -125,17 +125,17 @@ impl<S: Deref<Target = ClusterModel>> Model for UntilDecision<S> {
     }
 
     fn bytes(&self, state: &State) -> usize {
-        size_of::<State>() + 4 * state.in_flight.len()
+        size_of::<State>() + size_of::<u32>() * state.in_flight.len()
     }
 }
 
-/// The search for a valence, in slices.
+/// An incremental search for the decisions that are reachable from one state.
 pub struct ValenceSearch<S: Deref<Target = ClusterModel>> {
     search: Search<UntilDecision<S>>,
     /// Decisions that are known to be reachable.
     known: Vec<Value>,
     /// The search stops at this number of decisions.
-    enough: usize,
+    target_count: usize,
 }
 
 impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
@@ -145,34 +145,35 @@ impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
         let model = UntilDecision { model, start: start.clone(), index, values: RefCell::default() };
         let bounds = Bounds { states, ..Bounds::NONE };
         let search = Search::until(model, Order::Breadth, bounds, StopWhen { any: 0, all: 0 });
-        ValenceSearch { search, known, enough: 2 }
+        ValenceSearch { search, known, target_count: 2 }
     }
 
-    /// Stops at the first decision, because there is at most one.
+    /// Makes the search stop at the first decision. Use this when at most one decision can be reachable.
     pub fn for_one(mut self) -> Self {
-        self.enough = 1;
+        self.target_count = 1;
         self
     }
 
     /// Expands up to `budget` more states. Returns the result when the search is complete.
     pub fn run(&mut self, budget: u64) -> Option<ReachableDecisions> {
-        let mut left = budget;
+        let mut remaining = budget;
         loop {
             let mut reached = self.known.clone();
             reached.extend(self.search.model().values.borrow().iter());
             reached.sort();
             reached.dedup();
             let progress = self.search.progress();
-            let enough = reached.len() >= self.enough;
-            if enough || progress.ended.is_some() {
-                let settled = enough || progress.ended == Some(StopReason::Exhausted);
+            let found_enough = reached.len() >= self.target_count;
+            if found_enough || progress.ended.is_some() {
+                let settled = found_enough || progress.ended == Some(StopReason::Exhausted);
                 return Some(ReachableDecisions { reached, settled, states: progress.unique, depth: progress.depth });
             }
-            if left == 0 {
+            if remaining == 0 {
                 return None;
             }
-            self.search.run(SLICE.min(left));
-            left -= SLICE.min(left);
+            let count = POLL_INTERVAL.min(remaining);
+            self.search.run(count);
+            remaining -= count;
         }
     }
 }

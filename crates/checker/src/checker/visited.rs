@@ -1,13 +1,14 @@
-//! The fingerprints of all visited states, in little more than eight bytes each.
+//! The set of states that a search has visited: a sharded hash set of 64-bit fingerprints, which uses little more than
+//! eight bytes per state.
 
-/// The number of tables. The highest bits of a fingerprint choose one, so that threads can share the work.
+/// The number of tables. The top bits of a fingerprint select its table, so threads can fill tables independently.
 pub const SHARDS: usize = 64;
 const SHARD_BITS: u32 = SHARDS.trailing_zeros();
 
-/// Returns the table of `print`.
+/// Returns the index of the table that holds `fingerprint`.
 #[inline]
-pub fn shard(print: u64) -> usize {
-    (print >> (64 - SHARD_BITS)) as usize
+pub fn shard(fingerprint: u64) -> usize {
+    (fingerprint >> (64 - SHARD_BITS)) as usize
 }
 
 /// A set of fingerprints.
@@ -25,15 +26,15 @@ impl Default for Visited {
 impl Visited {
     /// Adds a fingerprint other than 0. Returns whether it is new.
     #[inline]
-    pub fn insert(&mut self, print: u64) -> bool {
-        self.tables[shard(print)].insert(print)
+    pub fn insert(&mut self, fingerprint: u64) -> bool {
+        self.tables[shard(fingerprint)].insert(fingerprint)
     }
 
-    /// Returns a word from the home of `print`. Touching many homes in a row lets the memory fetch several at a time;
-    /// otherwise each lookup would wait for the one before.
+    /// Prefetches the bucket of `fingerprint` by reading a word from it. Prefetching many buckets in a row lets their
+    /// cache misses overlap; otherwise each lookup would wait for the previous one.
     #[inline]
-    pub fn touch(&self, print: u64) -> u64 {
-        self.tables[shard(print)].touch(print)
+    pub fn touch(&self, fingerprint: u64) -> u64 {
+        self.tables[shard(fingerprint)].touch(fingerprint)
     }
 
     /// Returns the tables, which threads can fill at the same time.
@@ -42,7 +43,7 @@ impl Visited {
         &mut self.tables
     }
 
-    /// Returns the memory that it takes, in bytes.
+    /// Returns the memory usage in bytes.
     pub fn bytes(&self) -> u64 {
         self.tables.iter().map(|table| (table.buckets.capacity() * size_of::<Bucket>()) as u64).sum()
     }
@@ -51,115 +52,119 @@ impl Visited {
 /// As many fingerprints as one cache line holds. Empty slots hold 0 and come last.
 #[derive(Clone, Copy, Debug)]
 #[repr(align(64))]
-struct Bucket([u64; Bucket::PLACES]);
+struct Bucket([u64; Bucket::SLOTS]);
 
 impl Bucket {
-    const PLACES: usize = 8;
-    const EMPTY: Bucket = Bucket([0; Bucket::PLACES]);
+    const SLOTS: usize = 8;
+    const EMPTY: Bucket = Bucket([0; Bucket::SLOTS]);
 
-    /// Returns the number of slots that hold `word`. Looking at all of them is faster than branching after each. In the
-    /// browser, the compiler would not unroll a loop.
+    /// Returns the number of slots that hold `value`. Comparing all slots is faster than branching after each. The loop
+    /// is unrolled by hand, because the compiler does not unroll it in the browser build.
     #[inline]
-    fn count(&self, word: u64) -> usize {
-        let at = |index: usize| usize::from(self.0[index] == word);
-        at(0) + at(1) + at(2) + at(3) + at(4) + at(5) + at(6) + at(7)
+    fn count(&self, value: u64) -> usize {
+        let hit = |index: usize| usize::from(self.0[index] == value);
+        hit(0) + hit(1) + hit(2) + hit(3) + hit(4) + hit(5) + hit(6) + hit(7)
     }
 
     #[inline]
     fn used(&self) -> usize {
-        Bucket::PLACES - self.count(0)
+        Bucket::SLOTS - self.count(0)
     }
 }
 
-/// An open-addressing table. A fingerprint that does not fit into its home bucket goes into the next one with room,
-/// without wrapping around. Homes are in the order of fingerprints, so that a table is enlarged by a quarter in one
-/// pass, and is always at least 70 % full.
+/// A hash table with linear probing. A fingerprint goes into the bucket that it hashes to (its *home bucket*), or else
+/// into the next one with room, without wrapping around. The hash preserves order, so rehashing is one sequential pass.
+/// That makes it cheap to grow by only a quarter, which keeps the table at least 70 % full.
 #[derive(Clone, Debug)]
 pub struct VisitedTable {
-    /// One bucket per home, and a few more after the last.
+    /// The home buckets, followed by a few overflow buckets.
     buckets: Vec<Bucket>,
-    homes: u64,
+    home_buckets: u64,
     len: u64,
-    /// The length at which it is enlarged.
-    most: u64,
+    /// The length at which the table grows.
+    grow_at: u64,
 }
 
 impl VisitedTable {
-    const FIRST: u64 = 8;
-    const SPARE: u64 = 4;
+    const INITIAL_BUCKETS: u64 = 8;
+    const OVERFLOW_BUCKETS: u64 = 4;
 
     fn new() -> Self {
-        VisitedTable::with_homes(Self::FIRST)
+        VisitedTable::with_home_buckets(Self::INITIAL_BUCKETS)
     }
 
-    /// Full at seven of eight slots. Then four of five fingerprints are in their home.
-    fn with_homes(homes: u64) -> Self {
-        let buckets = vec![Bucket::EMPTY; (homes + Self::SPARE) as usize];
-        VisitedTable { buckets, homes, len: 0, most: homes * (Bucket::PLACES as u64 - 1) }
+    /// Creates a table that grows at a load factor of 7/8. At that load, four in five fingerprints are in their home
+    /// bucket.
+    fn with_home_buckets(home_buckets: u64) -> Self {
+        let buckets = vec![Bucket::EMPTY; (home_buckets + Self::OVERFLOW_BUCKETS) as usize];
+        VisitedTable { buckets, home_buckets, len: 0, grow_at: home_buckets * (Bucket::SLOTS as u64 - 1) }
     }
 
-    /// Returns the home of `print`, from the 32 bits after those that choose the table. There are fewer homes than 2³².
+    /// Scales the 32 bits after the shard bits to a bucket index. There are fewer than 2³² home buckets.
     #[inline]
-    fn home(&self, print: u64) -> usize {
-        ((((print << SHARD_BITS) >> 32) * self.homes) >> 32) as usize
+    fn home_bucket(&self, fingerprint: u64) -> usize {
+        let hash = (fingerprint << SHARD_BITS) >> 32;
+        ((hash * self.home_buckets) >> 32) as usize
     }
 
     /// See [`Visited::touch`].
     #[inline]
-    pub fn touch(&self, print: u64) -> u64 {
-        self.buckets[self.home(print)].0[0]
+    pub fn touch(&self, fingerprint: u64) -> u64 {
+        self.buckets[self.home_bucket(fingerprint)].0[0]
     }
 
     /// Adds a fingerprint other than 0. Returns whether it is new.
     #[inline]
-    pub fn insert(&mut self, print: u64) -> bool {
-        let mut at = self.home(print);
-        while let Some(bucket) = self.buckets.get_mut(at) {
-            if bucket.count(print) > 0 {
+    pub fn insert(&mut self, fingerprint: u64) -> bool {
+        let mut index = self.home_bucket(fingerprint);
+        while let Some(bucket) = self.buckets.get_mut(index) {
+            if bucket.count(fingerprint) > 0 {
                 return false;
             }
             let used = bucket.used();
-            if used < Bucket::PLACES {
-                bucket.0[used] = print;
+            if used < Bucket::SLOTS {
+                bucket.0[used] = fingerprint;
                 self.len += 1;
-                if self.len >= self.most {
-                    self.enlarge();
+                if self.len >= self.grow_at {
+                    self.grow();
                 }
                 return true;
             }
-            at += 1;
+            index += 1;
         }
-        self.push(print);
+        self.push_overflow(fingerprint);
         true
     }
 
-    /// Adds a fingerprint after the last bucket.
+    /// Appends an overflow bucket that holds `fingerprint`.
     #[cold]
-    fn push(&mut self, print: u64) {
+    fn push_overflow(&mut self, fingerprint: u64) {
         let mut bucket = Bucket::EMPTY;
-        bucket.0[0] = print;
+        bucket.0[0] = fingerprint;
         self.buckets.push(bucket);
         self.len += 1;
     }
 
     #[cold]
-    fn enlarge(&mut self) {
-        let mut enlarged = VisitedTable::with_homes(self.homes + self.homes / 4);
+    fn grow(&mut self) {
+        let mut grown = VisitedTable::with_home_buckets(self.home_buckets + self.home_buckets / 4);
         for bucket in &self.buckets {
-            bucket.0.iter().take_while(|print| **print != 0).for_each(|print| enlarged.place(*print));
+            for &fingerprint in bucket.0.iter().take_while(|slot| **slot != 0) {
+                grown.reinsert(fingerprint);
+            }
         }
-        *self = enlarged;
+        *self = grown;
     }
 
-    /// Adds a new fingerprint.
-    fn place(&mut self, print: u64) {
-        let home = self.home(print);
-        match self.buckets[home..].iter_mut().find(|bucket| bucket.0[Bucket::PLACES - 1] == 0) {
+    /// Inserts a fingerprint during rehashing, without checking for duplicates or growing.
+    fn reinsert(&mut self, fingerprint: u64) {
+        let home = self.home_bucket(fingerprint);
+        match self.buckets[home..].iter_mut().find(|bucket| bucket.0[Bucket::SLOTS - 1] == 0) {
             Some(bucket) => {
-                bucket.0[bucket.used()] = print;
+                bucket.0[bucket.used()] = fingerprint;
                 self.len += 1;
             }
-            None => self.push(print),
+            None => self.push_overflow(fingerprint),
         }
     }
 }
@@ -175,7 +180,7 @@ mod tests {
         fn it_is_a_set(prints in prop::collection::vec((0u64..40, 0u64..6, any::<u64>()), 0..3000)) {
             let (mut visited, mut set) = (Visited::default(), BTreeSet::new());
             for (high, low, any) in prints {
-                // Some in one crowd, some at the very end of a table, some anywhere.
+                // Mix colliding fingerprints, fingerprints at the very end of a table, and random ones.
                 let print = match low {
                     0 => high << 30 | 1,
                     1 => u64::MAX - high,

@@ -1,26 +1,28 @@
-//! Reduces a failing scenario: removes steps, clients and settings as long as the same property fails.
+//! Shrinks a failing scenario by removing script steps, clients and settings, as long as the same property fails.
 
 use super::{fails, fails_with_the_rule};
 use crate::checker::shrinker::{Pass, Shrinker, halvings};
 use consensus_simulation::scenario::{Disk, Scenario};
 
-/// Returns a smaller scenario that still violates `property`. If only a broken variant does so, that stays true.
+/// Returns a smaller scenario that still violates `property`. If the original fails only with a deliberately broken
+/// protocol variant, the result also passes with the correct protocol.
 pub fn minimize(scenario: &Scenario, property: &str) -> Scenario {
-    let is_shared = fails_with_the_rule(scenario, property);
+    let correct_protocol_fails = fails_with_the_rule(scenario, property);
     let mut minimizer = Minimizer::new(scenario.clone(), 0);
     while let Some(candidate) = minimizer.candidate() {
-        let fails_alike = fails(&candidate, property) && (is_shared || !fails_with_the_rule(&candidate, property));
-        minimizer.record(fails_alike.then_some(candidate));
+        let fails_the_same_way =
+            fails(&candidate, property) && (correct_protocol_fails || !fails_with_the_rule(&candidate, property));
+        minimizer.record(fails_the_same_way.then_some(candidate));
     }
     minimizer.smallest
 }
 
-/// A reduction whose caller runs the candidates, one after the other.
+/// An incremental minimiser. It proposes candidates, and the caller runs each one and records the result.
 #[derive(Clone, Debug)]
 pub struct Minimizer {
     smallest: Scenario,
-    /// The number of steps at the end of the script that stay.
-    kept: usize,
+    /// The number of steps at the end of the script that must not be removed.
+    protected_steps: usize,
     shrinker: Shrinker<Edit>,
 }
 
@@ -32,33 +34,36 @@ enum Edit {
 }
 
 impl Minimizer {
-    /// Begins with a failing scenario. The last `kept` steps of its script are never removed.
-    pub fn new(scenario: Scenario, kept: usize) -> Minimizer {
-        let removals =
-            halvings(scenario.script.len().saturating_sub(kept)).map(|width| Pass::forward(Edit::RemoveSteps, width));
+    /// Creates a minimiser for a failing scenario. The last `protected_steps` steps of its script are never removed.
+    pub fn new(scenario: Scenario, protected_steps: usize) -> Minimizer {
+        let removals = halvings(scenario.script.len().saturating_sub(protected_steps))
+            .map(|width| Pass::forward(Edit::RemoveSteps, width));
         Minimizer {
             smallest: scenario,
-            kept,
+            protected_steps,
             shrinker: Shrinker::new(removals.chain([Pass::backward(Edit::Simplify, 1)])),
         }
     }
 
-    /// Returns the next scenario to try, or `None` if the reduction is complete. Call [`Minimizer::record`] after each.
+    /// Returns the next scenario to try, or `None` when finished. Call [`Minimizer::record`] after each candidate.
     pub fn candidate(&mut self) -> Option<Scenario> {
         let mut candidate = self.smallest.clone();
-        let removable = candidate.script.len().saturating_sub(self.kept);
+        let removable = candidate.script.len().saturating_sub(self.protected_steps);
         let count = |edit| if let Edit::Simplify = edit { SIMPLIFICATIONS.len() } else { removable };
+        // Skip edits that change nothing.
         while candidate == self.smallest {
-            // Runs are long, so there is only one round.
+            // Running a candidate is slow, so the passes are not repeated: the next round is empty.
             match self.shrinker.next(count, || [])? {
-                (Edit::RemoveSteps, indices) => _ = candidate.script.drain(indices),
+                (Edit::RemoveSteps, indices) => {
+                    candidate.script.drain(indices);
+                }
                 (Edit::Simplify, indices) => SIMPLIFICATIONS[indices.start](&mut candidate),
             }
         }
         Some(candidate)
     }
 
-    /// Takes the last candidate if it fails in the same way, or `None` if it does not.
+    /// Records the result of the last candidate. Pass the candidate if it still fails in the same way, or else `None`.
     pub fn record(&mut self, failing: Option<Scenario>) {
         if let Some(candidate) = failing {
             self.smallest = candidate;
@@ -67,7 +72,7 @@ impl Minimizer {
     }
 }
 
-/// They are tried from the last to the first.
+/// Edits that simplify a scenario's configuration. They are tried from last to first.
 const SIMPLIFICATIONS: [fn(&mut Scenario); 9] = [
     |scenario| scenario.disk = Disk { min_us: 0, max_us: 0 },
     |scenario| scenario.network.drift_ppm = 0,

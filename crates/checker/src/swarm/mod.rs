@@ -1,5 +1,7 @@
-//! Swarm testing: each seed gives a random scenario with a storm of faults and then a calm cluster that must make
-//! progress, although some links may stay cut. Failing scenarios are reduced.
+//! Swarm testing: generates random scenarios, checks them for safety and liveness, and minimises those that fail.
+//!
+//! Each scenario has a period of faults, after which the cluster must make progress, although some links may stay cut.
+//! A scenario runs either the correct protocol or a *broken variant*, which deliberately omits one of its rules.
 
 mod cuts;
 #[doc(hidden)]
@@ -22,15 +24,15 @@ use consensus_simulation::scenario::{Model, Scenario};
 use consensus_simulation::simulation::{EndReason, Options, World};
 use std::sync::Arc;
 
-/// A protocol with coins is still at work if its newest round is younger than this, µs.
-const TOSSING_US: u64 = 20_000_000;
+/// A randomised protocol counts as still active if it has tossed a coin or delivered an entry within this time.
+const ACTIVITY_WINDOW_US: u64 = 20_000_000;
 
-/// The failure of a run.
+/// A violation of safety or liveness in a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Failure {
-    /// The property.
+    /// The name of the violated property.
     pub property: String,
-    /// The event that violated it, if there is one.
+    /// The index of the violating event; `None` if the run failed to make progress.
     pub event: Option<u32>,
     /// The reason, in one sentence.
     pub why: String,
@@ -39,30 +41,30 @@ pub struct Failure {
 /// The result of one run.
 #[derive(Clone, Debug)]
 pub struct RunResult {
-    /// The number of events.
+    /// The number of events that were simulated.
     pub events: u32,
-    /// The failure, if there is one.
+    /// The violation that the run showed, if any.
     pub failure: Option<Failure>,
 }
 
-/// The result of one run, and what the run has left open.
+/// The result of one run, and whether it is conclusive.
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Examination {
-    /// The result.
+    /// The result as [`judge`] returns it.
     pub result: RunResult,
-    /// Without a failure: a property that may or may not hold, because its search or the run has reached a bound.
+    /// A property that could not be decided, because its check or the run reached a bound. `None` if the run failed.
     pub inconclusive: Option<&'static str>,
 }
 
-/// Runs `scenario` to its end. Safety is always judged; progress is judged if the model promises it. A broken
-/// variant does not fail by a stall that the scenario's times cause in the correct protocol, too. Only [`examine`] tells a
-/// run without a failure from an inconclusive one.
+/// Runs `scenario` and checks it. Safety is always checked, and liveness only if the timing model guarantees progress.
+/// A stall of a broken variant is not a failure if the scenario's timing also stalls the correct protocol. Use
+/// [`examine`] to distinguish a passing run from an inconclusive one.
 pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
     Ok(examine(scenario)?.result)
 }
 
-/// Does the same as [`judge`], and says whether the run was inconclusive.
+/// Checks a scenario like [`judge`], and also reports whether the run was inconclusive.
 pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
     let world = run(scenario.clone())?;
     if let Some(failure) = world.failure() {
@@ -71,47 +73,59 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
         let result = RunResult { events: world.events(), failure: Some(failure) };
         return Ok(Examination { result, inconclusive: None });
     }
-    if let Some(EndReason::Refused(sentence)) = world.ended() {
-        return Err(InputError::Refused(sentence.clone()));
+    if let Some(EndReason::Refused(message)) = world.ended() {
+        return Err(InputError::Refused(message.clone()));
     }
-    let promised = |name: &str| scenario.protocol.promises.contains(&name);
-    // In the asynchronous model, a run of an asynchronous protocol ends only when nothing is left to do. All other
-    // protocols owe progress only in a model with a bound. None owes it while nodes are missing that it needs.
-    let at_rest = match (scenario.network.model, scenario.protocol.timing) {
-        // A slow log can still be growing at the time limit.
-        (Model::Asynchronous, TimingModel::Asynchronous) if is_growing(&world) => false,
-        (Model::Asynchronous, TimingModel::Asynchronous) => world.ended().is_some() && world.can_progress(),
-        (Model::Asynchronous, _) => false,
-        _ => world.ended() == Some(&EndReason::Quiescent) && world.can_progress(),
+    let progress_is_due = is_progress_due(scenario, &world);
+    let nothing_to_decide = has_nothing_to_decide(scenario, &world);
+    let is_required = |name: &str| {
+        if nothing_to_decide || !scenario.protocol.promises.contains(&name) {
+            return false;
+        }
+        name != Name::Validity.text() || !only_excused_clients_wait(&world)
     };
-    // Nor is progress owed with timeouts that are too short, and coins that are still being tossed can yet agree.
-    let is_tossing = world.last_toss().is_some_and(|at| world.now() - at < TOSSING_US);
-    let at_rest = at_rest && world.timing_breaches().is_empty() && !is_tossing;
-    let must_decide = world.must_deliver();
-    let undecided = must_decide.iter().any(|node| world.application(node).position == 0);
-    // Without a proposal at one of these nodes there is nothing to decide.
-    let proposed = !world.clients().asked().is_disjoint(must_decide);
-    let idle = scenario.protocol.problem == Problem::Consensus && !(undecided && proposed);
-    let owed = |name: &str| promised(name) && !(name == Name::Validity.text() && only_excused_clients_wait(&world));
     let properties = world.owed_properties();
-    let is_open = |property: &&Property| {
-        let is_pending = matches!(property.status, Status::Pending { .. }) && !idle && owed(property.name);
-        property.is_inconclusive() || is_pending && world.promises_progress()
+    let is_unresolved = |property: &&Property| {
+        let is_pending = matches!(property.status, Status::Pending { .. }) && is_required(property.name);
+        property.is_inconclusive() || (is_pending && world.promises_progress())
     };
-    let open = properties.iter().find(is_open).map(|property| property.name);
+    let unresolved = properties.iter().find(is_unresolved).map(|property| property.name);
     let failure = properties.into_iter().find_map(|property| {
         let (event, why) = match property.status {
             Status::Violated { event, why } => (Some(event), why),
-            Status::Pending { why } if property.liveness && at_rest && !idle && owed(property.name) => {
+            Status::Pending { why } if property.liveness && progress_is_due && is_required(property.name) => {
                 (None, format!("the run ended without progress: {why}"))
             }
             _ => return None,
         };
         Some(Failure { property: property.name.to_owned(), event, why })
     });
-    let failure = failure.filter(|failure| !stalls_with_the_rule(scenario, &failure.property));
-    let inconclusive = if failure.is_none() { open } else { None };
+    let failure = failure.filter(|failure| !correct_variant_also_stalls(scenario, &failure.property));
+    let inconclusive = if failure.is_none() { unresolved } else { None };
     Ok(Examination { result: RunResult { events: world.events(), failure }, inconclusive })
+}
+
+/// Returns whether the run ended in a state in which an unmet liveness property counts as a failure.
+fn is_progress_due(scenario: &Scenario, world: &World) -> bool {
+    let had_enough_time = match (scenario.network.model, scenario.protocol.timing) {
+        // An asynchronous protocol must be done when its run ends, unless a slow log is still growing at the limit.
+        (Model::Asynchronous, TimingModel::Asynchronous) => !is_log_still_growing(world) && world.ended().is_some(),
+        // Other protocols guarantee progress only if message delays are bounded.
+        (Model::Asynchronous, _) => false,
+        _ => world.ended() == Some(&EndReason::Quiescent),
+    };
+    // A randomised protocol that is still tossing coins may yet decide.
+    let is_tossing_coins = world.last_toss().is_some_and(|tossed_at| world.now() - tossed_at < ACTIVITY_WINDOW_US);
+    // Progress is not required while necessary nodes are unavailable, or if the timeouts are too short.
+    had_enough_time && world.can_progress() && world.timing_breaches().is_empty() && !is_tossing_coins
+}
+
+/// Returns whether, in single-value consensus, the nodes that must decide have all decided or received no proposal.
+fn has_nothing_to_decide(scenario: &Scenario, world: &World) -> bool {
+    let must_decide = world.must_deliver();
+    let all_decided = must_decide.iter().all(|node| world.application(node).position != 0);
+    let no_proposal = world.clients().asked().is_disjoint(must_decide);
+    scenario.protocol.problem == Problem::Consensus && (all_decided || no_proposal)
 }
 
 /// Runs `scenario` to its first violation of safety, or to its end.
@@ -122,37 +136,41 @@ fn run(scenario: Scenario) -> Result<World, InputError> {
     Ok(world)
 }
 
-/// Returns the scenario of a broken variant with the correct protocol, or `None` if it has that already.
-fn with_the_rule(scenario: &Scenario) -> Option<Scenario> {
+/// Returns a copy of `scenario` that runs the correct protocol, or `None` if it already does.
+fn with_correct_variant(scenario: &Scenario) -> Option<Scenario> {
     (scenario.variant != "correct").then(|| Scenario { variant: "correct", ..scenario.clone() })
 }
 
-/// Returns whether the times in the scenario of a broken variant keep the correct protocol from reaching `property`, too.
-fn stalls_with_the_rule(scenario: &Scenario, property: &str) -> bool {
+/// Returns whether the timing of a broken variant's scenario also keeps the correct protocol from satisfying the
+/// liveness property `property`.
+fn correct_variant_also_stalls(scenario: &Scenario, property: &str) -> bool {
     let is_liveness = Name::of(property).is_some_and(|name| name.liveness(scenario.protocol.problem));
-    let Some(Ok(world)) = with_the_rule(scenario).filter(|_| is_liveness).map(run) else { return false };
-    world.owed_properties().iter().any(|own| own.name == property && world.is_excused_by_timing(own))
+    if !is_liveness {
+        return false;
+    }
+    let Some(Ok(world)) = with_correct_variant(scenario).map(run) else { return false };
+    world.owed_properties().iter().any(|checked| checked.name == property && world.is_excused_by_timing(checked))
 }
 
-/// Returns whether the correct protocol violates `property`, too, in the scenario of a broken variant.
+/// Returns whether a broken variant's scenario still violates `property` when it runs the correct protocol.
 #[doc(hidden)]
 pub fn fails_with_the_rule(scenario: &Scenario, property: &str) -> bool {
-    with_the_rule(scenario).is_some_and(|correct| fails(&correct, property))
+    with_correct_variant(scenario).is_some_and(|correct| fails(&correct, property))
 }
 
 fn fails(scenario: &Scenario, property: &str) -> bool {
     judge(scenario).ok().and_then(|outcome| outcome.failure).is_some_and(|failure| failure.property == property)
 }
 
-/// Returns whether a randomised log has delivered something shortly before a limit ended its run.
-fn is_growing(world: &World) -> bool {
+/// Returns whether a randomised replication protocol delivered an entry shortly before a limit ended the run.
+fn is_log_still_growing(world: &World) -> bool {
     let protocol = world.scenario().protocol;
     let is_log = protocol.problem == Problem::Replication && protocol.model().randomised;
-    is_log && world.ended() != Some(&EndReason::Quiescent) && world.now() - world.advanced_at() < TOSSING_US
+    is_log && world.ended() != Some(&EndReason::Quiescent) && world.now() - world.advanced_at() < ACTIVITY_WINDOW_US
 }
 
-/// Returns whether commands are undelivered, and each of them comes from a client that is cut off from a possible leader, or
-/// adds a node that the protocol need not add.
+/// Returns whether there are undelivered commands and none of them is required to be delivered. A command is excused if
+/// its client cannot reach a possible leader, or if it adds a node that the protocol is not required to add.
 fn only_excused_clients_wait(world: &World) -> bool {
     let newcomers = world.newcomers();
     let is_excused =

@@ -1,4 +1,5 @@
-//! Variations of a generated scenario: other disks, other timeouts, and a cluster that is idle during its faults.
+//! Varies a randomly generated scenario: changes its disk latency or its timeouts, or keeps the cluster idle during the
+//! faults.
 
 use super::faults::{self, MS};
 use super::generate::generate;
@@ -9,43 +10,51 @@ use consensus_protocols::protocol::{NodeId, Problem, SettingKind, SettingValue, 
 use consensus_simulation::scenario::{Disk, Model, Scenario, Step, Verb, bounds};
 use consensus_simulation::simulation::Random;
 
-/// Generates the scenario of `seed` with other disks, other timeouts or idle clients. The variation can break the protocol's
-/// [assumptions about time](consensus_simulation::simulation::World::timing_breaches), and then only has to be safe.
+/// A separate random stream, so that the variations do not affect the draws of the base scenario.
+const RANDOM_STREAM: u64 = 0x7661_7269_6564;
+
+/// Generates the scenario for `seed`, and applies at least one variation. The result may break the protocol's
+/// [timing assumptions](consensus_simulation::simulation::World::timing_breaches), in which case only safety is
+/// required.
 pub fn generate_varied(protocol: &'static AnyProtocol, variant: &'static str, seed: u64) -> Scenario {
     let mut scenario = generate(protocol, variant, seed);
-    let mut random = Random::stream(seed, 0x7661_7269_6564);
+    let mut random = Random::stream(seed, RANDOM_STREAM);
     scenario.title += ", varied";
-    let variations = [disks, timeouts, idle];
-    // One bit for each variation, and at least one of them.
+    let variations = [vary_disk_latency, vary_timeouts, postpone_requests];
+    // Draw a non-empty subset of the variations as a bit mask.
     let chosen = random.within(1, (1 << variations.len()) - 1);
-    for (_, vary) in variations.iter().enumerate().filter(|(bit, _)| chosen >> bit & 1 == 1) {
-        vary(&mut scenario, &mut random);
+    for (bit, vary) in variations.iter().enumerate() {
+        if chosen >> bit & 1 == 1 {
+            vary(&mut scenario, &mut random);
+        }
     }
     scenario
 }
 
-/// Draws writes of up to a second, every order of magnitude alike.
-fn disks(scenario: &mut Scenario, random: &mut Random) {
-    // The safety of a synchronous protocol rests on writes within Δ.
-    let most = match scenario.protocol.timing {
+/// Draws a write latency of up to a second, with every order of magnitude equally likely.
+fn vary_disk_latency(scenario: &mut Scenario, random: &mut Random) {
+    // A synchronous protocol is safe only if writes finish within the delay bound Δ.
+    let limit_us = match scenario.protocol.timing {
         TimingModel::Synchronous => scenario.network.delta_us,
         _ => (MS << random.within(1, 10)).min(bounds::DISK_US),
     };
-    let max_us = random.within(most / 2, most);
-    scenario.disk = Disk { min_us: if random.below(2) == 0 { max_us } else { random.below(max_us) }, max_us };
+    let max_us = random.within(limit_us / 2, limit_us);
+    let min_us = if random.below(2) == 0 { max_us } else { random.below(max_us) };
+    scenario.disk = Disk { min_us, max_us };
 }
 
-/// Draws each time of the protocol between an eighth and four times its default, until the protocol accepts them together.
-fn timeouts(scenario: &mut Scenario, random: &mut Random) {
-    const DRAWS: usize = 20;
-    // Its safety rests on the length of a round.
+/// Sets each duration setting to between 1/8 and 4 times its default. Retries if the protocol rejects the combination.
+fn vary_timeouts(scenario: &mut Scenario, random: &mut Random) {
+    const MAX_ATTEMPTS: usize = 20;
+    // The safety of a synchronous protocol depends on its round length.
     if scenario.protocol.timing == TimingModel::Synchronous {
         return;
     }
-    for _ in 0..DRAWS {
+    for _ in 0..MAX_ATTEMPTS {
         let mut varied = scenario.clone();
-        let times = scenario.protocol.settings.iter().filter(|setting| setting.name.ends_with("_ms"));
-        for setting in times.filter(|setting| !is_about_liars(setting.name)) {
+        let durations = scenario.protocol.settings.iter().filter(|setting| setting.name.ends_with("_ms"));
+        for setting in durations.filter(|setting| !is_about_liars(setting.name)) {
+            // The scale factor in eighths: from 1 to 32, roughly log-uniform.
             let eighths = random.within(4, 8) << random.below(5) >> 2;
             let value = match setting.kind {
                 SettingKind::Timeout { default: (low, _), min, max } => {
@@ -67,25 +76,34 @@ fn timeouts(scenario: &mut Scenario, random: &mut Random) {
     }
 }
 
-/// Leaves the cluster without requests until seconds after the last fault. Half of the logs get clients that cuts apply to.
-fn idle(scenario: &mut Scenario, random: &mut Random) {
-    let is_command = |step: &Step| matches!(&step.verb, Verb::Propose { value, .. } if !value.starts_with("add n") && !value.starts_with("remove n"));
-    let calm = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
-    let from = calm.max(scenario.network.gst_us).next_multiple_of(MS) + random.within(1_000, 8_000) * MS;
+/// Returns whether `step` is a client request other than a membership change.
+fn is_command(step: &Step) -> bool {
+    let Verb::Propose { value, .. } = &step.verb else { return false };
+    !value.starts_with("add n") && !value.starts_with("remove n")
+}
+
+/// Postpones all commands until seconds after the last fault. In half of the replication scenarios, partitions and cut
+/// links also apply to clients.
+fn postpone_requests(scenario: &mut Scenario, random: &mut Random) {
+    let script_end_us = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
+    let stable_at_us = script_end_us.max(scenario.network.gst_us).next_multiple_of(MS);
+    let requests_start_us = stable_at_us + random.within(1_000, 8_000) * MS;
     for step in scenario.script.iter_mut().filter(|step| is_command(step)) {
-        step.at_us = Some(from + random.below(100) * MS);
+        step.at_us = Some(requests_start_us + random.below(100) * MS);
     }
     if let Some(clients) = &mut scenario.clients {
-        (clients.count, clients.operations) = (0, 0);
+        clients.count = 0;
+        clients.operations = 0;
         clients.partitioned = scenario.protocol.problem == Problem::Replication && random.below(2) == 0;
     }
-    // A node that can only send, as behind a broken firewall.
-    let lasts = scenario.protocol.problem == Problem::Replication && scenario.network.model != Model::Synchronous;
-    if lasts && random.below(3) == 0 {
+    // Sometimes cut all links to one node, so that it can send but not receive, as if behind a broken firewall.
+    let allows_permanent_cuts =
+        scenario.protocol.problem == Problem::Replication && scenario.network.model != Model::Synchronous;
+    if allows_permanent_cuts && random.below(3) == 0 {
         let to = faults::node(random, scenario.nodes);
         let cuts = NodeId::all(scenario.nodes.into()).filter(|from| *from != to).map(|from| Verb::Cut { from, to });
-        scenario.script.extend(cuts.map(|verb| timed(calm, verb)));
+        scenario.script.extend(cuts.map(|verb| timed(script_end_us, verb)));
     }
     scenario.script.sort_by_key(|step| step.at_us);
-    scenario.stop.at_us = scenario.stop.at_us.map(|stop| stop + from);
+    scenario.stop.at_us = scenario.stop.at_us.map(|stop| stop + requests_start_us);
 }

@@ -1,11 +1,11 @@
-//! The engine's own local rules in a walk.
+//! Adapts the built-in local rules (checks on a single step of one node) to the [`LocalRule`] trait of random walks.
 
 use super::observed::{Event, LocalRule, Node, Observed};
 use crate::checker::observer::{Observer, States, Step};
 use consensus_protocols::protocol::{LogEntry, NodeId, NodeSummary};
 use consensus_simulation::properties::local_rules::Rule;
 
-/// One of the engine's local rules, with its observer.
+/// A built-in rule, and the observer that keeps the history needed to check it.
 #[derive(Clone, Debug)]
 pub struct BuiltInRule(pub Rule, pub Observer);
 
@@ -19,17 +19,20 @@ impl LocalRule for BuiltInRule {
     }
 }
 
-/// Returns a sentence if the step breaks `rule`.
+/// Checks a step against `rule`, and returns a description of the violation, if any.
 pub(super) fn judge(rule: Rule, observer: &mut Observer, observed: &mut Observed<'_>) -> Option<String> {
     let Observed { node, before, crashed, events, event, .. } = *observed;
     let message = match event {
         Event::Receive(envelope) => Some((envelope.from, observed.handlers.kind(envelope.message))),
         _ => None,
     };
-    let act = observer.observe(rule, &Step { node, before, started: crashed, message, events }, observed)?;
-    Some(act.sentence(node, observed.nodes(), observed.protocol, &|command| observed.show(command)) + ".")
+    let step = Step { node, before, started: crashed, message, events };
+    let act = observer.observe(rule, &step, observed)?;
+    let description = act.sentence(node, observed.nodes(), observed.protocol, &|command| observed.show(command));
+    Some(description + ".")
 }
 
+// `nodes`, `restarted`, `summary` and `entry` delegate to the inherent methods of the same names.
 impl States for Observed<'_> {
     type State = Node;
 

@@ -1,6 +1,9 @@
-//! A failing walk as a counterexample: its steps, and the run that takes them.
+//! Turns a failing random walk into a counterexample: a list of steps, and a scenario that replays them in the
+//! simulator.
+//!
+//! A walk fails by violating either a safety property or a *local rule*, which is a check on a single step of one node.
 
-use super::plan::Setting;
+use super::plan::WalkConfig;
 use super::shrinking::Shrinking;
 use super::step::{Action, Path, Step};
 use super::walker::Walker;
@@ -18,49 +21,50 @@ use consensus_simulation::simulation::World;
 pub struct Finding {
     /// The shortened walk. Its last step is the one that violates the property or breaks the local rule.
     pub counterexample: Counterexample,
-    /// What went wrong, in the words of the local rule or of the run; `None` if neither has any.
+    /// The explanation of the violation, from the local rule or from the simulated run, if either gives one.
     pub why: Option<String>,
-    /// Whether a local rule was broken. A run does not judge local rules, so it may show no violation.
+    /// Whether a local rule was broken. The simulator does not check local rules, so its run may show no violation.
     pub local: bool,
     /// The scenario without its script, with the number of nodes of the counterexample.
     pub scenario: Scenario,
-    /// What clients ask for, by the numbers of the commands.
+    /// The values that clients proposed, indexed by command number.
     pub proposals: Vec<String>,
-    /// The number of the walk, from 1.
+    /// The one-based number of the failing walk.
     pub walk: u64,
-    /// The number of its steps before it was shortened.
+    /// The number of steps in the walk before it was shortened.
     pub length: u32,
 }
 
 impl Finding {
-    pub(super) fn new(setting: &Setting, walk: u64, shrinking: &Shrinking) -> Finding {
+    pub(super) fn new(config: &WalkConfig, walk: u64, shrinking: &Shrinking) -> Finding {
         let Shrinking { path, property, .. } = shrinking;
-        let scenario = Scenario { nodes: path.nodes, seed: path.seed, script: Vec::new(), ..setting.scenario.clone() };
-        let mut walker = Walker::start(setting, path);
-        let mut script = Script::new(&scenario, path);
+        let scenario = Scenario { nodes: path.nodes, seed: path.seed, script: Vec::new(), ..config.scenario.clone() };
+        let mut walker = Walker::start(config, path);
+        let mut script = ScriptBuilder::new(&scenario, path);
         let mut trace = Vec::with_capacity(path.steps.len());
-        for (at, &step) in path.steps.iter().enumerate() {
-            script.collect(&walker);
-            walker.take(setting, step).expect("a step that was taken before");
-            let described = walker.describe(step);
-            script.add(&walker, &path.steps[at..], &described);
-            trace.push(described);
+        for (index, &step) in path.steps.iter().enumerate() {
+            script.track_new_messages(&walker);
+            walker.take(config, step).expect("a step that was taken before");
+            let trace_step = walker.describe(step);
+            script.add(&walker, &path.steps[index..], &trace_step);
+            trace.push(trace_step);
         }
-        let of_rule =
-            walker.breaches().iter().find(|breach| breach.name == *property).and_then(|breach| breach.why.clone());
-        let run = script.finish(of_rule.is_none().then_some(property));
-        let of_run = run.iter().flat_map(|run| &run.violated).find_map(|violated| match &violated.status {
+        let violation = walker.violations().iter().find(|violation| violation.name == *property);
+        let rule_explanation = violation.and_then(|violation| violation.why.clone());
+        let expected_violation = if rule_explanation.is_some() { None } else { Some(*property) };
+        let run = script.finish(expected_violation);
+        let run_explanation = run.iter().flat_map(|run| &run.violated).find_map(|violated| match &violated.status {
             Status::Violated { why, .. } if violated.name == *property => Some(why.clone()),
             _ => None,
         });
         Finding {
             counterexample: Counterexample { property, trace, run },
-            local: of_rule.is_some(),
-            why: of_rule.or(of_run),
+            local: rule_explanation.is_some(),
+            why: rule_explanation.or(run_explanation),
             scenario,
             proposals: walker.proposals(),
             walk,
-            length: shrinking.length as u32,
+            length: shrinking.original_length as u32,
         }
     }
 
@@ -70,45 +74,48 @@ impl Finding {
     }
 }
 
-/// The script of a walk under the manual scheduler.
-struct Script {
+/// Builds a scenario that reproduces a walk. It uses the manual scheduler, so only the script triggers events.
+struct ScriptBuilder {
     run: Scenario,
-    /// The messages in flight in the run, the oldest first, by their indices in [`Walker::sent`].
+    /// The messages in flight in the simulated run, oldest first, as indices into [`Walker::sent`].
     in_flight: Vec<usize>,
-    /// The number of messages that it has seen.
-    known: usize,
+    /// The length of the prefix of [`Walker::sent`] that has been added to `in_flight`.
+    tracked_messages: usize,
 }
 
-impl Script {
-    fn new(scenario: &Scenario, path: &Path) -> Script {
-        let run = manual_run::bare(scenario, path.steps.iter().any(|step| step.cut.is_some()));
-        Script { run, in_flight: Vec::new(), known: 0 }
+impl ScriptBuilder {
+    fn new(scenario: &Scenario, path: &Path) -> ScriptBuilder {
+        let crashes_mid_step = path.steps.iter().any(|step| step.cut.is_some());
+        let run = manual_run::bare(scenario, crashes_mid_step);
+        ScriptBuilder { run, in_flight: Vec::new(), tracked_messages: 0 }
     }
 
-    fn collect(&mut self, walker: &Walker) {
-        self.in_flight.extend(self.known..walker.sent().len());
-        self.known = walker.sent().len();
+    fn track_new_messages(&mut self, walker: &Walker) {
+        self.in_flight.extend(self.tracked_messages..walker.sent().len());
+        self.tracked_messages = walker.sent().len();
     }
 
     fn push(&mut self, verb: Verb) {
         self.run.script.push(untimed(verb));
     }
 
-    /// Adds the first of `steps`, which `walker` has just taken.
-    fn add(&mut self, walker: &Walker, steps: &[Step], described: &TraceStep) {
+    /// Appends the script for `steps[0]`, which `walker` has just taken. The rest of `steps` are the later steps.
+    fn add(&mut self, walker: &Walker, steps: &[Step], trace_step: &TraceStep) {
         let Step { node, action, .. } = steps[0];
-        // A crash comes a fixed time after the steps before this one have ended.
-        let crash_us = described.cut.map(|writes| self.now() + u64::from(writes) * WRITE_US + WRITE_US / 2);
+        // If a crash interrupts this step, schedule it in the middle of the first disk write that must not complete.
+        let crash_us = trace_step.cut.map(|writes| self.last_event_us() + u64::from(writes) * WRITE_US + WRITE_US / 2);
         match action {
             Action::Deliver(name) => {
                 let index = walker.find(node, name).expect("a message that has arrived");
-                let at = self.in_flight.iter().position(|other| *other == index).expect("a message in flight");
-                let older = self.in_flight[..at].iter().map(|other| walker.sent()[*other]);
-                let alike = older
+                let queue_index = self.in_flight.iter().position(|other| *other == index).expect("a message in flight");
+                // A script selects a message by sender, receiver and kind, so it must skip older matches.
+                let older = self.in_flight[..queue_index].iter().map(|other| walker.sent()[*other]);
+                let older_matches = older
                     .filter(|sent| (sent.name.from, sent.envelope.to, sent.name.kind) == (name.from, node, name.kind));
-                let skip = alike.count() as u32;
+                let skip = older_matches.count() as u32;
                 let pattern = Pattern { from: Some(name.from), to: Some(node), kind: Some(name.kind), skip };
-                self.in_flight.remove(at);
+                self.in_flight.remove(queue_index);
+                // Keep a copy in flight if a later step delivers this message again.
                 if steps[1..].iter().any(|later| (later.node, later.action) == (node, action)) {
                     self.push(Verb::Duplicate { pattern, count: Count::Number(1) });
                     self.in_flight.push(index);
@@ -116,7 +123,7 @@ impl Script {
                 self.push(Verb::Deliver { pattern, count: Count::Number(1) });
             }
             Action::Fire(timer) => self.push(Verb::Fire { node, timer }),
-            Action::Ask(_) => {
+            Action::Request(_) => {
                 self.push(Verb::ProposeOnce { node, value: walker.proposals().pop().unwrap_or_default() })
             }
             Action::Restart { disk_lost } => {
@@ -130,27 +137,30 @@ impl Script {
         }
     }
 
-    /// Runs the script so far to its end. No timer fires and no client retries by itself, so it has one.
-    fn world(&self) -> Result<World, String> {
+    /// Runs the script built so far. The run terminates, because timers and client retries never fire on their own.
+    fn simulate(&self) -> Result<World, String> {
         manual_run::world_until(&self.run, u64::MAX)
     }
 
     /// Returns the time of the last event so far, in µs.
-    fn now(&self) -> u64 {
-        self.world().ok().and_then(|world| Some(world.trace().events.last()?.at)).unwrap_or(0)
+    fn last_event_us(&self) -> u64 {
+        self.simulate().ok().and_then(|world| Some(world.trace().events.last()?.at)).unwrap_or(0)
     }
 
-    /// Ends the run with the event that violates `promise`, or with its last event if a local rule was broken.
-    fn finish(mut self, promise: Option<&str>) -> Result<CounterexampleRun, String> {
-        let world = self.world()?;
-        let event = |property: &Property| match property.status {
-            Status::Violated { event, .. } if Some(property.name) == promise => Some(event),
+    /// Completes the scenario. It stops at the event that violates the property `expected_violation`, or at its last
+    /// event for `None`. Fails if the simulator does not reproduce the violation.
+    fn finish(mut self, expected_violation: Option<&str>) -> Result<CounterexampleRun, String> {
+        let world = self.simulate()?;
+        let violating_event = |property: &Property| match property.status {
+            Status::Violated { event, .. } if Some(property.name) == expected_violation => Some(event),
             _ => None,
         };
-        let events = world.properties(None).iter().find_map(event).map_or(world.events(), |last| last + 1);
+        let events = world.properties(None).iter().find_map(violating_event).map_or(world.events(), |last| last + 1);
         self.run.stop = Stop { at_us: None, events: Some(events.into()), quiescent: false };
-        let (_, violated) = manual_run::violated(&self.world()?);
-        if let Some(name) = promise.filter(|name| violated.iter().all(|property| property.name != *name)) {
+        let (_, violated) = manual_run::violated(&self.simulate()?);
+        if let Some(name) = expected_violation
+            && violated.iter().all(|property| property.name != name)
+        {
             return Err(format!("the run of these steps does not violate {name}"));
         }
         Ok(CounterexampleRun { file: Some(self.run.clone()), scenario: self.run, interventions: Vec::new(), violated })

@@ -1,7 +1,7 @@
-//! Random walks over the steps of a [cluster](super::cluster), for clusters and runs that are too large for a search.
+//! Random walks through the states of a [cluster](super::cluster) that is too large for an exhaustive search.
 //!
-//! A walk runs only the handler of the step that it takes, and all of its memory is freed when it ends. Walks can find a
-//! violation. They never show that there is none.
+//! A walk runs only the handler of the step that it takes, and frees all its memory when it ends. Walks can find a
+//! violation, but cannot prove that there is none.
 //!
 //! ```
 //! use consensus_engine::checker::walks::{Plan, Walks};
@@ -17,11 +17,12 @@
 //! # Ok::<(), String>(())
 //! ```
 //!
-//! - `plan`: how many walks, and what they judge; `observed`: local rules, and what they see of a step;
-//! - `built_in_rule`, [`rules`]: the engine's own local rules;
-//! - `step`: the steps of a walk; `walker`: the cluster that takes and judges them; `scheduler`, `weights`: the next step;
-//! - `shrinking`: a failing walk without its unnecessary steps; `finding`: its counterexample and run;
-//! - `outcome`: the result, as text and as JSON.
+//! - `plan` configures the number of walks and what they check.
+//! - `observed` defines *local rules*, which check a single step. `built_in_rule` and [`rules`] provide the built-in
+//!   ones.
+//! - `scheduler` picks each `step` according to random `weights`, and `walker` executes and checks it.
+//! - `shrinking` shortens a failing walk, and `finding` turns it into a counterexample.
+//! - `outcome` reports the result as text or JSON.
 
 pub(super) mod built_in_rule;
 mod finding;
@@ -44,7 +45,7 @@ use crate::checker::cluster::manual_run::SEEDS;
 use consensus_simulation::input::InputError;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::Random;
-use plan::Setting;
+use plan::WalkConfig;
 use scheduler::Scheduler;
 use shrinking::Shrinking;
 use step::Path;
@@ -52,20 +53,20 @@ use walker::Walker;
 
 /// A series of walks, which ends with the first violation.
 pub struct Walks {
-    setting: Setting,
+    config: WalkConfig,
     progress: Progress,
-    stage: Stage,
+    phase: Phase,
 }
 
-enum Stage {
+enum Phase {
     /// The next walk has not begun.
-    Between,
+    Idle,
     Walking(Box<Walk>),
     Shrinking(Shrinking),
     Found(Box<Finding>),
 }
 
-/// A walk under way.
+/// A walk in progress.
 struct Walk {
     walker: Walker,
     scheduler: Scheduler,
@@ -77,83 +78,85 @@ impl Walks {
     pub fn new(scenario: &Scenario, plan: Plan) -> Result<Walks, InputError> {
         let progress = Progress { ended: plan.walks == 0, ..Progress::default() };
         Ok(Walks {
-            setting: Setting::new(scenario, plan).map_err(InputError::Refused)?,
+            config: WalkConfig::new(scenario, plan).map_err(InputError::Refused)?,
             progress,
-            stage: Stage::Between,
+            phase: Phase::Idle,
         })
     }
 
-    /// Takes about `steps` steps, of a walk or of the replays that shrink it. The result does not depend on how the steps
-    /// are divided among calls.
+    /// Executes about `steps` steps, counting both walks and the replays that shrink a failing walk. The final result
+    /// does not depend on how the steps are divided among calls.
     pub fn advance(&mut self, steps: u64) -> Progress {
         let mut taken = 0;
         while taken < steps && !self.progress.ended {
             taken += 1;
-            self.stage = match std::mem::replace(&mut self.stage, Stage::Between) {
-                Stage::Between => self.begin(),
-                Stage::Walking(walk) => self.step(walk),
-                Stage::Shrinking(mut shrinking) => match shrinking.attempt(&self.setting) {
+            self.phase = match std::mem::replace(&mut self.phase, Phase::Idle) {
+                Phase::Idle => self.start_walk(),
+                Phase::Walking(walk) => self.step(walk),
+                Phase::Shrinking(mut shrinking) => match shrinking.attempt(&self.config) {
                     Some(steps) => {
                         taken += steps;
-                        Stage::Shrinking(shrinking)
+                        Phase::Shrinking(shrinking)
                     }
-                    None => Stage::Found(Box::new(Finding::new(&self.setting, self.progress.walks, &shrinking))),
+                    None => Phase::Found(Box::new(Finding::new(&self.config, self.progress.walks, &shrinking))),
                 },
-                found @ Stage::Found(_) => found,
+                found @ Phase::Found(_) => found,
             };
-            self.progress.shortening = matches!(self.stage, Stage::Shrinking(_));
-            self.progress.ended = match self.stage {
-                Stage::Between => self.progress.walks == self.setting.plan.walks,
-                Stage::Walking(_) | Stage::Shrinking(_) => false,
-                Stage::Found(_) => true,
+            self.progress.shortening = matches!(self.phase, Phase::Shrinking(_));
+            self.progress.ended = match self.phase {
+                Phase::Idle => self.progress.walks == self.config.plan.walks,
+                Phase::Walking(_) | Phase::Shrinking(_) => false,
+                Phase::Found(_) => true,
             };
         }
         self.progress
     }
 
-    /// Returns how far the walks have come.
+    /// Returns the current counters.
     pub fn progress(&self) -> Progress {
         self.progress
     }
 
-    /// Returns the result so far. A failing walk that is being shrunk counts with the steps that are left.
+    /// Returns the result so far. While a failing walk is being shrunk, the result contains its shortest known form.
     pub fn outcome(&self) -> Outcome {
-        let finding = match &self.stage {
-            Stage::Between | Stage::Walking(_) => None,
-            Stage::Shrinking(shrinking) => Some(Finding::new(&self.setting, self.progress.walks, shrinking)),
-            Stage::Found(finding) => Some(Finding::clone(finding)),
+        let finding = match &self.phase {
+            Phase::Idle | Phase::Walking(_) => None,
+            Phase::Shrinking(shrinking) => Some(Finding::new(&self.config, self.progress.walks, shrinking)),
+            Phase::Found(finding) => Some(Finding::clone(finding)),
         };
-        Outcome::new(&self.setting, self.progress, finding)
+        Outcome::new(&self.config, self.progress, finding)
     }
 
-    fn begin(&mut self) -> Stage {
-        let Setting { plan, sizes, .. } = &self.setting;
-        let mut random = Random::stream(Random::stream(plan.seed, 1).word(), self.progress.walks);
+    fn start_walk(&mut self) -> Phase {
+        let WalkConfig { plan, sizes, .. } = &self.config;
+        // Each walk has its own random stream, which depends only on the seed and the walk's number.
+        let series_seed = Random::stream(plan.seed, 1).word();
+        let mut random = Random::stream(series_seed, self.progress.walks);
         let nodes = random.one_of(sizes);
         let path = Path { nodes, seed: random.below(SEEDS), steps: Vec::new() };
-        let walker = Walker::start(&self.setting, &path);
-        let scheduler = Scheduler::new(&self.setting, nodes, random);
-        self.judge(Box::new(Walk { walker, scheduler, path }), false)
+        let walker = Walker::start(&self.config, &path);
+        let scheduler = Scheduler::new(&self.config, nodes, random);
+        self.continue_or_finish(Box::new(Walk { walker, scheduler, path }), false)
     }
 
-    fn step(&mut self, mut walk: Box<Walk>) -> Stage {
+    fn step(&mut self, mut walk: Box<Walk>) -> Phase {
         let Walk { walker, scheduler, path } = &mut *walk;
         let next = scheduler.next(walker, path.steps.len() as u32 + 1);
-        let taken = next.and_then(|step| walker.take(&self.setting, step));
+        let taken = next.and_then(|step| walker.take(&self.config, step));
         path.steps.extend(taken);
         self.progress.steps += u64::from(taken.is_some());
-        self.judge(walk, taken.is_none())
+        self.continue_or_finish(walk, taken.is_none())
     }
 
-    /// Ends a walk that has failed, is `stuck` or has taken all of its steps.
-    fn judge(&mut self, walk: Box<Walk>, stuck: bool) -> Stage {
-        let failed = walk.walker.breaches().first().map(|breach| breach.name);
-        if failed.is_none() && !stuck && walk.path.steps.len() < self.setting.plan.steps as usize {
-            return Stage::Walking(walk);
+    /// Returns the next phase. The walk ends if it has found a violation, is `stuck` or has reached its step limit.
+    fn continue_or_finish(&mut self, walk: Box<Walk>, stuck: bool) -> Phase {
+        let violated = walk.walker.violations().first().map(|violation| violation.name);
+        if violated.is_none() && !stuck && walk.path.steps.len() < self.config.plan.steps as usize {
+            return Phase::Walking(walk);
         }
         self.progress.walks += 1;
         self.progress.with_delivery += u64::from(walk.walker.history().has_delivery());
         self.progress.with_second_leader += u64::from(walk.walker.history().has_second_leader());
-        failed.map_or(Stage::Between, |name| Stage::Shrinking(Shrinking::new(walk.path, name)))
+        violated.map_or(Phase::Idle, |name| Phase::Shrinking(Shrinking::new(walk.path, name)))
     }
 }

@@ -1,4 +1,4 @@
-//! Local rules, and what they see of a step.
+//! The interface for *local rules*, which check each step of a random walk, and the view of a step that they receive.
 
 use crate::checker::cluster::Envelope;
 use crate::checker::cluster::history_events::HistoryEvent;
@@ -9,23 +9,23 @@ use consensus_protocols::protocol::{Command, LogEntry, NodeId, NodeSummary};
 use consensus_simulation::simulation::{Values, World};
 use std::collections::BTreeMap;
 
-/// No reduction: handlers do exactly what they do in a run.
-pub(super) const AS_IN_A_RUN: HandlerOptions =
+/// Disables the search's reductions, so that handlers behave exactly as in the simulator.
+pub(super) const NO_REDUCTIONS: HandlerOptions =
     HandlerOptions { omit_learning: false, canonicalize: false, send_shortcuts: true };
 
-/// A rule that fails at the faulty step, often long before a promise is violated.
+/// A check on a single step. It fails at the faulty step, often long before a safety property is violated.
 pub trait LocalRule {
-    /// Returns the name, which stands where reports name a violated property.
+    /// Returns the name under which reports show a violation of this rule.
     fn name(&self) -> &'static str;
-    /// Judges a step, the first start of each node included. Returns a sentence if the step breaks the rule.
+    /// Checks a step, and returns a description of the violation, if any. Also called when each node first starts.
     fn judge(&mut self, step: &mut Observed<'_>) -> Option<String>;
 }
 
-/// What has happened to a node.
+/// The event that triggered a node's step.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Event {
-    /// It has started for the first time.
+    /// The node has started for the first time.
     Start,
     /// A message has arrived.
     Receive(Envelope),
@@ -33,20 +33,20 @@ pub enum Event {
     Fire(u8),
     /// A client has sent a command.
     Request(Command),
-    /// It has crashed and restarted.
+    /// The node has crashed and restarted.
     Restart {
-        /// Whether it has lost its disk.
+        /// Whether the crash erased the disk.
         disk_lost: bool,
     },
 }
 
-/// A node at one moment, in the numbers of [`Observed::handlers`]. The numbers are valid within one walk.
+/// A node's state and disk, as IDs interned by [`Observed::handlers`]. The IDs are valid only within one walk.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Node {
-    /// Its state; `None` before its first start.
+    /// The ID of the in-memory state; `None` before the node first starts.
     pub state: Option<u32>,
-    /// Its disk.
+    /// The ID of the disk contents.
     pub disk: u32,
 }
 
@@ -56,27 +56,27 @@ impl Node {
     }
 }
 
-/// A step that was just taken. It includes the messages that the node has sent to itself.
+/// A step that was just taken. It includes the handling of any messages that the node sent to itself.
 pub struct Observed<'a> {
     /// The node that took the step.
     pub node: NodeId,
-    /// What has happened to it.
+    /// The event that triggered the step.
     pub event: Event,
-    /// Whether it has crashed and restarted: as the event, or before all writes of its handlers were done.
+    /// Whether the node crashed and restarted, either by [`Event::Restart`] or before the step's disk writes finished.
     pub crashed: bool,
     /// The node before the step.
     pub before: Node,
     /// The node after the step.
     pub after: Node,
-    /// The messages that it has sent to other nodes.
+    /// The messages that the node sent to other nodes.
     pub sent: &'a [Envelope],
-    /// Its deliveries, elections, proposals and acceptances, and the other events that a judged promise needs.
+    /// The node's deliveries, elections, proposals and acceptances, and any other events that a checked property needs.
     pub events: &'a [HistoryEvent],
     pub(super) protocol: &'static AnyProtocol,
     pub(super) handlers: &'a mut dyn ErasedProtocol,
     pub(super) members: &'a [Member],
     pub(super) values: &'a Values,
-    /// By node and disk: the state after a restart.
+    /// Caches the ID of the state after a restart, keyed by node and disk ID.
     pub(super) restarted: &'a mut BTreeMap<(NodeId, u32), u32>,
 }
 
@@ -86,30 +86,32 @@ impl Observed<'_> {
         self.members.len()
     }
 
-    /// Returns any node after the step.
+    /// Returns the state and disk of `node` after the step.
     pub fn of(&self, node: NodeId) -> Node {
         Node::of(&self.members[node.index()])
     }
 
-    /// Returns what `node` would be if it restarted now.
+    /// Returns the state and disk that `node` would have if it restarted now.
     pub fn restarted(&mut self, node: NodeId) -> Node {
         let disk = self.of(node).disk;
-        let (chooser, effects) = (&mut World::choices(0), &mut Vec::new());
-        let start = || self.handlers.handle(AS_IN_A_RUN, node, 0, disk, Input::Start, chooser, effects);
-        Node { state: Some(*self.restarted.entry((node, disk)).or_insert_with(start)), disk }
+        let chooser = &mut World::choices(0);
+        let effects = &mut Vec::new();
+        let start = || self.handlers.handle(NO_REDUCTIONS, node, 0, disk, Input::Start, chooser, effects);
+        let state = *self.restarted.entry((node, disk)).or_insert_with(start);
+        Node { state: Some(state), disk }
     }
 
-    /// Returns the role, the epoch and the extent of the log of a node.
+    /// Returns a node's role, epoch (term) and log indices.
     pub fn summary(&self, node: Node) -> NodeSummary {
         node.state.map_or_else(NodeSummary::default, |state| self.handlers.summary(state))
     }
 
-    /// Returns the entry at `position`, from 1.
+    /// Returns the log entry at the one-based index `position`.
     pub fn entry(&self, node: Node, position: u64) -> Option<LogEntry> {
         self.handlers.log_entry(node.state?, position)
     }
 
-    /// Returns the log of a node. An entry is `None` if its position is empty or a snapshot has replaced it.
+    /// Returns the log of a node, with `None` for gaps and for entries that were compacted into a snapshot.
     pub fn log(&self, node: Node) -> Vec<Option<LogEntry>> {
         (1..=self.summary(node).last).map(|position| self.entry(node, position)).collect()
     }
@@ -134,12 +136,12 @@ impl Observed<'_> {
         self.handlers.message_fields(envelope.message, &|value| self.values.show(value))
     }
 
-    /// Names a command in a sentence.
+    /// Formats a command for use in a message to the user.
     pub fn show(&self, command: Command) -> String {
         if command.is_noop() { "a no-op".to_owned() } else { self.values.show(command.value) }
     }
 
-    /// Returns the handlers, which know the states, disks and messages by their numbers.
+    /// Returns the protocol's handlers, which resolve the IDs of states, disks and messages.
     pub fn handlers(&self) -> &dyn ErasedProtocol {
         self.handlers
     }

@@ -1,14 +1,14 @@
-//! The result of a series of walks, as text and as JSON.
+//! The result of a series of random walks through a cluster's states, and its reports as text and as JSON.
 
 use super::finding::Finding;
-use super::plan::Setting;
+use super::plan::WalkConfig;
 use crate::checker::answer_report::{CounterexampleReport, counterexample_text, liars_in_words, violation};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::Problem;
 use consensus_simulation::scenario::{Scenario, json};
 use serde::Serialize;
 
-/// How far a series of walks has come.
+/// The counters and status of a series of walks.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Progress {
@@ -18,11 +18,11 @@ pub struct Progress {
     pub steps: u64,
     /// The number of walks in which a node has delivered or decided something.
     pub with_delivery: u64,
-    /// The number of walks in which two epochs have had leaders.
+    /// The number of walks that had leaders in at least two epochs (terms).
     pub with_second_leader: u64,
     /// Whether a walk has failed and is being shortened.
     pub shortening: bool,
-    /// Whether nothing is left to do.
+    /// Whether the series has finished, including any shortening.
     pub ended: bool,
 }
 
@@ -30,25 +30,25 @@ pub struct Progress {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// The scenario whose protocol, variant and settings were walked.
+    /// The scenario that supplied the protocol, its variant and its settings.
     pub scenario: Scenario,
-    /// The seed.
+    /// The seed that reproduces the series.
     pub seed: u64,
-    /// The highest number of steps of one walk.
+    /// The maximum number of steps per walk.
     pub most_steps: u32,
-    /// The numbers of nodes, ascending.
+    /// The cluster sizes, in ascending order.
     pub sizes: Vec<u8>,
-    /// Whether nodes restarted.
+    /// Whether nodes were allowed to crash and restart.
     pub restarts: bool,
-    /// The promises and local rules that were judged.
+    /// The names of the properties and local rules (checks on single steps) that were checked.
     pub judged: Vec<&'static str>,
-    /// How far the walks came.
+    /// The counters at the time of this result.
     pub progress: Progress,
     /// The violation, if a walk has found one.
     pub finding: Option<Finding>,
 }
 
-/// The report for programs. Fields that the report of a search also has mean the same.
+/// The JSON report. Fields that also appear in the report of an exhaustive search have the same meaning there.
 #[derive(Serialize)]
 struct WalksReport<'a> {
     protocol: &'a str,
@@ -78,26 +78,27 @@ struct SeriesReport<'a> {
     shortened_from: Option<u32>,
 }
 
-fn counted(count: u64, noun: &str) -> String {
+/// Formats a count with its noun, such as "1 step" or "2 steps".
+fn pluralize(count: u64, noun: &str) -> String {
     format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }
 
 impl Outcome {
-    pub(super) fn new(setting: &Setting, progress: Progress, finding: Option<Finding>) -> Outcome {
-        let promises = setting.judged.iter().map(|name| name.text()).chain(setting.can_fail.then_some(NO_FAILURE));
+    pub(super) fn new(config: &WalkConfig, progress: Progress, finding: Option<Finding>) -> Outcome {
+        let properties = config.judged.iter().map(|name| name.text()).chain(config.can_fail.then_some(NO_FAILURE));
         Outcome {
-            scenario: setting.scenario.clone(),
-            seed: setting.plan.seed,
-            most_steps: setting.plan.steps,
-            sizes: setting.sizes.clone(),
-            restarts: setting.restarts(),
-            judged: promises.chain(setting.plan.rules().iter().map(|rule| rule.name())).collect(),
+            scenario: config.scenario.clone(),
+            seed: config.plan.seed,
+            most_steps: config.plan.steps,
+            sizes: config.sizes.clone(),
+            restarts: config.restarts(),
+            judged: properties.chain(config.plan.rules().iter().map(|rule| rule.name())).collect(),
             progress,
             finding,
         }
     }
 
-    /// Returns the verdict in a few words. Without a violation, it says only what was tried.
+    /// Returns a one-line verdict. If no violation was found, it states only what was tried.
     pub fn verdict(&self) -> String {
         match &self.finding {
             Some(finding) if finding.local => format!("the rule “{}” is broken", finding.counterexample.property),
@@ -106,12 +107,14 @@ impl Outcome {
         }
     }
 
-    /// Says what was tried: "4000 random walks of up to 400 steps on 3 to 5 nodes".
+    /// Describes what was tried, such as "4000 random walks of up to 400 steps on 3 to 5 nodes".
     pub fn extent(&self) -> String {
-        let (least, most) = (self.sizes[0], self.sizes[self.sizes.len() - 1]);
-        let from = if least < most { format!("{least} to ") } else { String::new() };
-        let (walks, steps) = (counted(self.progress.walks, "random walk"), counted(self.most_steps.into(), "step"));
-        format!("{walks} of up to {steps} on {from}{}", counted(most.into(), "node"))
+        let min_nodes = self.sizes[0];
+        let max_nodes = self.sizes[self.sizes.len() - 1];
+        let range_start = if min_nodes < max_nodes { format!("{min_nodes} to ") } else { String::new() };
+        let walks = pluralize(self.progress.walks, "random walk");
+        let steps = pluralize(self.most_steps.into(), "step");
+        format!("{walks} of up to {steps} on {range_start}{}", pluralize(max_nodes.into(), "node"))
     }
 
     /// Returns the number of nodes of the counterexample, or else of the scenario.
@@ -119,44 +122,48 @@ impl Outcome {
         self.finding.as_ref().map_or(self.scenario.nodes, |finding| finding.scenario.nodes)
     }
 
-    /// Names the liars of the counterexample, or else those of all walks if they are the same nodes for every size.
-    fn liars(&self) -> String {
+    /// Lists the Byzantine nodes of the counterexample. Without a counterexample, lists them only if they are the same
+    /// for every cluster size.
+    fn describe_byzantine_nodes(&self) -> String {
         if let Some(finding) = &self.finding {
             return liars_in_words(&finding.scenario);
         }
-        let among = |nodes: &u8| liars_in_words(&Scenario { nodes: *nodes, ..self.scenario.clone() });
-        let first = among(&self.sizes[0]);
-        if self.sizes.iter().all(|nodes| among(nodes) == first) { first } else { String::new() }
+        let describe_for_size = |nodes: &u8| liars_in_words(&Scenario { nodes: *nodes, ..self.scenario.clone() });
+        let first = describe_for_size(&self.sizes[0]);
+        if self.sizes.iter().all(|nodes| describe_for_size(nodes) == first) { first } else { String::new() }
     }
 
-    /// Returns the report for people.
+    /// Formats the human-readable report.
     pub fn text(&self) -> String {
         let Scenario { protocol, variant, .. } = &self.scenario;
         let Progress { walks, steps, with_delivery, with_second_leader, .. } = self.progress;
-        let nodes = self.finding.as_ref().map_or_else(String::new, |_| format!(", {} nodes", self.nodes()));
-        let mut text = format!("{}, {variant}{nodes}{}: {}\n", protocol.id, self.liars(), self.verdict());
-        let mut line = |name: &str, what: String| text += &format!("  {name:<11}{what}\n");
-        line("walks", format!("{walks}, with {} in all, from seed {}", counted(steps, "step"), self.seed));
-        line("judged", self.judged.join(" · "));
+        let nodes = if self.finding.is_some() { format!(", {} nodes", self.nodes()) } else { String::new() };
+        let mut text =
+            format!("{}, {variant}{nodes}{}: {}\n", protocol.id, self.describe_byzantine_nodes(), self.verdict());
+        let mut add_line = |name: &str, value: String| text += &format!("  {name:<11}{value}\n");
+        add_line("walks", format!("{walks}, with {} in all, from seed {}", pluralize(steps, "step"), self.seed));
+        add_line("judged", self.judged.join(" · "));
         let delivery = if protocol.problem == Problem::Consensus { "a decision" } else { "a delivery" };
-        let mut seen = format!("{delivery} in {}", counted(with_delivery, "walk"));
+        let mut seen = format!("{delivery} in {}", pluralize(with_delivery, "walk"));
         if with_second_leader > 0
             && let Some(leader) = protocol.leader_word
         {
-            seen += &format!(" · a second {leader} in {}", counted(with_second_leader, "walk"));
+            seen += &format!(" · a second {leader} in {}", pluralize(with_second_leader, "walk"));
         }
-        line("seen", seen);
+        add_line("seen", seen);
         let Some(finding) = &self.finding else {
-            line("note", "walks try only some runs, so this is no proof".to_owned());
+            add_line("note", "walks try only some runs, so this is no proof".to_owned());
             return text;
         };
         let steps = finding.steps();
-        line("shortened", format!("from {} to {}", finding.length, counted(steps.len() as u64, "step")));
-        finding.why.iter().for_each(|why| line("why", why.clone()));
+        add_line("shortened", format!("from {} to {}", finding.length, pluralize(steps.len() as u64, "step")));
+        if let Some(why) = &finding.why {
+            add_line("why", why.clone());
+        }
         text + &counterexample_text(&finding.counterexample, &steps)
     }
 
-    /// Returns the report for programs: a JSON object.
+    /// Formats the report as a JSON object.
     pub fn json(&self) -> String {
         let Progress { walks, steps, with_delivery, with_second_leader, .. } = self.progress;
         let finding = self.finding.as_ref();

@@ -1,4 +1,6 @@
-//! How many walks to take, on which clusters, and what they judge.
+//! Configures a series of random walks: their number and length, the cluster sizes, and what they check.
+//!
+//! Walks check the protocol's safety properties, and optionally *local rules*, which are checks on a single step.
 
 use super::built_in_rule::BuiltInRule;
 use super::observed::LocalRule;
@@ -15,25 +17,25 @@ use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A series of walks.
+/// The options for a series of random walks.
 #[derive(Clone)]
 #[non_exhaustive]
 pub struct Plan {
     /// The number of walks.
     pub walks: u64,
-    /// The highest number of steps of one walk.
+    /// The maximum number of steps per walk.
     pub steps: u32,
-    /// The source of all randomness. A walk depends on the seed and on its own number.
+    /// The random seed. Each walk is determined by this seed and its number in the series.
     pub seed: u64,
-    /// The sizes from which each walk draws its own. Sizes that the settings of the protocol rule out are skipped.
+    /// The range from which each walk draws its cluster size. Sizes that the protocol's settings rule out are skipped.
     pub nodes: RangeInclusive<u8>,
-    /// The promises to judge. If there are none: all that a search can judge.
+    /// The properties to check. If empty, all properties that a search supports are checked.
     pub only: Vec<Name>,
-    /// Whether nodes restart although the protocol does not promise to survive that.
+    /// Whether to restart nodes even if the protocol does not claim to tolerate restarts.
     pub restarts: bool,
     /// How many restarts of one walk may lose the disk.
     pub lost_disks: u8,
-    /// Creates each local rule in its initial state.
+    /// Factories that create each local rule in its initial state.
     rules: Vec<Rc<dyn Fn() -> Box<dyn LocalRule>>>,
 }
 
@@ -53,38 +55,42 @@ impl Default for Plan {
 }
 
 impl Plan {
-    /// The highest number of steps of a walk that users can ask for. Shrinking takes time by its square.
+    /// The maximum walk length that users can request. The time for shrinking is quadratic in the length.
     pub const MOST_STEPS: u32 = 5000;
 
-    /// Adds a local rule. Each walk is judged by a clone of its own.
+    /// Adds a local rule. Each walk gets its own clone of it.
     pub fn add_rule(&mut self, rule: impl LocalRule + Clone + 'static) {
         self.rules.push(Rc::new(move || Box::new(rule.clone())));
     }
 
-    /// Adds the [local rules](super::rules) that the protocol of `scenario` must keep. Set the other fields first.
+    /// Adds the [local rules](super::rules) that apply to the protocol of `scenario`. The choice depends on `nodes` and
+    /// `lost_disks`, so set those first.
     pub fn add_local_rules(&mut self, scenario: &Scenario) {
         let rules = self.local_rules(scenario);
         let mut observer = Observer::default();
         observer.knows_holders = rules.contains(&Rule::CommitsAreDurable);
-        let commits_as_raft = observer.knows_holders && scenario.protocol.model().commits_own_epoch;
-        for rule in rules.iter().chain(Rule::RAFT_COMMITS.iter().filter(|_| commits_as_raft)) {
+        let uses_raft_commit_rule = observer.knows_holders && scenario.protocol.model().commits_own_epoch;
+        let raft_rules: &[Rule] = if uses_raft_commit_rule { &Rule::RAFT_COMMITS } else { &[] };
+        for rule in rules.iter().chain(raft_rules) {
             self.add_rule(BuiltInRule(*rule, observer.clone()));
         }
     }
 
     /// Returns the local rules that apply to the protocol of `scenario` in these walks.
     fn local_rules(&self, scenario: &Scenario) -> &'static [Rule] {
-        let info = scenario.protocol;
-        let by_majority = info.liveness_condition == LivenessCondition::Majority;
-        let keeps_disks = by_majority && info.restarts && self.lost_disks == 0;
-        match info.problem {
-            // The rules speak of all nodes.
-            _ if scenario.setup().has_liars() => &[],
+        // The rules assume that every node is honest.
+        if scenario.setup().has_liars() {
+            return &[];
+        }
+        let protocol = scenario.protocol;
+        let uses_majorities = protocol.liveness_condition == LivenessCondition::Majority;
+        let keeps_disks = uses_majorities && protocol.restarts && self.lost_disks == 0;
+        match protocol.problem {
             Problem::Replication if keeps_disks && self.has_fixed_members(scenario) => {
                 &[Rule::CommittedEntriesStay, Rule::CommitsAreDurable, Rule::CommitsStayDurable]
             }
             Problem::Replication => &[Rule::CommittedEntriesStay],
-            Problem::Consensus if by_majority => &[Rule::DecisionsAreChosen],
+            Problem::Consensus if uses_majorities => &[Rule::DecisionsAreChosen],
             Problem::Consensus | Problem::Broadcast => &[],
         }
     }
@@ -94,67 +100,71 @@ impl Plan {
         let nodes = (*self.nodes.end()).clamp(1, MAX_NODES as u8);
         let largest = Scenario { nodes, script: Vec::new(), ..scenario.clone() };
         let world = World::new(Arc::new(largest), Arc::default(), Options::default());
-        changes_of_members(scenario, nodes).is_empty()
+        membership_requests(scenario, nodes).is_empty()
             && world.is_ok_and(|world| world.members().len() == usize::from(nodes))
     }
 
+    /// Creates a fresh instance of each local rule.
     pub(super) fn rules(&self) -> Vec<Box<dyn LocalRule>> {
-        self.rules.iter().map(|new| new()).collect()
+        self.rules.iter().map(|create| create()).collect()
     }
 }
 
 /// Returns the requests of the script that add or remove one of `nodes` nodes.
-fn changes_of_members(scenario: &Scenario, nodes: u8) -> Vec<String> {
-    let changes = |text: &&str| Values::default().parse(text, StateMachine::Log, nodes.into()).membership().is_some();
-    Origin::Start(scenario).proposals().filter(changes).map(str::to_owned).collect()
+fn membership_requests(scenario: &Scenario, nodes: u8) -> Vec<String> {
+    let is_membership_change =
+        |text: &&str| Values::default().parse(text, StateMachine::Log, nodes.into()).membership().is_some();
+    Origin::Start(scenario).proposals().filter(is_membership_change).map(str::to_owned).collect()
 }
 
-/// A plan for one scenario: what all of its walks share.
-pub(super) struct Setting {
+/// A [`Plan`] that has been validated against a scenario, with the data that all its walks share.
+pub(super) struct WalkConfig {
     pub scenario: Scenario,
     pub plan: Plan,
-    /// The sizes that the protocol accepts, ascending.
+    /// The cluster sizes that the protocol accepts, in ascending order.
     pub sizes: Vec<u8>,
-    /// The promises that are judged.
+    /// The properties to check.
     pub judged: Vec<Name>,
     /// Whether handlers can fail.
     pub can_fail: bool,
-    /// The requests that mean something to the protocol: the only values that it takes, or changes of the members.
+    /// The request values that the protocol interprets: its fixed set of values if it has one, or else the script's
+    /// membership changes.
     pub special_values: Vec<String>,
 }
 
-impl Setting {
-    pub fn new(scenario: &Scenario, plan: Plan) -> Result<Setting, String> {
+impl WalkConfig {
+    pub fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, String> {
         if scenario.network.model == Model::Synchronous {
             return Err(
                 "random walks ignore time, so they cannot follow the rounds of the synchronous model".to_owned()
             );
         }
-        let (least, most) = (*plan.nodes.start(), *plan.nodes.end());
-        if least == 0 || least > most || usize::from(most) > MAX_NODES {
-            return Err(format!("a walk takes 1 to {MAX_NODES} nodes, not {least} to {most}"));
+        let (min_nodes, max_nodes) = (*plan.nodes.start(), *plan.nodes.end());
+        if min_nodes == 0 || min_nodes > max_nodes || usize::from(max_nodes) > MAX_NODES {
+            return Err(format!("a walk takes 1 to {MAX_NODES} nodes, not {min_nodes} to {max_nodes}"));
         }
         let mut sizes: Vec<u8> = plan.nodes.clone().filter(|nodes| handlers(scenario, *nodes).is_ok()).collect();
-        // With fewer nodes than the scenario has, its liars can be too many, and a violation would say nothing about it.
-        let count = Liars::read(&scenario.setup())?.nodes.len();
-        let tolerates = |nodes: u8| count <= scenario.protocol.tolerated_liars(nodes.into());
+        // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected
+        // there.
+        let byzantine_count = Liars::read(&scenario.setup())?.nodes.len();
+        let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_liars(nodes.into());
         if tolerates(scenario.nodes) && !sizes.is_empty() {
             sizes.retain(|nodes| tolerates(*nodes));
             if sizes.is_empty() {
                 return Err(format!(
-                    "{most} nodes are too few for the Byzantine nodes of this scenario: a walk needs {}",
-                    3 * count + 1
+                    "{max_nodes} nodes are too few for the Byzantine nodes of this scenario: a walk needs {}",
+                    3 * byzantine_count + 1
                 ));
             }
         }
-        // If the protocol accepts no size, it says why.
-        let handlers = handlers(scenario, sizes.last().copied().unwrap_or(most))?;
-        let info = scenario.protocol;
-        let special_values = match info.values {
-            [] => changes_of_members(scenario, most),
+        // If no size is valid, this call fails with the protocol's own error message.
+        let handlers = handlers(scenario, sizes.last().copied().unwrap_or(max_nodes))?;
+        let protocol = scenario.protocol;
+        let special_values = match protocol.values {
+            [] => membership_requests(scenario, max_nodes),
             values => values.iter().map(|value| (*value).to_owned()).collect(),
         };
-        Ok(Setting {
+        Ok(WalkConfig {
             judged: start::judged(scenario, &plan.only, &*handlers)?,
             can_fail: handlers.can_fail(),
             scenario: scenario.clone(),
@@ -164,7 +174,7 @@ impl Setting {
         })
     }
 
-    /// Returns new handlers for a cluster of one of the [sizes](Setting::sizes).
+    /// Creates the handlers for a cluster size from [`WalkConfig::sizes`].
     pub fn handlers(&self, nodes: u8) -> Box<dyn ErasedProtocol> {
         handlers(&self.scenario, nodes).expect("a size that the protocol has accepted")
     }

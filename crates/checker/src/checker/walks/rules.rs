@@ -1,4 +1,5 @@
-//! The engine's local rules, for a plan that adds them one by one.
+//! The built-in local rules (checks on a single step of a random walk), as types that can be added to a plan
+//! individually.
 //! [`Plan::add_local_rules`](super::Plan::add_local_rules) picks those that apply to a protocol.
 
 use super::built_in_rule::judge;
@@ -21,8 +22,9 @@ impl LocalRule for CommittedEntriesStay {
     }
 }
 
-/// A committed entry is on the disks of at least half of the nodes, from its commit on: the rules "Commits are durable" and
-/// "Commits stay durable" under the first name. They apply to a fixed set of nodes that keep their logs on disks.
+/// Once an entry is committed, it stays on the disks of at least half of the nodes. This checks both "Commits are
+/// durable" and "Commits stay durable", and reports either under the first name. It requires fixed membership and
+/// durable logs.
 #[derive(Clone, Debug, Default)]
 pub struct CommitsAreDurable {
     observer: Observer,
@@ -40,8 +42,8 @@ impl LocalRule for CommitsAreDurable {
     }
 }
 
-/// A decided value was accepted by at least half of the nodes in one ballot. The rule is silent until a node reports an
-/// acceptance.
+/// A decided value was accepted by at least half of the nodes in one ballot. The rule is not checked until some node
+/// has reported an acceptance.
 #[derive(Clone, Debug, Default)]
 pub struct DecisionsAreChosen {
     observer: Observer,

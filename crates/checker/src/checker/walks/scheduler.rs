@@ -1,121 +1,136 @@
-//! Draws the steps of one walk.
+//! Picks each step of a random walk: a message delivery, a timeout, a client request or a restart.
+//!
+//! The scheduler also partitions the network, and delays, reorders and duplicates messages, with the probabilities in
+//! [`Weights`]. Changing the order of the random draws changes the walk that a seed produces.
 
-use super::plan::Setting;
+use super::plan::WalkConfig;
 use super::step::{Action, Step};
 use super::walker::Walker;
 use super::weights::Weights;
 use consensus_protocols::protocol::{NodeId, NodeSet, NodeSummary, Problem};
 use consensus_simulation::simulation::Random;
 
-/// The highest number of requests in a walk of a log or a broadcast.
-const REQUESTS: u32 = 64;
-/// The highest number of requests in a walk of consensus, for each node.
-const PROPOSALS_PER_NODE: u32 = 4;
+const PPM_PER_THOUSANDTH: u32 = 1000;
+/// The number of points within a step at which a crash can interrupt it.
+const CRASH_POINTS: usize = 2;
+/// The maximum number of client requests per walk, for a replicated log or a broadcast.
+const MAX_REQUESTS: u32 = 64;
+/// The maximum number of client requests per walk and node, for consensus on a single value.
+const MAX_PROPOSALS_PER_NODE: u32 = 4;
 
-/// The last step, and how things stood before it.
+/// The node that took the previous step, and the state just before that step.
 #[derive(Clone)]
-struct Before {
+struct PreviousStep {
     node: NodeId,
-    /// The sender of its message, if one has arrived.
+    /// The sender of the message that the step delivered, if any.
     sender: Option<NodeId>,
     summary: NodeSummary,
-    /// The number of positions at which some node had delivered or decided.
-    positions: usize,
+    /// The number of log indices at which some node had delivered or decided a value.
+    decided_count: usize,
 }
 
-/// The network and the clients of a walk. Messages are known by their indices in [`Walker::sent`].
+/// The network and the clients of a walk. Messages are identified by their indices in [`Walker::sent`].
 pub(super) struct Scheduler {
     random: Random,
     weights: Weights,
-    /// The nodes that clients ask before anything else happens.
-    to_ask: Vec<NodeId>,
+    /// The nodes that receive a client request before any other step is taken.
+    pending_requests: Vec<NodeId>,
+    /// The kind of message that has an extra chance of being delayed.
     slow_kind: u8,
     nodes: usize,
-    /// Whether links keep the order of messages. They then lose and repeat nothing.
-    in_order: bool,
-    /// Whether the nodes decide on one value.
-    one_value: bool,
+    /// Whether links preserve the order of messages. Such links neither lose nor duplicate messages.
+    fifo_links: bool,
+    /// Whether the protocol decides a single value.
+    is_single_decree: bool,
     restarts: bool,
-    disks_to_lose: u8,
+    disk_losses_left: u8,
     requests_left: u32,
-    /// The number of special values.
-    special_values: usize,
+    /// The length of [`WalkConfig::special_values`].
+    special_value_count: usize,
     takes_any_value: bool,
-    /// By sender: the nodes that its messages do not reach at present.
+    /// For each sender, the nodes that it currently cannot reach.
     blocked: Vec<NodeSet>,
-    /// The number of messages that it has seen.
-    known: usize,
+    /// The length of the prefix of [`Walker::sent`] that has been added to `in_flight` or `delayed`.
+    tracked_messages: usize,
     /// The messages in flight, the oldest first.
     in_flight: Vec<usize>,
     /// The messages that arrive much later, or never.
-    held: Vec<usize>,
-    last: Option<Before>,
+    delayed: Vec<usize>,
+    previous: Option<PreviousStep>,
 }
 
 impl Scheduler {
-    pub fn new(setting: &Setting, nodes: u8, mut random: Random) -> Scheduler {
-        let (info, nodes) = (setting.scenario.protocol, usize::from(nodes));
+    pub fn new(config: &WalkConfig, nodes: u8, mut random: Random) -> Scheduler {
+        let protocol = config.scenario.protocol;
+        let nodes = usize::from(nodes);
         let weights = Weights::draw(&mut random);
-        let one_value = info.problem == Problem::Consensus;
-        let opens = |_: &NodeId| one_value && random.chance(weights.opening * 1000);
+        let is_single_decree = protocol.problem == Problem::Consensus;
+        let gets_initial_request =
+            |_: &NodeId| is_single_decree && random.chance(weights.initial_request * PPM_PER_THOUSANDTH);
         Scheduler {
-            to_ask: NodeId::all(nodes).filter(opens).collect(),
-            slow_kind: (weights.slow_kind as usize % info.message_kinds().len().max(1)) as u8,
+            pending_requests: NodeId::all(nodes).filter(gets_initial_request).collect(),
+            slow_kind: (weights.slow_kind as usize % protocol.message_kinds().len().max(1)) as u8,
             weights,
             random,
             nodes,
-            in_order: info.fifo_channels,
-            one_value,
-            restarts: setting.restarts(),
-            disks_to_lose: setting.plan.lost_disks,
-            requests_left: if one_value { PROPOSALS_PER_NODE * nodes as u32 } else { REQUESTS },
-            special_values: setting.special_values.len(),
-            takes_any_value: info.values.is_empty(),
+            fifo_links: protocol.fifo_channels,
+            is_single_decree,
+            restarts: config.restarts(),
+            disk_losses_left: config.plan.lost_disks,
+            requests_left: if is_single_decree { MAX_PROPOSALS_PER_NODE * nodes as u32 } else { MAX_REQUESTS },
+            special_value_count: config.special_values.len(),
+            takes_any_value: protocol.values.is_empty(),
             blocked: vec![NodeSet::default(); nodes],
-            known: 0,
+            tracked_messages: 0,
             in_flight: Vec::new(),
-            held: Vec::new(),
-            last: None,
+            delayed: Vec::new(),
+            previous: None,
         }
     }
 
-    /// Returns the next step, or `None` if only restarts are left.
+    /// Picks the next step and gives it the number `label`. Returns `None` if nothing but restarts is possible.
     pub fn next(&mut self, walker: &Walker, label: u32) -> Option<Step> {
-        self.collect(walker);
-        let request = self.to_ask.pop().and_then(|node| self.ask(node));
+        self.track_new_messages(walker);
+        let request = self.pending_requests.pop().and_then(|node| self.request_at(node));
         let (node, action) = request
             .or_else(|| self.targeted_fault(walker))
-            .or_else(|| self.disturb(walker))
-            .or_else(|| self.proceed(walker))?;
-        let may_be_cut = self.restarts && !matches!(action, Action::Restart { .. });
-        let cut = (may_be_cut && self.happens(self.weights.cut)).then(|| self.below(2) as u32);
+            .or_else(|| self.random_disturbance(walker))
+            .or_else(|| self.regular_step(walker))?;
+        let can_crash = self.restarts && !matches!(action, Action::Restart { .. });
+        let crashes_mid_step = can_crash && self.happens(self.weights.mid_step_crash);
+        let cut = if crashes_mid_step { Some(self.below(CRASH_POINTS) as u32) } else { None };
         let sender = if let Action::Deliver(name) = action { Some(name.from) } else { None };
-        self.last = Some(Before { node, sender, summary: walker.summary(node), positions: walker.history().places() });
+        self.previous = Some(PreviousStep {
+            node,
+            sender,
+            summary: walker.summary(node),
+            decided_count: walker.history().places(),
+        });
         Some(Step { label, node, action, cut })
     }
 
-    /// Takes over the messages of the last step.
-    fn collect(&mut self, walker: &Walker) {
-        for index in self.known..walker.sent().len() {
-            let slow = walker.sent()[index].name.kind == self.slow_kind && self.happens(self.weights.hold_slow_kind);
-            if !self.in_order && (slow || self.happens(self.weights.hold)) {
-                self.held.push(index);
+    /// Puts each newly sent message in flight, or delays it.
+    fn track_new_messages(&mut self, walker: &Walker) {
+        for index in self.tracked_messages..walker.sent().len() {
+            let slow = walker.sent()[index].name.kind == self.slow_kind && self.happens(self.weights.delay_slow_kind);
+            if !self.fifo_links && (slow || self.happens(self.weights.delay)) {
+                self.delayed.push(index);
             } else {
                 self.in_flight.push(index);
             }
         }
-        self.known = walker.sent().len();
+        self.tracked_messages = walker.sent().len();
     }
 
-    /// Perhaps hits a node that has just won an election, added an entry as the leader, or been the first to deliver one:
-    /// cuts it off, restarts it, or restarts the node whose answer it has counted. Most mistakes show only if the other
-    /// nodes do not hear of such a step.
+    /// May inject a fault after a node has won an election, appended an entry as leader, or been the first to deliver
+    /// an entry. The fault either restarts that node, or isolates it in a minority and possibly restarts the sender of
+    /// the message that it just handled. Most bugs show only if the other nodes never learn of such a step.
     fn targeted_fault(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        let Before { node, sender, summary: before, positions } = self.last.clone()?;
+        let PreviousStep { node, sender, summary: before, decided_count } = self.previous.clone()?;
         let after = walker.summary(node);
-        let advanced =
-            after.leads && (!before.leads || after.last > before.last) || walker.history().places() > positions;
-        if !(advanced && self.happens(self.weights.targeted_fault)) {
+        let leader_advanced = after.leads && (!before.leads || after.last > before.last);
+        let made_progress = leader_advanced || walker.history().places() > decided_count;
+        if !made_progress || !self.happens(self.weights.targeted_fault) {
             return None;
         }
         let restarts = self.restarts && self.weights.restart > 0;
@@ -124,49 +139,56 @@ impl Scheduler {
         }
         let mut minority = NodeSet::of(node);
         for _ in 0..self.below(self.nodes.div_ceil(2)) {
-            minority.insert(self.any_node());
+            minority.insert(self.random_node());
         }
         self.split(minority);
         let sender = sender?;
-        (restarts && self.one_in(3)).then(|| self.restart(sender))
+        if restarts && self.one_in(3) { Some(self.restart(sender)) } else { None }
     }
 
-    /// Perhaps changes the partition, and perhaps returns another step than the arrival of a message in flight.
-    fn disturb(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+    /// May change the partition, and may return a restart, a request, a delayed message or an early timeout.
+    fn random_disturbance(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         if self.happens(self.weights.partition) {
-            self.partition();
+            self.repartition();
         }
         if self.restarts && self.happens(self.weights.restart) {
-            let last = self.last.as_ref().map(|last| last.node);
-            let node = if let Some(last) = last
-                && self.one_in(2)
-            {
-                last
-            } else {
-                self.any_node()
+            let previous_node = self.previous.as_ref().map(|previous| previous.node);
+            let node = match previous_node {
+                Some(node) if self.one_in(2) => node,
+                _ => self.random_node(),
             };
             return Some(self.restart(node));
         }
-        let request = self.happens(self.weights.request).then(|| self.request(walker)).flatten();
-        request
-            .or_else(|| self.happens(self.weights.release).then(|| self.release(walker)).flatten())
-            .or_else(|| self.happens(self.weights.timeout).then(|| self.fire(walker)).flatten())
+        if self.happens(self.weights.request)
+            && let Some(request) = self.random_request(walker)
+        {
+            return Some(request);
+        }
+        if self.happens(self.weights.deliver_delayed)
+            && let Some(delivery) = self.deliver_delayed(walker)
+        {
+            return Some(delivery);
+        }
+        if self.happens(self.weights.timeout) { self.fire_timer(walker) } else { None }
     }
 
-    /// Returns the arrival of a message, or else anything that lets the walk go on.
-    fn proceed(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        self.deliver(walker).or_else(|| self.fire(walker)).or_else(|| self.request(walker)).or_else(|| {
-            self.blocked.fill(NodeSet::default());
-            self.deliver(walker).or_else(|| self.release(walker))
-        })
+    /// Returns a delivery if possible, or else a timeout or a request. Heals the network as a last resort.
+    fn regular_step(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        let step = self.deliver(walker).or_else(|| self.fire_timer(walker)).or_else(|| self.random_request(walker));
+        if step.is_some() {
+            return step;
+        }
+        self.blocked.fill(NodeSet::default());
+        self.deliver(walker).or_else(|| self.deliver_delayed(walker))
     }
 
-    fn partition(&mut self) {
+    /// Heals the network, blocks random one-way links, or splits the cluster in two.
+    fn repartition(&mut self) {
         match self.below(4) {
             0 => self.blocked.fill(NodeSet::default()),
-            1 => self.blocked = (0..self.nodes).map(|_| self.some_nodes(3)).collect(),
+            1 => self.blocked = (0..self.nodes).map(|_| self.random_subset(3)).collect(),
             _ => {
-                let side = self.some_nodes(2);
+                let side = self.random_subset(2);
                 self.split(side);
             }
         }
@@ -179,81 +201,95 @@ impl Scheduler {
     }
 
     fn restart(&mut self, node: NodeId) -> (NodeId, Action) {
-        let disk_lost = self.disks_to_lose > 0 && self.one_in(3);
-        self.disks_to_lose -= u8::from(disk_lost);
-        if self.one_value && self.one_in(2) {
+        let disk_lost = self.disk_losses_left > 0 && self.one_in(3);
+        self.disk_losses_left -= u8::from(disk_lost);
+        if self.is_single_decree && self.one_in(2) {
             // A proposer that has restarted does nothing until it is asked again.
-            self.to_ask.push(node);
+            self.pending_requests.push(node);
         }
         (node, Action::Restart { disk_lost })
     }
 
-    /// Returns a request, most often to a node that believes that it leads.
-    fn request(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+    /// Returns a client request, preferably to a node that considers itself the leader.
+    fn random_request(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         let leaders: Vec<NodeId> = NodeId::all(self.nodes).filter(|node| walker.summary(*node).leads).collect();
-        let node = match leaders.len() {
-            count @ 1.. if !self.one_in(4) => leaders[self.below(count)],
-            _ => self.any_node(),
-        };
-        self.ask(node)
+        let targets_leader = !leaders.is_empty() && !self.one_in(4);
+        let node = if targets_leader { leaders[self.below(leaders.len())] } else { self.random_node() };
+        self.request_at(node)
     }
 
-    fn ask(&mut self, node: NodeId) -> Option<(NodeId, Action)> {
+    /// Returns a client request to `node`, or `None` if the walk has used up its requests.
+    fn request_at(&mut self, node: NodeId) -> Option<(NodeId, Action)> {
         self.requests_left = self.requests_left.checked_sub(1)?;
-        let is_special = !self.takes_any_value || self.special_values > 0 && self.one_in(2);
-        Some((node, Action::Ask(is_special.then(|| self.below(self.special_values)))))
+        let is_special = !self.takes_any_value || self.special_value_count > 0 && self.one_in(2);
+        let special_index = if is_special { Some(self.below(self.special_value_count)) } else { None };
+        Some((node, Action::Request(special_index)))
     }
 
-    fn fire(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+    /// Picks one of the armed timers, weighted by kind.
+    fn fire_timer(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         let armed =
             walker.members().iter().flat_map(|member| member.timers.iter().map(|armed| (member.node, armed.timer)));
         let weights = self.weights.timers;
         let weight = |timer: u8| weights[usize::from(timer)] as usize;
         let total: usize = armed.clone().map(|(_, timer)| weight(timer)).sum();
-        let mut left = (total > 0).then(|| self.below(total))?;
+        if total == 0 {
+            return None;
+        }
+        let mut remaining = self.below(total);
         for (node, timer) in armed {
-            match left.checked_sub(weight(timer)) {
-                Some(rest) => left = rest,
+            match remaining.checked_sub(weight(timer)) {
+                Some(rest) => remaining = rest,
                 None => return Some((node, Action::Fire(timer))),
             }
         }
         None
     }
 
+    /// Picks an in-flight message on an unblocked link. Blocked messages become delayed, unless links are FIFO.
     fn deliver(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
         let link = |index: usize| (walker.sent()[index].envelope.from, walker.sent()[index].envelope.to);
         let blocked = &self.blocked;
-        let is_open = |index: usize| !blocked[link(index).0.index()].contains(link(index).1);
-        if !self.in_order {
-            self.held.extend(self.in_flight.extract_if(.., |index| !is_open(*index)));
+        let is_open = |index: usize| {
+            let (from, to) = link(index);
+            !blocked[from.index()].contains(to)
+        };
+        if !self.fifo_links {
+            self.delayed.extend(self.in_flight.extract_if(.., |index| !is_open(*index)));
         }
         let open: Vec<usize> = self.in_flight.iter().copied().filter(|index| is_open(*index)).collect();
         let oldest = *open.first()?;
         let mut index = if self.happens(self.weights.reorder) { open[self.below(open.len())] } else { oldest };
-        if self.in_order {
+        if self.fifo_links {
             index = open.into_iter().find(|earlier| link(*earlier) == link(index))?;
         }
         self.in_flight.retain(|other| *other != index);
-        Some(self.arrive(walker, index))
+        Some(self.delivery_step(walker, index))
     }
 
-    /// Returns the arrival of a held message, whatever the partition.
-    fn release(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
-        let at = (!self.held.is_empty()).then(|| self.below(self.held.len()))?;
-        let index = self.held.swap_remove(at);
-        Some(self.arrive(walker, index))
+    /// Picks a delayed message to deliver, even across a partition.
+    fn deliver_delayed(&mut self, walker: &Walker) -> Option<(NodeId, Action)> {
+        if self.delayed.is_empty() {
+            return None;
+        }
+        let choice = self.below(self.delayed.len());
+        let index = self.delayed.swap_remove(choice);
+        Some(self.delivery_step(walker, index))
     }
 
-    fn arrive(&mut self, walker: &Walker, index: usize) -> (NodeId, Action) {
-        if !self.in_order && self.happens(self.weights.duplicate) {
-            if self.one_in(2) { &mut self.in_flight } else { &mut self.held }.push(index);
+    /// Returns the step that delivers the message `index`, and may leave a duplicate in the network.
+    fn delivery_step(&mut self, walker: &Walker, index: usize) -> (NodeId, Action) {
+        if !self.fifo_links && self.happens(self.weights.duplicate) {
+            let queue = if self.one_in(2) { &mut self.in_flight } else { &mut self.delayed };
+            queue.push(index);
         }
         let sent = walker.sent()[index];
         (sent.envelope.to, Action::Deliver(sent.name))
     }
 
+    /// Returns `true` with the given probability.
     fn happens(&mut self, thousandths: u32) -> bool {
-        self.random.chance(thousandths * 1000)
+        self.random.chance(thousandths * PPM_PER_THOUSANDTH)
     }
 
     fn below(&mut self, bound: usize) -> usize {
@@ -264,12 +300,18 @@ impl Scheduler {
         self.below(times) == 0
     }
 
-    fn any_node(&mut self) -> NodeId {
+    fn random_node(&mut self) -> NodeId {
         NodeId(self.below(self.nodes) as u8)
     }
 
     /// Returns a set that has each node with a chance of one in `times`.
-    fn some_nodes(&mut self, times: usize) -> NodeSet {
-        NodeId::all(self.nodes).filter(|_| self.one_in(times)).collect()
+    fn random_subset(&mut self, times: usize) -> NodeSet {
+        let mut subset = NodeSet::default();
+        for node in NodeId::all(self.nodes) {
+            if self.one_in(times) {
+                subset.insert(node);
+            }
+        }
+        subset
     }
 }

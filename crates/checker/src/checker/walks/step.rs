@@ -1,12 +1,14 @@
-//! The steps of a walk, in terms that keep their meaning when other steps are removed.
+//! The recorded steps of a random walk. A step identifies its message by origin, not by content or queue index, so it
+//! can still be replayed after shrinking has removed other steps.
 
 use consensus_protocols::protocol::NodeId;
 
-/// A cluster and the steps that it takes from its start.
+/// Everything needed to replay a walk from the start.
 #[derive(Clone, Debug)]
 pub(super) struct Path {
+    /// The cluster size.
     pub nodes: u8,
-    /// The seed of the run, which answers the random choices of handlers.
+    /// The seed for the random choices that handlers make.
     pub seed: u64,
     pub steps: Vec<Step>,
 }
@@ -14,35 +16,36 @@ pub(super) struct Path {
 /// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct Step {
-    /// Its number in the original walk, from 1.
+    /// The one-based number of this step in the original walk. Shrinking does not change it.
     pub label: u32,
     pub node: NodeId,
     pub action: Action,
-    /// The node crashes and restarts at this one of the points at which a crash can cut its handlers short, from 0.
+    /// If set, the node crashes in the middle of this step and restarts. The value is a zero-based index into the
+    /// step's possible crash points, which lie before disk writes.
     pub cut: Option<u32>,
 }
 
 /// What happens to a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Action {
-    /// A message arrives, perhaps not for the first time.
+    /// A message, or a duplicate of it, arrives.
     Deliver(MessageName),
+    /// The timer with this index fires.
     Fire(u8),
-    /// A new client asks for the special value with this index, or else for a value of its own.
-    Ask(Option<usize>),
+    /// A new client sends a request: the value at this index of `WalkConfig::special_values`, or a unique value for
+    /// `None`.
+    Request(Option<usize>),
     /// The node crashes and restarts at once.
-    Restart {
-        disk_lost: bool,
-    },
+    Restart { disk_lost: bool },
 }
 
-/// Names a message to a node by its origin. Its fields may change when earlier steps are removed.
+/// Identifies a message to a given node by its origin, since its content may change when earlier steps are removed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) struct MessageName {
     /// The label of the step that sent it; 0 for the start of the cluster.
     pub label: u32,
     pub from: NodeId,
     pub kind: u8,
-    /// How many messages of its kind that step had sent to the same node before.
+    /// The number of earlier messages of the same kind that the same step sent to the same node.
     pub rank: u32,
 }

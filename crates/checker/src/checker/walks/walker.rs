@@ -1,7 +1,10 @@
-//! The cluster of one walk: it takes steps as a simulated run would, and judges each of them.
+//! Executes the steps of one random walk on a cluster, with the same effects as in the simulator.
+//!
+//! After each step, it checks the safety properties and the *local rules* (checks on a single step). A step's `cut` is
+//! a crash that interrupts the step before one of its disk writes.
 
-use super::observed::{AS_IN_A_RUN, Event, LocalRule, Node, Observed};
-use super::plan::Setting;
+use super::observed::{Event, LocalRule, NO_REDUCTIONS, Node, Observed};
+use super::plan::WalkConfig;
 use super::step::{Action, MessageName, Path, Step};
 use crate::checker::cluster::Envelope;
 use crate::checker::cluster::checked_properties::CheckedProperties;
@@ -19,33 +22,35 @@ use consensus_simulation::scenario::StateMachine;
 use consensus_simulation::simulation::{FIRST_ONE_SHOT, Random, Values, World};
 use std::collections::BTreeMap;
 
-/// A run writes all that waits after its first write together, so a crash can only come before the first or the second.
-const MOST_WRITES_BEFORE_A_CUT: u32 = 1;
+/// The simulator batches all writes that queue up after the first one, so it can only reproduce a crash before the
+/// first or the second write.
+const MAX_WRITES_BEFORE_CUT: u32 = 1;
 
 /// A message that was sent to another node.
 #[derive(Clone, Copy, Debug)]
-pub(super) struct Sent {
+pub(super) struct SentMessage {
     pub name: MessageName,
     pub envelope: Envelope,
     pub delivered: bool,
 }
 
-/// A promise or a local rule that a step has broken.
+/// A property or a local rule that a step has violated.
 #[derive(Clone, Debug)]
-pub(super) struct Breach {
+pub(super) struct RuleViolation {
     pub name: &'static str,
-    /// The sentence of a local rule.
+    /// The explanation, which only local rules provide.
     pub why: Option<String>,
 }
 
-/// Answers choices as a run does, and remembers the answers of one step.
+/// Makes the same random choices as the simulator, and records those of the current step.
 #[derive(Clone)]
-struct Choices {
+struct RecordingChooser {
     random: Random,
+    /// `(value, exclusive upper bound)` for each choice.
     answers: Vec<(u32, u32)>,
 }
 
-impl Chooser for Choices {
+impl Chooser for RecordingChooser {
     fn choose(&mut self, bound: u32) -> u32 {
         let answer = self.random.choose(bound);
         self.answers.push((answer, bound));
@@ -57,31 +62,33 @@ impl Chooser for Choices {
 pub(super) struct Walker {
     protocol: &'static AnyProtocol,
     handlers: Box<dyn ErasedProtocol>,
-    /// Its commands are those that clients have asked for so far.
+    /// The properties to check, and the commands that clients have sent so far.
     checked: CheckedProperties,
     recorded: RecordedFacts,
     rules: Vec<Box<dyn LocalRule>>,
     members: Vec<Member>,
-    /// By node: its log. An entry is `None` if its position is empty or a snapshot has replaced it.
+    /// Each node's log, with `None` for gaps and for entries that were compacted into a snapshot.
     logs: Vec<Vec<Option<Entry>>>,
     /// All messages, in the order in which they were sent.
-    sent: Vec<Sent>,
+    sent: Vec<SentMessage>,
     history: HistoryVariables,
     values: Values,
-    choices: Choices,
+    choices: RecordingChooser,
+    /// Caches the ID of the state after a restart, keyed by node and disk ID.
     restarted: BTreeMap<(NodeId, u32), u32>,
-    /// If a crash cut the last step short: how many writes were done by then.
+    /// The number of completed writes, if a crash interrupted the last step.
     writes_before_cut: Option<u32>,
-    breaches: Vec<Breach>,
-    /// Whether a step has not come to an end. No other step follows it.
+    violations: Vec<RuleViolation>,
+    /// Whether a step failed to terminate. No further step is executed after that.
     stuck: bool,
 }
 
 impl Walker {
-    /// Starts the nodes of `path`, and takes none of its steps.
-    pub fn start(setting: &Setting, path: &Path) -> Walker {
-        let (protocol, nodes) = (setting.scenario.protocol, usize::from(path.nodes));
-        let mut handlers = setting.handlers(path.nodes);
+    /// Starts a cluster with the size and seed of `path`, without taking any of its steps.
+    pub fn start(config: &WalkConfig, path: &Path) -> Walker {
+        let protocol = config.scenario.protocol;
+        let nodes = usize::from(path.nodes);
+        let mut handlers = config.handlers(path.nodes);
         let disk = handlers.empty_disk();
         let checked = CheckedProperties {
             nodes,
@@ -89,7 +96,7 @@ impl Walker {
             commands: Vec::new(),
             at: Vec::new(),
             done: Vec::new(),
-            judged: setting.judged.clone(),
+            judged: config.judged.clone(),
             chosen: false,
         };
         let mut walker = Walker {
@@ -98,20 +105,20 @@ impl Walker {
             recorded: RecordedFacts { proposals: true, acceptances: true, ..RecordedFacts::of(&checked) },
             history: HistoryVariables::new(&checked),
             checked,
-            rules: setting.plan.rules(),
+            rules: config.plan.rules(),
             members: NodeId::all(nodes).map(|node| Member::down(node, disk)).collect(),
             logs: vec![Vec::new(); nodes],
             sent: Vec::new(),
             values: Values::default(),
-            choices: Choices { random: World::choices(path.seed), answers: Vec::new() },
+            choices: RecordingChooser { random: World::choices(path.seed), answers: Vec::new() },
             restarted: BTreeMap::new(),
             writes_before_cut: None,
-            breaches: Vec::new(),
+            violations: Vec::new(),
             stuck: false,
         };
         for node in NodeId::all(nodes) {
-            if walker.breaches.is_empty() {
-                walker.run(0, node, Event::Start, None);
+            if walker.violations.is_empty() {
+                walker.execute(0, node, Event::Start, None);
             }
         }
         walker
@@ -121,7 +128,7 @@ impl Walker {
         &self.members
     }
 
-    pub fn sent(&self) -> &[Sent] {
+    pub fn sent(&self) -> &[SentMessage] {
         &self.sent
     }
 
@@ -129,14 +136,14 @@ impl Walker {
         self.members[node.index()].state.map_or_else(NodeSummary::default, |state| self.handlers.summary(state))
     }
 
-    /// Returns the values that clients have asked for.
+    /// Returns the values that clients have proposed.
     pub fn proposals(&self) -> Vec<String> {
         self.checked.commands.iter().map(|command| self.values.show(command.value)).collect()
     }
 
-    /// Returns what the last step has broken: a failure of a handler, or else promises before local rules.
-    pub fn breaches(&self) -> &[Breach] {
-        &self.breaches
+    /// Returns the violations of the last step: either a handler failure, or properties followed by local rules.
+    pub fn violations(&self) -> &[RuleViolation] {
+        &self.violations
     }
 
     pub fn history(&self) -> &HistoryVariables {
@@ -146,32 +153,34 @@ impl Walker {
     /// Returns the index in [`Walker::sent`] of the message to `node` with this name.
     pub fn find(&self, node: NodeId, name: MessageName) -> Option<usize> {
         let first = self.sent.partition_point(|sent| sent.name.label < name.label);
-        let mut of_step = self.sent[first..].iter().take_while(|sent| sent.name.label == name.label);
-        Some(first + of_step.position(|sent| sent.name == name && sent.envelope.to == node)?)
+        let mut sent_in_step = self.sent[first..].iter().take_while(|sent| sent.name.label == name.label);
+        Some(first + sent_in_step.position(|sent| sent.name == name && sent.envelope.to == node)?)
     }
 
-    /// Returns a message that can stand in for one that is no longer sent: the next on its link if links keep order, or
-    /// else the newest of its kind on its link that has not arrived.
+    /// Finds a replacement for a message that is no longer sent after shrinking. On a FIFO link, this is the next
+    /// message. Otherwise it is the link's newest undelivered message of the same kind.
     pub fn substitute(&self, node: NodeId, name: MessageName) -> Option<MessageName> {
         if self.protocol.fifo_channels {
-            return self.waiting(name.from, node).next().map(|(_, sent)| sent.name);
+            return self.undelivered(name.from, node).next().map(|(_, sent)| sent.name);
         }
-        self.waiting(name.from, node).map(|(_, sent)| sent.name).rfind(|other| other.kind == name.kind)
+        self.undelivered(name.from, node).map(|(_, sent)| sent.name).rfind(|other| other.kind == name.kind)
     }
 
     /// Returns the messages of a link that have not arrived, with their indices.
-    fn waiting(&self, from: NodeId, to: NodeId) -> impl DoubleEndedIterator<Item = (usize, &Sent)> {
-        let waits = move |sent: &Sent| !sent.delivered && (sent.envelope.from, sent.envelope.to) == (from, to);
-        self.sent.iter().enumerate().filter(move |(_, sent)| waits(sent))
+    fn undelivered(&self, from: NodeId, to: NodeId) -> impl DoubleEndedIterator<Item = (usize, &SentMessage)> {
+        let is_pending =
+            move |sent: &SentMessage| !sent.delivered && (sent.envelope.from, sent.envelope.to) == (from, to);
+        self.sent.iter().enumerate().filter(move |(_, sent)| is_pending(sent))
     }
 
-    /// Takes a step. Returns it without its cut if the handlers had no such point, or `None` if it cannot be taken.
-    pub fn take(&mut self, setting: &Setting, step: Step) -> Option<Step> {
+    /// Executes a step and returns it, with `cut` cleared if it had no such crash point. Returns `None` if the step is
+    /// not possible.
+    pub fn take(&mut self, config: &WalkConfig, step: Step) -> Option<Step> {
         let node = step.node;
         let event = match step.action {
             Action::Deliver(name) => {
                 let index = self.find(node, name)?;
-                if self.protocol.fifo_channels && self.waiting(name.from, node).next()?.0 != index {
+                if self.protocol.fifo_channels && self.undelivered(name.from, node).next()?.0 != index {
                     return None;
                 }
                 self.sent[index].delivered = true;
@@ -182,11 +191,13 @@ impl Walker {
                 timers.remove(timers.iter().position(|armed| armed.timer == timer)?);
                 Event::Fire(timer)
             }
-            Action::Ask(special) => {
-                // A run numbers clients and values in the same order.
+            Action::Request(special) => {
+                // Number clients and values in the same order as the simulator does.
                 let number = self.checked.commands.len() as u32;
-                let text =
-                    special.map_or_else(|| format!("v{}", number + 1), |index| setting.special_values[index].clone());
+                let text = match special {
+                    Some(index) => config.special_values[index].clone(),
+                    None => format!("v{}", number + 1),
+                };
                 let value = self.values.parse(&text, StateMachine::Log, self.members.len());
                 let command = Command { client: ClientId(FIRST_ONE_SHOT + number), serial: 1, value };
                 self.checked.commands.push(command);
@@ -194,8 +205,12 @@ impl Walker {
             }
             Action::Restart { disk_lost } => Event::Restart { disk_lost },
         };
-        self.run(step.label, node, event, step.cut);
-        (!self.stuck).then_some(Step { cut: self.writes_before_cut.and(step.cut), ..step })
+        self.execute(step.label, node, event, step.cut);
+        if self.stuck {
+            return None;
+        }
+        let cut = if self.writes_before_cut.is_some() { step.cut } else { None };
+        Some(Step { cut, ..step })
     }
 
     /// Describes `step`, which was the last one taken.
@@ -209,17 +224,17 @@ impl Walker {
                 TraceAction::Deliver { from: name.from, kind: name.kind, digest, gist, fields }
             }
             Action::Fire(timer) => TraceAction::Fire(timer),
-            Action::Ask(_) => TraceAction::Ask((self.checked.commands.len() - 1) as u8),
+            Action::Request(_) => TraceAction::Ask((self.checked.commands.len() - 1) as u8),
             Action::Restart { disk_lost: false } => TraceAction::Crash,
             Action::Restart { disk_lost: true } => TraceAction::Wipe,
         };
         TraceStep { node: step.node, what, answers: self.choices.answers.clone(), cut: self.writes_before_cut }
     }
 
-    /// Runs the handlers of an event, and judges what they did.
-    fn run(&mut self, label: u32, node: NodeId, event: Event, cut: Option<u32>) {
+    /// Runs the handlers for an event, applies their effects, and checks the properties and local rules.
+    fn execute(&mut self, label: u32, node: NodeId, event: Event, cut: Option<u32>) {
         let before = Node::of(&self.members[node.index()]);
-        let result = if self.stuck { None } else { self.handle(node, event, cut) };
+        let result = if self.stuck { None } else { self.run_handlers(node, event, cut) };
         let Some(StepResult { member, sent, history_events, cut, .. }) = result else {
             self.stuck = true;
             return;
@@ -228,18 +243,22 @@ impl Walker {
         self.members[node.index()] = member;
         self.writes_before_cut = cut;
         let sent: Vec<Envelope> = sent.into_iter().map(|(to, message)| Envelope { from: node, to, message }).collect();
-        self.send(label, &sent);
-        self.breaches.clear();
+        self.record_sent(label, &sent);
+        self.violations.clear();
         if after.state.is_some_and(|state| self.handlers.has_failed(state)) {
-            return self.breaches.push(Breach { name: NO_FAILURE, why: None });
+            self.violations.push(RuleViolation { name: NO_FAILURE, why: None });
+            return;
         }
-        let mut marks =
-            history_events.iter().fold(0, |all, event| all | self.history.record(&self.checked, node, event));
+        // One bit for each property in `checked.judged`.
+        let mut violated_mask: u64 = 0;
+        for history_event in &history_events {
+            violated_mask |= self.history.record(&self.checked, node, history_event);
+        }
         if before != after && self.update_log(node) && self.checked.judges(Name::LogMatching) {
-            marks |= self.checked.marks_if(!self.log_matches(node), &[Name::LogMatching]);
+            violated_mask |= self.checked.marks_if(!self.log_matches(node), &[Name::LogMatching]);
         }
-        let violated = self.checked.judged.iter().enumerate().filter(|(bit, _)| marks >> bit & 1 == 1);
-        self.breaches.extend(violated.map(|(_, name)| Breach { name: name.text(), why: None }));
+        let violated = self.checked.judged.iter().enumerate().filter(|(bit, _)| violated_mask >> bit & 1 == 1);
+        self.violations.extend(violated.map(|(_, name)| RuleViolation { name: name.text(), why: None }));
         let mut observed = Observed {
             node,
             event,
@@ -255,12 +274,15 @@ impl Walker {
             restarted: &mut self.restarted,
         };
         for rule in &mut self.rules {
-            self.breaches.extend(rule.judge(&mut observed).map(|why| Breach { name: rule.name(), why: Some(why) }));
+            if let Some(why) = rule.judge(&mut observed) {
+                self.violations.push(RuleViolation { name: rule.name(), why: Some(why) });
+            }
         }
     }
 
-    fn handle(&mut self, node: NodeId, event: Event, cut: Option<u32>) -> Option<StepResult> {
-        let compacted = self.compacted(node);
+    /// Computes the result of `event` at `node`. Returns `None` if the step does not terminate.
+    fn run_handlers(&mut self, node: NodeId, event: Event, cut: Option<u32>) -> Option<StepResult> {
+        let compactable_entries = self.compactable_entries(node);
         let member = &mut self.members[node.index()];
         let lost = event == Event::Restart { disk_lost: true };
         let input = match event {
@@ -281,53 +303,56 @@ impl Walker {
             cut,
             restart: true,
             own_messages: true,
-            options: AS_IN_A_RUN,
+            options: NO_REDUCTIONS,
             timer_order: false,
             recorded: self.recorded,
         };
         self.choices.answers.clear();
-        let unused = self.choices.clone();
-        let result = node_step::once(&mut *self.handlers, member, request, &mut self.choices, &compacted)?;
-        if result.cut.is_none_or(|writes| writes <= MOST_WRITES_BEFORE_A_CUT) {
+        let saved_choices = self.choices.clone();
+        let result = node_step::once(&mut *self.handlers, member, request, &mut self.choices, &compactable_entries)?;
+        if result.cut.is_none_or(|writes| writes <= MAX_WRITES_BEFORE_CUT) {
             return Some(result);
         }
-        self.choices = unused;
+        // The simulator could not reproduce this crash, so repeat the step without it.
+        self.choices = saved_choices;
         let uncut = StepRequest { cut: None, ..request };
-        node_step::once(&mut *self.handlers, member, uncut, &mut self.choices, &compacted)
+        node_step::once(&mut *self.handlers, member, uncut, &mut self.choices, &compactable_entries)
     }
 
-    /// Returns the entries that a snapshot of `node` may replace in its next step: the committed log, and then its own.
-    fn compacted(&self, node: NodeId) -> Vec<Entry> {
+    /// Returns the entries that `node` might compact in its next step: the committed log, then the rest of its own log.
+    fn compactable_entries(&self, node: NodeId) -> Vec<Entry> {
         let committed = self.history.committed();
         let own = self.logs[node.index()].iter().skip(committed.len()).map_while(|entry| *entry);
         committed.iter().copied().chain(own).collect()
     }
 
-    fn send(&mut self, label: u32, envelopes: &[Envelope]) {
+    fn record_sent(&mut self, label: u32, envelopes: &[Envelope]) {
         let first = self.sent.len();
         for &envelope in envelopes {
             let kind = self.handlers.kind(envelope.message);
-            let alike =
+            let same_kind =
                 self.sent[first..].iter().filter(|sent| (sent.envelope.to, sent.name.kind) == (envelope.to, kind));
-            let name = MessageName { label, from: envelope.from, kind, rank: alike.count() as u32 };
-            self.sent.push(Sent { name, envelope, delivered: false });
+            let name = MessageName { label, from: envelope.from, kind, rank: same_kind.count() as u32 };
+            self.sent.push(SentMessage { name, envelope, delivered: false });
         }
     }
 
-    /// Reads the log of `node` again. Returns whether it has changed.
+    /// Refreshes the cached log of `node`. Returns whether it has changed.
     fn update_log(&mut self, node: NodeId) -> bool {
         let Some(state) = self.members[node.index()].state else { return false };
         let entry = |position| self.handlers.log_entry(state, position).map(|entry| (entry.epoch, entry.command));
         let log: Vec<Option<Entry>> = (1..=self.handlers.summary(state).last).map(entry).collect();
-        std::mem::replace(&mut self.logs[node.index()], log) != self.logs[node.index()]
+        let changed = log != self.logs[node.index()];
+        self.logs[node.index()] = log;
+        changed
     }
 
-    /// Returns whether the log of `node` matches all others.
+    /// Returns whether Log Matching holds between the log of `node` and every other log.
     fn log_matches(&self, node: NodeId) -> bool {
         self.logs.iter().all(|other| {
             let pairs = self.logs[node.index()].iter().zip(other).filter_map(|(own, other)| own.zip(*other));
             let (own, other): (Vec<Entry>, Vec<Entry>) = pairs.unzip();
-            // The last position with equal epochs vouches for all before it.
+            // Checking the last index with equal epochs (terms) also covers all earlier indices.
             let last = own.iter().zip(&other).rposition(|((own, _), (other, _))| own == other);
             last.is_none_or(|last| log_matching::violation(&own[..], &other[..], last as u64 + 1).is_none())
         })
