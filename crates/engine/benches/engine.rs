@@ -1,4 +1,6 @@
-//! What the engine costs: events a second, seeks in long runs, memory. `cargo bench --bench engine` prints it.
+//! Benchmarks the engine: events and messages per second, the model checker, seeking in long runs, and memory use.
+//!
+//! Run it with `cargo bench --bench engine`. Append `-- throughput`, `-- logs` or `-- rates` to run only that part.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
 use consensus_engine::checker::two_phase::TwoPhase;
@@ -14,15 +16,21 @@ use std::time::Instant;
 /// The number of events of a run whose speed is measured.
 const RATE_EVENTS: u32 = 500_000;
 
-/// Five nodes, ten clients that hardly think: the log grows by one entry in about nine events.
-fn busy(protocol: &str, events: u32) -> Scenario {
-    // The page's benchmark, tests/e2e/bench.mjs, reads the same file.
+/// Returns how many items were processed per second, given that `count` were processed since `start`.
+fn per_second(count: u128, start: Instant) -> u128 {
+    count * 1_000_000 / start.elapsed().as_micros().max(1)
+}
+
+/// Returns a scenario with five nodes and ten clients with almost no think time, which stops after `events` events. The
+/// log grows by one entry about every nine events.
+fn busy_scenario(protocol: &str, events: u32) -> Scenario {
+    // `PROTOCOL` and `999999` are placeholders. The browser benchmark, tests/e2e/bench.mjs, uses the same template.
     let json = include_str!("busy.json").replace("PROTOCOL", protocol).replace("999999", &events.to_string());
     Scenario::from_json(json).expect("a scenario")
 }
 
-/// The speed of a session, which keeps checkpoints for seeks. This is what the page runs, too.
-fn rate(name: &str, scenario: &Scenario, options: Options) {
+/// Prints the events per second of a session. As in the browser, this includes taking checkpoints for seeking.
+fn bench_event_rate(name: &str, scenario: &Scenario, options: Options) {
     let protocol = scenario.protocol.id;
     let mut best = 0;
     let mut events = 0;
@@ -31,52 +39,59 @@ fn rate(name: &str, scenario: &Scenario, options: Options) {
         let start = Instant::now();
         session.run();
         events = session.world().events();
-        best = best.max(u128::from(events) * 1_000_000 / start.elapsed().as_micros().max(1));
+        best = best.max(per_second(u128::from(events), start));
     }
     println!("{protocol:>12}, {name:<28} {best:>10} events/s (best of 3 runs of {events} events)");
 }
 
-/// The speed of the logs that are made for other models than Raft's. The liar is PBFT's first primary.
-fn other_logs() {
-    let changed = |protocol: &str, change: &dyn Fn(&mut Value)| {
-        let mut file = busy(protocol, RATE_EVENTS).to_value();
+/// Prints the event rates of the replicated logs whose fault or timing model differs from Raft's. In the "liar" case,
+/// PBFT's first primary is Byzantine.
+fn bench_other_logs() {
+    let edited_scenario = |protocol: &str, change: &dyn Fn(&mut Value)| {
+        let mut file = busy_scenario(protocol, RATE_EVENTS).to_value();
         change(&mut file);
         Scenario::from_json(file.to_string()).expect("a scenario")
     };
     let synchronous = json!({ "model": "synchronous", "min_ms": 5, "delta_ms": 30 });
     for (detail, scenario) in [
-        ("", busy("lamport", RATE_EVENTS)),
-        ("", changed("floodset-log", &|file| file["network"] = synchronous.clone())),
-        ("", busy("ben-or-log", RATE_EVENTS)),
-        ("", busy("pbft", RATE_EVENTS)),
-        ("liar, ", changed("pbft", &|file| file["settings"] = json!({ "liars": 1 }))),
+        ("", busy_scenario("lamport", RATE_EVENTS)),
+        ("", edited_scenario("floodset-log", &|file| file["network"] = synchronous.clone())),
+        ("", busy_scenario("ben-or-log", RATE_EVENTS)),
+        ("", busy_scenario("pbft", RATE_EVENTS)),
+        ("liar, ", edited_scenario("pbft", &|file| file["settings"] = json!({ "liars": 1 }))),
     ] {
-        rate(&format!("{detail}trace and properties"), &scenario, Options { trace: true, properties: true });
-        rate(&format!("{detail}neither"), &scenario, Options { trace: false, properties: false });
+        bench_event_rate(
+            &format!("{detail}trace and properties"),
+            &scenario,
+            Options { trace: true, properties: true },
+        );
+        bench_event_rate(&format!("{detail}neither"), &scenario, Options { trace: false, properties: false });
     }
 }
 
-/// One value to be decided by five nodes that propose different ones.
-fn decision(info: &ProtocolInfo, seed: u32) -> Scenario {
+/// Returns a single-value consensus scenario in which five nodes propose different values.
+fn consensus_scenario(info: &ProtocolInfo, seed: u32) -> Scenario {
     let model = match info.timing {
         TimingModel::Synchronous => "synchronous",
         TimingModel::PartiallySynchronous => "partially-synchronous",
         TimingModel::Asynchronous => "asynchronous",
     };
+    // `PROTOCOL`, `MODEL` and `777777` are placeholders.
     let json = include_str!("decide.json").replace("PROTOCOL", info.id).replace("MODEL", model);
     Scenario::from_json(json.replace("777777", &seed.to_string())).expect("a scenario")
 }
 
-/// Messages and events a second of every protocol, trace and properties on: `tests/e2e/throughput.mjs` sets them beside
-/// those in the browser. One value is decided in moments: there, as many runs as make a second or so.
-fn throughput() {
+/// Prints the messages per second of every protocol, with tracing and property checks on. `tests/e2e/throughput.mjs`
+/// compares the results with those in the browser.
+fn bench_throughput() {
     for info in registry::ALL {
+        // Deciding a single value is too quick to time, so it is repeated with enough seeds to take about a second.
         let seeds = if info.problem == Problem::Consensus { 3000 } else { 1 };
         let (mut best, mut messages, mut events) = (0, 0, 0);
         for _ in 0..3 {
             (messages, events) = (0, 0);
             let sessions: Vec<Session> = (1..=seeds)
-                .map(|seed| if seeds > 1 { decision(info, seed) } else { busy(info.id, 300_000) })
+                .map(|seed| if seeds > 1 { consensus_scenario(info, seed) } else { busy_scenario(info.id, 300_000) })
                 .map(|scenario| Session::new(scenario).expect("a session"))
                 .collect();
             let start = Instant::now();
@@ -86,30 +101,32 @@ fn throughput() {
                 events += u64::from(world.events());
                 messages += world.message_counts().iter().map(|tally| tally.delivered).sum::<u64>();
             }
-            best = best.max(u128::from(messages) * 1_000_000 / start.elapsed().as_micros().max(1));
+            best = best.max(per_second(u128::from(messages), start));
         }
         println!("throughput {:<12} {best:>9} messages/s ({messages} messages, {events} events)", info.id);
     }
 }
 
-/// The checker on two-phase commit.
-fn search() {
+/// Prints how many states per second the model checker generates for two-phase commit.
+fn bench_search() {
     let mut best = 0;
     for _ in 0..5 {
         let start = Instant::now();
         let progress = Search::new(TwoPhase::new(7), Order::Breadth, Bounds::NONE).run(u64::MAX);
-        best = best.max(u128::from(progress.generated) * 1_000_000 / start.elapsed().as_micros().max(1));
+        best = best.max(per_second(u128::from(progress.generated), start));
     }
     println!("   search, two-phase commit with 7 managers {best:>10} states/s (best of 5 runs)");
 }
 
-fn seeks(events: u32) {
-    let mut session = Session::new(busy("raft", events)).expect("a session");
+/// Prints the latency of seeking to random events in a Raft run of the given length.
+fn bench_seeks(events: u32) {
+    const SAMPLES: usize = 200;
+    let mut session = Session::new(busy_scenario("raft", events)).expect("a session");
     let start = Instant::now();
     session.run();
-    let ran = start.elapsed();
+    let run_time = start.elapsed();
     let mut random = Random::stream(1, 1);
-    let mut times: Vec<u128> = (0..200)
+    let mut times: Vec<u128> = (0..SAMPLES)
         .map(|_| {
             let event = random.below(u64::from(events)) as u32;
             let start = Instant::now();
@@ -119,43 +136,43 @@ fn seeks(events: u32) {
         })
         .collect();
     times.sort_unstable();
-    let memory = memory().map_or_else(String::new, |mb| format!(", {mb} MB in memory"));
+    let memory = resident_memory_mb().map_or_else(String::new, |mb| format!(", {mb} MB in memory"));
     println!(
         "seek in {events} events: median {} µs, 95th percentile {} µs, worst {} µs; run with checkpoints in {} ms{memory}",
-        times[100],
-        times[189],
-        times[199],
-        ran.as_millis()
+        times[SAMPLES / 2],
+        times[SAMPLES * 95 / 100 - 1],
+        times[SAMPLES - 1],
+        run_time.as_millis()
     );
 }
 
-/// Resident memory in MB, where the system tells.
-fn memory() -> Option<u64> {
+/// Returns the resident memory of this process, or `None` on a system without `/proc`.
+fn resident_memory_mb() -> Option<u64> {
     let status = std::fs::read_to_string("/proc/self/status").ok()?;
     let line = status.lines().find(|line| line.starts_with("VmRSS:"))?;
     line.split_whitespace().nth(1)?.parse::<u64>().ok().map(|kb| kb / 1024)
 }
 
 fn main() {
-    let asked = |part: &str| std::env::args().any(|argument| argument == part);
-    if asked("throughput") {
-        return throughput();
+    let has_argument = |part: &str| std::env::args().any(|argument| argument == part);
+    if has_argument("throughput") {
+        return bench_throughput();
     }
-    if asked("logs") {
-        return other_logs();
+    if has_argument("logs") {
+        return bench_other_logs();
     }
-    for scenario in ["raft", "causal"].map(|protocol| busy(protocol, RATE_EVENTS)) {
-        rate("trace and properties", &scenario, Options { trace: true, properties: true });
-        rate("neither", &scenario, Options { trace: false, properties: false });
-        if asked("rates") {
+    for scenario in ["raft", "causal"].map(|protocol| busy_scenario(protocol, RATE_EVENTS)) {
+        bench_event_rate("trace and properties", &scenario, Options { trace: true, properties: true });
+        bench_event_rate("neither", &scenario, Options { trace: false, properties: false });
+        if has_argument("rates") {
             return;
         }
-        rate("properties", &scenario, Options { trace: false, properties: true });
+        bench_event_rate("properties", &scenario, Options { trace: false, properties: true });
     }
-    other_logs();
-    throughput();
-    search();
+    bench_other_logs();
+    bench_throughput();
+    bench_search();
     for events in [200_000, 1_000_000, 2_000_000] {
-        seeks(events);
+        bench_seeks(events);
     }
 }

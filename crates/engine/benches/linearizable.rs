@@ -1,5 +1,5 @@
-//! What the checker of histories costs: a thousand operations of ten processes, with outcomes that are unknown.
-//! `cargo bench --bench linearizable` prints it.
+//! Benchmarks the linearizability checker on generated histories in which some operations have unknown outcomes.
+//! Run it with `cargo bench --bench linearizable`.
 #![allow(clippy::disallowed_types, reason = "a benchmark reads the wall clock")]
 
 #[allow(dead_code, reason = "the tests use the rest")]
@@ -10,9 +10,9 @@ use consensus_engine::properties::linearizable::{check, parse};
 use generate::Problem;
 use std::time::Instant;
 
-/// The slowest of twelve histories of this shape.
-fn slowest(name: &str, kind: fn(&Problem) -> String, shape: Problem) {
-    let histories = (0..12).map(|seed| kind(&Problem { seed, ..shape }));
+/// Checks twelve random histories with the parameters in `shape`, and prints the longest time that a check took.
+fn bench_slowest(name: &str, generate_history: fn(&Problem) -> String, shape: Problem) {
+    let histories = (0..12).map(|seed| generate_history(&Problem { seed, ..shape }));
     let times = histories.map(|jsonl| {
         let history = parse(&jsonl).expect("a history");
         let start = Instant::now();
@@ -30,13 +30,13 @@ fn slowest(name: &str, kind: fn(&Problem) -> String, shape: Problem) {
 }
 
 fn main() {
-    let plain = Problem { operations: 1_000, processes: 10, ..Problem::plain(0) };
+    let base = Problem { operations: 1_000, processes: 10, ..Problem::plain(0) };
     for unknown in [0, 1, 10, 40] {
-        let shape = Problem { unknown, ..plain };
-        slowest("values differ", generate::distinct, shape);
-        slowest("… a stale read", generate::distinct, Problem { falsify: true, ..shape });
-        slowest("five values repeat", generate::register, shape);
+        let shape = Problem { unknown, ..base };
+        bench_slowest("values differ", generate::distinct, shape);
+        bench_slowest("… a stale read", generate::distinct, Problem { falsify: true, ..shape });
+        bench_slowest("five values repeat", generate::register, shape);
     }
-    let appends = Problem { operations: 2_000, processes: 50, keys: 10, unknown: 10, ..plain };
-    slowest("appends on ten keys", generate::key_value, appends);
+    let appends = Problem { operations: 2_000, processes: 50, keys: 10, unknown: 10, ..base };
+    bench_slowest("appends on ten keys", generate::key_value, appends);
 }

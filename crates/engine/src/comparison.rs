@@ -1,13 +1,12 @@
-//!
-//! One scenario on several protocols, with a table of the results.
+//! Runs one scenario on several protocols, and compares the results in a table.
 //!
 //! The protocols get the same nodes, script, clients, disks, seed and network model. The clients of a `log` also send
 //! the same operations in the same order. The operations on a `register` or `kv` are drawn in the order of the
 //! replies, which depends on the protocol.
 //!
 //! Delays are drawn for each message when it is sent, so they differ between protocols that send different messages.
-//! The leader at the time of a crash can differ as well. The storm in `www/scenarios` crashes the leader in each
-//! protocol, and a test holds this.
+//! The leader at the time of a crash can differ as well. The storm scenario in `www/scenarios` crashes the leader in
+//! each protocol, and a test checks this.
 
 use crate::session::Session;
 use consensus_protocols::erased::AnyProtocol;
@@ -22,7 +21,7 @@ use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
 /// The result of one protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ProtocolResult {
-    /// The protocol.
+    /// The protocol that was run.
     pub protocol: &'static AnyProtocol,
     /// Applied commands, messages, and message delays for each operation.
     pub cost: Option<Cost>,
@@ -34,37 +33,37 @@ pub struct ProtocolResult {
     pub violated: Option<&'static str>,
 }
 
-/// The protocols that replicate a log by means of a leader and a majority.
+/// Returns the protocols that replicate a log by means of a leader and a majority.
 pub fn protocols() -> impl Iterator<Item = &'static AnyProtocol> {
-    let survives =
+    let uses_majority =
         |protocol: &&AnyProtocol| protocol.problem == Problem::Replication && protocol.liveness_condition.majority();
-    registry::ALL.iter().copied().filter(survives)
+    registry::ALL.iter().copied().filter(uses_majority)
 }
 
-/// Moves `scenario` to the correct variant of another protocol, and keeps the settings that it has as well. An error
-/// is one sentence: the script names a message or a timer, which belong to one protocol.
+/// Converts `scenario` to the correct variant of `protocol`, keeping the settings that this protocol also accepts.
+/// Fails if the script names a message or a timer, because those are specific to one protocol.
 pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    for (number, step) in scenario.script.iter().enumerate() {
-        let own = match &step.verb {
+    for (index, step) in scenario.script.iter().enumerate() {
+        let is_protocol_specific = match &step.verb {
             Verb::Drop { pattern, .. }
             | Verb::Duplicate { pattern, .. }
             | Verb::Delay { pattern, .. }
             | Verb::Deliver { pattern, .. } => matches!(pattern, Pattern { kind: Some(_), .. }),
             verb => matches!(verb, Verb::Fire { .. }),
         };
-        if own && protocol != scenario.protocol {
-            return Err(format!("script[{number}]: names a message or timer that only {} has", scenario.protocol.id));
+        if is_protocol_specific && protocol != scenario.protocol {
+            return Err(format!("script[{index}]: names a message or timer that only {} has", scenario.protocol.id));
         }
     }
-    let mut other = Scenario { protocol, variant: "correct", ..scenario.clone() };
-    other
-        .settings
-        .retain(|(name, value)| protocol.settings.iter().any(|setting| setting.name == *name && fits(setting, *value)));
-    Ok(other)
+    let mut converted = Scenario { protocol, variant: "correct", ..scenario.clone() };
+    converted.settings.retain(|(name, value)| {
+        protocol.settings.iter().any(|setting| setting.name == *name && accepts_value(setting, *value))
+    });
+    Ok(converted)
 }
 
-/// Whether `setting` accepts a value that was given to another protocol.
-fn fits(setting: &Setting, value: SettingValue) -> bool {
+/// Returns whether `setting` accepts a value that was given to another protocol.
+fn accepts_value(setting: &Setting, value: SettingValue) -> bool {
     match (setting.kind, value) {
         (SettingKind::Flag { .. }, SettingValue::Flag(_)) => true,
         (SettingKind::Integer { min, max, .. }, SettingValue::Integer(integer)) => (min..=max).contains(&integer),
@@ -73,15 +72,18 @@ fn fits(setting: &Setting, value: SettingValue) -> bool {
     }
 }
 
-/// Returns a scenario with everything that was done in `recording`, for runs of other protocols, networks and seeds. Where a
-/// person has crashed the leader without a restart, the leader crashes in each run, whichever node it is there.
+/// Converts the user's interventions in `recording` into a script that can run with other protocols, networks and
+/// seeds. If the user crashed the leader and never restarted it, the script crashes whichever node leads at the time.
 pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
     let mut world = Session::start(recording.clone())?;
     let mut changed = recording.clone();
     for intervention in &mut changed.interventions {
         while u64::from(world.events()) < intervention.event && world.step() {}
         if let Action::Step(Verb::Crash { node }) = &mut intervention.action {
-            let restarts = |done: &Intervention| matches!(done.action, Action::Step(Verb::Restart { node: own, .. }) if own == *node);
+            let restarts = |other: &Intervention| match other.action {
+                Action::Step(Verb::Restart { node: restarted, .. }) => restarted == *node,
+                _ => false,
+            };
             if node.0 < world.scenario().nodes
                 && world.leadership(*node).is_some()
                 && !recording.interventions.iter().any(restarts)
@@ -90,18 +92,19 @@ pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
             }
         }
     }
-    // The script is verified by two whole runs, and the page's runs last an hour. A second after the last step is enough.
-    let enough = (world.now() + 1_000_000).next_multiple_of(1000);
-    changed.scenario.stop.at_us = recording.scenario.stop.at_us.map(|at| at.min(enough));
+    // `as_scenario` verifies the script with two full runs, and an interactive run lasts a simulated hour. To save
+    // time, stop verifying one second after the last intervention.
+    let verify_until = (world.now() + 1_000_000).next_multiple_of(1000);
+    changed.scenario.stop.at_us = recording.scenario.stop.at_us.map(|at| at.min(verify_until));
     let mut scenario = Scenario { stop: recording.scenario.stop, ..Session::as_scenario(changed)? };
-    // With other delays, nobody may lead at that moment.
+    // With different delays a step may not apply: for example, there may be no leader to crash.
     scenario.script.iter_mut().for_each(|step| step.optional = true);
     Ok(scenario)
 }
 
 /// Returns the longest time without a newly committed command, µs, after the first one.
 pub fn standstill(world: &World) -> u64 {
-    let mut times: Vec<u64> = commits(world).collect();
+    let mut times: Vec<u64> = commit_times(world).collect();
     if !times.is_empty() {
         times.push(world.now());
     }
@@ -114,7 +117,7 @@ pub fn run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Sessio
 }
 
 impl ProtocolResult {
-    /// The result of a run.
+    /// Computes the result from a finished run.
     pub fn of(world: &World) -> ProtocolResult {
         let recovery_us = leader_crashes(world).first().and_then(|(_, at)| {
             let next = world.leaderships().iter().find(|leadership| leadership.from > *at)?;
@@ -125,20 +128,20 @@ impl ProtocolResult {
             cost: Cost::of(world, usize::MAX),
             leader_changes: (world.leaderships().len() as u64).saturating_sub(1),
             recovery_us,
-            violated: violated(world),
+            violated: first_violation(world),
         }
     }
 
-    fn line(&self) -> String {
+    fn markdown_row(&self) -> String {
         let or_dash = |text: Option<String>| text.unwrap_or_else(|| "–".to_owned());
-        let cost = |of: &dyn Fn(Cost) -> Option<String>| or_dash(self.cost.and_then(of));
+        let cost = |format_cell: &dyn Fn(Cost) -> Option<String>| or_dash(self.cost.and_then(format_cell));
         let cells = [
             self.protocol.title.to_owned(),
             cost(&|cost| Some(cost.commands.to_string())),
             self.leader_changes.to_string(),
             cost(&|cost| Some(cost.sent.to_string())),
-            cost(&|cost| Some(tenths(cost.messages))),
-            cost(&|cost| cost.delays.map(tenths)),
+            cost(&|cost| Some(format_tenths(cost.messages))),
+            cost(&|cost| cost.delays.map(format_tenths)),
             or_dash(self.recovery_us.map(|us| format!("{} ms", us / 1000))),
             self.violated.unwrap_or("none").to_owned(),
         ];
@@ -146,49 +149,53 @@ impl ProtocolResult {
     }
 }
 
-/// Returns the first violated promise. The monitor alone does not know of a missed bound on progress.
-fn violated(world: &World) -> Option<&'static str> {
+/// Returns the name of the first violated property. The monitor does not detect a missed liveness bound, so this also
+/// consults the stall diagnosis.
+fn first_violation(world: &World) -> Option<&'static str> {
     world.monitor().violated().map(|violation| violation.name).or_else(|| {
         let diagnosis = diagnose(world);
         let properties = world.properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()));
-        properties.iter().find(|found| matches!(found.status, Status::Violated { .. })).map(|found| found.name)
+        properties
+            .iter()
+            .find(|property| matches!(property.status, Status::Violated { .. }))
+            .map(|property| property.name)
     })
 }
 
-/// The crashes of leaders: the node and the time, µs.
+/// Returns the node and the time, in µs, of each crash of a leader.
 pub fn leader_crashes(world: &World) -> Vec<(NodeId, u64)> {
     let crashes = world.trace().events.iter().filter(|event| event.kind == EventKind::Crash);
-    let led = |node, at| {
+    let was_leader = |node, at| {
         world
             .leaderships()
             .iter()
             .any(|leadership| leadership.node == node && leadership.from < at && leadership.to == Some(at))
     };
-    crashes.map(|event| (event.node, event.at)).filter(|(node, at)| led(*node, *at)).collect()
+    crashes.map(|event| (event.node, event.at)).filter(|(node, at)| was_leader(*node, *at)).collect()
 }
 
-/// The time of the first commit at or after `from`, µs.
+/// Returns the time of the first commit at or after `from`, µs.
 fn first_commit(world: &World, from: u64) -> Option<u64> {
-    commits(world).find(|at| *at >= from)
+    commit_times(world).find(|at| *at >= from)
 }
 
-/// The times of all commits, µs.
-fn commits(world: &World) -> impl Iterator<Item = u64> {
+/// Returns the times of all commits, µs.
+fn commit_times(world: &World) -> impl Iterator<Item = u64> {
     let trace = world.trace();
-    let commits = trace.milestones.iter().filter(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }));
-    commits.filter_map(|mark| Some(trace.events.get(mark.event as usize)?.at))
+    let commits = trace.milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
+    commits.filter_map(|milestone| Some(trace.events.get(milestone.event as usize)?.at))
 }
 
-fn tenths(n: u64) -> String {
-    format!("{}.{}", n / 10, n % 10)
+fn format_tenths(tenths: u64) -> String {
+    format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// The results as a Markdown table.
+/// Formats the results as a Markdown table.
 pub fn table(rows: &[ProtocolResult]) -> String {
-    const HEAD: &str = "\
+    const HEADER: &str = "\
 | Protocol | Commands committed | Leader changes | Messages | Messages per command | Message delays per command | \
 Leader's crash to next commit | Promises broken |
 |---|---|---|---|---|---|---|---|
 ";
-    rows.iter().fold(HEAD.to_owned(), |table, row| table + &row.line())
+    rows.iter().fold(HEADER.to_owned(), |table, row| table + &row.markdown_row())
 }

@@ -39,9 +39,10 @@
 //! | check a history from another system | [`properties::linearizable::check`] |
 //! | read lessons, and grade challenges | [`learning`] |
 //!
-//! The reference leaves out the modules that only the playground needs; `cargo doc --features internals` shows them too.
+//! The reference leaves out the modules that only the playground needs; `cargo doc --features internals` shows them
+//! too.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so compile nothing there.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 // One recording must give one trace on every machine, so the engine uses no floating-point arithmetic.
 #![deny(clippy::float_arithmetic)]
@@ -67,45 +68,43 @@ pub mod session;
 
 mod released;
 
-/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+/// Internal API for the playground's other crates. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use consensus_protocols::protocols::paxos::owners::Owners as BallotOwners;
     pub use consensus_simulation::english;
     pub use consensus_simulation::simulation::step_failure::{StepError, StepFailure};
 
-    /// Returns the step of the script that has ended a run, if there is one.
-    pub fn failed_step(world: &consensus_simulation::simulation::World) -> Option<&StepFailure> {
+    use consensus_protocols::protocol::ClientId;
+    use consensus_simulation::scenario::{Step, program};
+    use consensus_simulation::simulation::World;
+
+    /// Returns the script step whose failure ended the run, if any.
+    pub fn failed_step(world: &World) -> Option<&StepFailure> {
         world.failed_step()
     }
 
     /// Returns whether an action can still change a run.
-    pub fn accepts_actions(world: &consensus_simulation::simulation::World) -> bool {
+    pub fn accepts_actions(world: &World) -> bool {
         world.accepts_actions()
     }
 
-    /// Adds a step to the script of a run under way. If its time lies after all events so far, the longer script plays the
-    /// same run from its start.
-    pub fn append_step(
-        world: &mut consensus_simulation::simulation::World,
-        step: consensus_simulation::scenario::Step,
-    ) {
+    /// Appends a step to the script of a run in progress. If the step is later than all events so far, replaying the
+    /// extended script from the start gives the same run.
+    pub fn append_step(world: &mut World, step: Step) {
         world.append_step(step);
     }
 
-    /// Returns the name of a client in the sentences of a run: "client b".
-    pub fn client_name(
-        world: &consensus_simulation::simulation::World,
-        client: consensus_protocols::protocol::ClientId,
-    ) -> String {
+    /// Returns the display name of a client, such as "client b".
+    pub fn client_name(world: &World, client: ClientId) -> String {
         world.client_name(client)
     }
 
-    /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's code.
+    /// Returns the id of the protocol that a link or a scenario file names, without running any of that protocol's
+    /// code.
     pub fn protocol_id(text: &str) -> Option<String> {
-        Some(
-            consensus_simulation::scenario::program::recording(text).ok()?["scenario"]["protocol"].as_str()?.to_owned(),
-        )
+        let recording = program::recording(text).ok()?;
+        recording["scenario"]["protocol"].as_str().map(str::to_owned)
     }
 
     pub mod audit {
@@ -134,7 +133,7 @@ pub use {
     consensus_simulation::{diagnosis, input},
 };
 
-/// The released name of `comparison`.
+/// An alias of `comparison`, kept for backward compatibility.
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod storm {
     pub use crate::comparison::{ProtocolResult as StormResult, *};

@@ -1,5 +1,9 @@
-//! One run with its past and its branches. The page, the JavaScript interface and the command line use the engine
-//! through this type.
+//! A [`Session`] is a simulated run that can be rewound and changed. The web app, the JavaScript API and the command
+//! line all use the engine through it.
+//!
+//! A [`World`] is the state of the whole cluster after some number of events. The *cursor* selects the world being
+//! viewed, and the *head* is the latest one computed. A user's action, such as crashing a node, is an *intervention*.
+//! Intervening before the head starts a new *branch*.
 
 mod as_scenario;
 mod explanation;
@@ -24,7 +28,7 @@ pub struct Session {
 }
 
 impl Session {
-    /// The run of `scenario`, before its first event. An error is one sentence.
+    /// Creates a session for `scenario`, positioned before its first event.
     pub fn new(scenario: Scenario) -> Result<Session, String> {
         Session::with(scenario, Vec::new(), Options::default())
     }
@@ -40,13 +44,15 @@ impl Session {
         Ok(session)
     }
 
-    /// The world of a recording before its first event. It plays forward only, and needs much less memory than a session.
+    /// Returns the world of a recording before its first event. It plays forward only, and needs much less memory than
+    /// a session.
     pub fn start(recording: Recording) -> Result<World, String> {
         let session = Session::with(recording.scenario, recording.interventions, Options::default())?;
         Ok(session.world().clone())
     }
 
-    /// The run of `scenario` with `interventions`, before its first event. It keeps only what `options` say.
+    /// Creates a session that will replay `interventions`, positioned before its first event. `options` select whether
+    /// it records a trace and checks properties.
     pub fn with(scenario: Scenario, interventions: Vec<Intervention>, options: Options) -> Result<Session, String> {
         let adversarial = scenario.network.scheduler == Scheduler::Adversary;
         let adversary = adversarial.then(|| Rc::new(FlpAdversary::new(&scenario)) as Rc<dyn Adversary>);
@@ -55,27 +61,27 @@ impl Session {
         })
     }
 
-    /// The scenario.
+    /// Returns the scenario being run.
     pub fn scenario(&self) -> &Scenario {
         self.head().scenario()
     }
 
-    /// The world at the cursor.
+    /// Returns the world at the cursor.
     pub fn world(&self) -> &World {
         self.timeline.world()
     }
 
-    /// The newest world of the current branch.
+    /// Returns the newest world of the current branch.
     pub fn head(&self) -> &World {
         self.timeline.head()
     }
 
-    /// Whether the cursor is at the newest world of the branch.
+    /// Returns whether the cursor is at the newest world of the branch.
     pub fn at_head(&self) -> bool {
         self.world().events() == self.head().events()
     }
 
-    /// The earliest possible time of the next event, µs. `None` if the run has ended or only a manual step can
+    /// Returns the earliest possible time of the next event, µs. `None` if the run has ended or only a manual step can
     /// continue it.
     pub fn next_at(&mut self) -> Option<u64> {
         self.timeline.next_at()
@@ -123,11 +129,11 @@ impl Session {
         while self.next_at().is_some_and(|next| next <= at) && self.step() {}
     }
 
-    /// Plays until nothing more happens by itself at the present moment. A manual scheduler goes through the script, and then
-    /// waits for a person as soon as the disks are written.
+    /// Plays all events that are pending at the current time. Under the manual scheduler, this plays the script and
+    /// completes all disk writes, after which the run waits for the user.
     pub fn rest(&mut self) {
         self.start_nodes();
-        while self.busy() && self.step() {}
+        while self.has_pending_work() && self.step() {}
     }
 
     /// Plays until all nodes have started.
@@ -136,7 +142,7 @@ impl Session {
         while !self.world().started(last) && self.step() {}
     }
 
-    fn busy(&mut self) -> bool {
+    fn has_pending_work(&mut self) -> bool {
         let world = self.world();
         let writing = world.is_writing();
         let manual = world.scenario().network.scheduler == Scheduler::Manual;
@@ -154,16 +160,20 @@ impl Session {
     pub fn next_milestone(&mut self, limit: u32) -> bool {
         let start = self.world().events();
         self.step_until(limit, |world| {
-            world.trace().milestones.last().is_some_and(|mark| mark.event >= start && mark.event + 1 == world.events())
+            world
+                .trace()
+                .milestones
+                .last()
+                .is_some_and(|milestone| milestone.event >= start && milestone.event + 1 == world.events())
         })
     }
 
     /// Moves to the previous milestone. Returns false if there is none.
     pub fn previous_milestone(&mut self) -> bool {
         let now = self.world().events();
-        let marks = &self.head().trace().milestones;
-        let Some(mark) = marks.iter().rev().find(|mark| mark.event + 1 < now) else { return false };
-        let event = mark.event + 1;
+        let milestones = &self.head().trace().milestones;
+        let Some(milestone) = milestones.iter().rev().find(|milestone| milestone.event + 1 < now) else { return false };
+        let event = milestone.event + 1;
         self.seek(event);
         true
     }
@@ -181,8 +191,7 @@ impl Session {
         false
     }
 
-    /// Moves forward until `condition` holds, which can be at once. Returns false if it does not before the end of the
-    /// run.
+    /// Moves forward until `condition` holds, or not at all if it already does. Returns false if the run ends first.
     pub fn run_until(&mut self, condition: Condition) -> bool {
         let mut evaluation = Evaluation::before(condition, self.world());
         while !evaluation.holds(self.world()) {
@@ -199,12 +208,12 @@ impl Session {
         self.timeline.act(action)
     }
 
-    /// Executes a verb at the cursor, as [`Session::act`] does.
+    /// Executes a script command at the cursor, as [`Session::act`] does.
     pub fn perform(&mut self, verb: Verb) -> bool {
         self.act(Action::Step(verb))
     }
 
-    /// The interventions of the current branch, also those after the cursor.
+    /// Returns the interventions of the current branch, including those after the cursor.
     pub fn interventions(&self) -> &[Intervention] {
         self.branches()[self.branch()].interventions()
     }
@@ -219,12 +228,12 @@ impl Session {
         self.timeline.undo()
     }
 
-    /// All branches. The first one is the original run.
+    /// Returns all branches. The first one is the original run.
     pub fn branches(&self) -> &[Branch] {
         self.timeline.branches()
     }
 
-    /// The index of the current branch.
+    /// Returns the index of the current branch.
     pub fn branch(&self) -> usize {
         self.timeline.current()
     }
@@ -234,7 +243,8 @@ impl Session {
         self.timeline.switch(branch);
     }
 
-    /// The recording of this run. It has no cursor at the end of a run that has ended.
+    /// Returns a recording from which this branch can be replayed. It includes the cursor, unless the run has ended
+    /// there.
     pub fn recording(&self) -> Recording {
         let mut recording = Recording::new(self.scenario().clone());
         recording.interventions = self.interventions().to_vec();
@@ -243,18 +253,18 @@ impl Session {
         recording
     }
 
-    /// The reason why the run makes no progress, if there is one.
+    /// Returns the reason why the run makes no progress, if there is one.
     pub fn diagnosis(&self) -> Option<Diagnosis> {
         diagnose(self.world())
     }
 
-    /// The properties at the cursor.
+    /// Returns the status of the properties at the cursor.
     pub fn properties(&self) -> Vec<Property> {
         let diagnosis = self.diagnosis();
         self.world().properties(diagnosis.as_ref().and_then(|diagnosis| diagnosis.stuck_why()))
     }
 
-    /// The report at the cursor.
+    /// Returns the report at the cursor.
     pub fn report(&self) -> Report {
         Report::of(self.world())
     }
@@ -266,37 +276,42 @@ impl Session {
         Some(describe(self.head(), event))
     }
 
-    /// The world after `event` events of the current branch. The cursor does not move.
+    /// Returns the world after `event` events of the current branch. The cursor does not move.
     pub fn at(&self, event: u32) -> World {
         self.timeline.at(event)
     }
 
-    /// The numbers of all events in the causal past of event `number`, itself included, in ascending order. `None` if
-    /// there is no such event.
+    /// Returns the numbers of all events in the causal past of event `number`, itself included, in ascending order.
+    /// `None` if there is no such event.
     pub fn past(&self, number: u32) -> Option<Vec<u32>> {
         let cone = self.cone(number)?;
-        Some((0..=number).filter(|at| cone.past(*at)).collect())
+        Some((0..=number).filter(|index| cone.past(*index)).collect())
     }
 
-    /// The causal past and future of event `number`. `None` if there is no such event.
+    /// Computes the causal past and future of event `number`. `None` if there is no such event.
     pub fn cone(&self, number: u32) -> Option<Cone> {
         let events = &self.head().trace().events;
         events.get(number as usize)?;
-        let mut cone = Cone { number, sides: vec![Side::Neither; number as usize + 1], touched: NodeSet::default() };
-        cone.sides[number as usize] = Side::Past;
-        let mut touched = NodeSet::default();
-        for at in (0..=number as usize).rev() {
-            let event = &events[at];
-            if cone.sides[at] == Side::Past || local(event) && touched.contains(event.node) {
-                cone.sides[at] = Side::Past;
-                cone.sides[event.cause as usize] = Side::Past;
-                if local(event) {
-                    touched.insert(event.node);
+        let mut cone = Cone {
+            number,
+            orders: vec![CausalOrder::Concurrent; number as usize + 1],
+            future_nodes: NodeSet::default(),
+        };
+        cone.orders[number as usize] = CausalOrder::Past;
+        // Walk backwards. Once an event is in the causal past, so are its cause and all earlier events of its node.
+        let mut past_nodes = NodeSet::default();
+        for index in (0..=number as usize).rev() {
+            let event = &events[index];
+            if cone.orders[index] == CausalOrder::Past || is_local(event) && past_nodes.contains(event.node) {
+                cone.orders[index] = CausalOrder::Past;
+                cone.orders[event.cause as usize] = CausalOrder::Past;
+                if is_local(event) {
+                    past_nodes.insert(event.node);
                 }
             }
         }
-        if local(&events[number as usize]) {
-            cone.touched.insert(events[number as usize].node);
+        if is_local(&events[number as usize]) {
+            cone.future_nodes.insert(events[number as usize].node);
         }
         self.grow(&mut cone);
         Some(cone)
@@ -305,38 +320,39 @@ impl Session {
     /// Extends `cone` to the newest events.
     pub fn grow(&self, cone: &mut Cone) {
         let events = &self.head().trace().events;
-        for at in cone.sides.len()..events.len() {
-            let event = &events[at];
-            let caused = event.cause == cone.number || cone.sides.get(event.cause as usize) == Some(&Side::Future);
-            let after = caused || local(event) && cone.touched.contains(event.node);
-            if after && local(event) {
-                cone.touched.insert(event.node);
+        for index in cone.orders.len()..events.len() {
+            let event = &events[index];
+            let caused =
+                event.cause == cone.number || cone.orders.get(event.cause as usize) == Some(&CausalOrder::Future);
+            let is_future = caused || is_local(event) && cone.future_nodes.contains(event.node);
+            if is_future && is_local(event) {
+                cone.future_nodes.insert(event.node);
             }
-            cone.sides.push(if after { Side::Future } else { Side::Neither });
+            cone.orders.push(if is_future { CausalOrder::Future } else { CausalOrder::Concurrent });
         }
     }
 
-    /// By node: its last event that `node` can know of at the cursor, which is the last one in the causal past of
-    /// `node`. `None` for a node from which no information has come.
+    /// Returns, for each node, its latest event in the causal past of `node` at the cursor, like a vector clock. An
+    /// entry is `None` if no information from that node has reached `node`.
     pub fn known(&self, node: NodeId) -> Vec<Option<u32>> {
         let events = &self.world().trace().events;
         let mut known = vec![None; usize::from(self.scenario().nodes)];
         let mut missing = known.len();
         let mut past = vec![false; events.len()];
-        let mut touched = NodeSet::of(node);
-        for at in (0..events.len()).rev() {
-            let event = &events[at];
-            if !(past[at] || local(event) && touched.contains(event.node)) {
+        let mut past_nodes = NodeSet::of(node);
+        for index in (0..events.len()).rev() {
+            let event = &events[index];
+            if !(past[index] || is_local(event) && past_nodes.contains(event.node)) {
                 continue;
             }
-            // A client that tries another node brings no news from the one before.
+            // A client that retries at another node carries no information from the previous node.
             past[event.cause as usize] |= event.kind != EventKind::Ask;
-            if !local(event) {
+            if !is_local(event) {
                 continue;
             }
-            touched.insert(event.node);
+            past_nodes.insert(event.node);
             if known[event.node.index()].is_none() {
-                known[event.node.index()] = Some(at as u32);
+                known[event.node.index()] = Some(index as u32);
                 missing -= 1;
                 if missing == 0 {
                     break;
@@ -347,41 +363,41 @@ impl Session {
     }
 }
 
-/// Whether an event belongs to its node. A request to a node that does not respond does not.
-fn local(event: &Event) -> bool {
+/// Returns whether an event is part of its node's own history. A request that the node never received is not.
+fn is_local(event: &Event) -> bool {
     event.kind.local() && !event.is_unheard_request()
 }
 
 /// Where an event lies relative to the event of a [`Cone`].
 #[derive(Clone, Copy, PartialEq)]
-enum Side {
+enum CausalOrder {
     Past,
     Future,
-    Neither,
+    Concurrent,
 }
 
-/// The causal past and future of an event: earlier events of the same node, and messages between nodes.
+/// The causal past and future of an event under the happened-before relation.
 pub struct Cone {
     number: u32,
-    /// The side of each event.
-    sides: Vec<Side>,
+    /// The relation of each event of the run to event `number`.
+    orders: Vec<CausalOrder>,
     /// The nodes with an event in the causal future.
-    touched: NodeSet,
+    future_nodes: NodeSet,
 }
 
 impl Cone {
-    /// The event.
+    /// Returns the number of the event whose past and future this cone describes.
     pub fn event(&self) -> u32 {
         self.number
     }
 
-    /// Whether event `number` is in the causal past, or the event itself.
+    /// Returns whether event `number` is in the causal past, or the event itself.
     pub fn past(&self, number: u32) -> bool {
-        self.sides.get(number as usize) == Some(&Side::Past)
+        self.orders.get(number as usize) == Some(&CausalOrder::Past)
     }
 
-    /// Whether event `number` is in the causal future.
+    /// Returns whether event `number` is in the causal future.
     pub fn future(&self, number: u32) -> bool {
-        self.sides.get(number as usize) == Some(&Side::Future)
+        self.orders.get(number as usize) == Some(&CausalOrder::Future)
     }
 }

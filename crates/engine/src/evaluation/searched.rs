@@ -1,6 +1,7 @@
-//! The conditions that rest on a search. Each is `None` if its search has given up.
+//! Evaluates the conditions that may need a bounded search: the status of a property such as linearizability, and
+//! whether a value can still be decided. The result is unknown if the search gives up.
 
-use super::has;
+use super::has_value;
 use consensus_checker::checker::adversary::ReachByMajorities;
 use consensus_protocols::protocol::{NodeId, Problem};
 use consensus_simulation::diagnosis::diagnose;
@@ -18,7 +19,7 @@ pub(super) fn status(world: &World, name: &str) -> Option<&'static str> {
     properties.into_iter().find(|property| property.name == name).map(|property| report::verdict(property).0)
 }
 
-/// Returns whether a property has the status `wanted`.
+/// Returns whether a property has the status `wanted`, or `None` if an inconclusive check leaves that unknown.
 pub(super) fn has_status(world: &World, name: &str, wanted: &str) -> Option<bool> {
     match status(world, name) {
         Some(report::INCONCLUSIVE) if matches!(wanted, "holds" | report::VIOLATED) => None,
@@ -26,18 +27,23 @@ pub(super) fn has_status(world: &World, name: &str, wanted: &str) -> Option<bool
     }
 }
 
-/// Returns whether `value` is decided or can still be.
+/// Returns whether `value` has been decided or can still be decided, or `None` if that is unknown.
 pub(super) fn possible(world: &World, value: &str) -> Option<bool> {
     let scenario = world.scenario();
-    if NodeId::all(usize::from(scenario.nodes)).any(|node| has(world, node, List::Decided, value, None)) {
+    if NodeId::all(usize::from(scenario.nodes)).any(|node| has_value(world, node, List::Decided, value, None)) {
         return Some(true);
     }
-    let mut reach = ReachByMajorities::of(scenario, world)?;
-    let reached = reach.try_to_reach(|command| world.values().show(command.value) == value);
+    let mut search = ReachByMajorities::of(scenario, world)?;
+    let reached = search.try_to_reach(|command| world.values().show(command.value) == value);
+    if reached.is_some() {
+        return reached;
+    }
+    // The search gave up. But once a correct built-in consensus protocol has decided another value, and none of its
+    // assumptions is broken, agreement rules this value out.
     let is_settled = scenario.protocol.problem == Problem::Consensus
         && world.frontier() > 0
         && scenario.variant == "correct"
         && scenario.protocol.source().is_none()
         && world.ledger().is_clean();
-    reached.or(is_settled.then_some(false))
+    if is_settled { Some(false) } else { None }
 }

@@ -1,54 +1,65 @@
-//! The unbroken stretches of time for which a condition holds.
+//! Tracks the continuous intervals in which a condition holds, for goals such as "no leader for 500 ms".
 
-/// An unbroken stretch of time.
+/// A continuous interval of simulated time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stretch {
-    /// Its beginning, µs.
+    /// The start time, in µs.
     pub from_us: u64,
-    /// Its end, µs. For a stretch that goes on, this is the present.
+    /// The end time, in µs, or the current time if the interval is still open.
     pub to_us: u64,
-    /// Whether it goes on.
+    /// Whether the interval is still open.
     pub goes_on: bool,
 }
 
 impl Stretch {
-    /// Returns its length, µs.
+    /// Returns the duration, in µs.
     pub fn length_us(&self) -> u64 {
         self.to_us - self.from_us
     }
 }
 
-/// The stretches that a condition with a duration has seen within its window.
+/// The longest and the current interval in which a condition holds, clipped to the condition's time window.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stretches {
-    /// The first of the longest ones. It can be the present one.
+    /// The longest interval so far, which may still be open. The earliest one wins a tie.
     pub longest: Option<Stretch>,
-    /// The one that goes on.
+    /// The interval that is still open, if any.
     pub present: Option<Stretch>,
     /// The time since which the condition has held, µs. It can lie before the window.
     since: Option<u64>,
 }
 
 impl Stretches {
-    /// Takes the moment at `now`, µs, after which the condition holds or does not. The state before it has lasted until `now`.
-    pub(super) fn take(&mut self, now: u64, holds: bool, from: u64, to: Option<u64>) {
-        let since = self.since.or(holds.then_some(now));
-        self.since = if holds { since } else { None };
-        let goes_on = holds && to.is_none_or(|to| now < to);
-        let stretch = since
-            .map(|since| Stretch { from_us: since.max(from), to_us: to.map_or(now, |to| to.min(now)), goes_on })
-            .filter(|stretch| stretch.from_us < stretch.to_us || stretch.from_us == stretch.to_us && goes_on);
-        self.present = stretch.filter(|stretch| stretch.goes_on);
-        let is_longest = |stretch: &Stretch| {
-            self.longest
-                .is_none_or(|longest| longest.from_us == stretch.from_us || longest.length_us() < stretch.length_us())
+    /// Records whether the condition holds from `now` on. `from` and `to` bound the time window. All times are in µs.
+    pub(super) fn record(&mut self, now: u64, holds: bool, from: u64, to: Option<u64>) {
+        self.present = None;
+        let since = match self.since {
+            Some(since) => since,
+            None if holds => now,
+            None => return,
         };
-        self.longest = stretch.filter(is_longest).or(self.longest);
+        self.since = holds.then_some(since);
+
+        let from_us = since.max(from);
+        let to_us = to.map_or(now, |to| to.min(now));
+        let goes_on = holds && to.is_none_or(|to| now < to);
+        // Ignore an interval that lies outside the window, or that has closed with zero length.
+        if from_us > to_us || (from_us == to_us && !goes_on) {
+            return;
+        }
+        let interval = Stretch { from_us, to_us, goes_on };
+        if goes_on {
+            self.present = Some(interval);
+        }
+        // An interval with the same start as the longest one is an update of it.
+        if self.longest.is_none_or(|longest| longest.from_us == from_us || longest.length_us() < interval.length_us()) {
+            self.longest = Some(interval);
+        }
     }
 
-    /// Returns the length that the last stretch reaches within the window if the state never changes again, µs.
+    /// Returns the length, in µs, that the current interval reaches within the window if the state never changes again.
     pub(super) fn final_length_us(&self, from: u64, to: Option<u64>) -> u64 {
         self.since.map_or(0, |since| to.unwrap_or(u64::MAX).saturating_sub(since.max(from)))
     }

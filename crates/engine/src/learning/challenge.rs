@@ -1,8 +1,15 @@
-//! A challenge: a mission in a run, the interventions that are allowed, and a goal.
+//! Defines challenges, reads them from JSON, and enforces their limits.
+//!
+//! In a challenge, a learner takes control of a simulated run and tries to reach a goal by *interventions*, such as
+//! crashing a node or dropping a message. Some goals are impossible, and the learner wins by saying so. A *handout* is
+//! the students' copy of a challenge, without the solution.
 
 use super::help::Help;
 use super::personal::Personal;
-use super::{elements, id, optional_elements, scenario, solution, text, value, versioned};
+use super::{
+    EXPECTED_ID, MAX_FEEDBACK_CHARS, MAX_TITLE_CHARS, open_versioned, parse_id, parse_json, read_array,
+    read_optional_array, read_scenario, read_text, solution,
+};
 use crate::session::Session;
 use consensus_checker::checker::request::CheckRequest;
 use consensus_protocols::protocol::NodeId;
@@ -46,8 +53,8 @@ const FIELDS: &[&str] = &[
 /// The fields that hold the solution or give it away. A handout has none of them.
 pub const SOLUTION_FIELDS: &[&str] = &["solution", "impossible", "why", "rules", "dead_ends", "after"];
 
-/// The words of `allow`: the verbs of a script that a person can use, and `hold` for a message that waits until it is
-/// released.
+/// The valid entries of `allow`: the script verbs that a learner can use, and `hold`, which keeps a message in flight
+/// until it is released.
 const VERBS: &[&str] = &[
     "propose",
     "crash",
@@ -69,15 +76,24 @@ const VERBS: &[&str] = &[
     "settle",
 ];
 
-/// The number of rules from which a person chooses the missing one.
-const RULES: usize = 4;
+const MAX_MISSION_CHARS: usize = 300;
+const MAX_FIRST_HINT_CHARS: usize = 200;
+const MAX_REASON_CHARS: usize = 200;
+/// The largest value of a limit on interventions or crashes.
+const MAX_LIMIT: u64 = 1000;
 
-/// A challenge.
+/// The name of the [`Counter`] for crashes.
+const CRASH_COUNTER: &str = "crashes";
+
+/// The number of protocol rules among which a learner picks the one that a broken variant omits.
+const RULE_CHOICES: usize = 4;
+
+/// A goal that a learner must reach in a scenario, using only the allowed interventions.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Challenge {
-    /// Its name, which stays the same for ever.
+    /// The permanent identifier.
     pub id: String,
-    /// The title.
+    /// The title shown to learners.
     pub title: String,
     /// What to do, in one or two sentences.
     pub mission: String,
@@ -85,14 +101,14 @@ pub struct Challenge {
     pub scenario: Scenario,
     /// The verbs that are allowed.
     pub allow: Vec<&'static str>,
-    /// How much of them is allowed.
+    /// The limits on the learner's interventions.
     pub limits: Limits,
     /// The assumptions that must not break.
     pub keep: Vec<Assumption>,
     /// Another run, which must look the same to one node.
     pub twin: Option<Twin>,
-    /// The same faults hit all protocols that replicate a log: by so much, µs, one of them must stand still for longer than
-    /// another one.
+    /// If set, the learner's faults are replayed on all majority-based log protocols, and the longest stalls of two of
+    /// them must differ by at least this many µs.
     pub apart_us: Option<u64>,
     /// What must hold at the end of the recording. Its durations count from the moment at which a person takes over.
     pub goal: Condition,
@@ -106,7 +122,7 @@ pub struct Challenge {
     pub hint: String,
     /// All hints, and the other help for a person who is stuck.
     pub help: Help,
-    /// What the challenge shows, in a sentence or two for the time after it.
+    /// The takeaway, in a sentence or two, shown once the challenge is solved.
     pub after: String,
     /// The instances, if each student gets a personal one.
     pub personal: Option<Personal>,
@@ -117,7 +133,7 @@ pub struct Challenge {
 /// A right or wrong reason why a challenge is impossible.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Explanation {
-    /// The reason.
+    /// The reason as it is offered to the learner.
     pub text: String,
     /// The reply to a person who chose it.
     pub reveal: String,
@@ -126,18 +142,18 @@ pub struct Explanation {
 /// The limits of a challenge; `None` is no limit.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Limits {
-    /// Interventions in all.
+    /// The maximum number of interventions.
     pub interventions: Option<usize>,
-    /// Crashes among them.
+    /// The maximum number of crashes.
     pub crashes: Option<usize>,
     /// The longest time that a message can be in flight, µs.
     pub late_us: Option<u64>,
 }
 
-/// Another run of the same scenario. A node must not be able to tell it from that of the learner.
+/// A second run of the same scenario, which one node must be unable to distinguish from the learner's run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Twin {
-    /// The node.
+    /// The node that must observe the same events in both runs.
     pub node: NodeId,
     /// The scenario with the steps of the other run.
     pub scenario: Scenario,
@@ -167,38 +183,39 @@ pub struct Counter {
 impl Challenge {
     /// Reads a challenge. The error is one sentence that begins with the field's path.
     pub fn from_json(text: &str) -> Result<Challenge, String> {
-        Challenge::read(&value(text)?)
+        Challenge::read(&parse_json(text)?)
     }
 
     pub(super) fn read(json: &Value) -> Result<Challenge, String> {
-        let object = versioned(json, &Path::Root("the challenge"))?;
+        let object = open_versioned(json, &Path::Root("the challenge"))?;
         object.check(FIELDS, || format!("unknown field; a challenge has {}", list(FIELDS)))?;
-        let scenario = scenario(&object)?.ok_or_else(|| object.says("scenario", "missing; expected a scenario"))?;
+        let scenario =
+            read_scenario(&object)?.ok_or_else(|| object.says("scenario", "missing; expected a scenario"))?;
         let goal = super::read_condition(&object, "goal", scenario.nodes)?;
         let mut help = Help::read(&object, scenario.nodes)?;
         if object.get("hint").is_some() {
-            help.hints.insert(0, text(&object, "hint", 200)?);
+            help.hints.insert(0, read_text(&object, "hint", MAX_FIRST_HINT_CHARS)?);
         }
         let handout = object.given("handout", "true or false", Value::as_bool)?.unwrap_or(false);
-        if let Some(field) = SOLUTION_FIELDS.iter().find(|field| handout && object.get(field).is_some()) {
+        if handout && let Some(field) = SOLUTION_FIELDS.iter().find(|field| object.get(field).is_some()) {
             return Err(object.says(field, "a handout does not have this field"));
         }
         help.withhold_solution |= handout;
         let challenge = Challenge {
-            id: object.required("id", super::AN_ID, id)?,
-            title: super::text(&object, "title", 60)?,
-            mission: super::text(&object, "mission", 300)?,
-            allow: allow(&object)?,
-            limits: limits(&object)?,
-            keep: keep(&object)?,
-            twin: twin(&object, &scenario)?,
+            id: object.required("id", EXPECTED_ID, parse_id)?,
+            title: read_text(&object, "title", MAX_TITLE_CHARS)?,
+            mission: read_text(&object, "mission", MAX_MISSION_CHARS)?,
+            allow: read_allowed_verbs(&object)?,
+            limits: read_limits(&object)?,
+            keep: read_kept_assumptions(&object)?,
+            twin: read_twin(&object, &scenario)?,
             apart_us: object.integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
             solution: if handout { Solution::Steps(Vec::new()) } else { read_solution(&object, &scenario, &goal)? },
-            rules: if handout { Vec::new() } else { rules(&object, &scenario)? },
-            why: why(&object)?,
+            rules: if handout { Vec::new() } else { read_rules(&object, &scenario)? },
+            why: read_explanations(&object)?,
             hint: help.hints.first().cloned().unwrap_or_default(),
             help,
-            after: if handout { String::new() } else { text(&object, "after", 400)? },
+            after: if handout { String::new() } else { read_text(&object, "after", MAX_FEEDBACK_CHARS)? },
             personal: Personal::read(&object, handout)?,
             handout,
             scenario,
@@ -207,7 +224,8 @@ impl Challenge {
         challenge.with_durations_from_opening()
     }
 
-    /// Lets durations count from the moment at which a person takes over. An error is one sentence.
+    /// Makes the `for_ms` durations count from the opening, the time at which the learner takes control. Fails if a
+    /// duration no longer fits into its time window.
     fn with_durations_from_opening(mut self) -> Result<Challenge, String> {
         let dead_ends = self.help.dead_ends.iter().map(|dead_end| &dead_end.when);
         if dead_ends.chain([&self.goal]).all(|condition| condition.duration_us().is_none()) {
@@ -248,26 +266,30 @@ impl Challenge {
             let verb = verb(action);
             return Some(format!("{verb} is not allowed in this challenge; allowed: {}", list(&self.allow)));
         }
-        let crash = matches!(action, Action::Step(Verb::Crash { .. }));
-        let full = |counter: &Counter| counter.used >= counter.most && (counter.name != CRASHES || crash);
-        if let Some(Counter { name, most, .. }) = self.counters(interventions).into_iter().find(full) {
+        let is_crash = matches!(action, Action::Step(Verb::Crash { .. }));
+        let is_exhausted =
+            |counter: &Counter| counter.used >= counter.most && (counter.name != CRASH_COUNTER || is_crash);
+        if let Some(Counter { name, most, .. }) = self.counters(interventions).into_iter().find(is_exhausted) {
             return Some(format!("the limit of this challenge is reached: {name}, {most} of {most}"));
         }
-        let late = self.limits.late_us.filter(|most| delay(action) > *most)?;
-        Some(format!("a message can be in flight for at most {} ms in this challenge", late / 1000))
+        let max_delay_us = self.limits.late_us?;
+        if added_delay_us(action) <= max_delay_us {
+            return None;
+        }
+        Some(format!("a message can be in flight for at most {} ms in this challenge", max_delay_us / 1000))
     }
 
-    /// Returns the number of events before which no intervention counts. That is 0, unless a window in the goal begins when
-    /// the run opens: then nobody may go back and change what came before.
+    /// Returns the earliest event at which the learner may intervene. This is 0, unless a time window of the goal
+    /// begins when the challenge opens: then the learner may not rewind and change earlier events.
     pub fn first_move(&self) -> u32 {
         let opening = self.scenario.opens_at_us.unwrap_or(0);
-        let begins_then = |part: &Condition| match part {
+        let begins_at_opening = |part: &Condition| match part {
             Condition::Over { from_us, .. } | Condition::Lasting { from_us, .. } => {
                 *from_us == opening && part.looks_back()
             }
             _ => false,
         };
-        if opening == 0 || !self.goal.parts().into_iter().any(begins_then) {
+        if opening == 0 || !self.goal.parts().into_iter().any(begins_at_opening) {
             return 0;
         }
         Session::new(self.scenario.clone()).map_or(0, |mut session| {
@@ -282,17 +304,18 @@ impl Challenge {
         format!("moves begin at {opens} ms, when the challenge opens")
     }
 
-    /// Returns the limits on numbers, and how much of each is used by `interventions`.
+    /// Returns how much of the limits on interventions and crashes `interventions` use.
     pub fn counters(&self, interventions: &[Intervention]) -> Vec<Counter> {
-        let crashes = interventions.iter().filter(|done| matches!(done.action, Action::Step(Verb::Crash { .. })));
+        let crashes =
+            interventions.iter().filter(|intervention| matches!(intervention.action, Action::Step(Verb::Crash { .. })));
         let counters = [
             ("interventions", interventions.len(), self.limits.interventions),
-            (CRASHES, crashes.count(), self.limits.crashes),
+            (CRASH_COUNTER, crashes.count(), self.limits.crashes),
         ];
         counters.into_iter().filter_map(|(name, used, most)| Some(Counter { name, used, most: most? })).collect()
     }
 
-    /// Returns the run at the moment at which a person takes over. An error is one sentence.
+    /// Returns the run at the time at which the learner takes control.
     pub fn open(&self) -> Result<Session, String> {
         let mut session = Session::new(self.scenario.clone())?;
         match self.scenario.network.scheduler {
@@ -331,16 +354,14 @@ impl Challenge {
     pub fn on_correct_protocol(recording: Recording) -> Result<Scenario, String> {
         let mut scenario = Session::as_scenario(recording)?;
         scenario.variant = "correct";
-        // It was written about the broken variant.
+        // The text that says what to watch for describes the broken variant.
         scenario.watch.clear();
         scenario.script.iter_mut().for_each(|step| step.optional = true);
         Ok(scenario)
     }
 }
 
-const CRASHES: &str = "crashes";
-
-/// Returns the word in `allow` for an action.
+/// Returns the entry of `allow` that permits `action`.
 pub fn verb(action: &Action) -> &'static str {
     match action {
         Action::DeliverMessage { .. } => "deliver",
@@ -377,7 +398,7 @@ pub fn verb(action: &Action) -> &'static str {
 }
 
 /// Returns the delay that an action adds to a message, µs.
-fn delay(action: &Action) -> u64 {
+fn added_delay_us(action: &Action) -> u64 {
     match action {
         Action::DelayMessage { by_us, .. }
         | Action::Step(Verb::Delay { by_us, .. } | Verb::Slow { by_us, .. } | Verb::SlowLink { by_us, .. }) => *by_us,
@@ -385,34 +406,35 @@ fn delay(action: &Action) -> u64 {
     }
 }
 
-fn allow(challenge: &Object<'_>) -> Result<Vec<&'static str>, String> {
-    elements(challenge, "allow", "an array of verbs", |json, path| {
+fn read_allowed_verbs(challenge: &Object<'_>) -> Result<Vec<&'static str>, String> {
+    read_array(challenge, "allow", "an array of verbs", |json, path| {
         let verb = VERBS.iter().find(|verb| is_word(json, verb));
         verb.copied().ok_or_else(|| unexpected(path, format_args!("one of {}", list(VERBS)), json))
     })
 }
 
-fn limits(challenge: &Object<'_>) -> Result<Limits, String> {
+fn read_limits(challenge: &Object<'_>) -> Result<Limits, String> {
     let Some(json) = challenge.get("limits") else { return Ok(Limits::default()) };
     let path = challenge.path_of("limits");
     let object = Object::open(json, &path, "limits", &["interventions", "crashes", "late_ms"])?;
-    let number = |name| Ok::<_, String>(object.integer(name, "a number", 0, 1000)?.map(|most| most as usize));
+    let read_limit =
+        |name| Ok::<_, String>(object.integer(name, "a number", 0, MAX_LIMIT)?.map(|limit| limit as usize));
     Ok(Limits {
-        interventions: number("interventions")?,
-        crashes: number("crashes")?,
+        interventions: read_limit("interventions")?,
+        crashes: read_limit("crashes")?,
         late_us: object.integer("late_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.map(|ms| ms * 1000),
     })
 }
 
-fn keep(challenge: &Object<'_>) -> Result<Vec<Assumption>, String> {
-    optional_elements(challenge, "keep", "an array of assumptions", |json, path| {
+fn read_kept_assumptions(challenge: &Object<'_>) -> Result<Vec<Assumption>, String> {
+    read_optional_array(challenge, "keep", "an array of assumptions", |json, path| {
         let found = Assumption::names().find(|(_, name)| is_word(json, name));
         let names: Vec<_> = Assumption::names().map(|(_, name)| name).collect();
         found.map(|(found, _)| found).ok_or_else(|| unexpected(path, format_args!("one of {}", list(&names)), json))
     })
 }
 
-fn twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, String> {
+fn read_twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, String> {
     let Some(json) = challenge.get("twin") else { return Ok(None) };
     let path = challenge.path_of("twin");
     let object = Object::open(json, &path, "twin", &["node", "script"])?;
@@ -421,8 +443,8 @@ fn twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, Str
     let steps =
         parse::steps(object.required("script", "an array of steps", Some)?, &object.path_of("script"), scenario)?;
     let script = scenario.script.iter().cloned().chain(steps).collect();
-    let scenario = Scenario { script, ..scenario.clone() };
-    Ok(Some(Twin { node: NodeId(node as u8), scenario: scenario.checked().map_err(|why| format!("{path}: {why}"))? }))
+    let scenario = Scenario { script, ..scenario.clone() }.checked().map_err(|error| format!("{path}: {error}"))?;
+    Ok(Some(Twin { node: NodeId(node as u8), scenario }))
 }
 
 fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) -> Result<Solution, String> {
@@ -440,40 +462,47 @@ fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) 
             let mut request = json.clone();
             request["properties"] = [name.text()].into_iter().collect();
             let request = request.to_string();
-            CheckRequest::from_json(&request, scenario).map_err(|sentence| format!("{path}.{sentence}"))?;
+            CheckRequest::from_json(&request, scenario).map_err(|error| format!("{path}.{error}"))?;
             Ok(Solution::Impossible { request })
         }
         _ => Err(challenge.says("solution", "expected either solution or impossible")),
     }
 }
 
-fn why(challenge: &Object<'_>) -> Result<Vec<Explanation>, String> {
-    let why = optional_elements(challenge, "why", "an array of reasons", |json, path| {
+fn read_explanations(challenge: &Object<'_>) -> Result<Vec<Explanation>, String> {
+    let explanations = read_optional_array(challenge, "why", "an array of reasons", |json, path| {
         let reason = Object::open(json, path, "a reason", &["text", "reveal"])?;
-        Ok(Explanation { text: text(&reason, "text", 200)?, reveal: text(&reason, "reveal", 400)? })
+        Ok(Explanation {
+            text: read_text(&reason, "text", MAX_REASON_CHARS)?,
+            reveal: read_text(&reason, "reveal", MAX_FEEDBACK_CHARS)?,
+        })
     })?;
-    match why.len() {
-        0 => Ok(why),
+    match explanations.len() {
+        0 => Ok(explanations),
         _ if challenge.get("impossible").is_none() => {
             Err(challenge.says("why", "only an impossible challenge asks for a reason"))
         }
-        2..=5 => Ok(why),
+        2..=5 => Ok(explanations),
         found => Err(challenge.says("why", format!("expected two to five reasons, found {found}"))),
     }
 }
 
-fn rules(challenge: &Object<'_>, scenario: &Scenario) -> Result<Vec<String>, String> {
+fn read_rules(challenge: &Object<'_>, scenario: &Scenario) -> Result<Vec<String>, String> {
     let broken = scenario.variant != "correct";
     match challenge.get("rules") {
         None if broken => Err(challenge.says("rules", "missing; a challenge with a broken variant has four rules")),
         None => Ok(Vec::new()),
         Some(_) if !broken => Err(challenge.says("rules", "the protocol is correct, so no rule is missing")),
         Some(_) => {
-            let rules = elements(challenge, "rules", "four rules", |json, path| {
+            let rules = read_array(challenge, "rules", "four rules", |json, path| {
                 json.as_str().map(str::to_owned).ok_or_else(|| unexpected(path, "a sentence", json))
             })?;
             let found = rules.len();
-            if found == RULES { Ok(rules) } else { Err(challenge.says("rules", format!("expected 4, found {found}"))) }
+            if found == RULE_CHOICES {
+                Ok(rules)
+            } else {
+                Err(challenge.says("rules", format!("expected 4, found {found}")))
+            }
         }
     }
 }

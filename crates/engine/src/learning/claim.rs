@@ -1,8 +1,8 @@
-//! The claim that a challenge is impossible, and the searches that examine it.
+//! Uses the model checker to verify a learner's claim that the goal of a challenge is impossible to reach.
 //!
-//! A search supports the claim only for the kinds of moves that it tries. So the bounds of the challenge are widened to one
-//! move of each kind that the challenge allows. If that search is inconclusive, the challenge's own bounds decide, and the
-//! verdict says what they leave out.
+//! A search supports the claim only for the kinds of moves (crashes, timeouts and so on) that it explores. The author's
+//! search bounds are therefore first widened to include one move of each kind that the challenge allows. If that search
+//! is inconclusive, the original bounds are used, and the verdict lists the moves that they omit.
 
 use super::challenge::{Challenge, Solution};
 use consensus_checker::checker::request::CheckRequest;
@@ -20,9 +20,9 @@ pub(super) const INCONCLUSIVE: &str = "Inconclusive";
 /// The searches that examine the claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Claim {
-    /// The first one that is conclusive decides.
+    /// The searches in the order in which they run. The first conclusive one decides.
     pub searches: Vec<ClaimSearch>,
-    /// For the author: the kinds of moves that the challenge allows and its bounds leave out, in one sentence.
+    /// A warning for the author, if the challenge allows kinds of moves that its search bounds omit.
     pub mismatch: Option<String>,
 }
 
@@ -37,7 +37,7 @@ pub struct ClaimSearch {
     pub left_out: Vec<String>,
 }
 
-/// Whether the claim stands.
+/// The result of checking a claim.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimVerdict {
     /// Whether a search has seen every state within its bounds, and none that reaches the goal.
@@ -53,40 +53,51 @@ impl ClaimVerdict {
     }
 }
 
-/// A kind of move that the bounds leave out, and the field of a request that lets it in.
-struct Gap {
+/// A kind of move that the challenge allows but its search bounds omit.
+struct MissingMoves {
+    /// The name of these moves in messages.
     moves: &'static str,
+    /// The field of the check request that enables them.
     field: &'static str,
+    /// The smallest value of `field` that does so.
     value: Value,
 }
 
 impl Claim {
-    /// Plans the searches. Returns `None` if the challenge has a solution. An error is one sentence.
+    /// Plans the searches. Returns `None` if the challenge has a solution.
     pub fn of(challenge: &Challenge) -> Result<Option<Claim>, String> {
         let Solution::Impossible { request } = &challenge.solution else { return Ok(None) };
-        let gaps = gaps(challenge, &CheckRequest::from_json(request, &challenge.scenario)?);
-        let search = |request: String, gaps: &[Gap]| {
+        let missing_kinds = missing_moves(challenge, &CheckRequest::from_json(request, &challenge.scenario)?);
+        let search = |request: String, missing_kinds: &[MissingMoves]| {
             let bounds = CheckRequest::from_json(&request, &challenge.scenario)?.question.bounds;
             let bounds = answer_report::bounds_in_words(&challenge.scenario, &bounds);
-            let left_out = gaps.iter().map(|gap| gap.moves.to_owned()).chain(beyond_the_checker(challenge)).collect();
+            let left_out = missing_kinds
+                .iter()
+                .map(|missing| missing.moves.to_owned())
+                .chain(unsupported_moves(challenge))
+                .collect();
             Ok::<_, String>(ClaimSearch { request, bounds, left_out })
         };
-        let own = search(request.clone(), &gaps)?;
-        let mismatch = (!own.left_out.is_empty()).then(|| {
-            let moves: Vec<&str> = own.left_out.iter().map(String::as_str).collect();
-            format!("the challenge allows {}, which the bounds in \"impossible\" leave out", list(&moves))
-        });
-        if gaps.is_empty() {
-            return Ok(Some(Claim { searches: vec![own], mismatch }));
+        let original = search(request.clone(), &missing_kinds)?;
+        let mismatch = if original.left_out.is_empty() {
+            None
+        } else {
+            let moves: Vec<&str> = original.left_out.iter().map(String::as_str).collect();
+            Some(format!("the challenge allows {}, which the bounds in \"impossible\" leave out", list(&moves)))
+        };
+        if missing_kinds.is_empty() {
+            return Ok(Some(Claim { searches: vec![original], mismatch }));
         }
         let mut widened: Value = serde_json::from_str(request).map_err(|error| error.to_string())?;
-        gaps.into_iter().for_each(|gap| widened[gap.field] = gap.value);
-        Ok(Some(Claim { searches: vec![search(widened.to_string(), &[])?, own], mismatch }))
+        for missing in missing_kinds {
+            widened[missing.field] = missing.value;
+        }
+        Ok(Some(Claim { searches: vec![search(widened.to_string(), &[])?, original], mismatch }))
     }
 
-    /// Returns the verdict after the search with this number has ended, or `None` if the next search must decide.
-    pub fn verdict_after(&self, number: usize, ended: Option<StopReason>) -> Option<ClaimVerdict> {
-        let ClaimSearch { bounds, left_out, .. } = self.searches.get(number)?;
+    /// Returns the verdict after the search at `index` has ended, or `None` if the next search must decide.
+    pub fn verdict_after(&self, index: usize, ended: Option<StopReason>) -> Option<ClaimVerdict> {
+        let ClaimSearch { bounds, left_out, .. } = self.searches.get(index)?;
         let left_out: Vec<&str> = left_out.iter().map(String::as_str).collect();
         let sentence = match ended {
             Some(StopReason::Exhausted) if left_out.is_empty() => {
@@ -98,18 +109,18 @@ impl Claim {
                 list(&left_out)
             ),
             Some(StopReason::Found) => "The checker found a run that reaches the goal.".to_owned(),
-            _ if number + 1 < self.searches.len() => return None,
+            _ if index + 1 < self.searches.len() => return None,
             _ => format!("{INCONCLUSIVE}: the checker reached a bound before it had seen every state."),
         };
         Some(ClaimVerdict { met: ended == Some(StopReason::Exhausted), sentence })
     }
 
-    /// Runs the searches on up to `threads` threads. An error is one sentence.
+    /// Runs the searches on up to `threads` threads, and returns the verdict.
     pub fn examine(&self, scenario: &Scenario, threads: usize) -> Result<ClaimVerdict, String> {
-        for (number, search) in self.searches.iter().enumerate() {
+        for (index, search) in self.searches.iter().enumerate() {
             let CheckRequest { question, order, bounds } = CheckRequest::from_json(&search.request, scenario)?;
             let ended = answer::ask(scenario, &question, order, bounds, threads)?.progress.ended;
-            if let Some(verdict) = self.verdict_after(number, ended) {
+            if let Some(verdict) = self.verdict_after(index, ended) {
                 return Ok(verdict);
             }
         }
@@ -118,44 +129,46 @@ impl Claim {
 }
 
 /// Returns the kinds of moves that the challenge allows and a wider `request` would try.
-fn gaps(challenge: &Challenge, request: &CheckRequest) -> Vec<Gap> {
-    let (scenario, bounds) = (&challenge.scenario, &request.question.bounds);
+fn missing_moves(challenge: &Challenge, request: &CheckRequest) -> Vec<MissingMoves> {
+    let scenario = &challenge.scenario;
+    let bounds = &request.question.bounds;
     let allows = |verb| challenge.allow.contains(&verb);
     let may_break = |assumption| !challenge.keep.contains(&assumption);
-    let fires = allows("fire") || scenario.network.scheduler != Scheduler::Manual;
-    let crashes = allows("crash") && challenge.limits.crashes != Some(0);
-    let restarts = crashes && allows("restart") && (scenario.protocol.restarts || may_break(Assumption::CrashStop));
+    let can_time_out = allows("fire") || scenario.network.scheduler != Scheduler::Manual;
+    let can_crash = allows("crash") && challenge.limits.crashes != Some(0);
+    let can_restart =
+        can_crash && allows("restart") && (scenario.protocol.restarts || may_break(Assumption::CrashStop));
     let no_timeouts = !NodeId::all(scenario.nodes.into()).any(|node| bounds.fires_at(node));
-    let all = [
-        (fires && no_timeouts, "timeouts", "timeouts", json!(1)),
-        (crashes && bounds.crashes == 0, "crashes", "crashes", json!(1)),
-        (restarts && !scenario.protocol.restarts && !bounds.restarts, "restarts", "restarts", json!(true)),
-        (
-            restarts && may_break(Assumption::StableStorage) && bounds.lost_disks == 0,
-            "lost disks",
-            "lost_disks",
-            json!(1),
-        ),
-    ];
-    all.into_iter()
-        .filter(|(missing, ..)| *missing)
-        .map(|(_, moves, field, value)| Gap { moves, field, value })
-        .collect()
+    let mut missing = Vec::new();
+    if can_time_out && no_timeouts {
+        missing.push(MissingMoves { moves: "timeouts", field: "timeouts", value: json!(1) });
+    }
+    if can_crash && bounds.crashes == 0 {
+        missing.push(MissingMoves { moves: "crashes", field: "crashes", value: json!(1) });
+    }
+    if can_restart && !scenario.protocol.restarts && !bounds.restarts {
+        missing.push(MissingMoves { moves: "restarts", field: "restarts", value: json!(true) });
+    }
+    if can_restart && may_break(Assumption::StableStorage) && bounds.lost_disks == 0 {
+        missing.push(MissingMoves { moves: "lost disks", field: "lost_disks", value: json!(1) });
+    }
+    missing
 }
 
 /// Returns the kinds of moves that the challenge allows and no search tries.
-fn beyond_the_checker(challenge: &Challenge) -> Vec<String> {
+fn unsupported_moves(challenge: &Challenge) -> Vec<String> {
     let Scenario { network, protocol, clients, .. } = &challenge.scenario;
     let allows = |verbs: &[&str]| verbs.iter().any(|verb| challenge.allow.contains(verb));
-    // In the synchronous model, the search delivers each message once and in its round. Queues lose and repeat nothing.
+    // In the synchronous model, the search delivers each message once and in its round. FIFO channels neither lose nor
+    // duplicate messages.
     let in_rounds = network.model == Model::Synchronous;
     let reliable = in_rounds || protocol.fifo_channels;
-    let all = [
+    let kinds = [
         (allows(&["propose"]) || clients.is_some(), "requests beyond those of the script"),
         (reliable && allows(&["drop", "cut", "partition"]), "lost messages"),
         (reliable && allows(&["duplicate"]), "duplicated messages"),
         (in_rounds && allows(&["delay", "hold", "slow", "pause"]), "late messages"),
         (network.model != Model::Asynchronous && allows(&["skew"]), "clock skew"),
     ];
-    all.into_iter().filter(|(missing, _)| *missing).map(|(_, moves)| moves.to_owned()).collect()
+    kinds.into_iter().filter(|(missing, _)| *missing).map(|(_, moves)| moves.to_owned()).collect()
 }

@@ -1,16 +1,23 @@
-//! Marks a class: a table as spreadsheets, forms and learning platforms write it, with a link in each row.
+//! Marks the homework of a whole class from a table exported by a spreadsheet, a form or a learning platform.
+//!
+//! Each student submits a link that encodes a recorded run, or a *claim* that the challenge is impossible.
 //!
 //! [`Table::read`] finds the students and what they handed in, [`Table::choose`] corrects its columns,
 //! [`likely_challenges`] finds the challenge, [`mark`] marks a row, and [`to_csv`] writes the marks. `docs/homework.md`
 //! gives the rules.
 //!
-//! | part | rule |
-//! |---|---|
-//! | encoding | UTF-8 or UTF-16, with or without a byte order mark; otherwise Windows-1252, with a notice. Any line endings. |
-//! | format | CSV as in RFC 4180, with commas, semicolons, tabs or bars; Excel's `sep=` line; or a plain list. Save a workbook as CSV first. |
-//! | heading | A line at the top that has common headings such as "Name", or else words in the links' column. It may quote the link to the task. Lines above it, lines that begin with `# `, and rows such as "Overall average" are left out. A notice quotes them. |
-//! | link | Anywhere in its cell, within text, HTML or Markdown. It may be escaped (`%23`, `&amp;`), wrapped in a redirect (Safe Links, URL Defense), or broken over lines: its checksum shows whether the pieces fit. |
-//! | unclosed quote | The line is read as one row, with a notice. |
+//! # Accepted input
+//!
+//! - **Encoding:** UTF-8 or UTF-16, with or without a byte order mark; otherwise Windows-1252, with a notice. Any line
+//!   endings.
+//! - **Format:** CSV as in RFC 4180, with commas, semicolons, tabs or bars; Excel's `sep=` line; or a plain list. A
+//!   workbook must be saved as CSV first.
+//! - **Heading:** a line at the top that has common headings such as "Name", or else text in the column of the links.
+//!   It may quote the link to the task. Lines above it, lines that begin with `# `, and rows such as "Overall average"
+//!   are skipped, and a notice quotes them.
+//! - **Link:** anywhere in its cell, within text, HTML or Markdown. It may be escaped (`%23`, `&amp;`), wrapped in a
+//!   redirect (Safe Links, URL Defense), or split over lines: its checksum shows whether the pieces fit.
+//! - **Unclosed quote:** the line is read as one row, with a notice.
 
 mod answer_column;
 mod broken_lines;
@@ -41,7 +48,7 @@ use super::challenge::Challenge;
 use super::grade::{Grade, grade_claim};
 use consensus_simulation::scenario::link;
 
-/// The limits of a table. A table past one of the first four is refused before any row is marked.
+/// Size limits. A table that exceeds any of them except `LINKS` is rejected before any row is marked.
 pub mod bounds {
     /// Bytes of the file.
     pub const BYTES: usize = 64 << 20;
@@ -55,7 +62,7 @@ pub mod bounds {
     pub const LINKS: usize = 10;
 }
 
-/// Returns whether a submission is such a claim.
+/// Returns whether a submission claims that the challenge is impossible.
 pub fn claims(link: &str) -> bool {
     match link::best(link) {
         Some(found) => cell::carries_claim(&found),
@@ -66,7 +73,7 @@ pub fn claims(link: &str) -> bool {
 /// The name and the first link of a [`Row`].
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Submission {
-    /// What stands beside the link, usually a name; otherwise the number of the line.
+    /// The text next to the link, usually a name. Defaults to the line number.
     pub name: String,
     /// The link, or [`CLAIM`]. It can be empty.
     pub link: String,
@@ -78,14 +85,14 @@ impl Submission {
     }
 }
 
-/// Returns the submissions of a table, and whether it has a heading. A table that [`Table::read`] refuses has none.
+/// Returns the submissions of a table, and whether it has a heading. A table that [`Table::read`] rejects has none.
 pub fn read(text: &str) -> (Vec<Submission>, bool) {
     let Ok(table) = Table::parse(text) else { return (Vec::new(), false) };
     let submission = |row: &Row| Submission { name: row.name.clone(), link: row.first_answer() };
-    (table.rows.iter().map(submission).collect(), table.headed > 0)
+    (table.rows.iter().map(submission).collect(), table.heading_width > 0)
 }
 
-/// Grades each submission. An error is one sentence.
+/// Returns the grade of each submission, or a message that says why it could not be graded.
 pub fn grade_all(challenge: &Challenge, submissions: &[Submission], threads: usize) -> Vec<Result<Grade, String>> {
     let rows: Vec<Row> = submissions.iter().map(Submission::row).collect();
     mark_all(challenge, &rows, threads).map(|mark| mark.grade).collect()
@@ -93,9 +100,11 @@ pub fn grade_all(challenge: &Challenge, submissions: &[Submission], threads: usi
 
 /// Marks the rows one by one. All claims have the same grade, so the checker searches at most once.
 pub fn mark_all(challenge: &Challenge, rows: &[Row], threads: usize) -> impl Iterator<Item = Mark> {
-    let mut claim = None;
-    rows.iter()
-        .map(move |row| mark(challenge, row, || claim.get_or_insert_with(|| grade_claim(challenge, threads)).clone()))
+    let mut claim_grade = None;
+    rows.iter().map(move |row| {
+        let cached_grade = || claim_grade.get_or_insert_with(|| grade_claim(challenge, threads)).clone();
+        mark(challenge, row, cached_grade)
+    })
 }
 
 /// Returns the first of the `challenges` to which the most submissions belong.
@@ -112,13 +121,13 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_claim_stands_alone_or_after_the_link() {
+    fn a_claim_is_recognised_alone_or_after_the_link() {
         assert!(claims("impossible") && claims("https://a.org/#v2.x&as=n0&impossible"));
         assert!(!claims("") && !claims("https://a.org/#v2.x&as=n0") && !claims("https://impossible.org/#v2.x"));
     }
 
     #[test]
-    fn a_name_stands_before_its_link() {
+    fn the_text_before_a_link_is_the_name() {
         let rows = [
             "Ada Lovelace, https://a.org/#v2.x",
             "Ada Lovelace: https://a.org/#v2.x",

@@ -1,4 +1,5 @@
-//! A deck: the scenarios of a collection, which a lecturer shows one after the other.
+//! Slide decks for lectures. Each slide shows a simulated run. A deck is defined in a collection, the JSON file that
+//! lists a course's material.
 
 pub(super) mod file;
 mod narration;
@@ -9,24 +10,24 @@ pub use narration::{Narration, Stop};
 use consensus_simulation::scenario::{Scenario, link};
 
 /// The field of a collection that lists the slides.
-pub(super) const FIELD: &str = "scenarios";
+pub(super) const SLIDES_FIELD: &str = "scenarios";
 /// The largest number of slides.
 pub const MOST_SLIDES: usize = 200;
 
-/// The scenarios of a collection, under its title.
+/// The slides that a collection lists.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Deck {
     /// The title of the collection.
     pub title: String,
-    /// At least one slide. A plain slide has no run, and is left out.
+    /// The slides, of which there is at least one. Text-only slides are omitted, because they have no run.
     pub slides: Vec<Slide>,
 }
 
 /// An entry of a deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Slide {
-    /// A run that the collection holds, or that comes with the playground.
+    /// A run that is defined inline in the collection, or built into the playground.
     Run(Run),
     /// The path of a file with a run, relative to the collection.
     File(String),
@@ -35,23 +36,23 @@ pub enum Slide {
 /// What a slide shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Run {
-    /// A scenario, from the moment at which it opens.
+    /// A scenario, shown from its opening time.
     Scenario(Box<Scenario>),
-    /// The text of a valid link. Besides the run, it can name a view, and hold a [narration](Run::narration).
+    /// A validated share link, which encodes a run. It can also select a view and carry a [narration](Run::narration).
     Link(String),
 }
 
 impl Run {
-    /// Reads a scenario file, or a file with a link. The error is one sentence.
+    /// Parses the content of a file that holds either a scenario or a share link.
     pub fn from_file(text: &str) -> Result<Run, String> {
-        if link::in_file(text) { Run::link(text) } else { Scenario::from_json(text).map(Run::scenario) }
+        if link::in_file(text) { Run::from_link(text) } else { Scenario::from_json(text).map(Run::from_scenario) }
     }
 
-    fn link(text: &str) -> Result<Run, String> {
+    fn from_link(text: &str) -> Result<Run, String> {
         link::decode(text).map(|_| Run::Link(text.to_owned()))
     }
 
-    fn scenario(scenario: Scenario) -> Run {
+    fn from_scenario(scenario: Scenario) -> Run {
         Run::Scenario(Box::new(scenario))
     }
 }

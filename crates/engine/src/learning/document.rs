@@ -1,24 +1,24 @@
-//! Reads a JSON file of any kind that has to do with lessons. Its fields show its kind.
+//! Detects from its fields whether a JSON file is a lesson, a challenge, a collection or saved progress, and parses it.
 
-use super::{AN_ID, Challenge, Collection, Lesson, id, value};
+use super::{Challenge, Collection, EXPECTED_ID, Lesson, parse_id, parse_json};
 use consensus_simulation::scenario::fields::{Object, array, unexpected};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
-/// The fields of saved progress. Only the page reads those after the first two.
-const PROGRESS: &[&str] = &["lessons", "challenges", "stops", "passed", "answers", "mistakes", "test"];
+/// The fields of saved progress. The engine reads `lessons` and `challenges`; the others are for the web app.
+const PROGRESS_FIELDS: &[&str] = &["lessons", "challenges", "stops", "passed", "answers", "mistakes", "test"];
 
 /// The fields that mark a collection only if the file also has a version or a title.
-const LISTS: &[&str] = &["challenges", "lessons", "practice", "exercises", "decks"];
+const COLLECTION_LIST_FIELDS: &[&str] = &["challenges", "lessons", "practice", "exercises", "decks"];
 
 /// The content of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Document {
-    /// A lesson.
+    /// A guided sequence of questions and tasks.
     Lesson(Box<Lesson>),
-    /// A challenge.
+    /// A goal to reach by intervening in a run.
     Challenge(Box<Challenge>),
-    /// A collection.
+    /// A list of course material.
     Collection(Collection),
     /// A learner's progress.
     Progress(Progress),
@@ -35,21 +35,22 @@ pub struct Progress {
 }
 
 impl Document {
-    /// Reads a file. The error is one sentence about the kind of file that it appears to be.
+    /// Parses a file as the kind of document that its fields suggest. An error message refers to that kind.
     pub fn from_json(text: &str) -> Result<Document, String> {
-        let json = value(text)?;
-        let has = |fields: &[&str]| fields.iter().any(|field| json.get(field).is_some());
-        if has(&["mission", "goal", "allow"]) {
+        let json = parse_json(text)?;
+        let has_any = |fields: &[&str]| fields.iter().any(|field| json.get(field).is_some());
+        if has_any(&["mission", "goal", "allow"]) {
             Challenge::from_json(text).map(|challenge| Document::Challenge(Box::new(challenge)))
-        } else if has(&["steps", "minutes"]) {
+        } else if has_any(&["steps", "minutes"]) {
             Lesson::from_json(text).map(|lesson| Document::Lesson(Box::new(lesson)))
-        } else if has(&["starter"]) {
-            Err(super::EXERCISE.to_owned())
-        } else if has(&["protocol"]) {
+        } else if has_any(&["starter"]) {
+            Err(super::EXERCISE_ERROR.to_owned())
+        } else if has_any(&["protocol"]) {
             Err("the file is a scenario, not a lesson, a challenge or a collection".to_owned())
-        } else if has(&["groups", "scenarios"]) || has(&["version", "title"]) && has(LISTS) {
+        } else if has_any(&["groups", "scenarios"]) || has_any(&["version", "title"]) && has_any(COLLECTION_LIST_FIELDS)
+        {
             Collection::from_json(text).map(Document::Collection)
-        } else if has(&["lessons", "challenges"]) {
+        } else if has_any(&["lessons", "challenges"]) {
             Progress::read(&json).map(Document::Progress)
         } else {
             Err("the file is not a lesson, a challenge, a collection or saved progress".to_owned())
@@ -60,13 +61,14 @@ impl Document {
 impl Progress {
     fn read(json: &Value) -> Result<Progress, String> {
         let root = Path::Root("the progress");
-        let object = Object::open(json, &root, "saved progress", PROGRESS)?;
-        let ids = |field| -> Result<Vec<String>, String> {
+        let object = Object::open(json, &root, "saved progress", PROGRESS_FIELDS)?;
+        let read_ids = |field| -> Result<Vec<String>, String> {
             let Some(json) = object.get(field) else { return Ok(Vec::new()) };
             let path = object.path_of(field);
-            let read = |(at, json)| id(json).ok_or_else(|| unexpected(&Path::Index(&path, at), AN_ID, json));
+            let read =
+                |(index, json)| parse_id(json).ok_or_else(|| unexpected(&Path::Index(&path, index), EXPECTED_ID, json));
             array(json, &path, "an array of ids")?.iter().enumerate().map(read).collect()
         };
-        Ok(Progress { lessons: ids("lessons")?, challenges: ids("challenges")? })
+        Ok(Progress { lessons: read_ids("lessons")?, challenges: read_ids("challenges")? })
     }
 }

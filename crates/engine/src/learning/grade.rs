@@ -1,4 +1,5 @@
-//! Whether a recording meets a challenge, and if not, why.
+//! Grades a learner's attempt at a challenge. Replays the recorded run, checks that the learner's interventions
+//! (crashes, dropped messages and so on) were allowed and that the goal was reached, and explains any failure.
 
 use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
@@ -10,14 +11,13 @@ use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Condition, Recording, Scenario, Verb};
 use consensus_simulation::simulation::{Event, EventKind, MessageRecord, Options, World};
 use serde::Serialize;
-use std::ptr;
 
 /// The result of a challenge.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Grade {
     /// Whether the challenge is met.
     pub met: bool,
-    /// Why it is not; empty if it is.
+    /// The reasons for failure. Empty if the challenge is met.
     pub reasons: Vec<Reason>,
     /// The number of interventions.
     pub interventions: usize,
@@ -26,7 +26,7 @@ pub struct Grade {
 /// A reason why a challenge is not met.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 pub struct Reason {
-    /// The reason.
+    /// The explanation shown to the learner.
     pub sentence: String,
     /// The event that shows it, if there is one.
     pub event: Option<u32>,
@@ -42,27 +42,28 @@ impl Grade {
         Grade { met: reasons.is_empty(), reasons, interventions }
     }
 
-    fn refused(sentence: String) -> Grade {
+    fn failed(sentence: String) -> Grade {
         Grade::of(0, vec![Reason { sentence, event: None }])
     }
 }
 
 impl From<ClaimVerdict> for Grade {
     fn from(verdict: ClaimVerdict) -> Grade {
-        if verdict.met { Grade::of(0, Vec::new()) } else { Grade::refused(verdict.sentence) }
+        if verdict.met { Grade::of(0, Vec::new()) } else { Grade::failed(verdict.sentence) }
     }
 }
 
 /// Replays `recording` and judges it.
 pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
-    if let Some(field) = difference(&challenge.scenario, &recording.scenario) {
+    if let Some(field) = differing_field(&challenge.scenario, &recording.scenario) {
         let title = &challenge.title;
-        return Grade::refused(format!("The run does not belong to the challenge “{title}”: {field} differs."));
+        return Grade::failed(format!("The run does not belong to the challenge “{title}”: {field} differs."));
     }
     let mut world = match Session::start(recording.clone()) {
         Ok(world) => world,
-        Err(sentence) => return Grade::refused(format!("The run cannot be replayed: {sentence}.")),
+        Err(sentence) => return Grade::failed(format!("The run cannot be replayed: {sentence}.")),
     };
+    // Evaluate each part of a conjunction separately, so that the feedback can name the part that failed.
     let parts = match &challenge.goal {
         Condition::All(parts) => parts.clone(),
         goal => vec![goal.clone()],
@@ -78,25 +79,15 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
             break;
         }
     }
-    let mut reasons: Vec<Reason> = refusal(challenge, &world)
-        .into_iter()
-        .chain(late(challenge, &world))
-        .chain(challenge.apart_us.and_then(|least| too_close(least, recording, &world)))
-        .chain(challenge.twin.as_ref().and_then(|twin| difference_to(twin, &world)))
-        .collect();
-    let broken = world.ledger().broken().iter().filter(|broken| challenge.keep.contains(&broken.assumption));
-    reasons.extend(broken.map(|broken| Reason {
-        sentence: format!("An assumption is broken ({}): {}", broken.by, broken.assumption.sentence()),
-        event: Some(broken.event),
-    }));
-    if let Some(missing) = goal.iter_mut().position(|(_, evaluation)| !evaluation.holds(&world)) {
-        let is_open = reasons.is_empty() && is_unknown(&challenge.goal, &world);
-        let verdict = if is_open {
+    let mut reasons = check_constraints(challenge, recording, &world);
+    if let Some(unmet) = goal.iter_mut().position(|(_, evaluation)| !evaluation.holds(&world)) {
+        let is_inconclusive = reasons.is_empty() && is_unknown(&challenge.goal, &world);
+        let verdict = if is_inconclusive {
             format!("{INCONCLUSIVE}: the goal may or may not be reached.")
         } else {
             "The goal is not reached.".to_owned()
         };
-        let mut sentence = format!("{verdict} {}", shortfall(&parts[missing], &world));
+        let mut sentence = format!("{verdict} {}", shortfall(&parts[unmet], &world));
         if matches!(challenge.solution, Solution::Impossible { .. }) {
             sentence += " The submission does not claim that the challenge is impossible.";
         }
@@ -105,11 +96,31 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
     Grade::of(world.interventions().len(), reasons)
 }
 
+/// Returns a reason for each constraint of the challenge, other than its goal, that the replayed run violates.
+fn check_constraints(challenge: &Challenge, recording: &Recording, world: &World) -> Vec<Reason> {
+    let mut reasons: Vec<Reason> = Vec::new();
+    reasons.extend(check_interventions(challenge, world));
+    reasons.extend(check_message_delays(challenge, world));
+    if let Some(min_difference_us) = challenge.apart_us {
+        reasons.extend(check_stall_difference(min_difference_us, recording, world));
+    }
+    if let Some(twin) = &challenge.twin {
+        reasons.extend(check_indistinguishable(twin, world));
+    }
+    let breaches = world.ledger().broken().iter().filter(|breach| challenge.keep.contains(&breach.assumption));
+    reasons.extend(breaches.map(|breach| Reason {
+        sentence: format!("An assumption is broken ({}): {}", breach.by, breach.assumption.sentence()),
+        event: Some(breach.event),
+    }));
+    reasons
+}
+
 /// Says what `goal` requires and what has happened instead, in one or two sentences.
 pub fn shortfall(goal: &Condition, world: &World) -> String {
-    let (wanted, instead) = (goal.in_words(), actual(goal, world));
+    let wanted = goal.in_words();
+    let instead = actual(goal, world);
     match goal {
-        // The clause names the goal.
+        // This description already states the goal, so it only needs a capital letter and a full stop.
         Condition::Lasting { .. } if !is_unknown(goal, world) => instead[..1].to_uppercase() + &instead[1..] + ".",
         _ if goal.looks_back() || goal.moment().is_some() => format!("It requires that {wanted}, but {instead}."),
         _ => format!("It requires that {wanted}. When the run stops at {} ms, {instead}.", world.now() / 1000),
@@ -118,24 +129,23 @@ pub fn shortfall(goal: &Condition, world: &World) -> String {
 
 /// Returns whether `recording` is a run of the challenge.
 pub fn belongs(challenge: &Challenge, recording: &Recording) -> bool {
-    difference(&challenge.scenario, &recording.scenario).is_none()
+    differing_field(&challenge.scenario, &recording.scenario).is_none()
 }
 
-/// Judges the claim that a challenge is impossible: the checker searches for a run that reaches the goal. An error is one
-/// sentence.
+/// Grades the claim that a challenge is impossible, by letting the model checker search for a run that reaches the
+/// goal.
 pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
     if challenge.handout {
         return Ok(ClaimVerdict::failed("A students’ copy cannot judge a claim. Mark it with the full file.").into());
     }
     let Some(claim) = Claim::of(challenge)? else {
-        return Ok(Grade::refused("The challenge is possible.".to_owned()));
+        return Ok(Grade::failed("The challenge is possible.".to_owned()));
     };
     claim.examine(&challenge.scenario, threads).map(Grade::from)
 }
 
-/// Names the field in which the scenario of a recording differs from that of the challenge. Texts for people and the
-/// opening moment do not count, and the run can go on for longer.
-fn difference(wanted: &Scenario, given: &Scenario) -> Option<String> {
+/// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, and a later stop time.
+fn differing_field(wanted: &Scenario, given: &Scenario) -> Option<String> {
     let mut given = Scenario {
         title: wanted.title.clone(),
         watch: wanted.watch.clone(),
@@ -154,60 +164,76 @@ fn difference(wanted: &Scenario, given: &Scenario) -> Option<String> {
     Some(field.map_or("a setting".to_owned(), |field| format!("the field “{field}”")))
 }
 
-/// Returns the first intervention that the challenge does not allow.
-fn refusal(challenge: &Challenge, world: &World) -> Option<Reason> {
-    let (done, first) = (world.interventions(), u64::from(challenge.first_move()));
-    done.iter().enumerate().find_map(|(number, intervention)| {
-        let early = (intervention.event < first).then(|| challenge.too_early());
-        let sentence = early.or_else(|| challenge.refuses(&intervention.action, &done[..number]))?;
-        let sentence = format!("Intervention {} does not count: {sentence}.", number + 1);
+/// Reports the first intervention that the challenge does not allow.
+fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
+    let interventions = world.interventions();
+    let first_allowed = u64::from(challenge.first_move());
+    interventions.iter().enumerate().find_map(|(index, intervention)| {
+        let cause = if intervention.event < first_allowed {
+            challenge.too_early()
+        } else {
+            challenge.refuses(&intervention.action, &interventions[..index])?
+        };
+        let sentence = format!("Intervention {} does not count: {cause}.", index + 1);
         Some(Reason { sentence, event: u32::try_from(intervention.event).ok() })
     })
 }
 
-/// Returns the first event by which a node can tell its run from the other one.
-fn difference_to(twin: &Twin, world: &World) -> Option<Reason> {
+/// Reports the first event by which `twin.node` can distinguish the learner's run from the run of `twin.scenario`.
+fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
     let mut other = Session::start(Recording::new(twin.scenario.clone())).ok()?;
     while other.next_at().is_some_and(|at| at <= world.now()) && other.step() {}
-    let (here, there) = (noticed_by(twin.node, world), noticed_by(twin.node, &other));
-    let looks = |(_, event): &(u32, Event)| (event.at, event.kind, event.peer, event.aux);
-    let same = here.iter().zip(&there).take_while(|(one, other)| looks(one) == looks(other)).count();
-    let (first, run, places) = match (here.get(same), there.get(same)) {
-        (Some(here), there) if there.is_none_or(|there| here.1.at <= there.1.at) => (here, world, "here and not there"),
-        (_, there) => (there?, &other, "there and not here"),
+    let node = twin.node;
+    let ours = events_observed_by(node, world);
+    let theirs = events_observed_by(node, &other);
+    let observation = |(_, event): &(u32, Event)| (event.at, event.kind, event.peer, event.aux);
+    let common = ours.iter().zip(&theirs).take_while(|(left, right)| observation(left) == observation(right)).count();
+    // Report the earlier of the two events that follow the common prefix.
+    let ours_is_earlier = match (ours.get(common), theirs.get(common)) {
+        (Some((_, our_event)), Some((_, their_event))) => our_event.at <= their_event.at,
+        (our_event, _) => our_event.is_some(),
     };
-    let (node, at, what) = (twin.node, first.1.at / 1000, describe(run, &first.1));
+    let (events, run, location) =
+        if ours_is_earlier { (&ours, world, "here and not there") } else { (&theirs, &other, "there and not here") };
+    let (number, event) = events.get(common)?;
+    let at_ms = event.at / 1000;
+    let description = describe(run, event);
     Some(Reason {
-        sentence: format!("{node} can tell this run from the other one: at {at} ms, {what} {places}."),
-        event: ptr::eq(run, world).then_some(first.0),
+        sentence: format!("{node} can tell this run from the other one: at {at_ms} ms, {description} {location}."),
+        event: ours_is_earlier.then_some(*number),
     })
 }
 
-/// Lets the same faults hit all protocols that replicate a log. Returns a reason if the longest and the shortest standstill
-/// differ by less than `least` µs.
-fn too_close(least: u64, recording: &Recording, world: &World) -> Option<Reason> {
-    let faults = comparison::with_faults(recording.clone()).and_then(|mut scenario| {
-        (scenario.stop.at_us, scenario.stop.quiescent) = (Some(world.now()), false);
-        comparison::protocols().map(|protocol| Ok((standstill(&scenario, protocol)?, protocol.title))).collect()
+/// Replays the learner's faults on all majority-based log protocols, and measures each one's longest stall. Reports a
+/// failure if the best and the worst protocol differ by less than `min_difference_us`.
+fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: &World) -> Option<Reason> {
+    let measured = comparison::with_faults(recording.clone()).and_then(|mut scenario| {
+        scenario.stop.at_us = Some(world.now());
+        scenario.stop.quiescent = false;
+        comparison::protocols().map(|protocol| Ok((longest_stall_us(&scenario, protocol)?, protocol.title))).collect()
     });
-    let stands: Vec<(u64, &str)> = match faults {
-        Ok(stands) => stands,
+    let stalls: Vec<(u64, &str)> = match measured {
+        Ok(stalls) => stalls,
         Err(sentence) => return Some(Reason { sentence: format!("{sentence}."), event: None }),
     };
-    let (&(short, first), &(long, last)) = stands.iter().min().zip(stands.iter().max())?;
-    (long - short < least).then(|| Reason {
+    let &(shortest_us, fastest) = stalls.iter().min()?;
+    let &(longest_us, slowest) = stalls.iter().max()?;
+    if longest_us - shortest_us >= min_difference_us {
+        return None;
+    }
+    Some(Reason {
         sentence: format!(
-            "They are too close together: {first} stands still for {} ms, and {last} for {} ms.",
-            short / 1000,
-            long / 1000
+            "They are too close together: {fastest} stands still for {} ms, and {slowest} for {} ms.",
+            shortest_us / 1000,
+            longest_us / 1000
         ),
         event: None,
     })
 }
 
-/// Returns the longest standstill of `protocol` in `scenario`, µs. The run keeps no checkpoints, and judges properties only for
-/// the `expect` steps of its script.
-fn standstill(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64, String> {
+/// Returns the longest time without a commit when `protocol` runs `scenario`. For speed, the run keeps no checkpoints,
+/// and checks properties only if the script has `expect` steps.
+fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64, String> {
     let properties = scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
     let scenario = comparison::on_protocol(scenario, protocol)?;
     let mut world = Session::with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
@@ -215,30 +241,33 @@ fn standstill(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64
     Ok(comparison::standstill(&world))
 }
 
-/// Returns the events that `node` notices, with their numbers.
-fn noticed_by(node: NodeId, world: &World) -> Vec<(u32, Event)> {
-    let notices = |kind| {
+/// Returns the events that `node` can observe, with their numbers.
+fn events_observed_by(node: NodeId, world: &World) -> Vec<(u32, Event)> {
+    let is_observable = |kind| {
         matches!(kind, EventKind::Start | EventKind::Arrive | EventKind::Fire | EventKind::Ask | EventKind::Write)
     };
     let events = (0..).zip(world.trace().events.iter().copied());
-    events.filter(|(_, event)| event.node == node && notices(event.kind)).collect()
+    events.filter(|(_, event)| event.node == node && is_observable(event.kind)).collect()
 }
 
-/// Returns the first message that was in flight for longer than the challenge allows.
-fn late(challenge: &Challenge, world: &World) -> Option<Reason> {
-    let most = challenge.limits.late_us?;
+/// Reports the first message that was in flight for longer than the challenge allows.
+fn check_message_delays(challenge: &Challenge, world: &World) -> Option<Reason> {
+    let max_delay_us = challenge.limits.late_us?;
     let trace = world.trace();
     trace.messages.iter().find_map(|message| {
         let ended = (message.ended != MessageRecord::IN_FLIGHT).then_some(message.ended);
         let until = ended.map_or(world.now(), |event| trace.events[event as usize].at);
-        let for_us = until.saturating_sub(trace.events[message.sent as usize].at);
-        (for_us > most && message.from != message.to).then(|| Reason {
+        let delay_us = until.saturating_sub(trace.events[message.sent as usize].at);
+        if delay_us <= max_delay_us || message.from == message.to {
+            return None;
+        }
+        Some(Reason {
             sentence: format!(
                 "A message from {} to {} was in flight for {} ms; at most {} ms are allowed.",
                 message.from,
                 message.to,
-                for_us / 1000,
-                most / 1000
+                delay_us / 1000,
+                max_delay_us / 1000
             ),
             event: ended.or(Some(message.sent)),
         })

@@ -1,10 +1,15 @@
-//! A lesson: a stopped run, a question about what comes next, something to do, and challenges.
+//! Defines lessons, reads them from JSON, and judges a learner's answers.
 //!
-//! No answer is typed in. Each one has a condition, which is evaluated in the run.
+//! A lesson is a sequence of steps. A step can pause a simulated run and ask what happens next, set tasks to do in the
+//! run, or offer challenges. Right answers are not hard-coded: each answer has a condition, which is evaluated against
+//! the run.
 
 use super::help::Help;
 use super::practice::KINDS;
-use super::{AN_ID, elements, id, optional_elements, read_condition, scenario, solution, text, value, versioned};
+use super::{
+    EXPECTED_ID, MAX_FEEDBACK_CHARS, MAX_TITLE_CHARS, open_versioned, parse_id, parse_json, read_array, read_condition,
+    read_optional_array, read_scenario, read_text, solution,
+};
 use crate::evaluation;
 use crate::session::Session;
 use consensus_protocols::protocol::NodeId;
@@ -19,32 +24,41 @@ use std::ops::RangeInclusive;
 
 const FIELDS: &[&str] = &["$schema", "version", "id", "title", "summary", "minutes", "steps", "remember"];
 
-/// The fields of a step: those of every step, of a question, of tasks, and of challenges.
-const STEP: &[&str] = &["text", "scenario", "opens_at_ms"];
-const QUESTION: &[&str] = &["ask", "answer", "until", "right", "reveal"];
-const TASKS: &[&str] = &["tasks", "solution", "after", "hints", "withhold_solution", "dead_ends"];
-const CHALLENGES: &[&str] = &["challenges", "practice"];
+/// The fields that every step can have. Each kind of step adds one of the three lists below.
+const STEP_FIELDS: &[&str] = &["text", "scenario", "opens_at_ms"];
+const QUESTION_FIELDS: &[&str] = &["ask", "answer", "until", "right", "reveal"];
+const TASK_FIELDS: &[&str] = &["tasks", "solution", "after", "hints", "withhold_solution", "dead_ends"];
+const CHALLENGE_FIELDS: &[&str] = &["challenges", "practice"];
 
-/// The words of a step's text. The reader should act soon.
-const WORDS: usize = 40;
+/// Keeps the text of a step short, so that the learner gets to act soon.
+const MAX_STEP_WORDS: usize = 40;
+const MAX_STEP_CHARS: usize = 400;
+/// The maximum length of a question, or of a lesson's summary.
+const MAX_QUESTION_CHARS: usize = 200;
+/// The maximum length of a task or a choice.
+const MAX_LABEL_CHARS: usize = 100;
+const MAX_STATEMENT_CHARS: usize = 600;
+const MAX_SOURCE_CHARS: usize = 300;
 
-/// Stands for what the learner clicked in the condition `right`: in these fields for a node, and in those for a command.
-const ANSWER: &str = "answer";
-const NODES: &[&str] = &["node", "leader"];
-const COMMANDS: &[&str] = &["delivered", "decided", "logged", "possible"];
+/// The placeholder for the learner's answer in a question's `right` condition.
+const ANSWER_PLACEHOLDER: &str = "answer";
+/// The fields of a condition in which the placeholder means a node.
+const NODE_FIELDS: &[&str] = &["node", "leader"];
+/// The fields of a condition in which the placeholder means a command.
+const COMMAND_FIELDS: &[&str] = &["delivered", "decided", "logged", "possible"];
 
-/// A lesson.
+/// A guided sequence of questions and tasks on one topic.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Lesson {
-    /// Its name, which stays the same for ever.
+    /// The permanent identifier.
     pub id: String,
-    /// The title.
+    /// The title shown to learners.
     pub title: String,
     /// The question that it answers, in a sentence.
     pub summary: String,
-    /// How long it takes.
+    /// The estimated time to complete the lesson.
     pub minutes: u8,
-    /// The steps.
+    /// The steps in order. There is at least one.
     pub steps: Vec<LessonStep>,
     /// What the learner reads at the end, whatever was answered. It can be empty.
     pub remember: Vec<Takeaway>,
@@ -57,7 +71,7 @@ pub struct Takeaway {
     pub term: String,
     /// Its exact statement, with its conditions.
     pub statement: String,
-    /// Where to read on.
+    /// A reference for further reading.
     pub source: String,
 }
 
@@ -66,9 +80,9 @@ pub struct Takeaway {
 pub struct LessonStep {
     /// What the learner reads first. It can be empty.
     pub text: String,
-    /// The run. `None`: the run of the step before goes on.
+    /// The scenario to start, or `None` to continue the previous step's run.
     pub scenario: Option<Scenario>,
-    /// The moment at which the run opens, µs. `None`: that of its scenario.
+    /// The time at which the run is first shown, in µs. Defaults to the scenario's opening time.
     pub opens_at_us: Option<u64>,
     /// What the learner does.
     pub exercise: Exercise,
@@ -83,18 +97,19 @@ pub struct LessonStep {
 pub struct Practice {
     /// Their kind, one of [`KINDS`].
     pub kind: &'static str,
-    /// The seed of the first question. `None`: each learner gets another one.
+    /// The seed of the first question, or `None` to give each learner a different one.
     pub seed: Option<u64>,
 }
 
 /// What the learner does in a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Exercise {
-    /// Reads.
+    /// Only reads the text.
     Read,
     /// Predicts what comes next.
     Question(Question),
-    /// Does all of these things, in any order. `solution` is one way. `after` says what that has shown; it can be empty.
+    /// Does all of these things, in any order. `solution` is one way. `after` says what that has shown; it can be
+    /// empty.
     Tasks { tasks: Vec<Task>, solution: Vec<Step>, after: String },
     /// Takes on challenges, which are given by their ids. A step that offers only practice has none.
     Challenges(Vec<String>),
@@ -103,7 +118,7 @@ pub enum Exercise {
 /// A question. The learner answers it, then time runs until `until` holds, and then the answer is judged.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Question {
-    /// The question.
+    /// The text of the question.
     pub ask: String,
     /// The moment at which answers are judged.
     pub until: Condition,
@@ -122,7 +137,7 @@ pub enum Answers {
     Command { right: Value, if_right: String, if_wrong: String },
     /// One of these sentences.
     Choices(Vec<Choice>),
-    /// A moment in the run up to `until`: the one from which on `right` holds.
+    /// A point in the run before `until`: the one at which `right` becomes true and stays true.
     Moment { right: Condition, if_right: String, if_early: String, if_late: String },
 }
 
@@ -139,12 +154,12 @@ pub enum Answer {
     Moment(u32),
 }
 
-/// A sentence to choose.
+/// An option of a multiple-choice question.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
-    /// The sentence.
+    /// The text of the option.
     pub text: String,
-    /// Holds if it is right.
+    /// The condition under which this option is right.
     pub right: Condition,
     /// The reply to a learner who chose it.
     pub reveal: String,
@@ -155,24 +170,25 @@ pub struct Choice {
 pub struct Task {
     /// What to do.
     pub text: String,
-    /// Holds when it is done.
+    /// The condition that completes the task.
     pub done: Condition,
 }
 
 /// The reply to an answer whose condition is unknown.
-const UNKNOWN: &str = "The playground cannot tell whether this is right, because its search gave up.";
+const UNKNOWN_FEEDBACK: &str = "The playground cannot tell whether this is right, because its search gave up.";
 
 /// The reply to an answer.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Feedback {
     /// Whether the answer is right.
     pub right: bool,
-    /// The reply.
+    /// The explanation shown to the learner.
     pub text: String,
 }
 
 impl Question {
-    /// Judges an answer. `world` is the run at the moment that `until` names. `None` if the question asks for something else.
+    /// Judges an answer. `world` is the state in which `until` holds. Returns `None` if the kind of answer does not fit
+    /// the question.
     pub fn judge(&self, answer: &Answer, world: &World) -> Option<Feedback> {
         let mut is_unknown = false;
         let mut holds = |condition: &Condition| {
@@ -186,10 +202,10 @@ impl Question {
                 reply(holds(right.get(nodes.first()?.index())?), if_right, if_wrong)
             }
             (Answers::Order { count, right, if_right, if_wrong }, Answer::Nodes(nodes)) => {
-                reply(order(right, world).get(..*count) == Some(nodes), if_right, if_wrong)
+                reply(satisfaction_order(right, world).get(..*count) == Some(nodes), if_right, if_wrong)
             }
             (Answers::Command { right, if_right, if_wrong }, Answer::Command(value)) => {
-                let right = with_answer(right, &Value::from(value.as_str()));
+                let right = substitute_answer(right, &Value::from(value.as_str()));
                 let right = condition::read(&right, &Path::Root("right"), world.scenario().nodes).ok()?;
                 reply(holds(&right), if_right, if_wrong)
             }
@@ -208,7 +224,7 @@ impl Question {
             _ => return None,
         };
         if is_unknown {
-            return Some(Feedback { right, text: UNKNOWN.to_owned() });
+            return Some(Feedback { right, text: UNKNOWN_FEEDBACK.to_owned() });
         }
         let text = text.replace("{answer}", &answer.to_string());
         let leaders = world.up().iter().filter_map(|node| world.leadership(node));
@@ -216,18 +232,19 @@ impl Question {
         Some(Feedback { right, text: text.replace("{leader}", leader.as_deref().unwrap_or("no node")) })
     }
 
-    /// Returns all answers that [`Question::judge`] finds right in `world`. Of the right moments, it returns the first one.
+    /// Returns all answers that [`Question::judge`] finds right in `world`. Of the right moments, it returns the first
+    /// one.
     pub fn right_answers(&self, world: &World) -> Vec<Answer> {
         let mut answers: Vec<Answer> = match &self.answers {
             Answers::Node { right, .. } => NodeId::all(right.len()).map(|node| Answer::Nodes(vec![node])).collect(),
             Answers::Order { count, right, .. } => {
-                vec![Answer::Nodes(order(right, world).into_iter().take(*count).collect())]
+                vec![Answer::Nodes(satisfaction_order(right, world).into_iter().take(*count).collect())]
             }
             Answers::Command { .. } => {
-                // A right command may have left all logs.
+                // Include the commands that clients sent, because a right one may no longer be in any log.
                 let sent =
                     world.clients().history().iter().map(|operation| world.values().show(operation.command.value));
-                sent.chain(commands(world)).collect::<IndexSet<_>>().into_iter().map(Answer::Command).collect()
+                sent.chain(logged_values(world)).collect::<IndexSet<_>>().into_iter().map(Answer::Command).collect()
             }
             Answers::Choices(choices) => (0..choices.len()).map(Answer::Choice).collect(),
             Answers::Moment { .. } => self.moments(world).iter().map(|right| Answer::Moment(*right.start())).collect(),
@@ -236,8 +253,8 @@ impl Question {
         answers
     }
 
-    /// Returns the right moments, as numbers of events: from the one that settles it up to the arrival of the next message.
-    /// `None` if the question asks for something else, or if there is no such moment up to `world`.
+    /// Returns the event counts accepted as a right answer: from when the condition becomes true until the next message
+    /// arrives. Returns `None` if the question does not ask for a moment, or if there is no such moment up to `world`.
     pub fn moments(&self, world: &World) -> Option<RangeInclusive<u32>> {
         let Answers::Moment { right, .. } = &self.answers else { return None };
         let first = evaluation::since(right, world).filter(|event| *event > 0)?;
@@ -260,72 +277,72 @@ impl fmt::Display for Answer {
 }
 
 /// Returns the nodes in the order in which their conditions come to hold.
-fn order(conditions: &[Condition], world: &World) -> Vec<NodeId> {
+fn satisfaction_order(conditions: &[Condition], world: &World) -> Vec<NodeId> {
     let Ok(mut past) = world.at_start() else { return Vec::new() };
-    let mut missing: Vec<_> = NodeId::all(conditions.len())
+    let mut pending: Vec<_> = NodeId::all(conditions.len())
         .zip(conditions)
         .map(|(node, condition)| (node, evaluation::Evaluation::before(condition.clone(), &past)))
         .collect();
     let mut order = Vec::new();
     loop {
-        order.extend(missing.extract_if(.., |(_, condition)| condition.holds(&past)).map(|(node, _)| node));
+        order.extend(pending.extract_if(.., |(_, condition)| condition.holds(&past)).map(|(node, _)| node));
         if past.events() >= world.events() || !past.step() {
             return order;
         }
     }
 }
 
-/// Returns the values in the logs of all nodes.
-fn commands(world: &World) -> IndexSet<String> {
+/// Returns the values in the logs of the nodes that are up.
+fn logged_values(world: &World) -> IndexSet<String> {
     let cluster = world.cluster();
-    let list = |node| {
-        let positions = cluster.summary(node).into_iter().flat_map(|summary| summary.first..=summary.last);
-        positions
-            .filter_map(move |at| cluster.log_entry(node, at))
+    let values_of = |node| {
+        let indices = cluster.summary(node).into_iter().flat_map(|summary| summary.first..=summary.last);
+        indices
+            .filter_map(move |index| cluster.log_entry(node, index))
             .map(|entry| world.values().show(entry.command.value))
     };
-    world.up().iter().flat_map(list).collect()
+    world.up().iter().flat_map(values_of).collect()
 }
 
 impl Lesson {
     /// Reads a lesson. The error is one sentence that begins with the field's path.
     pub fn from_json(text: &str) -> Result<Lesson, String> {
-        Lesson::read(&value(text)?)
+        Lesson::read(&parse_json(text)?)
     }
 
     pub(super) fn read(json: &Value) -> Result<Lesson, String> {
-        let object = versioned(json, &Path::Root("the lesson"))?;
+        let object = open_versioned(json, &Path::Root("the lesson"))?;
         object.check(FIELDS, || format!("unknown field; a lesson has {}", list(FIELDS)))?;
         // The run that a step without a scenario continues.
         let mut run: Option<Scenario> = None;
-        let steps = elements(&object, "steps", "an array of steps", |json, path| {
-            let step = step(json, path, &run)?;
+        let steps = read_array(&object, "steps", "an array of steps", |json, path| {
+            let step = read_step(json, path, &run)?;
             run = match &step.exercise {
-                // Each learner has another run after the tasks.
+                // After tasks, the run depends on what the learner did, so no step can continue it.
                 Exercise::Tasks { .. } => None,
                 _ => step.scenario.clone().or(run.take()),
             };
             Ok(step)
         })?;
         Ok(Lesson {
-            id: object.required("id", AN_ID, id)?,
-            title: text(&object, "title", 60)?,
-            summary: text(&object, "summary", 200)?,
+            id: object.required("id", EXPECTED_ID, parse_id)?,
+            title: read_text(&object, "title", MAX_TITLE_CHARS)?,
+            summary: read_text(&object, "summary", MAX_QUESTION_CHARS)?,
             minutes: object.required("minutes", "a number from 1 to 60", |json| unsigned(json, 1, 60))? as u8,
             steps,
-            remember: optional_elements(&object, "remember", "an array of things to remember", takeaway)?,
+            remember: read_optional_array(&object, "remember", "an array of things to remember", read_takeaway)?,
         })
     }
 
-    /// Returns the run at the beginning of a step: after the questions before it. `None` after tasks, because each learner
-    /// has another run then. An error is one sentence.
+    /// Returns the run at the beginning of a step, with the preceding questions played through. Returns `None` if there
+    /// is no run yet, or if it depends on how the learner did earlier tasks.
     pub fn open(&self, step: usize) -> Result<Option<Session>, String> {
         let steps = &self.steps[..=step.min(self.steps.len() - 1)];
         let first = steps.iter().rposition(|step| step.scenario.is_some());
-        let Some((first, scenario)) = first.and_then(|at| Some((at, steps[at].scenario.as_ref()?))) else {
+        let Some((first, scenario)) = first.and_then(|index| Some((index, steps[index].scenario.as_ref()?))) else {
             return Ok(None);
         };
-        let mut session = begin(&steps[first], scenario)?;
+        let mut session = open_step(&steps[first], scenario)?;
         for before in &steps[first..steps.len() - 1] {
             match &before.exercise {
                 Exercise::Question(question) => _ = session.run_until(question.until.clone()),
@@ -336,7 +353,7 @@ impl Lesson {
         if let Exercise::Question(question @ Question { answers: Answers::Moment { .. }, .. }) =
             &steps[steps.len() - 1].exercise
         {
-            // The learner looks for the moment in a run that is already there.
+            // Compute the run ahead and rewind, so that the learner can search its timeline for the moment.
             let opening = session.world().events();
             session.run_until(question.until.clone());
             session.seek(opening);
@@ -344,7 +361,7 @@ impl Lesson {
         Ok(Some(session))
     }
 
-    /// Returns the run of a step after the reference solution has done its tasks. An error is one sentence.
+    /// Returns the run of a step after the reference solution has done its tasks.
     pub fn solved(&self, step: usize) -> Result<Session, String> {
         match (self.steps.get(step).map(|step| &step.exercise), self.open(step)?) {
             (Some(Exercise::Tasks { tasks, solution, .. }), Some(mut session)) => {
@@ -354,66 +371,74 @@ impl Lesson {
         }
     }
 
-    /// Plays the lesson: each moment is reached, some answers are right and others are not, and the solutions do all
-    /// tasks. The error names the step.
+    /// Validates the lesson by playing it: every `until` is reached, every question has right and wrong answers, and
+    /// the solutions complete all tasks. The error names the step.
     pub fn check(&self) -> Result<(), String> {
         let mut session = None;
-        for (number, step) in self.steps.iter().enumerate() {
-            check(step, &mut session).map_err(|sentence| format!("steps[{number}].{sentence}"))?;
+        for (index, step) in self.steps.iter().enumerate() {
+            check_step(step, &mut session).map_err(|error| format!("steps[{index}].{error}"))?;
         }
         Ok(())
     }
 }
 
 /// Returns the run of a step with a scenario, at the moment at which it opens.
-fn begin(step: &LessonStep, scenario: &Scenario) -> Result<Session, String> {
+fn open_step(step: &LessonStep, scenario: &Scenario) -> Result<Session, String> {
     let mut session = Session::new(scenario.clone())?;
-    let at = step.opens_at_us.or(scenario.opens_at_us).unwrap_or(0);
-    session.advance(at);
+    session.advance(step.opens_at_us.or(scenario.opens_at_us).unwrap_or(0));
     Ok(session)
 }
 
-fn check(step: &LessonStep, session: &mut Option<Session>) -> Result<(), String> {
+fn check_step(step: &LessonStep, session: &mut Option<Session>) -> Result<(), String> {
     if let Some(scenario) = &step.scenario {
-        *session = Some(begin(step, scenario).map_err(|sentence| format!("scenario: {sentence}"))?);
+        *session = Some(open_step(step, scenario).map_err(|sentence| format!("scenario: {sentence}"))?);
     }
     match (&step.exercise, session) {
-        (Exercise::Question(question), Some(session)) => {
-            let listed = commands(session.world());
-            if !session.run_until(question.until.clone()) {
-                return Err("until: the run ends before this holds".to_owned());
-            }
-            let right = |answer: Answer| question.judge(&answer, session.world()).is_some_and(|reply| reply.right);
-            let one_of = |what: &str, all: Vec<Answer>| match all.iter().filter(|one| right((*one).clone())).count() {
-                0 => Err(format!("right: no {what} is right in this run")),
-                found if found == all.len() => Err(format!("right: every {what} is right in this run")),
-                _ => Ok(()),
-            };
-            match &question.answers {
-                Answers::Node { right: all, .. } => {
-                    one_of("node", NodeId::all(all.len()).map(|node| Answer::Nodes(vec![node])).collect())
-                }
-                Answers::Command { .. } => one_of("command", listed.into_iter().map(Answer::Command).collect()),
-                Answers::Order { count, right, .. } => match order(right, session.world()).len() {
-                    found if found < *count => Err(format!("right: expected {count} nodes in this run, found {found}")),
-                    _ => Ok(()),
-                },
-                Answers::Choices(all) => match (0..all.len()).filter(|choice| right(Answer::Choice(*choice))).count() {
-                    1 => Ok(()),
-                    others => Err(format!("answer: expected one right choice in this run, found {others}")),
-                },
-                Answers::Moment { .. } => match question.moments(session.world()) {
-                    Some(_) => Ok(()),
-                    None => Err("right: expected a moment in this run from which on it holds".to_owned()),
-                },
-            }
-        }
+        (Exercise::Question(question), Some(session)) => check_question(question, session),
         (Exercise::Tasks { tasks, solution, .. }, Some(session)) => {
             let begin = session.world().events();
             do_tasks(session, tasks, solution)?;
             step.help.check(begin, session.world())
         }
         _ => Ok(()),
+    }
+}
+
+/// Plays the run until the question is judged, and checks that the question can be answered but is not trivial.
+fn check_question(question: &Question, session: &mut Session) -> Result<(), String> {
+    let offered_commands = logged_values(session.world());
+    if !session.run_until(question.until.clone()) {
+        return Err("until: the run ends before this holds".to_owned());
+    }
+    let world = session.world();
+    let is_right = |answer: &Answer| question.judge(answer, world).is_some_and(|reply| reply.right);
+    let expect_some_right = |noun: &str, answers: Vec<Answer>| {
+        let right_count = answers.iter().filter(|answer| is_right(answer)).count();
+        match right_count {
+            0 => Err(format!("right: no {noun} is right in this run")),
+            count if count == answers.len() => Err(format!("right: every {noun} is right in this run")),
+            _ => Ok(()),
+        }
+    };
+    match &question.answers {
+        Answers::Node { right, .. } => {
+            expect_some_right("node", NodeId::all(right.len()).map(|node| Answer::Nodes(vec![node])).collect())
+        }
+        Answers::Command { .. } => {
+            expect_some_right("command", offered_commands.into_iter().map(Answer::Command).collect())
+        }
+        Answers::Order { count, right, .. } => match satisfaction_order(right, world).len() {
+            found if found < *count => Err(format!("right: expected {count} nodes in this run, found {found}")),
+            _ => Ok(()),
+        },
+        Answers::Choices(choices) => match (0..choices.len()).map(Answer::Choice).filter(is_right).count() {
+            1 => Ok(()),
+            found => Err(format!("answer: expected one right choice in this run, found {found}")),
+        },
+        Answers::Moment { .. } => match question.moments(world) {
+            Some(_) => Ok(()),
+            None => Err("right: expected a moment in this run from which on it holds".to_owned()),
+        },
     }
 }
 
@@ -424,7 +449,7 @@ fn do_tasks(session: &mut Session, tasks: &[Task], solution: &[Step]) -> Result<
     undone.map_or(Ok(()), |task| Err(format!("tasks[{task}].done: the solution does not reach this")))
 }
 
-fn practice(json: &Value, path: &Path<'_>) -> Result<Practice, String> {
+fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, String> {
     let kind = |json: &Value| KINDS.iter().copied().find(|kind| json.as_str() == Some(kind));
     let expected = format!("one of {}", list(KINDS));
     if !json.is_object() {
@@ -435,91 +460,107 @@ fn practice(json: &Value, path: &Path<'_>) -> Result<Practice, String> {
     Ok(Practice { kind: object.required("kind", expected, kind)?, seed })
 }
 
-fn takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, String> {
+fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, String> {
     let object = Object::open(json, path, "a thing to remember", &["term", "statement", "source"])?;
     Ok(Takeaway {
-        term: text(&object, "term", 60)?,
-        statement: text(&object, "statement", 600)?,
-        source: text(&object, "source", 300)?,
+        term: read_text(&object, "term", MAX_TITLE_CHARS)?,
+        statement: read_text(&object, "statement", MAX_STATEMENT_CHARS)?,
+        source: read_text(&object, "source", MAX_SOURCE_CHARS)?,
     })
 }
 
-fn step(json: &Value, path: &Path<'_>, run: &Option<Scenario>) -> Result<LessonStep, String> {
+/// Reads a step. `previous` is the scenario that the step continues if it has none of its own.
+fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Result<LessonStep, String> {
     let object = Object::raw(json, path)?;
-    let kinds = [("ask", QUESTION), ("tasks", TASKS), ("challenges", CHALLENGES), ("practice", CHALLENGES)];
+    let kinds = [
+        ("ask", QUESTION_FIELDS),
+        ("tasks", TASK_FIELDS),
+        ("challenges", CHALLENGE_FIELDS),
+        ("practice", CHALLENGE_FIELDS),
+    ];
     let kind = kinds.iter().find(|(name, _)| object.get(name).is_some());
-    let known = [STEP, kind.map_or(&[], |(_, fields)| *fields)].concat();
+    let known = [STEP_FIELDS, kind.map_or(&[], |(_, fields)| *fields)].concat();
     object.check(&known, || format!("unknown field; this step has {}", list(&known)))?;
-    let given = scenario(&object)?;
-    let scenario = given.as_ref().or(run.as_ref());
-    let scenario = || {
+    let own_scenario = read_scenario(&object)?;
+    let scenario = own_scenario.as_ref().or(previous.as_ref());
+    let require_scenario = || {
         scenario.ok_or_else(|| {
             object.says("scenario", "missing; the first step and a step after tasks need a scenario of their own")
         })
     };
     let exercise = match kind {
-        Some(("ask", _)) => Exercise::Question(question(&object, scenario()?)?),
+        Some(("ask", _)) => Exercise::Question(read_question(&object, require_scenario()?)?),
         Some(("tasks", _)) => {
-            let scenario = scenario()?;
-            let tasks = elements(&object, "tasks", "an array of tasks", |json, path| {
+            let scenario = require_scenario()?;
+            let tasks = read_array(&object, "tasks", "an array of tasks", |json, path| {
                 let task = Object::open(json, path, "a task", &["text", "done"])?;
-                Ok(Task { text: text(&task, "text", 100)?, done: read_condition(&task, "done", scenario.nodes)? })
+                Ok(Task {
+                    text: read_text(&task, "text", MAX_LABEL_CHARS)?,
+                    done: read_condition(&task, "done", scenario.nodes)?,
+                })
             })?;
             let solution = object.required("solution", "an array of steps", Some)?;
-            let after = if object.get("after").is_some() { self::text(&object, "after", 400)? } else { String::new() };
+            let after = if object.get("after").is_some() {
+                read_text(&object, "after", MAX_FEEDBACK_CHARS)?
+            } else {
+                String::new()
+            };
             Exercise::Tasks { tasks, solution: parse::steps(solution, &object.path_of("solution"), scenario)?, after }
         }
-        Some(_) => Exercise::Challenges(optional_elements(&object, "challenges", "an array of ids", |json, path| {
-            id(json).ok_or_else(|| unexpected(path, AN_ID, json))
-        })?),
+        Some(_) => {
+            Exercise::Challenges(read_optional_array(&object, "challenges", "an array of ids", |json, path| {
+                parse_id(json).ok_or_else(|| unexpected(path, EXPECTED_ID, json))
+            })?)
+        }
         None => Exercise::Read,
     };
     let help = match exercise {
-        Exercise::Tasks { .. } => Help::read(&object, scenario()?.nodes)?,
+        Exercise::Tasks { .. } => Help::read(&object, require_scenario()?.nodes)?,
         _ => Help::default(),
     };
     let text = match object.get("text") {
         None if matches!(exercise, Exercise::Challenges(_)) => String::new(),
-        _ => text(&object, "text", 400)?,
+        _ => read_text(&object, "text", MAX_STEP_CHARS)?,
     };
     let words = text.split_whitespace().count();
-    if words > WORDS {
-        return Err(object.says("text", format!("expected at most {WORDS} words, found {words}")));
+    if words > MAX_STEP_WORDS {
+        return Err(object.says("text", format!("expected at most {MAX_STEP_WORDS} words, found {words}")));
     }
     let opens_at_us = parse::moment(&object, "opens_at_ms")?;
-    if opens_at_us.is_some() && given.is_none() {
+    if opens_at_us.is_some() && own_scenario.is_none() {
         return Err(object.says("opens_at_ms", "only a step with a scenario opens a run"));
     }
-    let practice = optional_elements(&object, "practice", "an array of kinds of question", practice)?;
-    Ok(LessonStep { text, scenario: given, opens_at_us, exercise, help, practice })
+    let practice = read_optional_array(&object, "practice", "an array of kinds of question", read_practice)?;
+    Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice })
 }
 
 /// Reads the field `reveal`, which has a reply for each of `names`.
-fn replies<const N: usize>(step: &Object<'_>, names: [&str; N]) -> Result<[String; N], String> {
-    let (json, path) =
-        (step.required("reveal", format!("an object with {}", list(&names)), Some)?, step.path_of("reveal"));
+fn read_replies<const N: usize>(step: &Object<'_>, names: [&str; N]) -> Result<[String; N], String> {
+    let json = step.required("reveal", format!("an object with {}", list(&names)), Some)?;
+    let path = step.path_of("reveal");
     let reveal = Object::open(json, &path, "reveal", &names)?;
-    let replies = names.iter().map(|name| text(&reveal, name, 400)).collect::<Result<Vec<_>, _>>()?;
+    let replies =
+        names.iter().map(|name| read_text(&reveal, name, MAX_FEEDBACK_CHARS)).collect::<Result<Vec<_>, _>>()?;
     Ok(replies.try_into().expect("a reply for each name"))
 }
 
-fn question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, String> {
+fn read_question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, String> {
     let nodes = scenario.nodes;
     let expected = "\"node\", \"command\", \"moment\", {\"nodes\": 2} or an array of choices";
-    // A condition for each node, in which the word stands for this node.
-    let each_node = || {
+    // Builds one condition per node, by substituting the node for the placeholder.
+    let condition_per_node = || {
         let right = step.required("right", "a condition that names \"answer\"", Some)?;
         let path = step.path_of("right");
-        let right = (0..nodes).map(|node| condition::read(&with_answer(right, &node.into()), &path, nodes));
+        let right = (0..nodes).map(|node| condition::read(&substitute_answer(right, &node.into()), &path, nodes));
         right.collect::<Result<Vec<_>, _>>()
     };
     let answers = match step.required("answer", expected, Some)? {
         Value::String(kind) if kind == "node" => {
-            let [if_right, if_wrong] = replies(step, ["right", "wrong"])?;
-            Answers::Node { right: each_node()?, if_right, if_wrong }
+            let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
+            Answers::Node { right: condition_per_node()?, if_right, if_wrong }
         }
         Value::String(kind) if kind == "command" => {
-            let [if_right, if_wrong] = replies(step, ["right", "wrong"])?;
+            let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
             let right = step.required("right", "a condition that names \"answer\"", Some)?.clone();
             condition::read(&right, &step.path_of("right"), nodes)?;
             Answers::Command { right, if_right, if_wrong }
@@ -528,16 +569,17 @@ fn question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, String> 
             let path = step.path_of("answer");
             let answer = Object::raw(step.required("answer", expected, Some)?, &path)?;
             let count = answer.integer("nodes", "a number of nodes", 2, nodes.into())?.unwrap_or(2) as usize;
-            let [if_right, if_wrong] = replies(step, ["right", "wrong"])?;
-            Answers::Order { count, right: each_node()?, if_right, if_wrong }
+            let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
+            Answers::Order { count, right: condition_per_node()?, if_right, if_wrong }
         }
         Value::Array(_) => {
             if let Some(name) = ["right", "reveal"].iter().find(|name| step.get(name).is_some()) {
                 return Err(step.says(name, "each choice has a field of its own for this"));
             }
-            let choices = elements(step, "answer", "an array of choices", |json, path| {
+            let choices = read_array(step, "answer", "an array of choices", |json, path| {
                 let choice = Object::open(json, path, "a choice", &["text", "right", "reveal"])?;
-                let (sentence, reveal) = (text(&choice, "text", 100)?, text(&choice, "reveal", 400)?);
+                let sentence = read_text(&choice, "text", MAX_LABEL_CHARS)?;
+                let reveal = read_text(&choice, "reveal", MAX_FEEDBACK_CHARS)?;
                 if ["yes", "no"].contains(&sentence.to_ascii_lowercase().as_str()) {
                     return Err(choice.says("text", "yes and no can be guessed; ask what happens instead"));
                 }
@@ -549,23 +591,27 @@ fn question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, String> 
             Answers::Choices(choices)
         }
         Value::String(kind) if kind == "moment" => {
-            let [if_right, if_early, if_late] = replies(step, ["right", "early", "late"])?;
+            let [if_right, if_early, if_late] = read_replies(step, ["right", "early", "late"])?;
             Answers::Moment { right: read_condition(step, "right", nodes)?, if_right, if_early, if_late }
         }
         other => return Err(unexpected(&step.path_of("answer"), expected, other)),
     };
-    Ok(Question { ask: text(step, "ask", 200)?, until: read_condition(step, "until", nodes)?, answers })
+    Ok(Question {
+        ask: read_text(step, "ask", MAX_QUESTION_CHARS)?,
+        until: read_condition(step, "until", nodes)?,
+        answers,
+    })
 }
 
 /// Returns the condition with a node or a value in place of the word `answer`.
-fn with_answer(condition: &Value, answer: &Value) -> Value {
+fn substitute_answer(condition: &Value, answer: &Value) -> Value {
     match condition {
-        Value::Array(items) => items.iter().map(|item| with_answer(item, answer)).collect(),
+        Value::Array(items) => items.iter().map(|item| substitute_answer(item, answer)).collect(),
         Value::Object(fields) => {
-            let named = if answer.is_string() { COMMANDS } else { NODES };
+            let named = if answer.is_string() { COMMAND_FIELDS } else { NODE_FIELDS };
             let field = |(name, value): (&String, &Value)| match value.as_str() {
-                Some(ANSWER) if named.contains(&name.as_str()) => (name.clone(), answer.clone()),
-                _ => (name.clone(), with_answer(value, answer)),
+                Some(ANSWER_PLACEHOLDER) if named.contains(&name.as_str()) => (name.clone(), answer.clone()),
+                _ => (name.clone(), substitute_answer(value, answer)),
             };
             Value::Object(fields.iter().map(field).collect())
         }

@@ -1,8 +1,10 @@
-//! Lessons, challenges and collections: JSON files that a lecturer writes without Rust, and the grader.
+//! Reads the teaching material that a lecturer writes in JSON, and grades learners' attempts. This file has the field
+//! parsers that the submodules share.
 //!
 //! - [`challenge`]: a mission, the interventions that are allowed, and a goal.
 //! - [`lesson`]: steps with a question, tasks or challenges.
-//! - `class`: the submissions of a class.
+//! - `claim`: verifies a learner's claim that a challenge is impossible.
+//! - `class`: marks the submissions of a whole class.
 //! - [`collection`]: lessons and challenges in groups.
 //! - [`deck`]: the scenarios of a collection, as slides.
 //! - [`document`]: a file of any of these kinds, or a learner's progress.
@@ -37,7 +39,7 @@ pub mod rescue;
 pub mod solution;
 mod stamp;
 
-/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+/// Internal API for the playground's other crates. It can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use super::deck::file::{DeckEntry, DeckFile, Slide};
@@ -57,60 +59,68 @@ use consensus_simulation::scenario::json::{Path, unsigned};
 use consensus_simulation::scenario::{Condition, Scenario, bounds, json, library, parse};
 use serde_json::Value;
 
-/// The sentence on a programming exercise, which the engine cannot read.
-const EXERCISE: &str = "the file is an exercise in JavaScript; open it in the playground's workbench, or grade it under \
-    Node with the command of the npm package consensus-playground";
+const MAX_ID_CHARS: usize = 60;
+const MAX_TITLE_CHARS: usize = 60;
+const MAX_COLLECTION_TITLE_CHARS: usize = 100;
+const MAX_STUDENT_ID_LABEL_CHARS: usize = 60;
+/// The maximum length of a text shown after an answer or a solved task.
+const MAX_FEEDBACK_CHARS: usize = 400;
 
-/// Reads the text of a file.
-fn value(text: &str) -> Result<Value, String> {
+/// Describes a valid ID in error messages.
+const EXPECTED_ID: &str = "a name of lowercase letters, digits and hyphens";
+
+/// The error for a programming exercise (a file with `starter` code), which the engine cannot read.
+const EXERCISE_ERROR: &str = "the file is an exercise in JavaScript; open it in the playground's workbench, or grade \
+    it under Node with the command of the npm package consensus-playground";
+
+/// Parses the content of a file as JSON, after checking its size.
+fn parse_json(text: &str) -> Result<Value, String> {
     consensus_simulation::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
     json::parse(text.as_bytes())
 }
 
-/// Returns the object of a file, after a check of its version. That comes first: a file of a later version may have fields that
-/// this version does not know.
-fn versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, String> {
+/// Returns the root object of a file after checking its format version. Call this before checking other fields, because
+/// a later version may have fields that this one does not know.
+fn open_versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, String> {
     let object = Object::raw(json, root)?;
     if object.get("starter").is_some() {
-        return Err(EXERCISE.to_owned());
+        return Err(EXERCISE_ERROR.to_owned());
     }
     object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
     object.given("$schema", "a string", Value::as_str)?;
     Ok(object)
 }
 
-/// Reads a text for people.
-fn text(object: &Object<'_>, name: &str, most: usize) -> Result<String, String> {
-    sentence(
-        object.required(name, format_args!("a string of 1 to {most} characters"), Some)?,
-        &object.path_of(name),
-        most,
-    )
+/// Reads the required field `name`, a string of 1 to `max_chars` characters.
+fn read_text(object: &Object<'_>, name: &str, max_chars: usize) -> Result<String, String> {
+    let json = object.required(name, format_args!("a string of 1 to {max_chars} characters"), Some)?;
+    parse_text(json, &object.path_of(name), max_chars)
 }
 
-/// Reads a text for people that is an element of an array.
-fn sentence(json: &Value, path: &Path<'_>, most: usize) -> Result<String, String> {
-    let text = json.as_str().filter(|text| (1..=most).contains(&text.chars().count()));
-    text.map(str::to_owned).ok_or_else(|| unexpected(path, format_args!("a string of 1 to {most} characters"), json))
+/// Parses a string of 1 to `max_chars` characters.
+fn parse_text(json: &Value, path: &Path<'_>, max_chars: usize) -> Result<String, String> {
+    let text = json.as_str().filter(|text| (1..=max_chars).contains(&text.chars().count()));
+    text.map(str::to_owned)
+        .ok_or_else(|| unexpected(path, format_args!("a string of 1 to {max_chars} characters"), json))
 }
 
-/// Reads the field `student_id`, which names the ID that students are asked for. An empty text names none.
-fn student_id(object: &Object<'_>) -> Result<Option<String>, String> {
-    let is_given =
-        object.get("student_id").is_some_and(|json| json.as_str().is_none_or(|text| !text.trim().is_empty()));
-    is_given.then(|| text(object, "student_id", 60)).transpose()
+/// Reads the optional field `student_id`, a label such as "student number". A blank string counts as missing.
+fn read_student_id(object: &Object<'_>) -> Result<Option<String>, String> {
+    let Some(json) = object.get("student_id") else { return Ok(None) };
+    if json.as_str().is_some_and(|text| text.trim().is_empty()) {
+        return Ok(None);
+    }
+    read_text(object, "student_id", MAX_STUDENT_ID_LABEL_CHARS).map(Some)
 }
 
-/// Reads the name of a lesson or a challenge, which is also the name of its file.
-fn id(json: &Value) -> Option<String> {
+/// Parses the ID of a lesson or a challenge, which is also the name of its file.
+fn parse_id(json: &Value) -> Option<String> {
     let allowed = |byte: u8| byte.is_ascii_lowercase() || byte.is_ascii_digit() || byte == b'-';
-    json.as_str().filter(|id| (1..=60).contains(&id.len()) && id.bytes().all(allowed)).map(str::to_owned)
+    json.as_str().filter(|id| (1..=MAX_ID_CHARS).contains(&id.len()) && id.bytes().all(allowed)).map(str::to_owned)
 }
-
-const AN_ID: &str = "a name of lowercase letters, digits and hyphens";
 
 /// Reads the field `name`, an array of at least one element.
-fn elements<T>(
+fn read_array<T>(
     object: &Object<'_>,
     name: &str,
     expected: &str,
@@ -122,30 +132,30 @@ fn elements<T>(
     if items.is_empty() {
         return Err(format!("{path}: expected {expected}, found none"));
     }
-    (0..).zip(items).map(|(at, item)| read(item, &Path::Index(&path, at))).collect()
+    (0..).zip(items).map(|(index, item)| read(item, &Path::Index(&path, index))).collect()
 }
 
-/// Reads the field `name` as [`elements`] does. A missing field has no elements.
-fn optional_elements<T>(
+/// Reads the field `name` as [`read_array`] does. A missing field has no elements.
+fn read_optional_array<T>(
     object: &Object<'_>,
     name: &str,
     expected: &str,
     read: impl FnMut(&Value, &Path<'_>) -> Result<T, String>,
 ) -> Result<Vec<T>, String> {
-    if object.get(name).is_none() { Ok(Vec::new()) } else { elements(object, name, expected, read) }
+    if object.get(name).is_none() { Ok(Vec::new()) } else { read_array(object, name, expected, read) }
 }
 
-/// Reads the field `scenario`: the name of a scenario that comes with the playground, or a scenario.
-fn scenario(object: &Object<'_>) -> Result<Option<Scenario>, String> {
+/// Reads the optional field `scenario`: either the name of a built-in scenario, or an inline one.
+fn read_scenario(object: &Object<'_>) -> Result<Option<Scenario>, String> {
     let Some(json) = object.get("scenario") else { return Ok(None) };
-    let read = match json.as_str() {
+    let scenario = match json.as_str() {
         Some(name) => match library::find(name) {
-            Some(shipped) => shipped.scenario(),
+            Some(built_in) => built_in.scenario(),
             None => Err(format!("no scenario of the playground is called {name:?}")),
         },
         None => parse::scenario(json),
     };
-    read.map(Some).map_err(|sentence| object.says("scenario", sentence))
+    scenario.map(Some).map_err(|error| object.says("scenario", error))
 }
 
 /// Reads the field `name`, a condition on a run with this number of nodes.

@@ -1,5 +1,7 @@
-//! A [`Run`] has no field for a narration, so a [`Deck`] appends it to the link of the run. A [`Slide`] has no case for a
-//! plain slide, so a deck leaves those out.
+//! Converts a parsed slide deck to the public [`Deck`] type, which must stay backward compatible.
+//!
+//! The public [`Run`] has no field for a narration (the lecturer's caption and pauses), so the narration is appended to
+//! the run's link as a parameter. The public [`Slide`] has no variant for text-only slides, so those are omitted.
 
 use crate::learning::deck::{Deck, Narration, Run, Slide, Stop};
 use crate::learning::internal::{self, DeckEntry, DeckFile};
@@ -10,7 +12,7 @@ use consensus_simulation::scenario::json::{self, Path};
 use serde_json::{Value, json};
 
 /// The parameter after a link that holds the JSON of a narration, in base64url.
-const PARAMETER: &str = "&narration=";
+const NARRATION_PARAMETER: &str = "&narration=";
 
 impl Deck {
     /// Reads the deck of a collection, and ignores its lessons and challenges. Returns `None` if it lists no runs. The
@@ -24,12 +26,7 @@ impl Deck {
 impl From<DeckFile> for Deck {
     fn from(DeckFile { title, entries }: DeckFile) -> Deck {
         let slide = |entry| match entry {
-            DeckEntry::Slide(internal::Slide { run, narration }) => Some(Slide::Run(match (&run, narration) {
-                (Run::Link(link), Some(narration)) if run.narration().as_ref() != Some(&narration) => {
-                    Run::Link(format!("{link}{PARAMETER}{}", encode(&narration)))
-                }
-                _ => run,
-            })),
+            DeckEntry::Slide(slide) => Some(Slide::Run(embed_narration(slide))),
             DeckEntry::File(path) => Some(Slide::File(path)),
             DeckEntry::Plain(_) => None,
         };
@@ -37,7 +34,18 @@ impl From<DeckFile> for Deck {
     }
 }
 
-fn encode(Narration { caption, text, stops }: &Narration) -> String {
+/// Returns the slide's run with the narration appended to its link, unless the link already carries it.
+fn embed_narration(internal::Slide { run, narration }: internal::Slide) -> Run {
+    match (&run, narration) {
+        (Run::Link(link), Some(narration)) if run.narration().as_ref() != Some(&narration) => {
+            Run::Link(format!("{link}{NARRATION_PARAMETER}{}", encode_narration(&narration)))
+        }
+        _ => run,
+    }
+}
+
+/// Serialises a narration as base64url-encoded JSON, omitting empty texts.
+fn encode_narration(Narration { caption, text, stops }: &Narration) -> String {
     let with_text = |mut object: Value, text: &str| {
         if !text.is_empty() {
             object["text"] = text.into();
@@ -45,16 +53,18 @@ fn encode(Narration { caption, text, stops }: &Narration) -> String {
         object
     };
     let stop = |Stop { event, beat, text }: &Stop| with_text(json!({"event": event, "beat": beat}), text);
-    BASE64URL.encode(
-        with_text(json!({"caption": caption, "stops": Value::from_iter(stops.iter().map(stop))}), text).to_string(),
-    )
+    let stops = Value::from_iter(stops.iter().map(stop));
+    let narration = with_text(json!({"caption": caption, "stops": stops}), text);
+    BASE64URL.encode(narration.to_string())
 }
 
 impl Run {
     /// Returns the caption and the stops of the slide, if its entry in the deck has them.
     pub fn narration(&self) -> Option<Narration> {
         let Run::Link(link) = self else { return None };
-        let json = json::parse(&BASE64URL.decode(link.rsplit_once(PARAMETER)?.1.trim_end()).ok()?).ok()?;
+        let (_, encoded) = link.rsplit_once(NARRATION_PARAMETER)?;
+        let bytes = BASE64URL.decode(encoded.trim_end()).ok()?;
+        let json = json::parse(&bytes).ok()?;
         Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 }

@@ -1,3 +1,4 @@
-//! Converts between the types of the core and those that a release has made public. The core does not use these conversions.
+//! Backward compatibility: converts the engine's internal types to the public types of earlier releases, which cannot
+//! change.
 
 mod deck;

@@ -1,6 +1,7 @@
-//! Why a node did what it did: the lines of pseudocode that its handler took in one event, and what changed.
+//! Explains an event: which lines of the protocol's pseudocode the node executed, and which variables changed.
 //!
-//! A run stores none of this. The event is executed again on a copy of the world, and this time the handler's reports are kept.
+//! A run does not store this. The event is executed again on a copy of the simulation, this time recording the rules
+//! that the handler applies.
 
 use super::Session;
 use consensus_protocols::protocol::pseudocode::{AppliedRule, Block, Line, Operand, Rule};
@@ -23,17 +24,17 @@ pub struct Explanation {
     pub changes: Vec<VariableChange>,
 }
 
-/// A rule that a handler applied, and its place in the pseudocode.
+/// A rule that a handler applied, and its location in the pseudocode.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Reason {
     /// The block, which names the section of the paper.
     pub block: &'static Block,
-    /// The line.
+    /// The line of pseudocode that states the rule.
     pub line: &'static Line,
     /// The rule. If it has a [variant](Rule::variant), the node departed from the line.
     pub rule: &'static Rule,
-    /// The values that decided.
+    /// The values on which the rule's decision was based.
     pub operands: Vec<Operand>,
     /// The rule's sentence with those values: "refused: the candidate's last term 2 is older than mine, 3".
     pub sentence: String,
@@ -43,7 +44,7 @@ pub struct Reason {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct VariableChange {
-    /// The paper's name.
+    /// The variable's name in the protocol's paper.
     pub name: &'static str,
     /// The value before the event.
     pub before: Option<String>,
@@ -52,15 +53,18 @@ pub struct VariableChange {
 }
 
 impl Explanation {
-    /// Explains the next event of `world`, which must keep a trace. Returns `None` if the run has ended, or if no handler runs in
-    /// that event.
+    /// Explains the next event of `world`, which must keep a trace. Returns `None` if the run has ended, or if no
+    /// handler runs in that event.
     pub fn of_next(world: &World) -> Option<Explanation> {
         let mut after = world.clone();
         let applied = after.step_reporting()?;
         let number = world.events();
         let event = *after.trace().events.get(number as usize).filter(|event| event.runs_handler())?;
         let show = |value: Value| after.values().show(value);
-        let arrived = world.in_flight().find(|(_, flight)| event.kind == EventKind::Arrive && flight.id == event.data);
+        let arrived = match event.kind {
+            EventKind::Arrive => world.in_flight().find(|(_, message)| message.id == event.data),
+            _ => None,
+        };
         let pseudocode = world.scenario().protocol.pseudocode();
         let reason = |applied: AppliedRule| {
             let (block, line) = pseudocode?.line_of(applied.rule)?;
@@ -91,24 +95,27 @@ fn variables(world: &World, node: NodeId) -> Variables {
     role.into_iter().chain(variables.into_iter().map(|variable| (variable.name, variable.value))).collect()
 }
 
+/// Returns the variables that were changed, added or removed.
 fn changes(before: &Variables, after: &Variables) -> Vec<VariableChange> {
-    let value = |of: &Variables, name| of.iter().find(|(own, _)| *own == name).map(|(_, value)| value.clone());
-    let gone = before.iter().filter(|(name, _)| value(after, *name).is_none());
-    let names = after.iter().chain(gone).map(|(name, _)| *name);
-    let all = names.map(|name| VariableChange { name, before: value(before, name), after: value(after, name) });
-    all.filter(|change| change.before != change.after).collect()
+    let value = |variables: &Variables, name| {
+        variables.iter().find(|(candidate, _)| *candidate == name).map(|(_, value)| value.clone())
+    };
+    let removed = before.iter().filter(|(name, _)| value(after, *name).is_none());
+    let names = after.iter().chain(removed).map(|(name, _)| *name);
+    let compared = names.map(|name| VariableChange { name, before: value(before, name), after: value(after, name) });
+    compared.filter(|change| change.before != change.after).collect()
 }
 
 impl Session {
-    /// Explains event `number` of the current branch. Returns `None` if there is no such event, or if no handler ran in it. The
-    /// cursor does not move.
+    /// Explains event `number` of the current branch. Returns `None` if there is no such event, or if no handler ran in
+    /// it. The cursor does not move.
     pub fn explain(&self, number: u32) -> Option<Explanation> {
         self.head().trace().events.get(number as usize).filter(|event| event.runs_handler())?;
         Explanation::of_next(&self.at(number))
     }
 
-    /// Returns the number of the first event after the cursor in which a node applies a rule that is `wanted`. Returns `None` if
-    /// there is none within `limit` events. The cursor does not move.
+    /// Returns the number of the first event after the cursor in which a node applies a rule that is `wanted`. Returns
+    /// `None` if there is none within `limit` events. The cursor does not move.
     pub fn next_applying(&self, limit: u32, wanted: impl Fn(&Rule) -> bool) -> Option<u32> {
         let mut world = self.world().clone();
         for _ in 0..limit {

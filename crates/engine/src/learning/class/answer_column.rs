@@ -1,98 +1,116 @@
-//! Finds the column with the students' answers. Others can have links as well: the task, the teacher's solution, a remark.
+//! Guesses which columns of a table of homework submissions contain the students' answers.
+//!
+//! An answer is a link to a recorded run, or the claim that the task is impossible. Other columns can contain links
+//! too: to the task, to the teacher's solution, or in a remark. If the evidence is unclear, the result lists the
+//! candidates as ambiguous, so that the teacher can choose.
 
-use super::column::{Column, Pick, indices};
+use super::column::{Column, Selection, indices};
 use super::meaning::Meaning;
 use super::row::Row;
 
 /// If at least this many rows all have the same link in a column, the teacher has probably put it there.
-const GIVEN_ROWS: usize = 3;
+const MIN_TEACHER_LINK_ROWS: usize = 3;
 
 /// Returns whether the links of a column look like the teacher's.
-pub fn is_given(column: &Column) -> bool {
-    column.meaning == Meaning::Key || column.has_one_link && column.links >= GIVEN_ROWS
+pub fn has_teacher_links(column: &Column) -> bool {
+    column.meaning == Meaning::AnswerKey || column.has_same_link && column.links >= MIN_TEACHER_LINK_ROWS
 }
 
-/// Returns the columns of a list without a heading. Its links need not stand below each other.
-pub fn in_list(columns: &[Column], rows: &[Row]) -> Pick {
+/// Selects the answer columns of a table without a heading row. Different rows may use different columns.
+pub fn find_without_heading(columns: &[Column], rows: &[Row]) -> Selection {
     let mut candidates: Vec<&Column> = columns.iter().filter(|column| column.links + column.claims > 0).collect();
     if candidates.is_empty() {
-        candidates.extend(columns.iter().filter(|column| column.addresses > 0));
+        candidates.extend(columns.iter().filter(|column| column.urls > 0));
     }
-    let in_doubt = candidates.iter().any(|column| is_given(column))
-        && candidates.iter().filter(|column| !has_remarks(column)).count() > 1;
-    pick(&candidates, in_doubt && compete(&candidates, rows))
+    let is_ambiguous = candidates.iter().any(|column| has_teacher_links(column))
+        && candidates.iter().filter(|column| !is_mostly_remarks(column)).count() > 1;
+    select(&candidates, is_ambiguous && have_conflicting_links(&candidates, rows))
 }
 
-/// Returns the columns of a table whose heading stands over the `headed` ones.
-pub fn under_heading(columns: &[Column], headed: usize, rows: &[Row]) -> Pick {
+/// Selects the answer columns of a table whose heading row covers the first `heading_width` columns.
+pub fn find_with_heading(columns: &[Column], heading_width: usize, rows: &[Row]) -> Selection {
     let has_answers = |column: &&Column| column.links > 0 || column.meaning == Meaning::Answer && column.claims > 0;
-    let mut candidates: Vec<&Column> = columns[..headed].iter().filter(has_answers).collect();
+    let mut candidates: Vec<&Column> = columns[..heading_width].iter().filter(has_answers).collect();
     if candidates.is_empty() {
-        return Pick::of(in_list(columns, rows).taken);
+        return Selection::of(find_without_heading(columns, rows).taken);
     }
-    if candidates.iter().all(|column| column.meaning.is_aside()) {
+    if candidates.iter().all(|column| column.meaning.is_irrelevant()) {
         // Perhaps no student has answered.
-        let empty = columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0);
-        if empty.clone().next().is_some() {
-            return Pick::of(indices(empty));
+        let empty = indices(columns.iter().filter(|column| column.meaning == Meaning::Answer && column.texts == 0));
+        if !empty.is_empty() {
+            return Selection::of(empty);
         }
     }
-    prefer(&mut candidates, |column| column.meaning != Meaning::Key);
-    if candidates[0].meaning == Meaning::Key {
-        let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::Key));
-        return Pick { doubt: indices(others), ..Pick::default() };
+    prefer(&mut candidates, |column| column.meaning != Meaning::AnswerKey);
+    if candidates[0].meaning == Meaning::AnswerKey {
+        // Only the answer key has links, and it must not be marked as the students' work.
+        let others = columns.iter().filter(|column| matches!(column.meaning, Meaning::Answer | Meaning::AnswerKey));
+        return Selection { ambiguous: indices(others), ..Selection::default() };
     }
-    // A comment can have the teacher's solution.
+    // A link in a comment column may be the teacher's solution.
     if candidates.iter().all(|column| column.has_comments) {
         let may_answer =
             |column: &&Column| if column.has_comments { column.links > 0 } else { may_have_answers(column) };
-        let doubt = indices(columns.iter().filter(may_answer));
-        if doubt.len() > candidates.len() {
-            return Pick { doubt, ..Pick::default() };
+        let ambiguous = indices(columns.iter().filter(may_answer));
+        if ambiguous.len() > candidates.len() {
+            return Selection { ambiguous, ..Selection::default() };
         }
-    } else if candidates.iter().any(|own| !own.has_comments && !is_given(own) && own.meaning != Meaning::OtherPerson) {
+    } else if candidates.iter().any(|column| is_from_students(column)) {
         candidates.retain(|column| !column.has_comments);
     }
-    prefer(&mut candidates, |column| !column.meaning.is_aside());
+    prefer(&mut candidates, |column| !column.meaning.is_irrelevant());
     if let [only] = candidates[..]
         && only.meaning == Meaning::Unknown
-        && is_given(only)
+        && has_teacher_links(only)
     {
-        // This can be the teacher's link in any language, beside answers of which none is a link.
-        let is_open =
+        // This may be the teacher's link under an unrecognised heading, in a class where nobody submitted a link.
+        let may_answer =
             |column: &&Column| matches!(column.meaning, Meaning::Answer | Meaning::Unknown) && !column.has_ids;
-        let doubt = indices(columns.iter().filter(is_open));
-        if doubt.len() > 1 {
-            return Pick { doubt, ..Pick::default() };
+        let ambiguous = indices(columns.iter().filter(may_answer));
+        if ambiguous.len() > 1 {
+            return Selection { ambiguous, ..Selection::default() };
         }
     }
-    if compete(&candidates, rows) {
-        narrow(&mut candidates);
+    if have_conflicting_links(&candidates, rows) {
+        drop_unlikely(&mut candidates);
     }
-    pick(&candidates, compete(&candidates, rows))
+    select(&candidates, have_conflicting_links(&candidates, rows))
 }
 
-/// Returns whether a column without links could be that of the answers.
+/// Returns whether nothing suggests that the links of a column come from the teacher or another person.
+fn is_from_students(column: &Column) -> bool {
+    !column.has_comments && !has_teacher_links(column) && column.meaning != Meaning::OtherPerson
+}
+
+/// Returns whether a column without links could still be the answer column.
 fn may_have_answers(column: &Column) -> bool {
-    let has_words = column.texts + column.addresses > 0 && !column.has_ids && column.labels + column.addresses > 0;
-    column.meaning == Meaning::Answer || matches!(column.meaning, Meaning::Unknown | Meaning::Aside) && has_words
+    let has_words = column.texts + column.urls > 0 && !column.has_ids && column.labels + column.urls > 0;
+    column.meaning == Meaning::Answer || matches!(column.meaning, Meaning::Unknown | Meaning::Unrelated) && has_words
 }
 
-/// Drops the columns against which their headings and their cells speak. Where those disagree, both columns stay.
-fn narrow(candidates: &mut Vec<&Column>) {
-    let all = candidates.clone();
-    let is_headed = |column: &Column| column.meaning == Meaning::Answer;
-    let rivals: Vec<&Column> = all.iter().copied().filter(|column| !is_given(column) && !has_remarks(column)).collect();
-    let loses_to_rival = |column: &Column| rivals.iter().any(|rival| is_headed(rival) || !is_headed(column));
-    prefer(candidates, |column| !is_given(column) || !loses_to_rival(column));
-    let is_disputed = |column: &Column| column.has_one_link && rivals.iter().any(|rival| !rival.has_one_link);
-    if candidates.iter().any(|column| is_headed(column) && !is_disputed(column)) {
-        prefer(candidates, is_headed);
+/// Drops the candidates that are unlikely to contain answers. If the headings favour one column and the cells favour
+/// another, both are kept.
+fn drop_unlikely(candidates: &mut Vec<&Column>) {
+    let original = candidates.clone();
+    let has_answer_heading = |column: &Column| column.meaning == Meaning::Answer;
+    let plausible: Vec<&Column> =
+        original.iter().copied().filter(|column| !has_teacher_links(column) && !is_mostly_remarks(column)).collect();
+    // Drop the teacher's links if a plausible column has a heading that is at least as good.
+    let has_better_alternative =
+        |column: &Column| plausible.iter().any(|other| has_answer_heading(other) || !has_answer_heading(column));
+    prefer(candidates, |column| !has_teacher_links(column) || !has_better_alternative(column));
+    // Trust a heading such as "Answer", unless its column repeats one link while another column's links vary.
+    let is_suspect = |column: &Column| column.has_same_link && plausible.iter().any(|other| !other.has_same_link);
+    if candidates.iter().any(|column| has_answer_heading(column) && !is_suspect(column)) {
+        prefer(candidates, has_answer_heading);
     }
-    if !rivals.is_empty() {
-        prefer(candidates, |column| !has_remarks(column));
+    if !plausible.is_empty() {
+        prefer(candidates, |column| !is_mostly_remarks(column));
     }
-    prefer(candidates, |column| is_headed(column) || !all.iter().any(|other| column.extends(other)));
+    // Of two headings such as "Run" and "Run from last week", prefer the shorter one.
+    prefer(candidates, |column| {
+        has_answer_heading(column) || !original.iter().any(|other| column.extends_heading_of(other))
+    });
 }
 
 /// Keeps the candidates that pass the test, unless none does.
@@ -102,12 +120,12 @@ fn prefer(candidates: &mut Vec<&Column>, test: impl Fn(&Column) -> bool) {
     }
 }
 
-fn has_remarks(column: &Column) -> bool {
+fn is_mostly_remarks(column: &Column) -> bool {
     column.meaning != Meaning::Answer && column.texts >= column.links
 }
 
 /// Returns whether the choice between the columns matters: they differ, and some row has links in two of them.
-fn compete(candidates: &[&Column], rows: &[Row]) -> bool {
+fn have_conflicting_links(candidates: &[&Column], rows: &[Row]) -> bool {
     let (mut overlap, mut differ) = (false, false);
     for row in rows {
         let runs: Vec<Option<&str>> = candidates.iter().map(|column| row.source.get(column.index)?.run()).collect();
@@ -117,7 +135,7 @@ fn compete(candidates: &[&Column], rows: &[Row]) -> bool {
     overlap && differ
 }
 
-fn pick(candidates: &[&Column], in_doubt: bool) -> Pick {
+fn select(candidates: &[&Column], is_ambiguous: bool) -> Selection {
     let taken = indices(candidates.iter().copied());
-    Pick { doubt: if in_doubt { taken.clone() } else { Vec::new() }, ..Pick::of(taken) }
+    Selection { ambiguous: if is_ambiguous { taken.clone() } else { Vec::new() }, ..Selection::of(taken) }
 }

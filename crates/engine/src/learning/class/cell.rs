@@ -1,4 +1,6 @@
-//! Reads one cell of a table: its text without markup, and the answer in it.
+//! Parses one cell of a table of homework submissions: strips its HTML, and extracts the student's answer and name.
+//!
+//! An answer is a link that encodes a recorded run, or the *claim* that the task is impossible.
 
 use super::{CLAIM, bounds};
 use consensus_simulation::scenario::link::{self, Found};
@@ -8,8 +10,8 @@ use consensus_simulation::scenario::link_text::address_start;
 const INLINE_TAGS: &[&str] = &["a", "b", "code", "em", "font", "i", "span", "strong", "u", "wbr"];
 const BLOCK_TAGS: &[&str] = &["blockquote", "br", "div", "h1", "h2", "h3", "h4", "h5", "li", "ol", "p", "pre", "ul"];
 
-/// A word of this length is neither a name nor an ID, but what is left of a link.
-const PIECE_BYTES: usize = 150;
+/// A word at least this long is assumed to be the remnant of a damaged link, not a name or an ID.
+const MIN_LINK_REMNANT_BYTES: usize = 150;
 
 /// What a student has handed in.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -18,16 +20,17 @@ pub enum Answer {
     Link(Found),
     /// The word [`CLAIM`].
     Claim,
-    /// An address without a run, or a piece of a run without its start.
-    Address(String),
+    /// A URL that encodes no run, or the remnant of a link whose beginning is missing.
+    Url(String),
 }
 
-/// A cell.
+/// The parsed content of a table cell.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Cell {
     /// The text on one line, without markup.
     pub text: String,
-    /// The text beside the answer if it may be a name, and otherwise nothing. Without an answer, it is the whole text.
+    /// The text that may name the student: the whole text if there is no answer, or else the text next to the answer.
+    /// Empty if that text is prose.
     pub label: String,
     pub answers: Vec<Answer>,
     /// Whether the cell has words beside a link.
@@ -35,21 +38,28 @@ pub struct Cell {
 }
 
 impl Cell {
-    /// Reads the cell in a `column`. If it is `alone` in its row, it holds the name as well as the answer.
+    /// Parses the cell at index `column`. A cell that is `alone` in its row may hold both the name and the answer.
     pub fn read(source: &str, column: usize, alone: bool) -> Cell {
-        let without_tags = without_tags(source);
-        let is_prose = without_tags.len() < source.len() && !alone || source.trim().contains('\n');
-        let label = |text: &str| if is_prose { String::new() } else { name(text) };
-        let links = links(source);
+        let without_tags = strip_tags(source);
+        let has_markup = without_tags.len() < source.len();
+        let is_prose = (has_markup && !alone) || source.trim().contains('\n');
+        let name_in = |text: &str| if is_prose { String::new() } else { clean_name(text) };
+        let links = distinct_links(source);
         if let Some(first) = links.first() {
-            let mut label = label(&source[..first.span.start]);
-            // Text after a link is a remark, unless nothing stands before the link.
-            if label.is_empty() && column == 0 && links.len() == 1 {
-                label =
-                    source[first.span.end..].split_once(char::is_whitespace).map_or(label, |(_, after)| name(after));
+            let mut label = name_in(&source[..first.span.start]);
+            // Text after a link is normally a remark, but it is the name if the row begins with the link.
+            if label.is_empty()
+                && column == 0
+                && links.len() == 1
+                && let Some((_, after)) = source[first.span.end..].split_once(char::is_whitespace)
+            {
+                label = clean_name(after);
             }
-            // The text of an anchor can be empty.
-            let text = Some(plain(&without_tags)).filter(|text| !text.is_empty()).unwrap_or_else(|| first.fragment());
+            let mut text = normalize(&without_tags);
+            // An HTML anchor may have no text.
+            if text.is_empty() {
+                text = first.fragment();
+            }
             return Cell {
                 has_words: text.contains(' '),
                 text,
@@ -57,18 +67,20 @@ impl Cell {
                 answers: links.into_iter().map(Answer::Link).collect(),
             };
         }
-        let text = plain(&without_tags);
+        let text = normalize(&without_tags);
         let (label, answer) = if let Some(scheme_end) = text.find("://") {
-            let (before, address) = text.split_at(address_start(&text[..scheme_end + 3]));
-            (label(before), Some(Answer::Address(address.split(' ').next().unwrap_or_default().to_owned())))
-        } else if let Some(piece) = text.split(' ').find(|word| word.len() >= PIECE_BYTES && word.is_ascii()) {
-            (label(text.split(piece).next().unwrap_or_default()), Some(Answer::Address(piece.to_owned())))
+            let (before, url) = text.split_at(address_start(&text[..scheme_end + "://".len()]));
+            (name_in(before), Some(Answer::Url(url.split(' ').next().unwrap_or_default().to_owned())))
+        } else if let Some(remnant) =
+            text.split(' ').find(|word| word.len() >= MIN_LINK_REMNANT_BYTES && word.is_ascii())
+        {
+            (name_in(text.split(remnant).next().unwrap_or_default()), Some(Answer::Url(remnant.to_owned())))
         } else if is_claim(&text) {
             (String::new(), Some(Answer::Claim))
         } else if let Some(before) = name_before_claim(&text)
             && alone
         {
-            (name(before), Some(Answer::Claim))
+            (clean_name(before), Some(Answer::Claim))
         } else {
             (text.clone(), None)
         };
@@ -80,26 +92,26 @@ impl Cell {
         matches!(self.answers.first(), Some(Answer::Link(_)))
     }
 
-    /// Returns the run of the first link.
+    /// Returns the encoded run in the first link.
     pub fn run(&self) -> Option<&str> {
         if let Some(Answer::Link(link)) = self.answers.first() { Some(&link.run) } else { None }
     }
 
     /// Returns whether the cell is a number, a login with a digit, or an e-mail address.
     pub fn looks_like_id(&self) -> bool {
-        let has_digit = |word: &str| word.contains(|letter: char| letter.is_ascii_digit());
+        let has_digit = |word: &str| word.contains(|character: char| character.is_ascii_digit());
         is_email_address(&self.label) || self.label.split(' ').all(has_digit) && !is_time(&self.label)
     }
 }
 
-/// Returns the different links of a cell, up to one more than a row may have.
-fn links(source: &str) -> Vec<Found> {
+/// Returns the distinct links in a cell. Stops at one more than the limit, so that the caller can detect an excess.
+fn distinct_links(source: &str) -> Vec<Found> {
     let mut links: Vec<Found> = Vec::new();
     for link in link::find(source) {
         // HTML has a link twice: as the target, and as a text that is often cut short.
         let repeats = |earlier: &Found| {
             if link.intact {
-                earlier.run == link.run && carries_claim(earlier) >= carries_claim(&link)
+                earlier.run == link.run && (carries_claim(earlier) || !carries_claim(&link))
             } else {
                 earlier.run.starts_with(&link.run)
             }
@@ -116,7 +128,7 @@ fn links(source: &str) -> Vec<Found> {
 
 /// Returns whether the text is the word [`CLAIM`], however it is capitalised or punctuated.
 pub fn is_claim(text: &str) -> bool {
-    text.trim_matches(|letter: char| !letter.is_alphanumeric() && letter != '?').eq_ignore_ascii_case(CLAIM)
+    text.trim_matches(|character: char| !character.is_alphanumeric() && character != '?').eq_ignore_ascii_case(CLAIM)
 }
 
 /// Returns whether the link has the claim among its parameters.
@@ -127,30 +139,32 @@ pub fn carries_claim(link: &Found) -> bool {
 /// Returns the name in a line such as "Ada Lovelace: impossible". A sentence that ends in the word has no name.
 fn name_before_claim(text: &str) -> Option<&str> {
     let (before, last) = text.rsplit_once([' ', ':', ',', ';'])?;
-    let set_off = text[..text.len() - last.len()].trim_end().ends_with([':', ',', ';', '-']);
+    let has_separator = text[..text.len() - last.len()].trim_end().ends_with([':', ',', ';', '-']);
     let is_name = before.split(' ').all(|word| !word.starts_with(char::is_lowercase) || word.contains('@'));
-    (is_claim(last) && (set_off || is_name)).then_some(before)
+    (is_claim(last) && (has_separator || is_name)).then_some(before)
 }
 
-/// Returns the text beside an answer, without the punctuation that leads to the answer.
-fn name(text: &str) -> String {
-    let text = plain(&without_tags(text.split("<a ").next().unwrap_or_default()));
-    let text = text.trim_start_matches(['>', ' ']).trim_end_matches(|letter| " :;,|-–<([\"“".contains(letter));
+/// Extracts a name from the text next to an answer, by removing markup and the punctuation between the two.
+fn clean_name(text: &str) -> String {
+    let text = normalize(&strip_tags(text.split("<a ").next().unwrap_or_default()));
+    let text = text.trim_start_matches(['>', ' ']).trim_end_matches(|character| " :;,|-–<([\"“".contains(character));
     if text.contains("://") || text.ends_with(']') { String::new() } else { text.trim_start_matches('"').to_owned() }
 }
 
 /// Returns the text on one line, without HTML's entities, control characters, or quotes around it.
-fn plain(text: &str) -> String {
+fn normalize(text: &str) -> String {
     let text = html_escape::decode_html_entities(text);
-    let words =
-        text.split(|letter: char| letter.is_whitespace() || letter.is_control()).filter(|word| !word.is_empty());
+    let words = text
+        .split(|character: char| character.is_whitespace() || character.is_control())
+        .filter(|word| !word.is_empty());
     let text = words.collect::<Vec<_>>().join(" ");
     // A space before the opening quote makes both quotes part of the cell.
     let quoted = text.strip_prefix('"').and_then(|rest| rest.strip_suffix('"')).filter(|inner| !inner.contains('"'));
     quoted.map(str::to_owned).unwrap_or(text)
 }
 
-fn without_tags(source: &str) -> String {
+/// Removes the known HTML tags. A block tag becomes a space.
+fn strip_tags(source: &str) -> String {
     let mut parts = source.split('<');
     let mut text = parts.next().unwrap_or_default().to_owned();
     for part in parts {
@@ -173,8 +187,9 @@ pub fn is_email_address(text: &str) -> bool {
 
 /// Returns whether the text has a time of day, or is a date such as 2026-10-01 or 1/10/2026.
 pub fn is_time(text: &str) -> bool {
-    let clock = text.as_bytes().windows(4).any(|four| matches!(four, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']));
-    let digits = |part: &str| if part.bytes().all(|byte| byte.is_ascii_digit()) { part.len() } else { 0 };
-    let parts: Vec<usize> = text.split(['-', '/', '.']).map(digits).collect();
-    clock && !text.contains('@') || matches!(parts[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 4])
+    let has_time_of_day =
+        text.as_bytes().windows(4).any(|window| matches!(window, [b'0'..=b'9', b':', b'0'..=b'5', b'0'..=b'9']));
+    let digit_count = |part: &str| if part.bytes().all(|byte| byte.is_ascii_digit()) { part.len() } else { 0 };
+    let digit_counts: Vec<usize> = text.split(['-', '/', '.']).map(digit_count).collect();
+    has_time_of_day && !text.contains('@') || matches!(digit_counts[..], [4, 1..=2, 1..=2] | [1..=2, 1..=2, 4])
 }

@@ -1,22 +1,22 @@
-//! A column of a table: its heading, and what its cells are like.
+//! Summarises each column of a table of homework submissions: what its heading means, and what its cells contain. These
+//! statistics are used to guess which columns hold the students' IDs, names and answers.
 
-use super::cell::is_time;
-use super::cell::{Answer, Cell};
-use super::meaning::{Meaning, Words};
+use super::cell::{Answer, Cell, is_time};
+use super::meaning::{HeadingWords, Meaning};
 use super::row::{Row, shorten};
 use indexmap::IndexSet;
 
-/// A heading in a sentence is cut off after this many characters.
-const LABEL_CHARS: usize = 50;
+/// A heading that is quoted in a message is truncated to this many characters.
+const MAX_LABEL_CHARS: usize = 50;
 
-/// A number with more digits does not count the responses to a form.
-const COUNTER_DIGITS: usize = 3;
+/// Numbers with up to this many digits may be a form's response counter, even if they are not consecutive.
+const MAX_COUNTER_DIGITS: usize = 3;
 
-/// What a column is taken for.
+/// What a column is used for in marking.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Role {
-    /// The ID for which a personal link must have been made.
+    /// The student ID, which must match the ID in the link if each student has a personal task.
     Id,
     /// The name under which the mark is listed.
     Name,
@@ -28,7 +28,7 @@ impl Role {
     /// All roles.
     pub const ALL: &[Role] = &[Role::Id, Role::Name, Role::Answer];
 
-    /// Returns the word for the role within a sentence.
+    /// Returns the name of the role, for use in messages.
     pub fn word(self) -> &'static str {
         match self {
             Role::Id => "ID",
@@ -38,23 +38,24 @@ impl Role {
     }
 }
 
-/// The columns for a role, by their indices in the file.
+/// The columns selected for a [`Role`], as indices into the file's columns.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Pick {
+pub struct Selection {
+    /// The columns in use.
     pub taken: Vec<usize>,
-    /// The columns that could be meant, if the table does not tell which one is.
-    pub doubt: Vec<usize>,
-    /// Whether the columns stay as they are when another role changes.
-    pub is_chosen: bool,
+    /// The candidates among which the teacher must choose. Empty if the guess is certain.
+    pub ambiguous: Vec<usize>,
+    /// Whether the selection is final, and is not guessed again when another role changes.
+    pub is_fixed: bool,
 }
 
-impl Pick {
-    pub fn of(taken: Vec<usize>) -> Pick {
-        Pick { taken, ..Pick::default() }
+impl Selection {
+    pub fn of(taken: Vec<usize>) -> Selection {
+        Selection { taken, ..Selection::default() }
     }
 }
 
-/// A column. The numbers count its cells.
+/// The heading of a column, and statistics about its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Column {
     /// The index in the file, from 0.
@@ -62,54 +63,57 @@ pub struct Column {
     /// Empty if there is none.
     pub heading: String,
     pub meaning: Meaning,
-    /// Whether the heading is a usual one for a name, a number or an address of a student.
-    pub identifies: bool,
-    /// Whether the heading asks for one of those, without any other word.
-    pub is_plain: bool,
-    /// Whether the heading speaks of comments or feedback.
+    /// Whether the heading is a common one for a student's name, ID or e-mail address.
+    pub has_identity_heading: bool,
+    /// Whether the heading asks for such an identity, and has no word that could refer to another person.
+    pub asks_only_for_identity: bool,
+    /// Whether the heading mentions comments or feedback.
     pub has_comments: bool,
+    /// The number of cells with a link to a recorded run.
     pub links: usize,
+    /// The number of cells that only claim that the task is impossible.
     pub claims: usize,
-    /// Addresses without a run.
-    pub addresses: usize,
-    /// Cells with a letter or a digit, and without an answer.
+    /// The number of cells with a URL that encodes no run.
+    pub urls: usize,
+    /// The number of cells with a letter or a digit, and without an answer.
     pub texts: usize,
-    /// Cells with text that can be part of a name.
+    /// The number of cells with a label: text that can be part of a name or an ID.
     pub labels: usize,
-    /// The number of different such texts.
-    pub different: usize,
-    /// Whether most of those are numbers, logins or e-mail addresses.
+    /// The number of distinct labels.
+    pub distinct_labels: usize,
+    /// Whether most labels are numbers, logins or e-mail addresses.
     pub has_ids: bool,
     /// Whether the cells number the responses to a form.
     pub is_counter: bool,
     /// Whether all rows that have any link have the same one here.
-    pub has_one_link: bool,
+    pub has_same_link: bool,
 }
 
 impl Column {
+    /// Computes the statistics of the column at `index`.
     pub fn of(index: usize, heading: &str, rows: &[Row]) -> Column {
         let cells: Vec<&Cell> = rows.iter().filter_map(|row| row.source.get(index)).collect();
         let count = |test: &dyn Fn(&Cell) -> bool| cells.iter().filter(|cell| test(cell)).count();
-        let words = Words::of(heading);
+        let words = HeadingWords::of(heading);
         let meaning = words.meaning();
         let mut labels: Vec<&str> = rows.iter().map(|row| row.label(index)).collect();
         labels.retain(|label| !label.is_empty() && !is_time(label));
-        let different = labels.iter().collect::<IndexSet<_>>().len();
-        // In any language, the same word in place of every address says that the form was anonymous.
-        if meaning == Meaning::Address
-            && different == 1
+        let distinct_labels = labels.iter().collect::<IndexSet<_>>().len();
+        // An anonymous form fills the e-mail column with one placeholder word, which may be in any language.
+        if meaning == Meaning::Email
+            && distinct_labels == 1
             && rows.len() > 1
             && !labels[0].trim_end_matches('.').contains(['@', '.'])
         {
             labels.clear();
         }
-        let counts = |(row, label): (usize, &&str)| {
+        let is_counter_value = |(row, label): (usize, &&str)| {
             let label = label.trim_end_matches(".0");
-            let is_small = label.len() <= COUNTER_DIGITS && !label.starts_with('0') && !heading.is_empty();
+            let is_small = label.len() <= MAX_COUNTER_DIGITS && !label.starts_with('0') && !heading.is_empty();
             label.parse::<usize>().is_ok_and(|number| is_small || number == row + 1)
         };
         // A form's counter comes first. Under a heading further to the right, small numbers are IDs.
-        let may_count = words.may_count() && (index == 0 || heading.is_empty());
+        let may_be_counter = words.may_be_counter() && (index == 0 || heading.is_empty());
         let links = count(&Cell::has_link);
         let first_run = cells.iter().find_map(|cell| cell.run());
         let has_first_run = |row: &Row| {
@@ -119,45 +123,50 @@ impl Column {
             index,
             heading: heading.to_owned(),
             meaning,
-            identifies: !heading.contains('@') && words.identify(),
-            is_plain: words.are_plain(),
-            has_comments: words.are_of_comments(),
+            has_identity_heading: !heading.contains('@') && words.is_identity(),
+            asks_only_for_identity: words.asks_only_for_identity(),
+            has_comments: words.mentions_comments(),
             links,
             claims: count(&|cell| cell.answers == [Answer::Claim]),
-            addresses: count(&|cell| matches!(cell.answers[..], [Answer::Address(_)])),
+            urls: count(&|cell| matches!(cell.answers[..], [Answer::Url(_)])),
             texts: count(&|cell| cell.answers.is_empty() && cell.text.contains(char::is_alphanumeric)),
             labels: labels.len(),
-            different,
+            distinct_labels,
             has_ids: count(&Cell::looks_like_id) * 2 > labels.len(),
-            is_counter: may_count && different == labels.len() && labels.iter().enumerate().all(counts),
-            has_one_link: links > 1 && rows.iter().all(has_first_run),
+            is_counter: may_be_counter
+                && distinct_labels == labels.len()
+                && labels.iter().enumerate().all(is_counter_value),
+            has_same_link: links > 1 && rows.iter().all(has_first_run),
         }
     }
 
     /// Returns whether no cell has a word or an answer.
     pub fn is_blank(&self) -> bool {
-        self.texts + self.links + self.claims + self.addresses == 0
+        self.texts + self.links + self.claims + self.urls == 0
     }
 
-    /// Returns whether the heading adds words to that of `other`, as "Student ID of your lab mate" does in any language.
-    pub fn extends(&self, other: &Column) -> bool {
-        let (own, other) = (self.heading.to_lowercase(), other.heading.to_lowercase());
-        !other.is_empty() && own != other && own.contains(&other)
+    /// Returns whether this heading contains that of `other` and more, as "Student ID of your lab mate" contains
+    /// "Student ID". This test works in any language.
+    pub fn extends_heading_of(&self, other: &Column) -> bool {
+        let (heading, other) = (self.heading.to_lowercase(), other.heading.to_lowercase());
+        !other.is_empty() && heading != other && heading.contains(&other)
     }
 
-    /// Names the column in a sentence: by its heading if that is its own, and otherwise by its number.
-    pub fn label(&self, all: &[Column]) -> String {
-        let short = |column: &Column| shorten(column.heading.clone(), LABEL_CHARS);
-        let (heading, number) = (short(self), self.index + 1);
-        match all.iter().filter(|other| short(other) == heading).count() {
-            _ if heading.is_empty() => format!("column {number}"),
+    /// Returns the column's name for messages: its heading, with its number if the heading is missing or not unique.
+    pub fn label(&self, columns: &[Column]) -> String {
+        let short_heading = |column: &Column| shorten(column.heading.clone(), MAX_LABEL_CHARS);
+        let heading = short_heading(self);
+        let number = self.index + 1;
+        if heading.is_empty() {
+            return format!("column {number}");
+        }
+        match columns.iter().filter(|other| short_heading(other) == heading).count() {
             1 => format!("“{heading}”"),
             _ => format!("“{heading}” (column {number})"),
         }
     }
 }
 
-/// Returns the indices of the columns.
 pub fn indices<'a>(columns: impl IntoIterator<Item = &'a Column>) -> Vec<usize> {
     columns.into_iter().map(|column| column.index).collect()
 }

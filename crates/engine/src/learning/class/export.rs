@@ -7,24 +7,31 @@ use csv::{QuoteStyle, Terminator, WriterBuilder};
 /// The headings of the columns that the marks add to a table.
 pub const MARK_COLUMNS: [&str; 3] = ["Solved", "Why not", "Notes"];
 
-/// The heading of the column that the marks of a practice set add before the others.
+/// The heading of an extra column for practice sets, which are scored by the number of right answers.
 const SCORE_COLUMN: &str = "Right answers";
 
 /// Excel reads CSV as UTF-8 only after this mark.
 const BYTE_ORDER_MARK: &str = "\u{feff}";
 
-/// Returns the table without its answers, and with the mark of each row.
+/// Returns the submissions table as CSV, with the answer columns removed and each row's mark appended.
 pub fn to_csv(table: &Table, marks: &[Mark]) -> String {
-    let skipped = usize::from(marks.iter().all(|mark| mark.score.is_none()));
+    let has_scores = marks.iter().any(|mark| mark.score.is_some());
+    let mut headings = MARK_COLUMNS.to_vec();
+    if has_scores {
+        headings.insert(0, SCORE_COLUMN);
+    }
     let cells = |mark: &Mark| {
-        let score = mark.score.map(|score| score.right.to_string()).unwrap_or_default();
-        [score, mark.status.word().to_owned(), mark.reason().to_owned(), mark.notes.join("; ")][skipped..].to_vec()
+        let mut cells = Vec::new();
+        if has_scores {
+            cells.push(mark.score.map(|score| score.right.to_string()).unwrap_or_default());
+        }
+        cells.extend([mark.status.word().to_owned(), mark.reason().to_owned(), mark.notes.join("; ")]);
+        cells
     };
-    let headings = [&[SCORE_COLUMN][skipped..], &MARK_COLUMNS].concat();
     csv(Some(table), &headings, &mut marks.iter().take(table.rows.len()).map(cells))
 }
 
-/// Returns CSV with these `headings` and `rows`. The columns of a `table` stand before them, except its answers.
+/// Returns CSV with these `headings` and `rows`, preceded by the columns of `table` other than its answers.
 ///
 /// A table with semicolons gets semicolons back, since its author's spreadsheet expects them; any other gets commas.
 pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Item = Vec<String>>) -> String {
@@ -33,20 +40,21 @@ pub fn csv(table: Option<&Table>, headings: &[&str], rows: &mut dyn Iterator<Ite
         .quote_style(QuoteStyle::Always)
         .terminator(Terminator::CRLF)
         .from_writer(Vec::from(BYTE_ORDER_MARK));
-    let (columns, students) = table.map_or((&[][..], &[][..]), |table| (&table.columns, &table.rows));
-    let mut write = |own: &[String], added: &mut dyn Iterator<Item = &str>| {
-        let own = (0..columns.len()).map(|column| as_text(own.get(column).map_or("", String::as_str)));
-        writer.write_record(own.chain(added.map(as_text))).expect("rows of one length go to memory");
+    let columns = table.map(|table| table.columns.as_slice()).unwrap_or_default();
+    let students = table.map(|table| table.rows.as_slice()).unwrap_or_default();
+    let mut write_row = |original: &[String], added: &mut dyn Iterator<Item = &str>| {
+        let original = (0..columns.len()).map(|column| escape_formula(original.get(column).map_or("", String::as_str)));
+        writer.write_record(original.chain(added.map(escape_formula))).expect("rows of one length go to memory");
     };
-    write(columns, &mut headings.iter().copied());
+    write_row(columns, &mut headings.iter().copied());
     for (index, added) in rows.enumerate() {
-        write(students.get(index).map_or(&[], |row| &row.cells), &mut added.iter().map(String::as_str));
+        write_row(students.get(index).map_or(&[], |row| &row.cells), &mut added.iter().map(String::as_str));
     }
     String::from_utf8(writer.into_inner().expect("memory takes all")).expect("the cells are UTF-8")
 }
 
 /// Puts an apostrophe before a cell that a spreadsheet would run as a formula. Moodle writes a lone `-` for "none".
-fn as_text(cell: &str) -> String {
+fn escape_formula(cell: &str) -> String {
     let is_formula = cell != "-" && cell.trim_start().starts_with(['=', '+', '-', '@', '＝', '＋', '－', '＠']);
     if is_formula { format!("'{cell}") } else { cell.to_owned() }
 }

@@ -1,10 +1,10 @@
-//! The reasons why a mark is left to the lecturer although its status is clear.
+//! Flags on a homework submission, such as "late", that ask the lecturer to review its automatic mark.
 
-/// A circumstance of an answer that can change its points.
+/// A reason to review a submission before awarding points.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Flag {
-    /// The student has handed in a text or a file, and the table has no link.
+    /// The student submitted text or a file, but no link to a recorded run.
     NoLink,
     /// The answer was saved, but not submitted.
     Draft,
@@ -22,10 +22,10 @@ impl Flag {
     /// All flags.
     pub const ALL: &[Flag] = &[Flag::NoLink, Flag::Draft, Flag::Late, Flag::Changed, Flag::OtherId, Flag::SharedId];
 
-    /// The flags that a lecturer can accept for a whole class, because their answers are known to be right.
+    /// The flags that a lecturer can waive for a whole class, because they cast no doubt on the answer itself.
     pub const ACCEPTABLE: &[Flag] = &[Flag::Late, Flag::Draft, Flag::OtherId];
 
-    /// Returns its name in reports and options.
+    /// Returns the flag's name in reports and command-line options.
     pub fn name(self) -> &'static str {
         match self {
             Flag::NoLink => "no-link",

@@ -1,23 +1,25 @@
-//! Finds the column with the students' IDs. A table can have several: a number and an address, or those of a partner.
+//! Guesses which column of a table of homework submissions contains the students' IDs.
 //!
-//! Headings rank the columns, and the IDs in personal links show which kind of ID the class has entered. Links never
-//! decide between two columns of the same kind, because a student can hand in another person's link.
+//! In personalised homework, each submitted link records the ID that the student typed in. A table can have several
+//! candidate columns, such as a student number, an e-mail address and a lab partner's number. They are ranked by their
+//! headings, and the links show which kind of ID the class has used. Links never decide between two columns of the same
+//! kind, because a student could submit another person's link.
 
-use super::column::{Column, Pick, indices};
+use super::column::{Column, Selection, indices};
 use super::meaning::Meaning;
 use super::row::{Row, id_within};
 use indexmap::{IndexMap, IndexSet};
 use std::cmp::Reverse;
 
-/// Takes the index of a row and a text. If a link of that row was made for the ID in the text, returns a form of that
-/// ID which all its spellings share.
+/// A callback that takes a row index and the text of a cell. If a link in that row was made for the ID in the text, it
+/// returns that ID in canonical form.
 pub type Fits<'a> = &'a dyn Fn(usize, &str) -> Option<String>;
 
 /// Columns are compared in this many rows.
 const SAMPLE_ROWS: usize = 2_000;
 
 /// At most this many columns are considered.
-const CANDIDATES: usize = 30;
+const MAX_CANDIDATES: usize = 30;
 
 /// How clearly a column is meant for the student's own ID.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -25,64 +27,74 @@ enum Rank {
     /// Names, groups, a counter or other text.
     Weak,
     /// Numbers, logins or addresses under an unknown heading.
-    Unheaded,
+    UnknownHeading,
     /// The heading has a word for an ID among others.
-    Worded,
+    MentionsId,
     /// The heading asks for an ID and nothing else.
-    Plain,
+    ExactHeading,
 }
 
 impl Rank {
-    /// Returns whether neither heading is surer than the other. The unknown words beside "ID" can mean "of my partner", and
-    /// those of an unknown heading "my number".
+    /// Returns whether neither rank is more reliable. Unrecognised words next to "ID" could mean "of my partner", and
+    /// an unrecognised heading could mean "my number", so those two ranks tie.
     fn ties_with(self, other: Rank) -> bool {
-        self == other || [self, other].iter().all(|rank| matches!(rank, Rank::Unheaded | Rank::Worded))
+        self == other || [self, other].iter().all(|rank| matches!(rank, Rank::UnknownHeading | Rank::MentionsId))
     }
 }
 
+/// A possible source of the student IDs, with the evidence for it.
 struct Candidate<'a> {
     /// One column, or those of a first and a last name.
     columns: Vec<&'a Column>,
     rank: Rank,
     /// The ID in each row of the sample, in lower case and without the host of an address.
     values: Vec<String>,
-    /// The most common pattern of those.
-    shape: Option<String>,
-    /// Whether it has Moodle's "Participant 4710", which no student knows.
-    numbers_participants: bool,
-    /// The rows with a link for the ID in this column, each with that ID.
-    fits: IndexMap<usize, String>,
-    /// The number of different IDs among those; the fewer students share them, the better.
-    score: (usize, Reverse<usize>),
+    /// The most common [`pattern`] of the IDs.
+    pattern: Option<String>,
+    /// Whether the values are Moodle's internal numbers, such as "Participant 4710", which students do not know.
+    is_participant_number: bool,
+    /// The canonical ID by row index, for the rows whose link was made for the ID in this column.
+    matches: IndexMap<usize, String>,
+    /// The number of distinct IDs in `matches`.
+    matched_ids: usize,
+    /// The number of distinct pairs of ID and student name in `matches`.
+    matched_students: usize,
 }
 
-/// Returns the column with the IDs.
-pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Pick {
-    let all = candidates(columns, rows, fits);
-    let (outranked, mut left): (Vec<&Candidate<'_>>, Vec<_>) = all
-        .iter()
-        .partition(|own| own.columns[0].meaning == Meaning::OtherPerson || all.iter().any(|other| other.outranks(own)));
-    let strong = left.iter().filter(|own| own.rank > Rank::Weak).map(|own| own.score.0).max();
-    left.retain(|own| own.rank > Rank::Weak || strong.is_none_or(|strong| own.beats_ids(strong)));
-    let best = left.iter().rev().max_by_key(|own| {
-        let meaning = own.columns[0].meaning;
-        let is_name = !own.columns[0].is_counter && !matches!(meaning, Meaning::Group | Meaning::Aside);
-        (own.score, own.rank, is_name, meaning != Meaning::Address, own.columns.len())
-    });
-    let Some(best) = best else { return Pick::default() };
-    let rivals = left.iter().filter(|other| best.is_disputed_by(other));
-    // If a column fits many links and the better one none, the headings may mislead.
-    let rivals = rivals.chain(outranked.iter().filter(|other| best.score.0 == 0 && other.score.0 > 1));
-    let mut doubt = indices(rivals.map(|rival| rival.columns[0]));
-    if doubt.is_empty() {
-        return Pick::of(indices(best.columns.iter().copied()));
+/// Selects the ID column, or lists the candidates as ambiguous.
+pub fn find(columns: &[Column], rows: &[Row], fits: Fits<'_>) -> Selection {
+    let candidates = candidates(columns, rows, fits);
+    let is_outranked = |candidate: &Candidate<'_>| {
+        candidate.columns[0].meaning == Meaning::OtherPerson || candidates.iter().any(|other| other.outranks(candidate))
+    };
+    let (outranked, mut remaining): (Vec<&Candidate<'_>>, Vec<_>) =
+        candidates.iter().partition(|candidate| is_outranked(candidate));
+    let id_columns = remaining.iter().filter(|candidate| candidate.rank > Rank::Weak);
+    if let Some(max_matches) = id_columns.map(|candidate| candidate.matched_ids).max() {
+        remaining.retain(|candidate| candidate.rank > Rank::Weak || candidate.beats_id_column(max_matches));
     }
-    doubt.push(best.columns[0].index);
-    doubt.sort();
-    doubt.dedup();
-    Pick { doubt, ..Pick::default() }
+    // The criteria are in order of importance. Reversing makes the earliest candidate win a tie.
+    let best = remaining.iter().rev().max_by_key(|candidate| {
+        let meaning = candidate.columns[0].meaning;
+        let is_name = !candidate.columns[0].is_counter && !matches!(meaning, Meaning::Group | Meaning::Unrelated);
+        (candidate.score(), candidate.rank, is_name, meaning != Meaning::Email, candidate.columns.len())
+    });
+    let Some(best) = best else { return Selection::default() };
+    let rivals = remaining.iter().filter(|other| best.is_ambiguous_with(other));
+    // If an outranked column matches several links and the best one matches none, the headings may be misleading.
+    let rivals = rivals.chain(outranked.iter().filter(|other| best.matched_ids == 0 && other.matched_ids > 1));
+    let mut ambiguous = indices(rivals.map(|rival| rival.columns[0]));
+    if ambiguous.is_empty() {
+        return Selection::of(indices(best.columns.iter().copied()));
+    }
+    ambiguous.push(best.columns[0].index);
+    ambiguous.sort();
+    ambiguous.dedup();
+    Selection { ambiguous, ..Selection::default() }
 }
 
+/// Returns the candidates, highest rank first. Students may have typed their full name as their ID, so the name columns
+/// together are a candidate too.
 fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Candidate<'a>> {
     let students = rows.iter().map(|row| &row.name).collect::<IndexSet<_>>().len();
     let mut ranked: Vec<(Vec<&Column>, Rank)> =
@@ -97,109 +109,128 @@ fn candidates<'a>(columns: &'a [Column], rows: &[Row], fits: Fits<'_>) -> Vec<Ca
         ranked.push((names, Rank::Weak));
     }
     ranked.sort_by_key(|(_, rank)| Reverse(*rank));
-    ranked.into_iter().take(CANDIDATES).map(|(columns, rank)| Candidate::new(columns, rank, rows, fits)).collect()
+    ranked.into_iter().take(MAX_CANDIDATES).map(|(columns, rank)| Candidate::new(columns, rank, rows, fits)).collect()
 }
 
+/// Ranks a column, or returns `None` if it cannot contain student IDs.
 fn rank(column: &Column, students: usize) -> Option<Rank> {
     match column.meaning {
         _ if column.labels == 0 => None,
-        Meaning::Key => None,
+        Meaning::AnswerKey => None,
         Meaning::OtherPerson => Some(Rank::Weak),
         _ if column.is_counter => Some(Rank::Weak),
-        // An ID that more than two students share is that of the form.
-        Meaning::Id if column.different == 1 && column.labels > 2 && students > 2 => None,
-        Meaning::Id | Meaning::Address => Some(if column.is_plain { Rank::Plain } else { Rank::Worded }),
+        // A single ID shared by more than two students identifies the form, not a student.
+        Meaning::Id if column.distinct_labels == 1 && column.labels > 2 && students > 2 => None,
+        Meaning::Id | Meaning::Email => {
+            Some(if column.asks_only_for_identity { Rank::ExactHeading } else { Rank::MentionsId })
+        }
         Meaning::Name | Meaning::Group => Some(Rank::Weak),
         Meaning::Answer if column.links > 0 => Some(Rank::Weak),
         // The number of a course does not tell students apart.
-        _ if column.different * 2 <= students && !column.heading.is_empty() => None,
-        Meaning::Aside => column.has_ids.then_some(Rank::Weak),
-        _ => Some(if column.has_ids { Rank::Unheaded } else { Rank::Weak }),
+        _ if column.distinct_labels * 2 <= students && !column.heading.is_empty() => None,
+        Meaning::Unrelated => column.has_ids.then_some(Rank::Weak),
+        _ => Some(if column.has_ids { Rank::UnknownHeading } else { Rank::Weak }),
     }
 }
 
 impl<'a> Candidate<'a> {
     fn new(columns: Vec<&'a Column>, rank: Rank, rows: &[Row], fits: Fits<'_>) -> Self {
-        let own = indices(columns.iter().copied());
-        let texts: Vec<String> = rows.iter().map(|row| row.joined(&own)).collect();
-        let fits: IndexMap<usize, String> =
+        let column_indices = indices(columns.iter().copied());
+        let texts: Vec<String> = rows.iter().map(|row| row.joined_labels(&column_indices)).collect();
+        let matches: IndexMap<usize, String> =
             texts.iter().enumerate().filter_map(|(row, text)| Some((row, fits(row, text)?))).collect();
-        let ids = fits.values().collect::<IndexSet<_>>().len();
-        let owners = fits.iter().map(|(row, id)| (id, &rows[*row].name)).collect::<IndexSet<_>>().len();
+        let matched_ids = matches.values().collect::<IndexSet<_>>().len();
+        let matched_students = matches.iter().map(|(row, id)| (id, &rows[*row].name)).collect::<IndexSet<_>>().len();
         let ids_in_texts = texts.iter().take(SAMPLE_ROWS).map(|text| id_within(text).unwrap_or(text));
-        let mut shapes: IndexMap<String, usize> = IndexMap::new();
-        for shape in ids_in_texts.clone().filter_map(shape) {
-            *shapes.entry(shape).or_default() += 1;
+        let mut pattern_counts: IndexMap<String, usize> = IndexMap::new();
+        for pattern in ids_in_texts.clone().filter_map(pattern) {
+            *pattern_counts.entry(pattern).or_default() += 1;
         }
-        let shape = shapes.into_iter().max_by_key(|(_, count)| *count).map(|(shape, _)| shape);
+        let pattern = pattern_counts.into_iter().max_by_key(|(_, count)| *count).map(|(pattern, _)| pattern);
         let values = ids_in_texts.map(|id| login(id).to_lowercase()).collect();
-        let numbers_participants = own == [0] && columns[0].meaning == Meaning::Id && share_a_word(&texts);
-        Candidate { columns, rank, values, shape, numbers_participants, fits, score: (ids, Reverse(owners)) }
+        let is_participant_number =
+            column_indices == [0] && columns[0].meaning == Meaning::Id && share_prefix_word(&texts);
+        Candidate { columns, rank, values, pattern, is_participant_number, matches, matched_ids, matched_students }
+    }
+
+    /// Returns a sort key: more matched IDs are better, and then fewer students who share them.
+    fn score(&self) -> (usize, Reverse<usize>) {
+        (self.matched_ids, Reverse(self.matched_students))
     }
 
     /// Returns whether both have the same kind of ID, but of different people.
-    fn resembles(&self, other: &Candidate<'_>) -> bool {
-        let pairs = self.values.iter().zip(&other.values).filter(|(own, other)| !own.is_empty() && !other.is_empty());
-        if pairs.clone().filter(|(own, other)| own == other).count() * 2 > pairs.count() {
+    fn has_similar_ids_of_others(&self, other: &Candidate<'_>) -> bool {
+        if self.columns[0].is_counter || other.columns[0].is_counter {
             return false;
         }
-        let own: IndexSet<&String> = self.values.iter().filter(|value| !value.is_empty()).collect();
-        let has_addresses = |candidate: &Candidate<'_>| candidate.columns[0].meaning == Meaning::Address;
-        let counts = self.columns[0].is_counter || other.columns[0].is_counter;
-        let shares_people =
-            || other.values.iter().zip(&self.values).any(|(id, beside)| id != beside && own.contains(id));
-        !counts
-            && (self.shape.is_some() && self.shape == other.shape
-                || has_addresses(self) && has_addresses(other)
-                || shares_people())
+        let pairs = self.values.iter().zip(&other.values);
+        let filled = pairs.clone().filter(|(ours, theirs)| !ours.is_empty() && !theirs.is_empty());
+        let equal_count = filled.clone().filter(|(ours, theirs)| ours == theirs).count();
+        // Columns that mostly agree describe the same person.
+        if equal_count * 2 > filled.count() {
+            return false;
+        }
+        let same_pattern = self.pattern.is_some() && self.pattern == other.pattern;
+        let both_emails = self.columns[0].meaning == Meaning::Email && other.columns[0].meaning == Meaning::Email;
+        if same_pattern || both_emails {
+            return true;
+        }
+        // A partner's ID also appears in this column, in the partner's own row.
+        let our_ids: IndexSet<&String> = self.values.iter().filter(|value| !value.is_empty()).collect();
+        pairs.clone().any(|(ours, theirs)| ours != theirs && our_ids.contains(theirs))
     }
 
     /// Returns whether `other` has the IDs of other people, such as partners, and this one those of the students.
     fn outranks(&self, other: &Candidate<'_>) -> bool {
-        let is_plainer =
-            self.rank == other.rank && self.rank < Rank::Plain && other.columns[0].extends(self.columns[0]);
-        (self.rank > other.rank && !self.rank.ties_with(other.rank) || is_plainer)
-            && !self.numbers_participants
-            && self.resembles(other)
+        let has_shorter_heading = self.rank == other.rank
+            && self.rank < Rank::ExactHeading
+            && other.columns[0].extends_heading_of(self.columns[0]);
+        (self.rank > other.rank && !self.rank.ties_with(other.rank) || has_shorter_heading)
+            && !self.is_participant_number
+            && self.has_similar_ids_of_others(other)
     }
 
-    /// Returns whether the class has entered these names, although a column of IDs fits `strong` links. One student who
-    /// has typed a number into a name does not show that.
-    fn beats_ids(&self, strong: usize) -> bool {
-        let has_number = self.fits.values().any(|id| id.contains(|letter: char| letter.is_ascii_digit()));
-        self.score.0 > 2 * strong && (self.score.0 > 1 || !has_number)
+    /// Returns whether this weak candidate, such as a name column, matches over twice as many IDs as the best ID
+    /// column. A single match that contains a digit is not enough: one student may have typed an ID into the name
+    /// field.
+    fn beats_id_column(&self, id_column_matches: usize) -> bool {
+        let has_number = self.matches.values().any(|id| id.contains(|character: char| character.is_ascii_digit()));
+        self.matched_ids > 2 * id_column_matches && (self.matched_ids > 1 || !has_number)
     }
 
     /// Returns whether `other` could be meant as well, and would give other marks.
-    fn is_disputed_by(&self, other: &Candidate<'_>) -> bool {
-        let passes_others = other.fits.keys().any(|row| !self.fits.contains_key(row));
-        let stands_before = other.columns[0].index < self.columns[0].index && self.rank < Rank::Plain;
-        let differs = passes_others || stands_before && self.fits.keys().any(|row| !other.fits.contains_key(row));
+    fn is_ambiguous_with(&self, other: &Candidate<'_>) -> bool {
+        let matches_other_rows = other.matches.keys().any(|row| !self.matches.contains_key(row));
+        let comes_first = other.columns[0].index < self.columns[0].index && self.rank < Rank::ExactHeading;
+        let differs =
+            matches_other_rows || comes_first && self.matches.keys().any(|row| !other.matches.contains_key(row));
         self.rank.ties_with(other.rank)
-            && (differs && self.resembles(other) || passes_others && other.score == self.score)
+            && (differs && self.has_similar_ids_of_others(other) || matches_other_rows && other.score() == self.score())
     }
 }
 
-/// Returns whether all texts are the same word before a number. The letters of a login such as `s1001` are no word.
-fn share_a_word(texts: &[String]) -> bool {
+/// Returns whether all texts are one shared word followed by a number, as in "Participant 4710". The prefix of a login
+/// such as `s1001` does not count as a word.
+fn share_prefix_word(texts: &[String]) -> bool {
     let words: IndexSet<&str> =
-        texts.iter().map(|text| text.trim_end_matches(|letter: char| letter.is_ascii_digit())).collect();
-    words.len() == 1 && words[0].contains(|letter: char| !letter.is_ascii() || " /".contains(letter))
+        texts.iter().map(|text| text.trim_end_matches(|character: char| character.is_ascii_digit())).collect();
+    words.len() == 1 && words[0].contains(|character: char| !character.is_ascii() || " /".contains(character))
 }
 
+/// Returns the part of an e-mail address before the `@`, or any other ID unchanged.
 fn login(id: &str) -> &str {
     id.split_once('@').map_or(id, |(login, _)| login)
 }
 
 /// Returns the pattern of a number or an address: `a999` for `s123` and for `xy456@example.org`.
-fn shape(id: &str) -> Option<String> {
-    let mut shape = String::new();
-    for letter in login(id).chars().filter(|letter| letter.is_alphanumeric()) {
-        if letter.is_ascii_digit() {
-            shape.push('9');
-        } else if !shape.ends_with('a') {
-            shape.push('a');
+fn pattern(id: &str) -> Option<String> {
+    let mut pattern = String::new();
+    for character in login(id).chars().filter(|character| character.is_alphanumeric()) {
+        if character.is_ascii_digit() {
+            pattern.push('9');
+        } else if !pattern.ends_with('a') {
+            pattern.push('a');
         }
     }
-    (shape.contains('9') || id.contains('@')).then_some(shape)
+    (pattern.contains('9') || id.contains('@')).then_some(pattern)
 }

@@ -1,4 +1,6 @@
-//! Marks the row of a student, and finds the challenge that a class has worked on.
+//! Marks each student's row in a table of homework submissions, and detects which challenge the class worked on.
+//!
+//! An answer is a link that encodes a recorded run, or the *claim* that the challenge is impossible.
 
 use super::bounds;
 use super::cell::{Answer, carries_claim};
@@ -49,7 +51,7 @@ impl Status {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Mark {
-    /// The outcome.
+    /// Whether the answer is right, wrong, missing or undecided.
     pub status: Status,
     /// The grade, or a sentence that says why there is none.
     pub grade: Result<Grade, String>,
@@ -91,6 +93,7 @@ impl Mark {
     pub fn is_undecided(&self, accepted: &[Flag]) -> bool {
         let earns_points = matches!(self.status, Status::Met | Status::OtherId)
             || self.score.or(self.other_score).is_some_and(|score| score.right > 0);
+        // Being late or a draft matters only for an answer that would earn points.
         let matters =
             |flag: &Flag| !accepted.contains(flag) && (earns_points || !matches!(flag, Flag::Draft | Flag::Late));
         matches!(self.status, Status::Unreadable | Status::Inconclusive)
@@ -116,14 +119,24 @@ impl Mark {
             Ok(grade) if !grade.is_inconclusive() => Status::NotMet,
             _ => Status::Inconclusive,
         };
-        let (link, notes, student, score, is_foreign, flags, other_score) = Default::default();
-        Mark { status, grade, link, notes, student, score, is_foreign, flags, other_score }
+        Mark {
+            status,
+            grade,
+            link: None,
+            notes: Vec::new(),
+            student: None,
+            score: None,
+            is_foreign: false,
+            flags: Vec::new(),
+            other_score: None,
+        }
     }
 }
 
 /// Marks a row. `claim` returns the grade of the claim that the challenge is impossible, which can take a search.
 ///
-/// Of several links the best one counts. A damaged link comes before a wrong one, because it may have been right.
+/// If there are several links, the best one counts. A damaged link ranks above a wrong one, because it may have been
+/// right.
 pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<Grade, String>) -> Mark {
     mark_row(row, &mut |link| match link {
         Some(link) => mark_link(challenge, link, &mut claim),
@@ -131,11 +144,11 @@ pub fn mark(challenge: &Challenge, row: &Row, mut claim: impl FnMut() -> Result<
     })
 }
 
-/// Marks a row as [`mark`] does, for any kind of homework. `judge` gets a link, or `None` for a claim without a link. It
-/// returns the mark, and whether the answer belongs to the homework.
+/// Marks a row as [`mark`] does, for any kind of homework. `judge` gets a link, or `None` for a claim without a link.
+/// It returns the mark, and whether the answer belongs to the homework.
 pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
     let mut mark = mark_answers(row, judge);
-    if let Some(column) = row.stray.as_ref()
+    if let Some(column) = row.unmarked_link_column.as_ref()
         && mark.status != Status::Met
     {
         mark.notes.push(format!("the link in {column} is not marked"));
@@ -146,7 +159,7 @@ pub fn mark_row(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)
 fn mark_answers(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)) -> Mark {
     match &row.answers[..] {
         [] => return Mark::ungraded(Status::Missing, "there is no link to a run"),
-        [Answer::Address(_)] => return Mark::ungraded(Status::Unreadable, "the address has no run in it"),
+        [Answer::Url(_)] => return Mark::ungraded(Status::Unreadable, "the address has no run in it"),
         [Answer::Claim] => return judge(None).0,
         links if links.len() > bounds::LINKS => {
             return Mark::ungraded(Status::Unreadable, format!("the row has more than {} links", bounds::LINKS));
@@ -154,9 +167,12 @@ fn mark_answers(row: &Row, judge: &mut dyn FnMut(Option<&Found>) -> (Mark, bool)
         _ => {}
     }
     let marks = (1..).zip(row.links()).map(|(number, link)| (number, judge(Some(link))));
+    // The smallest key wins, and `false` sorts before `true`.
     let rank = |(_, (mark, belongs)): &(usize, (Mark, bool))| {
-        let wrong = mark.score.map_or(0, |score| score.of - score.right);
-        (mark.status != Status::Met, mark.status == Status::NotMet && mark.flags.is_empty(), !belongs, wrong)
+        let is_unsolved = mark.status != Status::Met;
+        let is_certainly_wrong = mark.status == Status::NotMet && mark.flags.is_empty();
+        let wrong_answers = mark.score.map_or(0, |score| score.of - score.right);
+        (is_unsolved, is_certainly_wrong, !belongs, wrong_answers)
     };
     let (number, (mut best, _)) = marks.min_by_key(rank).expect("the other answers are links");
     if row.answers.len() > 1 {
@@ -181,6 +197,7 @@ pub fn mark_link(
     mark.notes.extend(notice.map(|notice| notice.to_string()));
     mark.is_foreign = !belongs;
     let named = named_challenge(link);
+    // A wrong answer to this challenge may have been right for the version that the link was made for.
     if mark.status == Status::NotMet
         && let Some(stamp) = Stamp::read(link)
         && named.as_ref().map_or(belongs || stamp.title == challenge.title, |id| *id == challenge.id)
@@ -198,29 +215,31 @@ pub fn mark_link(
     (mark, belongs)
 }
 
-/// Returns the id of the challenge that the address of a link names.
+/// Returns the ID in the `challenge` query parameter of a link.
 pub fn named_challenge(link: &Found) -> Option<String> {
-    link.query("challenge").and_then(|id| crate::learning::id(&id.into()))
+    link.query("challenge").and_then(|id| crate::learning::parse_id(&id.into()))
 }
 
 /// Returns the challenges that the most rows answer, in their given order. There are several if the links cannot tell
 /// them apart, and none if no link belongs to any.
 ///
-/// Challenges can share a scenario. A link then counts for the one that its address names, or else for those that its kind
-/// of answer can meet: a run or a claim.
+/// Challenges can share a scenario. A link then counts for the challenge that its URL names. Failing that, a claim
+/// counts for the impossible challenges, and a run for the solvable ones.
 pub fn likely_challenges<'a, C: AsRef<Challenge>>(challenges: impl Iterator<Item = &'a C>, rows: &[Row]) -> Vec<&'a C> {
     let challenges: Vec<&C> = challenges.collect();
-    let own: Vec<&Challenge> = challenges.iter().map(|challenge| (*challenge).as_ref()).collect();
+    let candidates: Vec<&Challenge> = challenges.iter().map(|challenge| (*challenge).as_ref()).collect();
     let with_links: Vec<&Row> = rows.iter().filter(|row| row.links().next().is_some()).collect();
     let mut votes = vec![0; challenges.len()];
     for row in with_links.iter().step_by(with_links.len().div_ceil(SAMPLE_ROWS).max(1)) {
-        let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &own)).collect();
+        let mut answered: Vec<usize> = row.links().flat_map(|link| answered_by(link, &candidates)).collect();
         answered.sort();
         answered.dedup();
-        answered.into_iter().for_each(|index| votes[index] += 1);
+        for index in answered {
+            votes[index] += 1;
+        }
     }
-    let most = votes.iter().copied().max().unwrap_or(0).max(1);
-    challenges.into_iter().zip(votes).filter(|(_, votes)| *votes == most).map(|(challenge, _)| challenge).collect()
+    let max_votes = votes.iter().copied().max().unwrap_or(0).max(1);
+    challenges.into_iter().zip(votes).filter(|(_, votes)| *votes == max_votes).map(|(challenge, _)| challenge).collect()
 }
 
 /// Returns the indices of the challenges for which a link counts.
@@ -235,14 +254,15 @@ fn answered_by(link: &Found, challenges: &[&Challenge]) -> Vec<usize> {
             }
     };
     let fitting: Vec<usize> = (0..challenges.len()).filter(|index| fits(challenges[*index])).collect();
-    let among_them = |keep: &dyn Fn(&Challenge) -> bool| {
-        let kept: Vec<usize> = fitting.iter().copied().filter(|index| keep(challenges[*index])).collect();
-        (!kept.is_empty()).then_some(kept)
+    let fitting_where = |keep: &dyn Fn(&Challenge) -> bool| -> Vec<usize> {
+        fitting.iter().copied().filter(|index| keep(challenges[*index])).collect()
     };
     let named = named_challenge(link);
-    among_them(&|challenge| Some(&challenge.id) == named.as_ref())
-        .or_else(|| {
-            among_them(&|challenge| matches!(challenge.solution, Solution::Impossible { .. }) == carries_claim(link))
-        })
-        .unwrap_or(fitting)
+    let by_name = fitting_where(&|challenge| Some(&challenge.id) == named.as_ref());
+    if !by_name.is_empty() {
+        return by_name;
+    }
+    let is_claim = carries_claim(link);
+    let by_kind = fitting_where(&|challenge| matches!(challenge.solution, Solution::Impossible { .. }) == is_claim);
+    if by_kind.is_empty() { fitting } else { by_kind }
 }

@@ -1,39 +1,49 @@
-//! Finds the columns whose cells make the name of a row.
+//! Guesses which columns of a table of homework submissions make up a student's display name. All functions return
+//! column indices.
 
 use super::column::{Column, indices};
 use super::meaning::Meaning;
 
-/// Returns the columns under the usual headings for a student. Where those have no name, as in an anonymous form, it adds
-/// the columns that ask for one.
-pub fn under_heading(columns: &[Column]) -> Vec<usize> {
-    let filled = || columns.iter().filter(|column| column.labels > 0 && !column.is_counter);
-    let has_name = filled().any(|column| column.identifies && column.meaning == Meaning::Name);
-    let names = indices(filled().filter(|column| column.identifies || !has_name && column.meaning == Meaning::Name));
-    if names.is_empty() { spare(columns) } else { names }
+/// Selects the columns with common headings such as "Name" or "Student ID". If none of them holds a name, as in an
+/// anonymous form, also selects the columns whose heading is a longer question about the name.
+pub fn find_with_heading(columns: &[Column]) -> Vec<usize> {
+    let with_text = || columns.iter().filter(|column| column.labels > 0 && !column.is_counter);
+    let has_name = with_text().any(|column| column.has_identity_heading && column.meaning == Meaning::Name);
+    let names = indices(
+        with_text().filter(|column| column.has_identity_heading || !has_name && column.meaning == Meaning::Name),
+    );
+    if names.is_empty() { fallback(columns) } else { names }
 }
 
-/// Returns the columns before the `answers` of a list, and those after them that have IDs. Other text there is a remark.
-pub fn in_list(columns: &[Column], answers: &[usize]) -> Vec<usize> {
-    let main = answers.iter().rev().max_by_key(|index| columns[**index].links).map_or(usize::MAX, |index| *index);
-    let filled = || columns.iter().filter(|column| column.labels > 0);
-    let is_remark = |column: &&Column| column.index > main && !column.has_ids;
-    let has_name = filled().any(|column| column.index < main && !column.has_ids);
-    let mut names: Vec<&Column> = filled().filter(|column| !has_name || !is_remark(column)).collect();
+/// Selects the name columns of a table without a heading row. If there is a name to the left of the answers, text to
+/// their right is treated as a remark, unless it looks like an ID.
+pub fn find_without_heading(columns: &[Column], answers: &[usize]) -> Vec<usize> {
+    // The first of the answer columns with the most links.
+    let main_answer =
+        answers.iter().rev().max_by_key(|index| columns[**index].links).map_or(usize::MAX, |index| *index);
+    let with_text = || columns.iter().filter(|column| column.labels > 0);
+    let is_remark = |column: &&Column| column.index > main_answer && !column.has_ids;
+    let has_name = with_text().any(|column| column.index < main_answer && !column.has_ids);
+    let mut names: Vec<&Column> = with_text().filter(|column| !has_name || !is_remark(column)).collect();
     if names.iter().any(|column| !column.has_ids) {
         names.retain(|column| !column.is_counter);
     }
     indices(names)
 }
 
-/// Returns the columns that name a row whose other cells do not.
-pub fn spare(columns: &[Column]) -> Vec<usize> {
-    let filled = || columns.iter().filter(|column| column.labels > 0);
-    let tells = |column: &&Column| {
+/// Selects the columns to use if the regular name columns are empty: any text that may name the student, or else the
+/// form's response counter, or else any text at all.
+pub fn fallback(columns: &[Column]) -> Vec<usize> {
+    let with_text = || columns.iter().filter(|column| column.labels > 0);
+    let may_name_student = |column: &&Column| {
         // Text beside a link is a name only if each cell has it.
         let is_answer = column.meaning == Meaning::Answer && column.labels < column.links + column.texts;
-        !column.is_counter && !is_answer && !column.meaning.is_aside()
+        !column.is_counter && !is_answer && !column.meaning.is_irrelevant()
     };
-    let choices =
-        [indices(filled().filter(tells)), indices(filled().filter(|column| column.is_counter)), indices(filled())];
+    let choices = [
+        indices(with_text().filter(may_name_student)),
+        indices(with_text().filter(|column| column.is_counter)),
+        indices(with_text()),
+    ];
     choices.into_iter().find(|names| !names.is_empty()).unwrap_or_default()
 }

@@ -1,4 +1,4 @@
-//! Splits the text of a table into records and cells, as RFC 4180 does, with the separator that the text uses.
+//! Splits CSV text into records and cells (RFC 4180). Detects the separator, and recovers from unclosed quotes.
 
 use super::{bounds, broken_lines};
 use consensus_simulation::scenario::link;
@@ -11,9 +11,9 @@ const SEPARATORS: [u8; 4] = [b'\t', b';', b',', b'|'];
 const SAMPLE_BYTES: usize = 64 << 10;
 
 /// Each unclosed quote costs one more pass over the text, so their number is limited.
-const UNCLOSED_QUOTES: usize = 20;
+const MAX_UNCLOSED_QUOTES: usize = 20;
 
-/// A record that has a letter or a digit.
+/// A row of the file. Rows without any letter or digit are skipped.
 pub struct Record {
     /// The line on which it begins, from 1.
     pub line: usize,
@@ -28,7 +28,7 @@ pub struct Records {
     pub unclosed: Vec<usize>,
 }
 
-/// Reads a text whose lines end in `\n`. An error is one sentence.
+/// Parses CSV whose lines end in `\n`. Fails if it exceeds a size limit or has too many unclosed quotes.
 pub fn read(text: &str) -> Result<Records, String> {
     let (declared, text) = declared_separator(text);
     let separator = declared.unwrap_or_else(|| likely_separator(text));
@@ -38,7 +38,7 @@ pub fn read(text: &str) -> Result<Records, String> {
             bounds::SEPARATORS
         ));
     }
-    split(&broken_lines::join(text), separator)
+    split_records(&broken_lines::join(text), separator)
 }
 
 /// Reads Excel's first line `sep=;`. The text that is returned has an empty line in its place.
@@ -52,38 +52,42 @@ fn declared_separator(text: &str) -> (Option<u8>, &str) {
     }
 }
 
-/// Returns the separator that leaves the fewest rows unsplit and the fewest quotes unexplained, and then the one that gives
-/// the most links a cell of their own.
+/// Guesses the separator: the one that leaves the fewest unsplit rows and stray quotes. On a tie, prefers the one that
+/// leaves the fewest links preceded by other text in their cell.
 fn likely_separator(text: &str) -> u8 {
     // The semicolon of `&amp;` separates nothing.
     let sample = text[..text.floor_char_boundary(SAMPLE_BYTES)].replace("&quot;", "");
     let sample = html_escape::decode_html_entities(&sample);
     let used: Vec<u8> = SEPARATORS.into_iter().filter(|separator| sample.as_bytes().contains(separator)).collect();
-    let misfit = |separator: &u8| {
-        let (mut faults, mut links_with_text) = (0, 0);
-        for record in dialect(*separator).from_reader(sample.as_bytes()).into_records().flatten() {
-            faults += 2 * usize::from(record.len() == 1) + record.as_slice().matches('"').count();
+    let penalty = |separator: &u8| {
+        let (mut defects, mut links_with_text) = (0, 0);
+        for record in reader_builder(*separator).from_reader(sample.as_bytes()).into_records().flatten() {
+            let stray_quotes = record.as_slice().matches('"').count();
+            let is_unsplit = record.len() == 1;
+            // An unsplit row weighs as much as a pair of stray quotes.
+            defects += 2 * usize::from(is_unsplit) + stray_quotes;
             let first_links = record.iter().filter_map(|cell| link::find(cell.trim_start()).next());
             links_with_text += first_links.filter(|link| link.span.start > 0).count();
         }
-        (faults, links_with_text)
+        (defects, links_with_text)
     };
     match used[..] {
         [only] => only,
-        _ => used.into_iter().min_by_key(misfit).unwrap_or(b','),
+        _ => used.into_iter().min_by_key(penalty).unwrap_or(b','),
     }
 }
 
-fn dialect(separator: u8) -> ReaderBuilder {
+fn reader_builder(separator: u8) -> ReaderBuilder {
     let mut builder = ReaderBuilder::new();
     builder.delimiter(separator).has_headers(false).flexible(true);
     builder
 }
 
-fn split(text: &str, separator: u8) -> Result<Records, String> {
+fn split_records(text: &str, separator: u8) -> Result<Records, String> {
     let mut table = Records { separator, records: Vec::new(), unclosed: Vec::new() };
-    let (mut rest, mut line) = (text, 1);
-    let mut reader = dialect(separator).from_reader(rest.as_bytes());
+    let mut rest = text;
+    let mut line = 1;
+    let mut reader = reader_builder(separator).from_reader(rest.as_bytes());
     let mut cells = StringRecord::new();
     loop {
         let start = reader.position().byte();
@@ -95,16 +99,17 @@ fn split(text: &str, separator: u8) -> Result<Records, String> {
         let blank_lines = length - source.len();
         let first_line = line + blank_lines;
         if !closes_its_quotes(source, &cells, separator) {
-            // Read on, and the cell would swallow the students below it.
+            // The unclosed cell would include the following rows. Split this line alone, and restart the reader after
+            // it.
             table.unclosed.push(first_line);
-            if table.unclosed.len() > UNCLOSED_QUOTES {
+            if table.unclosed.len() > MAX_UNCLOSED_QUOTES {
                 let first = table.unclosed[0];
                 return Err(format!("line {first} and many others open a quote that is never closed"));
             }
-            let own_line = source.lines().next().unwrap_or_default();
-            cells = own_line.split(char::from(separator)).map(|cell| cell.trim_matches('"')).collect();
-            length = blank_lines + own_line.len();
-            reader = dialect(separator).from_reader(&rest.as_bytes()[length..]);
+            let line_text = source.lines().next().unwrap_or_default();
+            cells = line_text.split(char::from(separator)).map(|cell| cell.trim_matches('"')).collect();
+            length = blank_lines + line_text.len();
+            reader = reader_builder(separator).from_reader(&rest.as_bytes()[length..]);
         }
         line += rest[..length].matches('\n').count();
         rest = &rest[length..];
@@ -124,7 +129,7 @@ fn split(text: &str, separator: u8) -> Result<Records, String> {
     }
 }
 
-/// Returns whether each cell of several lines stands between quotes in the source of its record.
+/// Returns whether every multi-line cell is properly enclosed in quotes in `source`, the raw text of its record.
 fn closes_its_quotes(source: &str, cells: &StringRecord, separator: u8) -> bool {
     let mut rest = source;
     cells.iter().filter(|cell| cell.contains('\n')).all(|cell| {

@@ -1,178 +1,193 @@
-//! The columns that a table takes for the ID, the name and the answer: guessed at first, or chosen by the lecturer.
+//! Assigns the roles of student ID, name and answer to the columns of a table of homework submissions, and fills each
+//! row from those columns. The roles are guessed at first, and the lecturer can override them.
 
-use super::column::{Column, Pick, Role};
+use super::column::{Column, Role, Selection};
 use super::id_column::{self, Fits};
 use super::table::Table;
 use super::{answer_column, name_column};
 use consensus_simulation::input::InputError;
 
-/// A sentence names at most this many columns.
-const LISTED: usize = 20;
+/// The maximum number of columns that a message lists.
+const MAX_LISTED_COLUMNS: usize = 20;
 
 impl Table {
-    /// Returns the number of columns in the file. The methods here count them from 0, and sentences from 1.
+    /// Returns the number of columns in the file. Column indices start at 0, but messages number columns from 1.
     pub fn width(&self) -> usize {
-        self.all.len()
+        self.file_columns.len()
     }
 
-    /// Names a column of the file in a sentence.
+    /// Returns the name of a column, for use in messages.
     pub fn label(&self, column: usize) -> String {
-        self.all.get(column).map(|own| own.label(&self.all)).unwrap_or_default()
+        self.file_columns.get(column).map(|column| column.label(&self.file_columns)).unwrap_or_default()
     }
 
-    /// Names columns of the file in a sentence, with `conjunction` before the last one.
+    /// Lists the names of `columns` for a message, with `conjunction` before the last one.
     pub fn labels(&self, columns: &[usize], conjunction: &str) -> String {
-        let mut labels: Vec<String> = columns.iter().take(LISTED).map(|column| self.label(*column)).collect();
-        labels.extend((columns.len() > LISTED).then(|| "others".to_owned()));
+        let mut labels: Vec<String> =
+            columns.iter().take(MAX_LISTED_COLUMNS).map(|column| self.label(*column)).collect();
+        if columns.len() > MAX_LISTED_COLUMNS {
+            labels.push("others".to_owned());
+        }
         let last = labels.pop().unwrap_or_default();
         if labels.is_empty() { last } else { format!("{} {conjunction} {last}", labels.join(", ")) }
     }
 
-    /// Returns the column of the file that a person means by its number, its heading, or a part that only its heading
-    /// has.
+    /// Resolves user input to a column index. `text` is a column number, a heading, or a unique part of a heading.
     pub fn column(&self, text: &str) -> Result<usize, InputError> {
         let wanted = text.trim().to_lowercase();
         let number = wanted.strip_prefix("column ").unwrap_or(&wanted).parse::<usize>().ok();
-        let with = |test: &dyn Fn(&str) -> bool| -> Vec<usize> {
-            (0..self.width()).filter(|index| test(&self.all[*index].heading.to_lowercase())).collect()
+        let columns_where = |test: &dyn Fn(&str) -> bool| -> Vec<usize> {
+            (0..self.width()).filter(|index| test(&self.file_columns[*index].heading.to_lowercase())).collect()
         };
         let mut found = match number {
             Some(number) if (1..=self.width()).contains(&number) => vec![number - 1],
-            _ => with(&|heading| heading == wanted),
+            _ => columns_where(&|heading| heading == wanted),
         };
         if found.is_empty() && number.is_none() {
-            found = with(&|heading| heading.contains(&wanted));
+            found = columns_where(&|heading| heading.contains(&wanted));
         }
-        Err(InputError::Refused(match found[..] {
+        let message = match found[..] {
             [only] => return Ok(only),
             [] => {
                 let all: Vec<usize> = (0..self.width()).collect();
                 format!("the table has no column “{text}”; it has {}", self.labels(&all, "and"))
             }
             _ => format!("“{text}” could be {}; give the number of the column", self.labels(&found, "or")),
-        }))
+        };
+        Err(InputError::Refused(message))
     }
 
-    /// Returns the columns of the file that are taken for a role.
+    /// Returns the columns that are used for `role`.
     pub fn taken(&self, role: Role) -> &[usize] {
-        &self.pick(role).taken
+        &self.selection(role).taken
     }
 
-    /// Returns the columns that could be meant for a role if the table does not tell, and otherwise none. Until somebody
-    /// chooses, no row has an ID, or all these columns count as the answer.
+    /// Returns the candidate columns for `role` if the guess is ambiguous, and otherwise none. While the ID is
+    /// ambiguous, no row has an ID. While the answer is ambiguous, only the [`taken`](Table::taken) columns are marked.
     pub fn doubt(&self, role: Role) -> &[usize] {
-        &self.pick(role).doubt
+        &self.selection(role).ambiguous
     }
 
-    /// Takes these columns of the file for a role. Several columns make one name or one ID, and of several answers the
-    /// best one counts.
+    /// Overrides the columns for `role`. Several name or ID columns are concatenated. With several answer columns, the
+    /// best answer counts.
     pub fn choose(&mut self, role: Role, columns: &[usize]) {
         let taken = columns.iter().copied().filter(|column| *column < self.width()).collect();
-        self.picks[role as usize] = Pick { is_chosen: true, ..Pick::of(taken) };
-        self.arrange();
+        self.selections[role as usize] = Selection { is_fixed: true, ..Selection::of(taken) };
+        self.assign_roles();
     }
 
-    /// Guesses the column of the IDs again, now with the IDs for which the links were made, and keeps the result. A column
-    /// that was chosen stays.
+    /// Guesses the ID column again, this time using the IDs recorded in the students' links, and makes the result
+    /// final. Does nothing if the column has already been chosen.
     pub fn find_ids(&mut self, fits: Fits<'_>) {
         if self.ids_are_open() {
-            self.picks[Role::Id as usize] = Pick { is_chosen: true, ..id_column::find(&self.all, &self.rows, fits) };
-            self.arrange();
+            self.selections[Role::Id as usize] =
+                Selection { is_fixed: true, ..id_column::find(&self.file_columns, &self.rows, fits) };
+            self.assign_roles();
         }
     }
 
-    /// Returns whether the column of the IDs is guessed from the headings alone.
+    /// Returns whether the ID column is still a provisional guess, made without looking at the links.
     pub fn ids_are_open(&self) -> bool {
-        !self.pick(Role::Id).is_chosen
+        !self.selection(Role::Id).is_fixed
     }
 
-    /// Returns the last of the [`notices`](Table::notices), which names the columns that are taken. A list of names and
-    /// links has none.
+    /// Returns the last of the [`notices`](Table::notices), which says which column has which role. A simple list of
+    /// names and links has no such notice.
     pub fn roles_notice(&self) -> Option<&str> {
         self.roles_notice.as_deref()
     }
 
-    fn pick(&self, role: Role) -> &Pick {
-        &self.picks[role as usize]
+    fn selection(&self, role: Role) -> &Selection {
+        &self.selections[role as usize]
     }
 
     /// Guesses the columns that are not chosen, and fills the rows from them.
-    pub(super) fn arrange(&mut self) {
-        if !self.pick(Role::Answer).is_chosen {
-            self.picks[Role::Answer as usize] = match self.headed {
-                0 => answer_column::in_list(&self.all, &self.rows),
-                headed => answer_column::under_heading(&self.all, headed, &self.rows),
+    pub(super) fn assign_roles(&mut self) {
+        if !self.selection(Role::Answer).is_fixed {
+            self.selections[Role::Answer as usize] = match self.heading_width {
+                0 => answer_column::find_without_heading(&self.file_columns, &self.rows),
+                heading_width => answer_column::find_with_heading(&self.file_columns, heading_width, &self.rows),
             };
         }
-        if !self.pick(Role::Name).is_chosen {
-            self.picks[Role::Name as usize] = Pick::of(match self.headed {
-                0 => name_column::in_list(&self.all, self.taken(Role::Answer)),
-                _ => name_column::under_heading(&self.all),
+        if !self.selection(Role::Name).is_fixed {
+            self.selections[Role::Name as usize] = Selection::of(match self.heading_width {
+                0 => name_column::find_without_heading(&self.file_columns, self.taken(Role::Answer)),
+                _ => name_column::find_with_heading(&self.file_columns),
             });
         }
         self.fill_answers();
         self.fill_names();
         if self.ids_are_open() {
-            self.picks[Role::Id as usize] = id_column::find(&self.all, &self.rows, &|_, _| None);
+            self.selections[Role::Id as usize] = id_column::find(&self.file_columns, &self.rows, &|_, _| None);
         }
         let ids = self.taken(Role::Id).to_vec();
-        self.rows.iter_mut().for_each(|row| row.id = row.joined(&ids));
+        for row in &mut self.rows {
+            row.id = row.joined_labels(&ids);
+        }
         self.fill_cells();
         self.notices.retain(|notice| Some(notice) != self.roles_notice.as_ref());
         self.roles_notice = self.describe_roles();
         self.notices.extend(self.roles_notice.clone());
     }
 
+    /// Collects each row's answers, and notes any link that the student put into another column.
     fn fill_answers(&mut self) {
         let answers = self.taken(Role::Answer).to_vec();
-        let is_stray =
-            |column: &&Column| column.links > 0 && !answers.contains(&column.index) && !answer_column::is_given(column);
-        let strays: Vec<(usize, String)> =
-            self.all.iter().filter(is_stray).map(|column| (column.index, column.label(&self.all))).collect();
-        let shifts = self.headed > 0 && !self.pick(Role::Answer).is_chosen;
+        let has_unmarked_links = |column: &&Column| {
+            column.links > 0 && !answers.contains(&column.index) && !answer_column::has_teacher_links(column)
+        };
+        let unmarked_columns: Vec<(usize, String)> = self
+            .file_columns
+            .iter()
+            .filter(has_unmarked_links)
+            .map(|column| (column.index, column.label(&self.file_columns)))
+            .collect();
+        let may_shift = self.heading_width > 0 && !self.selection(Role::Answer).is_fixed;
         for row in &mut self.rows {
-            row.take_answers(&answers);
+            row.collect_answers(&answers);
             // A comma in a name without quotes moves the other cells to the right.
-            let used = row.source.iter().rposition(|cell| !cell.text.is_empty()).map_or(0, |last| last + 1);
-            let surplus = if shifts { used.saturating_sub(self.headed) } else { 0 };
-            let mut own = answers.clone();
-            if surplus > 0 && row.links().next().is_none() {
-                own.iter_mut().for_each(|index| *index += surplus);
-                row.take_answers(&own);
+            let row_width = row.source.iter().rposition(|cell| !cell.text.is_empty()).map_or(0, |last| last + 1);
+            let extra_cells = if may_shift { row_width.saturating_sub(self.heading_width) } else { 0 };
+            let mut row_answers = answers.clone();
+            if extra_cells > 0 && row.links().next().is_none() {
+                row_answers.iter_mut().for_each(|index| *index += extra_cells);
+                row.collect_answers(&row_answers);
             }
-            let has_link =
-                |index: &usize| !own.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link());
-            row.stray = strays.iter().find(|(index, _)| has_link(index)).map(|(_, label)| label.clone());
+            let has_link = |index: &usize| {
+                !row_answers.contains(index) && row.source.get(*index).is_some_and(|cell| cell.has_link())
+            };
+            row.unmarked_link_column =
+                unmarked_columns.iter().find(|(index, _)| has_link(index)).map(|(_, label)| label.clone());
         }
     }
 
     fn fill_names(&mut self) {
-        let Pick { taken, is_chosen, .. } = self.pick(Role::Name).clone();
-        let spare = if is_chosen { Vec::new() } else { name_column::spare(&self.all) };
+        let Selection { taken, is_fixed, .. } = self.selection(Role::Name).clone();
+        let fallback = if is_fixed { Vec::new() } else { name_column::fallback(&self.file_columns) };
         for row in &mut self.rows {
-            let name = row.name_in(&taken).or_else(|| row.name_in(&spare));
+            let name = row.name_in(&taken).or_else(|| row.name_in(&fallback));
             row.name = name.unwrap_or_else(|| format!("line {}", row.line));
         }
     }
 
-    /// Keeps all columns but those that hold nothing except answers.
+    /// Fills in the headings and cells for display and export, omitting blank columns and those with only answers.
     fn fill_cells(&mut self) {
         let (answers, names) = (self.taken(Role::Answer).to_vec(), self.taken(Role::Name).to_vec());
         let is_kept = |column: &&Column| {
             if answers.contains(&column.index) {
-                column.texts > 0 || names.contains(&column.index) || self.headed == 0 && column.labels > 0
+                column.texts > 0 || names.contains(&column.index) || self.heading_width == 0 && column.labels > 0
             } else {
                 !column.heading.is_empty() || !column.is_blank()
             }
         };
-        let kept: Vec<&Column> = self.all.iter().filter(is_kept).collect();
+        let kept: Vec<&Column> = self.file_columns.iter().filter(is_kept).collect();
         self.columns = match kept[..] {
             [] => vec!["Name".to_owned()],
-            [_] if self.headed == 0 => vec!["Name".to_owned()],
-            _ if self.headed == 0 => kept.iter().map(|column| format!("Column {}", column.index + 1)).collect(),
+            [_] if self.heading_width == 0 => vec!["Name".to_owned()],
+            _ if self.heading_width == 0 => kept.iter().map(|column| format!("Column {}", column.index + 1)).collect(),
             _ => kept.iter().map(|column| column.heading.clone()).collect(),
         };
-        self.identifying = kept.iter().map(|column| column.identifies).collect();
+        self.identifying = kept.iter().map(|column| column.has_identity_heading).collect();
         for row in &mut self.rows {
             let text = |column: &&Column| {
                 let cell = row.source.get(column.index)?;
@@ -180,22 +195,26 @@ impl Table {
                 Some(if is_name { cell.label.clone() } else { cell.text.clone() })
             };
             row.cells = kept.iter().map_while(text).collect();
-            if kept.is_empty() || self.headed == 0 && row.cells.iter().all(String::is_empty) {
+            if kept.is_empty() || self.heading_width == 0 && row.cells.iter().all(String::is_empty) {
                 row.cells = vec![row.name.clone()];
             }
         }
     }
 
+    /// Builds the text of [`Table::roles_notice`].
     fn describe_roles(&self) -> Option<String> {
-        let describe = |role: &Role| match self.pick(*role) {
-            Pick { doubt, .. } if !doubt.is_empty() => {
-                Some(format!("{} for the {}", self.labels(doubt, "or"), role.word()))
+        let describe = |role: &Role| match self.selection(*role) {
+            Selection { ambiguous, .. } if !ambiguous.is_empty() => {
+                Some(format!("{} for the {}", self.labels(ambiguous, "or"), role.word()))
             }
-            Pick { taken, .. } if taken.is_empty() => None,
-            Pick { taken, .. } => Some(format!("{} for the {}", self.labels(taken, "and"), role.word())),
+            Selection { taken, .. } if taken.is_empty() => None,
+            Selection { taken, .. } => Some(format!("{} for the {}", self.labels(taken, "and"), role.word())),
         };
-        let is_list = self.headed == 0 && self.width() <= 2 && self.doubt(Role::Answer).is_empty();
+        let is_list = self.heading_width == 0 && self.width() <= 2 && self.doubt(Role::Answer).is_empty();
+        if is_list {
+            return None;
+        }
         let roles: Vec<String> = Role::ALL.iter().filter_map(describe).collect();
-        (!is_list).then(|| format!("the columns taken are {}", roles.join("; ")))
+        Some(format!("the columns taken are {}", roles.join("; ")))
     }
 }

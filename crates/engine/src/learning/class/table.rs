@@ -1,14 +1,15 @@
-//! A class as a table: a row for each student, with a name and the answers.
+//! Reads a class's homework submissions from CSV or a plain list into a [`Table`], with one row per student. Skips
+//! titles, comments and summary rows, and records each guess as a notice for the lecturer.
 
 use super::cell::{Answer, Cell, carries_claim};
-use super::column::{Column, Pick};
+use super::column::{Column, Selection};
 use super::meaning::Meaning;
-use super::row::{Row, SHOWN_CHARS, shorten};
+use super::row::{MAX_SHOWN_CHARS, Row, shorten};
 use super::{bounds, heading, records};
 use consensus_simulation::input::{self, Encoding};
 
-/// How the first cell of a row names a summary of the others.
-const SUMMARIES: &[&str] = &[
+/// Texts in the first cell that mark a row as a summary, not a student.
+const SUMMARY_LABELS: &[&str] = &[
     "total",
     "sum",
     "average",
@@ -25,8 +26,8 @@ const SUMMARIES: &[&str] = &[
     "全平均",
 ];
 
-/// This many lines that are left out get a notice each.
-const QUOTED_LINES: usize = 10;
+/// The maximum number of skipped lines that get a notice of their own.
+const MAX_SKIPPED_NOTICES: usize = 10;
 
 /// The submissions of a class.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -39,23 +40,25 @@ pub struct Table {
     /// A sentence for each guess that the reader made, such as a line that it took for the heading.
     pub notices: Vec<String>,
     /// The number of cells of the heading, or 0 without one.
-    pub(super) headed: usize,
+    pub(super) heading_width: usize,
     pub(super) separator: u8,
     /// All columns of the file.
-    pub(super) all: Vec<Column>,
+    pub(super) file_columns: Vec<Column>,
     /// The columns for each [`Role`](super::Role).
-    pub(super) picks: [Pick; 3],
+    pub(super) selections: [Selection; 3],
+    /// The entry of `notices` that says which column has which role.
     pub(super) roles_notice: Option<String>,
-    /// For each of the `columns`, whether its heading is a usual one for a student.
+    /// For each of `columns`, whether its heading is a common one for a student's name, ID or e-mail address.
     pub(super) identifying: Vec<bool>,
 }
 
 impl Table {
-    /// Reads the file of a table or a list. An error is one sentence.
+    /// Reads a CSV file or a plain list. Fails if it is malformed, too large, or has no submissions.
     pub fn read(bytes: &[u8]) -> Result<Table, String> {
         let table = Table::read_class_list(bytes)?;
         if table.rows.iter().flat_map(|row| row.source.iter()).all(|cell| cell.answers.is_empty()) {
-            let has_texts = table.all.iter().any(|column| column.meaning == Meaning::Answer && column.texts > 0);
+            let has_texts =
+                table.file_columns.iter().any(|column| column.meaning == Meaning::Answer && column.texts > 0);
             let cause = if has_texts { ", and Moodle exports only the text of a hyperlink" } else { "" };
             return Err(format!("the file has no submissions; each row needs a name and a link{cause}"));
         }
@@ -77,57 +80,45 @@ impl Table {
     /// Reads the text of a table, which may have no submissions.
     pub(super) fn parse(text: &str) -> Result<Table, String> {
         let text = input::text(text.as_bytes())?;
-        refuse_other_formats(&text)?;
+        reject_other_formats(&text)?;
         let records::Records { separator, records, unclosed } = records::read(&text)?;
-        let cells = |record: records::Record| {
-            let alone = record.cells.iter().filter(|cell| !cell.trim().is_empty()).count() == 1;
-            (
-                record.line,
-                record
-                    .cells
-                    .iter()
-                    .enumerate()
-                    .map(|(column, cell)| Cell::read(cell, column, alone))
-                    .collect::<Vec<_>>(),
-            )
-        };
-        let (comments, mut rows): (Vec<_>, Vec<_>) =
-            records.into_iter().map(cells).partition(|(_, row)| is_comment(row));
+        let (mut skipped, mut rows): (Vec<_>, Vec<_>) =
+            records.into_iter().map(parse_record).partition(|(_, row)| is_comment(row));
 
-        let mut left_out = comments;
-        let heading = heading::find(&rows).and_then(|index| {
-            left_out.extend(rows.drain(..=index));
-            left_out.pop()
-        });
-        let mut notices = left_out_notices(left_out);
-        let headings = heading.map(|(line, cells)| {
-            let which = if line == 1 { "the first line".to_owned() } else { format!("line {line}") };
-            notices.push(format!("{which} is taken for a heading: “{}”", quote(&cells)));
-            // Tables that were joined repeat their heading.
+        let mut heading_row = None;
+        if let Some(index) = heading::find(&rows) {
+            skipped.extend(rows.drain(..index));
+            heading_row = Some(rows.remove(0));
+        }
+        let mut notices = skipped_line_notices(skipped);
+        let mut headings: Vec<String> = Vec::new();
+        if let Some((line, cells)) = heading_row {
+            let location = if line == 1 { "the first line".to_owned() } else { format!("line {line}") };
+            notices.push(format!("{location} is taken for a heading: “{}”", quote(&cells)));
+            // A file made by concatenating several exports repeats the heading.
             rows.retain(|(_, row)| !texts(row).eq(texts(&cells)));
-            texts(&cells).map(str::to_owned).collect::<Vec<_>>()
-        });
+            headings = texts(&cells).map(str::to_owned).collect();
+        }
         let unclosed = unclosed
             .iter()
             .map(|line| format!("line {line} opens a quote that is never closed; it is read as one row"));
         notices.extend(unclosed);
 
-        let headings = headings.unwrap_or_default();
         let rows: Vec<Row> = rows.into_iter().map(|(line, cells)| Row::new(line, cells)).collect();
         let width = rows.iter().map(|row| row.source.len()).fold(headings.len(), usize::max);
         let column = |index| Column::of(index, headings.get(index).map_or("", String::as_str), &rows);
         let mut table = Table {
-            all: (0..width).map(column).collect(),
+            file_columns: (0..width).map(column).collect(),
             columns: Vec::new(),
             rows,
             notices,
-            headed: headings.len(),
+            heading_width: headings.len(),
             separator,
-            picks: Default::default(),
+            selections: Default::default(),
             roles_notice: None,
             identifying: Vec::new(),
         };
-        table.arrange();
+        table.assign_roles();
         Ok(table)
     }
 
@@ -149,13 +140,22 @@ impl Table {
     }
 }
 
-/// Refuses the other formats in which learning platforms export a class. Read as a list, they would give wrong names.
-fn refuse_other_formats(text: &str) -> Result<(), String> {
-    let start: String = text.chars().filter(|letter| !letter.is_whitespace()).take(10).collect();
-    let starts = |starts: &[&str]| starts.iter().any(|one| start.to_ascii_lowercase().starts_with(one));
-    let format = if starts(&["{\"", "[{", "[["]) {
+/// Returns the line number and the parsed cells of a record.
+fn parse_record(record: records::Record) -> (usize, Vec<Cell>) {
+    let alone = record.cells.iter().filter(|cell| !cell.trim().is_empty()).count() == 1;
+    let cells = record.cells.iter().enumerate().map(|(column, cell)| Cell::read(cell, column, alone)).collect();
+    (record.line, cells)
+}
+
+/// Rejects the JSON, HTML and XML exports of learning platforms. Read as a plain list, they would give wrong names.
+fn reject_other_formats(text: &str) -> Result<(), String> {
+    const PREFIX_CHARS: usize = 10;
+    let start: String = text.chars().filter(|character| !character.is_whitespace()).take(PREFIX_CHARS).collect();
+    let starts_with_any =
+        |prefixes: &[&str]| prefixes.iter().any(|prefix| start.to_ascii_lowercase().starts_with(prefix));
+    let format = if starts_with_any(&["{\"", "[{", "[["]) {
         "JSON"
-    } else if starts(&["<!doctype", "<html", "<?xml", "<table"]) {
+    } else if starts_with_any(&["<!doctype", "<html", "<?xml", "<table"]) {
         "HTML or XML"
     } else {
         return Ok(());
@@ -163,11 +163,11 @@ fn refuse_other_formats(text: &str) -> Result<(), String> {
     Err(format!("the file is {format}; save the submissions as CSV"))
 }
 
-/// Returns whether the row is a remark such as "# exported on Monday", a code fence, a summary, or the line of field names
-/// below the heading of a Qualtrics export. A heading can begin with a column "#".
+/// Returns whether the row is a remark such as "# exported on Monday", a code fence, a summary, or the line of field
+/// names below the heading of a Qualtrics export. A heading can begin with a column "#".
 fn is_comment(cells: &[Cell]) -> bool {
     let is_remark = ["# ", "```", "{\"ImportId\""].iter().any(|start| cells[0].text.starts_with(start));
-    let is_summary = SUMMARIES.contains(&cells[0].text.to_lowercase().as_str())
+    let is_summary = SUMMARY_LABELS.contains(&cells[0].text.to_lowercase().as_str())
         && !cells[1..].iter().any(|cell| cell.text.contains(char::is_alphabetic));
     (is_remark || is_summary) && cells.iter().all(|cell| cell.answers.is_empty())
 }
@@ -176,15 +176,16 @@ fn texts(cells: &[Cell]) -> impl Iterator<Item = &str> {
     cells.iter().map(|cell| cell.text.as_str())
 }
 
+/// Formats a row for quoting in a notice.
 fn quote(cells: &[Cell]) -> String {
-    shorten(texts(cells).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(", "), SHOWN_CHARS)
+    shorten(texts(cells).filter(|text| !text.is_empty()).collect::<Vec<_>>().join(", "), MAX_SHOWN_CHARS)
 }
 
-fn left_out_notices(mut rows: Vec<(usize, Vec<Cell>)>) -> Vec<String> {
+fn skipped_line_notices(mut rows: Vec<(usize, Vec<Cell>)>) -> Vec<String> {
     rows.sort_by_key(|(line, _)| *line);
     let notice = |(line, cells): &(usize, Vec<Cell>)| format!("line {line} is left out: “{}”", quote(cells));
-    let mut notices: Vec<String> = rows.iter().take(QUOTED_LINES).map(notice).collect();
-    if rows.len() > QUOTED_LINES {
+    let mut notices: Vec<String> = rows.iter().take(MAX_SKIPPED_NOTICES).map(notice).collect();
+    if rows.len() > MAX_SKIPPED_NOTICES {
         notices.push(format!("in all, {} lines with titles or remarks are left out", rows.len()));
     }
     notices

@@ -1,20 +1,21 @@
-//! Reads the slides that a collection lists.
+//! Parses the slide deck in a collection, the JSON file that lists a course's material. A slide shows either a
+//! simulated run, optionally with the lecturer's narration, or only text.
 
 use super::narration::Narration;
 use super::plain::PlainSlide;
-use super::{FIELD, MOST_SLIDES, Run};
-use crate::learning::{elements, text, value, versioned};
+use super::{MOST_SLIDES, Run, SLIDES_FIELD};
+use crate::learning::{MAX_COLLECTION_TITLE_CHARS, open_versioned, parse_json, read_array, read_text};
 use consensus_simulation::scenario::fields::{Object, unexpected};
 use consensus_simulation::scenario::json::Path;
 use consensus_simulation::scenario::{library, link, parse};
 use serde_json::Value;
 
-const A_SLIDE: &str = "the name of a scenario, the name of a file that ends in .json, a link or a scenario";
+const EXPECTED_SLIDE: &str = "the name of a scenario, the name of a file that ends in .json, a link or a scenario";
 
 /// The fields of a slide with a narration.
-const NARRATED: &[&str] = &["link", "caption", "text", "stops"];
+const NARRATED_FIELDS: &[&str] = &["link", "caption", "text", "stops"];
 
-/// A deck as its file has it.
+/// A parsed deck whose references to other files are not yet resolved.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct DeckFile {
     pub title: String,
@@ -24,13 +25,15 @@ pub struct DeckFile {
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum DeckEntry {
+    /// A slide that shows a run.
     Slide(Slide),
+    /// A text-only slide.
     Plain(PlainSlide),
     /// The path of a file with a run, relative to the collection.
     File(String),
 }
 
-/// A run, with the lecturer's caption and stops if it has them.
+/// A run, with an optional narration: the lecturer's caption and the events at which playback pauses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slide {
     pub run: Run,
@@ -38,7 +41,7 @@ pub struct Slide {
 }
 
 impl Slide {
-    /// Returns the slide of a bare run. A link can carry a narration itself.
+    /// Creates a slide for `run`, with the narration embedded in its link, if any.
     pub fn of(run: Run) -> Slide {
         Slide { narration: run.narration(), run }
     }
@@ -47,47 +50,58 @@ impl Slide {
 impl DeckFile {
     /// Reads the deck of a collection. Returns `None` if it lists no scenarios.
     pub fn from_json(text: &str) -> Result<Option<DeckFile>, String> {
-        DeckFile::read(&versioned(&value(text)?, &Path::Root("the collection"))?)
+        DeckFile::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
     }
 
     pub(crate) fn read(collection: &Object<'_>) -> Result<Option<DeckFile>, String> {
-        let Some(listed) = collection.get(FIELD) else { return Ok(None) };
+        let Some(listed) = collection.get(SLIDES_FIELD) else { return Ok(None) };
         if let Some(count) = listed.as_array().map(Vec::len).filter(|count| *count > MOST_SLIDES) {
-            return Err(collection.says(FIELD, format_args!("expected at most {MOST_SLIDES} scenarios, found {count}")));
+            return Err(
+                collection.says(SLIDES_FIELD, format_args!("expected at most {MOST_SLIDES} scenarios, found {count}"))
+            );
         }
-        let title = text(collection, "title", 100)?;
-        Ok(Some(DeckFile { title, entries: elements(collection, FIELD, "an array of scenarios", entry)? }))
+        let title = read_text(collection, "title", MAX_COLLECTION_TITLE_CHARS)?;
+        Ok(Some(DeckFile {
+            title,
+            entries: read_array(collection, SLIDES_FIELD, "an array of scenarios", read_entry)?,
+        }))
     }
 }
 
-fn entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, String> {
-    let has = |field: &&str| json.get(field).is_some();
+/// Reads one entry of the deck. The shape of the JSON value determines its kind.
+fn read_entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, String> {
+    if PlainSlide::resembles(json) {
+        return PlainSlide::read(json, path).map(DeckEntry::Plain);
+    }
+    let is_scenario = json.get("protocol").is_some();
+    if !is_scenario && NARRATED_FIELDS.iter().any(|field| json.get(field).is_some()) {
+        return read_narrated_slide(json, path).map(DeckEntry::Slide);
+    }
     let run = match json {
-        _ if PlainSlide::resembles(json) => return PlainSlide::read(json, path).map(DeckEntry::Plain),
-        Value::Object(_) if !has(&"protocol") && NARRATED.iter().any(has) => {
-            return narrated(json, path).map(DeckEntry::Slide);
-        }
-        Value::Object(_) => parse::scenario(json).map(Run::scenario),
+        Value::Object(_) => parse::scenario(json).map(Run::from_scenario),
         Value::String(name) if name.ends_with(".json") => {
             if name.starts_with('/') || name.contains([':', '\\']) {
                 return Err(unexpected(path, "a path relative to the collection, with / between its folders", json));
             }
             return Ok(DeckEntry::File(name.clone()));
         }
-        Value::String(text) if text.contains('#') || link::best(text).is_some() => Run::link(text),
+        Value::String(text) if text.contains('#') || link::best(text).is_some() => Run::from_link(text),
         _ => {
-            let shipped = json.as_str().and_then(library::find).ok_or_else(|| unexpected(path, A_SLIDE, json))?;
-            shipped.scenario().map(Run::scenario)
+            let built_in =
+                json.as_str().and_then(library::find).ok_or_else(|| unexpected(path, EXPECTED_SLIDE, json))?;
+            built_in.scenario().map(Run::from_scenario)
         }
     };
-    Ok(DeckEntry::Slide(Slide::of(run.map_err(|sentence| format!("{path}: {sentence}"))?)))
+    let run = run.map_err(|error| format!("{path}: {error}"))?;
+    Ok(DeckEntry::Slide(Slide::of(run)))
 }
 
-fn narrated(json: &Value, path: &Path<'_>) -> Result<Slide, String> {
-    let slide = Object::open(json, path, "a slide with a caption", NARRATED)?;
+fn read_narrated_slide(json: &Value, path: &Path<'_>) -> Result<Slide, String> {
+    let slide = Object::open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
     let text = slide.required("link", "the link of a run", Value::as_str)?;
-    let (recording, _) = link::decode(text).map_err(|sentence| slide.says("link", sentence))?;
+    let (recording, _) = link::decode(text).map_err(|error| slide.says("link", error))?;
     let narration = Narration::read(&slide)?;
+    // The slide opens at the link's cursor, or at the end of the run if there is no cursor.
     if narration.stops.first().is_some_and(|first| recording.cursor.is_none_or(|cursor| cursor >= first.event.into())) {
         return Err(slide.says("stops", "expected stops after the moment of the link"));
     }

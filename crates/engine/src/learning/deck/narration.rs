@@ -1,50 +1,51 @@
-//! A lecturer's own words for a slide, and the moments at which the clicker stops.
+//! The narration of a slide that plays a simulated run: the lecturer's text, and the points at which playback pauses.
 
-use crate::learning::text;
+use crate::learning::read_text;
 use consensus_simulation::scenario::bounds;
 use consensus_simulation::scenario::fields::{Object, array};
 use consensus_simulation::scenario::json::{self, Path};
 
-/// What a slide says, and where it stops.
+/// The text of a slide, and the points at which its playback pauses.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Narration {
     /// The headline at the beginning of the slide.
     pub caption: String,
-    /// What stands below the caption. It can be empty.
+    /// The text below the caption. It can be empty.
     pub text: String,
     /// The stops after the beginning, in their order. The slide ends with the last one.
     pub stops: Vec<Stop>,
 }
 
-/// A moment at which the clicker stops.
+/// A point at which playback pauses until the presenter continues.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Stop {
-    /// The number of events up to it.
+    /// The number of events executed before the pause.
     pub event: u32,
-    /// Which of the beats that end with this event it shows, from 1.
+    /// Which beat (narrated step) to show if several end at this event, counted from 1.
     pub beat: u8,
-    /// The words in place of the page's explanation. Empty: the page explains the moment.
+    /// The text that replaces the generated explanation. If it is empty, the generated one is shown.
     pub text: String,
 }
 
 impl Narration {
-    /// The most characters of a caption.
+    /// The maximum length of a caption, in characters.
     pub const CAPTION_CHARS: usize = 80;
-    /// The most characters of the text of a slide or a stop.
+    /// The maximum length of the text of a slide or a stop, in characters.
     pub const TEXT_CHARS: usize = 240;
 
+    /// Reads the fields `caption`, `text` and `stops`. The stops must be in strictly ascending order.
     pub(crate) fn read(slide: &Object<'_>) -> Result<Narration, String> {
         let optional_text = |object: &Object<'_>| match object.get("text") {
-            Some(_) => text(object, "text", Narration::TEXT_CHARS),
+            Some(_) => read_text(object, "text", Narration::TEXT_CHARS),
             None => Ok(String::new()),
         };
         let path = slide.path_of("stops");
         let listed = array(slide.required("stops", "an array of stops", Some)?, &path, "an array of stops")?;
         let mut stops: Vec<Stop> = Vec::new();
-        for (at, json) in listed.iter().enumerate() {
-            let path = Path::Index(&path, at);
+        for (index, json) in listed.iter().enumerate() {
+            let path = Path::Index(&path, index);
             let stop = Object::open(json, &path, "a stop", &["event", "beat", "text"])?;
             let expected = format!("a number of events from 1 to {}", bounds::EVENTS);
             let event = stop.required("event", expected, |json| json::unsigned(json, 1, bounds::EVENTS))? as u32;
@@ -54,6 +55,10 @@ impl Narration {
             }
             stops.push(Stop { event, beat, text: optional_text(&stop)? });
         }
-        Ok(Narration { caption: text(slide, "caption", Narration::CAPTION_CHARS)?, text: optional_text(slide)?, stops })
+        Ok(Narration {
+            caption: read_text(slide, "caption", Narration::CAPTION_CHARS)?,
+            text: optional_text(slide)?,
+            stops,
+        })
     }
 }

@@ -1,17 +1,19 @@
-//! A slide without a run: a title, and perhaps a text, definitions and a table.
+//! Parses a text-only slide of a lecture deck: a caption with optional text, definitions and a table.
 
 use super::Narration;
-use crate::learning::text;
+use crate::learning::read_text;
 use consensus_simulation::scenario::fields::{Object, array, unexpected};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 use std::ops::RangeInclusive;
 
-/// A slide without a run.
+const FIELDS: &[&str] = &["caption", "text", "definitions", "table"];
+
+/// A slide that shows text instead of a simulated run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct PlainSlide {
     pub caption: String,
-    /// What stands below the caption. It can be empty.
+    /// The text below the caption. It can be empty.
     pub text: String,
     pub definitions: Vec<Definition>,
     /// Rows of equal length, or none. The first row has the headings.
@@ -26,13 +28,15 @@ pub struct Definition {
 }
 
 impl PlainSlide {
+    /// The allowed number of definitions.
     pub const DEFINITIONS: RangeInclusive<usize> = 1..=6;
-    /// The number of rows of a table, with that of the headings.
+    /// The allowed number of table rows, including the heading row.
     pub const ROWS: RangeInclusive<usize> = 2..=8;
+    /// The allowed number of table columns.
     pub const COLUMNS: RangeInclusive<usize> = 2..=5;
-    /// The most characters of a term.
+    /// The maximum length of a defined term, in characters.
     pub const TERM_CHARS: usize = 40;
-    /// The most characters of a cell.
+    /// The maximum length of a table cell, in characters.
     pub const CELL_CHARS: usize = 120;
 
     /// Returns whether an entry of a deck is meant as a plain slide, perhaps with mistakes.
@@ -43,25 +47,28 @@ impl PlainSlide {
 
     pub(super) fn read(json: &Value, path: &Path<'_>) -> Result<PlainSlide, String> {
         let slide = Object::open(json, path, "a slide without a run", FIELDS)?;
-        let caption = text(&slide, "caption", Narration::CAPTION_CHARS)?;
-        let lead = slide.get("text").map(|_| text(&slide, "text", Narration::TEXT_CHARS)).transpose()?;
-        let definitions = slide
-            .get("definitions")
-            .map(|json| list(json, &slide.path_of("definitions"), PlainSlide::DEFINITIONS, "definitions", definition));
-        let table = slide.get("table").map(|json| table(json, &slide.path_of("table")));
-        Ok(PlainSlide {
-            caption,
-            text: lead.unwrap_or_default(),
-            definitions: definitions.transpose()?.unwrap_or_default(),
-            table: table.transpose()?.unwrap_or_default(),
-        })
+        let caption = read_text(&slide, "caption", Narration::CAPTION_CHARS)?;
+        let text = match slide.get("text") {
+            Some(_) => read_text(&slide, "text", Narration::TEXT_CHARS)?,
+            None => String::new(),
+        };
+        let definitions = match slide.get("definitions") {
+            Some(json) => {
+                let path = slide.path_of("definitions");
+                read_bounded_array(json, &path, PlainSlide::DEFINITIONS, "definitions", read_definition)?
+            }
+            None => Vec::new(),
+        };
+        let table = match slide.get("table") {
+            Some(json) => read_table(json, &slide.path_of("table"))?,
+            None => Vec::new(),
+        };
+        Ok(PlainSlide { caption, text, definitions, table })
     }
 }
 
-const FIELDS: &[&str] = &["caption", "text", "definitions", "table"];
-
 /// Reads an array whose length lies within `lengths`.
-fn list<T>(
+fn read_bounded_array<T>(
     json: &Value,
     path: &Path<'_>,
     lengths: RangeInclusive<usize>,
@@ -73,31 +80,33 @@ fn list<T>(
     if !lengths.contains(&items.len()) {
         return Err(format!("{path}: expected {expected}, found {}", items.len()));
     }
-    items.iter().enumerate().map(|(at, item)| read(item, &Path::Index(path, at))).collect()
+    items.iter().enumerate().map(|(index, item)| read(item, &Path::Index(path, index))).collect()
 }
 
-fn definition(json: &Value, path: &Path<'_>) -> Result<Definition, String> {
+fn read_definition(json: &Value, path: &Path<'_>) -> Result<Definition, String> {
     let object = Object::open(json, path, "a definition", &["term", "text"])?;
-    let term = text(&object, "term", PlainSlide::TERM_CHARS)?;
-    Ok(Definition { term, text: text(&object, "text", Narration::TEXT_CHARS)? })
+    let term = read_text(&object, "term", PlainSlide::TERM_CHARS)?;
+    Ok(Definition { term, text: read_text(&object, "text", Narration::TEXT_CHARS)? })
 }
 
-fn table(json: &Value, path: &Path<'_>) -> Result<Vec<Vec<String>>, String> {
-    let rows =
-        list(json, path, PlainSlide::ROWS, "rows", |row, path| list(row, path, PlainSlide::COLUMNS, "cells", cell))?;
+fn read_table(json: &Value, path: &Path<'_>) -> Result<Vec<Vec<String>>, String> {
+    let rows = read_bounded_array(json, path, PlainSlide::ROWS, "rows", |row, path| {
+        read_bounded_array(row, path, PlainSlide::COLUMNS, "cells", read_cell)
+    })?;
     let columns = rows[0].len();
     match rows.iter().position(|row| row.len() != columns) {
-        Some(at) => Err(format!(
+        Some(index) => Err(format!(
             "{}: expected {columns} cells, as in the first row, found {}",
-            Path::Index(path, at),
-            rows[at].len()
+            Path::Index(path, index),
+            rows[index].len()
         )),
         None => Ok(rows),
     }
 }
 
-fn cell(json: &Value, path: &Path<'_>) -> Result<String, String> {
-    let most = PlainSlide::CELL_CHARS;
-    let text = json.as_str().filter(|text| text.chars().count() <= most);
-    text.map(str::to_owned).ok_or_else(|| unexpected(path, format_args!("a string of up to {most} characters"), json))
+fn read_cell(json: &Value, path: &Path<'_>) -> Result<String, String> {
+    let max_chars = PlainSlide::CELL_CHARS;
+    let text = json.as_str().filter(|text| text.chars().count() <= max_chars);
+    text.map(str::to_owned)
+        .ok_or_else(|| unexpected(path, format_args!("a string of up to {max_chars} characters"), json))
 }
