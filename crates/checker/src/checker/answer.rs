@@ -1,4 +1,8 @@
-//! Searches a cluster model and returns the answer.
+//! The model checker's entry points: [`ask`] and its variants search all runs of a cluster for a violation.
+//!
+//! A [`Question`] gives the properties to check, the bounds on faults and the state-space reductions. It may also list
+//! *goals*, conditions such as "some node leads" that must be reached before the main search begins. The [`Answer`]
+//! holds the statistics of the search, and a counterexample if there is one.
 
 use super::cluster::stages::AfterGoals;
 use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, Origin, Question};
@@ -9,19 +13,19 @@ use internal::AskError;
 /// Receives the progress of a search.
 pub type Watch<'a> = &'a (dyn Fn(Progress) + Sync);
 
-/// The first word of the error of a search that reached a bound on the way to a goal.
+/// The prefix of the error message when a search hits a bound before it reaches a goal.
 pub const INCONCLUSIVE: &str = "inconclusive";
 
-/// The answer to a question about a scenario.
+/// The result of model checking a scenario.
 #[derive(Clone, Debug)]
 pub struct Answer {
-    /// The scenario.
+    /// The scenario that was checked.
     pub scenario: Scenario,
     /// The event of a run at which the search began; `None` if it began at the start of the scenario.
     pub from: Option<u32>,
-    /// What clients may ask for, by the numbers of the commands.
+    /// The values that clients may request, by command index.
     pub proposals: Vec<String>,
-    /// The question.
+    /// The question, with the bounds that the search actually used.
     pub question: Question,
     /// How far the search went, and why it stopped.
     pub progress: Progress,
@@ -29,20 +33,20 @@ pub struct Answer {
     pub epochs_left_out: bool,
     /// The number of commands at the end of the script that were left out.
     pub commands_left_out: usize,
-    /// The properties that were judged.
+    /// The names of the properties that were checked.
     pub judged: Vec<&'static str>,
-    /// What a search must see, so that it is not vacuous, each with the number of states that show it.
+    /// Coverage conditions such as "A value is decided", each with the number of states that meet it. They show that
+    /// the search was not vacuous.
     pub seen: Vec<(&'static str, u64)>,
     /// The reductions that were used.
     pub reductions: Vec<&'static str>,
-    /// Those of them without a proof. With one of them, a search without a violation proves nothing.
+    /// The reductions in use that may skip real runs. If there are any, finding no violation proves nothing.
     pub heuristics: Vec<&'static str>,
     /// The first counterexample.
     pub counterexample: Option<Counterexample>,
 }
 
-/// Searches everything that may happen from the start of `scenario`, on up to `threads` threads. An error is one
-/// sentence.
+/// Searches all runs from the start of `scenario`, on up to `threads` threads. Errors are messages for the user.
 pub fn ask(
     scenario: &Scenario,
     question: &Question,
@@ -53,7 +57,7 @@ pub fn ask(
     ask_from(Origin::Start(scenario), question, order, bounds, threads)
 }
 
-/// Searches everything that may happen from `origin` on.
+/// Works like [`ask`], but starts at `origin`, which may be the middle of a run.
 pub fn ask_from(
     origin: Origin<'_>,
     question: &Question,
@@ -74,25 +78,25 @@ pub fn ask_watched(
     watch: Watch<'_>,
 ) -> Result<Answer, String> {
     internal::ask(origin, question, order, bounds, threads, watch).map_err(|error| match error {
-        AskError::Refused(sentence) | AskError::Inconclusive(sentence) => sentence,
+        AskError::Refused(message) | AskError::Inconclusive(message) => message,
     })
 }
 
-/// What the playground's other crates need. It is not offered to programs, and can change in any release.
+/// Items for the playground's other crates. They are not part of the stable API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use super::*;
 
-    /// Why a question has no answer, with one sentence.
+    /// Why a search produced no answer. Each variant holds a message for the user.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum AskError {
         /// The question does not fit the scenario, or no state meets one of its goals.
         Refused(String),
-        /// The search has reached a bound before one of its goals.
+        /// The search hit a bound before it reached one of its goals.
         Inconclusive(String),
     }
 
-    /// Does the same as [`ask_watched`], and tells its errors apart.
+    /// Works like [`ask_watched`], but returns a typed error.
     pub fn ask(
         origin: Origin<'_>,
         question: &Question,
@@ -103,33 +107,33 @@ pub mod internal {
     ) -> Result<Answer, AskError> {
         let model = ClusterModel::of(origin, question).map_err(AskError::Refused)?;
         if !question.bounds.goals.is_empty() {
-            return by_way_of_goals(origin, question, &model, order, bounds, threads, watch);
+            return search_through_goals(origin, question, &model, order, bounds, threads, watch);
         }
         let mut search = Search::new(model, order, bounds);
-        run(&mut search, origin, threads, watch);
+        run_to_end(&mut search, origin, threads, watch);
         Ok(answer(origin, question, &search))
     }
 }
 
 #[cfg(not(target_arch = "wasm32"))]
-fn run<M>(search: &mut Search<M>, origin: Origin<'_>, threads: usize, watch: Watch<'_>)
+fn run_to_end<M>(search: &mut Search<M>, origin: Origin<'_>, threads: usize, watch: Watch<'_>)
 where
     M: Model<State: Send, Action: Send> + Send + Sync,
 {
     if origin.scenario().protocol.source().is_some() {
-        // The interpreter of a program belongs to this thread.
+        // A user's protocol runs in an interpreter that is local to this thread.
         return watch(search.run(u64::MAX));
     }
     search.run_watched(threads, u64::MAX, watch);
 }
 
 #[cfg(target_arch = "wasm32")]
-fn run<M: Model>(search: &mut Search<M>, _: Origin<'_>, _: usize, watch: Watch<'_>) {
+fn run_to_end<M: Model>(search: &mut Search<M>, _: Origin<'_>, _: usize, watch: Watch<'_>) {
     watch(search.run(u64::MAX));
 }
 
-/// Reaches the goals of `question` first, and searches everything that may happen from there on.
-fn by_way_of_goals(
+/// Reaches the goals of `question` first, and then searches all runs from the states that meet the last goal.
+fn search_through_goals(
     origin: Origin<'_>,
     question: &Question,
     model: &ClusterModel,
@@ -138,8 +142,8 @@ fn by_way_of_goals(
     threads: usize,
     watch: Watch<'_>,
 ) -> Result<Answer, AskError> {
-    let judged = model.cache().checked.judged.len();
-    let stages = model.stages(&question.bounds.goals, judged, bounds);
+    let property_count = model.cache().checked.judged.len();
+    let stages = model.stages(&question.bounds.goals, property_count, bounds);
     if stages.broken.is_none() && stages.reached.is_empty() {
         return Err(match stages.ended.map(StopReason::bound) {
             Some(bound) => AskError::Inconclusive(format!(
@@ -149,31 +153,35 @@ fn by_way_of_goals(
             None => AskError::Refused(format!("within the bounds no state was found in which {}", stages.missed)),
         });
     }
-    let steps = stages.reached.first().map_or(0, |reached| reached.steps.len() as u32);
-    let left = Bounds {
-        states: bounds.states.saturating_sub(stages.unique - stages.reached.len() as u64),
-        depth: bounds.depth.saturating_sub(steps),
+    let goal_depth = stages.reached.first().map_or(0, |reached| reached.steps.len() as u32);
+    // The main search counts its initial states itself.
+    let states_before_goal = stages.unique - stages.reached.len() as u64;
+    let remaining_bounds = Bounds {
+        states: bounds.states.saturating_sub(states_before_goal),
+        depth: bounds.depth.saturating_sub(goal_depth),
         ..bounds
     };
-    let mut search = Search::new(AfterGoals { model, starts: &stages.reached }, order, left);
-    run(&mut search, origin, threads, watch);
-    let found = search.broken().and_then(|property| {
+    let mut search = Search::new(AfterGoals { model, starts: &stages.reached }, order, remaining_bounds);
+    run_to_end(&mut search, origin, threads, watch);
+    let violation = search.broken().and_then(|property| {
         let (trail, path) = (search.trail(property)?, search.path(property)?);
-        let before = &stages.reached[*trail.first()? as usize].steps;
-        Some((property, before.iter().copied().chain(steps_of(&path)).collect()))
+        // A trail begins with the index of its initial state.
+        let steps_to_goal = &stages.reached[*trail.first()? as usize].steps;
+        Some((property, steps_to_goal.iter().copied().chain(steps_of(&path)).collect()))
     });
     let mut progress = search.progress();
-    progress.unique += stages.unique - stages.reached.len() as u64;
+    progress.unique += states_before_goal;
     progress.generated += stages.generated;
-    progress.depth += steps;
+    progress.depth += goal_depth;
     if progress.ended == Some(StopReason::Exhausted) {
-        // A stage that has reached a bound passes on only some of the states that meet its goal.
+        // If the search for a goal hit a bound, it found only some of the states that meet the goal.
         progress.ended = stages.ended.or(progress.ended);
     }
     if let Some((_, steps)) = &stages.broken {
-        (progress.depth, progress.ended) = (steps.len() as u32 + 1, Some(StopReason::Found));
+        progress.depth = steps.len() as u32 + 1;
+        progress.ended = Some(StopReason::Found);
     }
-    Ok(answer_of(origin, question, model, progress, search.counts(), stages.broken.or(found)))
+    Ok(build_answer(origin, question, model, progress, search.counts(), stages.broken.or(violation)))
 }
 
 fn steps_of<M: Model<Action = ClusterStep>>(path: &Path<M>) -> Vec<ClusterStep> {
@@ -182,32 +190,33 @@ fn steps_of<M: Model<Action = ClusterStep>>(path: &Path<M>) -> Vec<ClusterStep> 
 
 /// Returns the answer of `search` so far.
 pub fn answer(origin: Origin<'_>, question: &Question, search: &Search<ClusterModel>) -> Answer {
-    let found = search.broken().and_then(|property| Some((property, steps_of(&search.path(property)?))));
-    answer_of(origin, question, search.model(), search.progress(), search.counts(), found)
+    let violation = search.broken().and_then(|property| Some((property, steps_of(&search.path(property)?))));
+    build_answer(origin, question, search.model(), search.progress(), search.counts(), violation)
 }
 
-fn answer_of(
+/// Assembles the answer. `violation` is the index of the violated property, with the steps that violate it.
+fn build_answer(
     origin: Origin<'_>,
     question: &Question,
     model: &ClusterModel,
     progress: Progress,
     counts: &[u64],
-    found: Option<(usize, Vec<ClusterStep>)>,
+    violation: Option<(usize, Vec<ClusterStep>)>,
 ) -> Answer {
-    let counterexample = found.map(|(property, steps)| model.counterexample(origin, question, property, &steps));
+    let counterexample = violation.map(|(property, steps)| model.counterexample(origin, question, property, &steps));
     let properties = model.properties();
-    let of = |kind| properties.iter().zip(counts).filter(move |(property, _)| property.kind == kind);
+    let of_kind = |kind| properties.iter().zip(counts).filter(move |(property, _)| property.kind == kind);
     Answer {
         scenario: origin.scenario().clone(),
         from: if let Origin::Run(world) = origin { Some(world.events()) } else { None },
         proposals: origin.proposals().map(str::to_owned).collect(),
         question: Question { bounds: model.cache().bounds.clone(), ..question.clone() },
         progress,
-        // If the search has stopped early, threads may have computed steps that do not count.
+        // After an early stop, the flag is unreliable: threads may have computed steps beyond the stopping point.
         epochs_left_out: model.cache().bounded && progress.ended == Some(StopReason::Exhausted),
         commands_left_out: origin.proposals().count() - model.cache().checked.commands.len(),
-        judged: of(PropertyKind::Always).map(|(property, _)| property.name).collect(),
-        seen: of(PropertyKind::Sometimes).map(|(property, count)| (property.name, *count)).collect(),
+        judged: of_kind(PropertyKind::Always).map(|(property, _)| property.name).collect(),
+        seen: of_kind(PropertyKind::Sometimes).map(|(property, count)| (property.name, *count)).collect(),
         reductions: reductions(model),
         heuristics: heuristics(model),
         counterexample,

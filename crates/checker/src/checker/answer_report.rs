@@ -1,4 +1,4 @@
-//! An answer as text and as JSON: the report of `consensus check`.
+//! Formats the result of a model-checking search as text or JSON, for `consensus check`.
 
 use super::answer::Answer;
 use super::cluster::bounds::UNCOUNTED;
@@ -14,17 +14,18 @@ use consensus_simulation::simulation::TooManyLiars;
 use serde::Serialize;
 use serde_json::{Map, Value};
 
-/// Describes a step. `restarts_at_once`: a crashed node restarts at once. `proposals` are what clients may ask for.
+/// Describes a step in English. `restarts_at_once` says whether a crash includes the restart, and `proposals` holds the
+/// values that clients may request.
 pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], step: &TraceStep) -> String {
     let names = Names::of(scenario.protocol);
     let node = step.node;
     let crash = if restarts_at_once { "crashes and restarts" } else { "crashes" };
-    let mut words = match &step.what {
+    let mut description = match &step.what {
         TraceAction::Deliver { from, kind, fields, .. } => {
             let kind = names.kinds.get(usize::from(*kind)).unwrap_or(&"a message");
             let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
             let liars = Liars::read(&scenario.setup()).unwrap_or_default();
-            let (receiver, sender) = (as_known_to(node, *from, &liars), as_known_to(*from, node, &liars));
+            let (receiver, sender) = (name_seen_by(node, *from, &liars), name_seen_by(*from, node, &liars));
             format!("{receiver} receives {kind} from {sender} ({})", fields.join(", "))
         }
         TraceAction::Fire(timer) => {
@@ -39,24 +40,25 @@ pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], 
         TraceAction::Wipe => format!("{node} crashes, and restarts without its disk"),
     };
     if step.cut.is_some() {
-        words += &format!(", and {node} {crash} before all writes are done");
+        description += &format!(", and {node} {crash} before all writes are done");
     }
     if !step.answers.is_empty() {
         let answers: Vec<String> = step.answers.iter().map(|(answer, _)| answer.to_string()).collect();
-        words += &format!(" (random choices: {})", answers.join(", "));
+        description += &format!(" (random choices: {})", answers.join(", "));
     }
-    words
+    description
 }
 
-/// Names `node`, or if it lies and `peer` is honest, the face that talks to `peer`.
-fn as_known_to(node: NodeId, peer: NodeId, liars: &Liars) -> String {
+/// Returns the name of `node`. A Byzantine node runs as several twins; if `peer` is honest, the name says which twin
+/// talks to it.
+fn name_seen_by(node: NodeId, peer: NodeId, liars: &Liars) -> String {
     match liars.audiences.iter().position(|audience| audience.contains(peer)) {
-        Some(face) if liars.nodes.contains(node) => format!("copy {} of {node}", face + 1),
+        Some(twin) if liars.nodes.contains(node) => format!("copy {} of {node}", twin + 1),
         _ => node.to_string(),
     }
 }
 
-/// Names the liars for the first line of a report, as in ", n0 is Byzantine". Returns an empty string if there are none.
+/// Lists the Byzantine nodes for a report's first line, as in ", n0 is Byzantine". Returns "" if there are none.
 pub(super) fn liars_in_words(scenario: &Scenario) -> String {
     let liars = Liars::read(&scenario.setup()).unwrap_or_default().nodes;
     match liars.len() {
@@ -66,13 +68,14 @@ pub(super) fn liars_in_words(scenario: &Scenario) -> String {
     }
 }
 
-/// Names the bounds on the runs of a search: "crashes: 1 · Retry timeouts of a node: 0".
+/// Formats the bounds of a search, as in "crashes: 1 · Retry timeouts of a node: 0".
 pub fn bounds_in_words(scenario: &Scenario, bounds: &ClusterBounds) -> String {
-    // The key of a timer that is itself called "Timeout" stays as it is in the report for programs.
-    let in_words = |(name, most): &(String, u64)| format!("{}: {most}", name.trim_start_matches("Timeout "));
-    named_bounds(scenario, bounds).iter().map(in_words).collect::<Vec<_>>().join(" · ")
+    // Avoid "Timeout timeouts" for a timer named "Timeout". The JSON report keeps the full name as its key.
+    let format_bound = |(name, limit): &(String, u64)| format!("{}: {limit}", name.trim_start_matches("Timeout "));
+    named_bounds(scenario, bounds).iter().map(format_bound).collect::<Vec<_>>().join(" · ")
 }
 
+/// Returns the bounds to report, as `(label, limit)`.
 fn named_bounds(scenario: &Scenario, bounds: &ClusterBounds) -> Vec<(String, u64)> {
     let crashes = match bounds.crashes_at {
         None => "crashes".to_owned(),
@@ -81,27 +84,27 @@ fn named_bounds(scenario: &Scenario, bounds: &ClusterBounds) -> Vec<(String, u64
             format!("crashes of {}", nodes.join(", "))
         }
     };
-    let mut all = vec![(crashes, u64::from(bounds.crashes))];
-    for (name, most) in [("lost disks", bounds.lost_disks), ("retries", bounds.retries)] {
-        if most > 0 {
-            all.push((name.to_owned(), u64::from(most)));
+    let mut limits = vec![(crashes, u64::from(bounds.crashes))];
+    for (name, limit) in [("lost disks", bounds.lost_disks), ("retries", bounds.retries)] {
+        if limit > 0 {
+            limits.push((name.to_owned(), u64::from(limit)));
         }
     }
     for (timer, name) in (0..).zip(Names::of(scenario.protocol).timers) {
         if bounds.of_timer(timer, None) < UNCOUNTED {
-            all.push((format!("{name} timeouts of a node"), u64::from(bounds.of_timer(timer, None))));
+            limits.push((format!("{name} timeouts of a node"), u64::from(bounds.of_timer(timer, None))));
         }
-        for (_, node, most) in bounds.timeouts_at.iter().filter(|(kind, ..)| *kind == timer) {
-            all.push((format!("{name} timeouts of {node}"), u64::from(*most)));
+        for (_, node, limit) in bounds.timeouts_at.iter().filter(|(kind, ..)| *kind == timer) {
+            limits.push((format!("{name} timeouts of {node}"), u64::from(*limit)));
         }
     }
     if let Some(epochs) = bounds.epochs {
-        all.push((format!("{}s", scenario.protocol.epoch_word()), epochs));
+        limits.push((format!("{}s", scenario.protocol.epoch_word()), epochs));
     }
-    all
+    limits
 }
 
-/// The report for programs. The order of the fields is that of the output.
+/// The JSON report. Its keys appear in the order of these fields.
 #[derive(Serialize)]
 struct AnswerReport<'a> {
     protocol: &'a str,
@@ -135,7 +138,7 @@ pub(super) struct CounterexampleReport<'a> {
     link: Option<String>,
     /// The same run as a scenario file, if a script can express it.
     scenario: Option<Value>,
-    /// Why there is no such run.
+    /// The reason, if the simulator could not replay the steps.
     no_run: Option<&'a String>,
 }
 
@@ -166,15 +169,17 @@ pub(super) fn counterexample_text(counterexample: &Counterexample, steps: &[Stri
                 text += &file.to_json();
             }
         }
-        Err(sentence) => text += &format!("  there is no run of these steps: {sentence}\n"),
+        Err(reason) => text += &format!("  there is no run of these steps: {reason}\n"),
     }
     text
 }
 
-/// Says that `property` is violated in a run of `scenario`, and whether that run has more liars than its protocol tolerates.
+/// Describes a violation of `property`, and notes if `scenario` has more Byzantine nodes than its protocol tolerates.
 pub fn violation(property: &str, scenario: &Scenario) -> String {
+    if property == NO_FAILURE {
+        return "the program fails".to_owned();
+    }
     match TooManyLiars::of(scenario) {
-        _ if property == NO_FAILURE => "the program fails".to_owned(),
         Some(TooManyLiars { breach, by, .. }) => format!("{property} is violated in a run in which {breach} ({by})"),
         None => format!("{property} is violated"),
     }
@@ -206,7 +211,7 @@ impl Answer {
         }
     }
 
-    /// Names the bounds on the runs of the search: "crashes: 1 · Retry timeouts of a node: 0".
+    /// Formats the bounds of the search, as in "crashes: 1 · Retry timeouts of a node: 0".
     pub fn bounds_in_words(&self) -> String {
         bounds_in_words(&self.scenario, &self.question.bounds)
     }
@@ -222,38 +227,39 @@ impl Answer {
         words(&self.scenario, restarts_at_once, &self.proposals, step)
     }
 
-    /// Returns the report for people.
+    /// Returns the report as plain text.
     pub fn text(&self) -> String {
         let Scenario { protocol, variant, nodes, .. } = &self.scenario;
         let Progress { generated, unique, depth, .. } = self.progress;
         let seen: Vec<String> = self.seen.iter().map(|(name, count)| format!("{name}: in {count} states")).collect();
         let liars = liars_in_words(&self.scenario);
         let mut text = format!("{}, {variant}, {nodes} nodes{liars}: {}\n", protocol.id, self.verdict());
-        let mut line = |name: &str, what: String| text += &format!("  {name:<11}{what}\n");
-        line("states", format!("{unique} distinct of {generated} generated, depth {depth}"));
+        let mut add_line = |name: &str, content: String| text += &format!("  {name:<11}{content}\n");
+        add_line("states", format!("{unique} distinct of {generated} generated, depth {depth}"));
         if let Some(event) = self.from {
-            line("from", format!("event {event} of the run"));
+            add_line("from", format!("event {event} of the run"));
         }
-        line("bounds", self.bounds_in_words());
+        add_line("bounds", self.bounds_in_words());
         if self.epochs_left_out {
-            line("", format!("steps into a later {} were left out", protocol.epoch_word()));
+            add_line("", format!("steps into a later {} were left out", protocol.epoch_word()));
         }
         if self.commands_left_out > 0 {
-            line("", format!("the last {} commands of the script were left out", self.commands_left_out));
+            add_line("", format!("the last {} commands of the script were left out", self.commands_left_out));
         }
         if self.scenario.clients.is_some() {
-            line("", "requests that clients send on their own were left out".to_owned());
+            add_line("", "requests that clients send on their own were left out".to_owned());
         }
         if !self.question.bounds.goals.is_empty() {
-            line("by way of", self.goals().join(" · "));
+            add_line("by way of", self.goals().join(" · "));
         }
-        line("reductions", self.reductions.join(" · "));
+        add_line("reductions", self.reductions.join(" · "));
         if self.counterexample.is_none() {
-            let no_proof = |name| format!("{name} is a heuristic, which makes this no proof; --no-{name} disables it");
-            self.heuristics.iter().for_each(|name| line("note", no_proof(name)));
+            for name in &self.heuristics {
+                add_line("note", format!("{name} is a heuristic, which makes this no proof; --no-{name} disables it"));
+            }
         }
-        line("judged", self.judged.join(" · "));
-        line("seen", seen.join(" · "));
+        add_line("judged", self.judged.join(" · "));
+        add_line("seen", seen.join(" · "));
         let Some(counterexample) = &self.counterexample else { return text };
         text + &counterexample_text(counterexample, &self.steps(counterexample))
     }
@@ -262,7 +268,7 @@ impl Answer {
         counterexample.trace.iter().map(|step| self.words(step)).collect()
     }
 
-    /// Returns the report for programs: a JSON object.
+    /// Returns the report as a JSON object.
     pub fn json(&self) -> String {
         let Progress { generated, unique: distinct, depth, ended, .. } = self.progress;
         let counterexample =
@@ -279,7 +285,7 @@ impl Answer {
             generated,
             distinct,
             depth,
-            bounds: bounds.into_iter().map(|(name, most)| (name, most.into())).collect(),
+            bounds: bounds.into_iter().map(|(name, limit)| (name, limit.into())).collect(),
             goals: self.goals(),
             epochs_left_out: self.epochs_left_out,
             clients_left_out: self.scenario.clients.is_some(),

@@ -1,5 +1,8 @@
-//! The steps from some states. A batch is filled, then its fingerprints are looked up together, and then the new states
-//! are built and judged.
+//! Expands the states of a search in batches, so that the cache misses of their hash-table lookups overlap.
+//!
+//! [`Batch::expand`] lists the steps from the parent states, [`Batch::look_up`] finds those that lead to new states,
+//! and [`Batch::judge`] builds and checks these states. *Marks* are a bit mask of the properties that a state or a step
+//! violates or, for reachability properties, satisfies.
 
 use super::model::{Model, Steps};
 use super::visited::Visited;
@@ -7,15 +10,15 @@ use super::visited::Visited;
 /// A step that may lead to a new state, or that has marks.
 #[derive(Clone, Copy, Debug)]
 pub struct Candidate {
-    /// The fingerprint of the state after it.
+    /// The fingerprint of the successor state.
     pub print: u64,
-    /// Its number among the steps of the same state, from 0.
+    /// The index of the step among those of its parent state.
     pub ordinal: u32,
-    /// Its number among the steps of the batch, from 0.
+    /// The number of earlier steps in the batch.
     pub before: u32,
 }
 
-/// A candidate that leads to a new state.
+/// What the search records about a new state.
 #[derive(Clone, Copy, Debug)]
 pub struct Discovery {
     /// The marks of the state.
@@ -26,46 +29,47 @@ pub struct Discovery {
     pub ordinal: u32,
 }
 
-/// The steps from some states, in their order. `S` is a state and `A` an action.
+/// A group of states and the steps from them, in order. `S` is a state and `A` an action.
 #[derive(Debug)]
 pub struct Batch<S, A> {
     /// The states that are expanded.
     pub parents: Vec<S>,
-    /// The number of steps.
+    /// The number of steps, including those that are not candidates.
     pub steps: u32,
     /// The steps that do not obviously lead to a known state.
     pub candidates: Vec<Candidate>,
-    /// The state after each candidate, unless the model defers them.
+    /// The successor state of each candidate, if the model builds states eagerly.
     states: Vec<S>,
-    /// The action of each candidate, if the model defers the states.
+    /// The action of each candidate, if the model builds states only once they are known to be new.
     actions: Vec<A>,
-    /// For each expanded state, the number of candidates up to its last one.
+    /// For each parent, the exclusive end of its range in `candidates`.
     pub ends: Vec<u32>,
-    /// The candidates whose steps have marks, in order.
+    /// The steps that have marks, as `(candidate index, marks)`, in order.
     pub marks: Vec<(u32, u64)>,
-    /// The candidates that lead to a new state.
+    /// The indices of the candidates that lead to a new state.
     pub fresh: Vec<u32>,
     /// The new states.
     pub new: Vec<S>,
     /// One item for each new state.
     pub discoveries: Vec<Discovery>,
-    recent: Recent,
+    recent: RecentFingerprints,
 }
 
-/// Fingerprints of recent candidates, the last one in each slot. Most steps to a known state lead back to their own
-/// state or to the state of a recent step. They need no lookup in the large tables.
+/// A direct-mapped cache of recent fingerprints. Most steps to a known state lead back to their parent or to a recent
+/// successor, and so need no lookup in the large table of visited states.
 #[derive(Debug)]
-struct Recent(Box<[u64; Recent::PLACES]>);
+struct RecentFingerprints(Box<[u64; RecentFingerprints::SLOTS]>);
 
-impl Recent {
-    /// As many as fit into the nearest cache.
+impl RecentFingerprints {
+    /// Chosen so that the slots fit into the L1 cache.
     const BITS: u32 = 12;
-    const PLACES: usize = 1 << Recent::BITS;
+    const SLOTS: usize = 1 << RecentFingerprints::BITS;
 
-    /// Adds a fingerprint. Returns whether it was there.
+    /// Adds a fingerprint. Returns whether it was already present.
     #[inline]
-    fn insert(&mut self, print: u64) -> bool {
-        std::mem::replace(&mut self.0[(print >> (64 - Recent::BITS)) as usize], print) == print
+    fn insert(&mut self, fingerprint: u64) -> bool {
+        let slot = (fingerprint >> (u64::BITS - Self::BITS)) as usize;
+        std::mem::replace(&mut self.0[slot], fingerprint) == fingerprint
     }
 }
 
@@ -82,7 +86,7 @@ impl<S, A> Default for Batch<S, A> {
             fresh: Vec::new(),
             new: Vec::new(),
             discoveries: Vec::new(),
-            recent: Recent(Box::new([0; Recent::PLACES])),
+            recent: RecentFingerprints(Box::new([0; RecentFingerprints::SLOTS])),
         }
     }
 }
@@ -104,7 +108,7 @@ impl<S: Clone, A> Batch<S, A> {
 
     /// Adds the initial states of a model as steps.
     pub fn begin<M: Model<State = S, Action = A>>(&mut self, model: &M) {
-        let mut steps = BatchSteps { model, batch: self, own: 0, ordinal: 0, wanted: 0 };
+        let mut steps = StepCollector { model, batch: self, parent_fingerprint: 0, ordinal: 0, wanted: 0 };
         for state in model.initial() {
             if steps.add(model.fingerprint(&state), 0) {
                 steps.batch.states.push(state);
@@ -113,12 +117,12 @@ impl<S: Clone, A> Batch<S, A> {
         self.ends.push(self.candidates.len() as u32);
     }
 
-    /// Adds the steps from all parents. `wanted` are the properties that are neither violated nor seen so far.
+    /// Adds the steps from all parents. `wanted` holds the marks that the search has not found yet.
     pub fn expand<M: Model<State = S, Action = A>>(&mut self, model: &M, wanted: u64) {
         let parents = std::mem::take(&mut self.parents);
         for state in &parents {
-            let own = occupied(model.fingerprint(state));
-            model.successors(state, &mut BatchSteps { model, batch: self, own, ordinal: 0, wanted });
+            let parent_fingerprint = nonzero(model.fingerprint(state));
+            model.successors(state, &mut StepCollector { model, batch: self, parent_fingerprint, ordinal: 0, wanted });
             self.ends.push(self.candidates.len() as u32);
         }
         self.parents = parents;
@@ -126,57 +130,59 @@ impl<S: Clone, A> Batch<S, A> {
 
     /// Looks up all candidates, and adds the new ones to `visited`.
     pub fn look_up(&mut self, visited: &mut Visited) {
+        // Prefetch the table slots. `black_box` keeps the compiler from removing the reads.
         let touched = self.candidates.iter().fold(0, |all, candidate| all ^ visited.touch(candidate.print));
         std::hint::black_box(touched);
-        for (at, candidate) in self.candidates.iter().enumerate() {
+        for (index, candidate) in self.candidates.iter().enumerate() {
             if visited.insert(candidate.print) {
-                self.fresh.push(at as u32);
+                self.fresh.push(index as u32);
             }
         }
     }
 
-    /// Builds and judges the new states, at most `states_left` of them.
+    /// Builds at most `states_left` of the new states, and checks their properties.
     pub fn judge<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
         assert!(self.states.is_empty() || self.actions.is_empty(), "a model defers all of its steps or none");
         let fresh = &self.fresh[..states_left.min(self.fresh.len() as u64) as usize];
         self.new.reserve_exact(fresh.len());
         let mut parent = 0;
-        for &at in fresh {
-            let Candidate { print, ordinal, .. } = self.candidates[at as usize];
-            let state = if let Some(action) = self.actions.get(at as usize) {
-                while self.ends[parent] <= at {
+        for &index in fresh {
+            let Candidate { print, ordinal, .. } = self.candidates[index as usize];
+            let state = if let Some(action) = self.actions.get(index as usize) {
+                while self.ends[parent] <= index {
                     parent += 1;
                 }
                 model.build(&self.parents[parent], action, print)
             } else {
-                self.states[at as usize].clone()
+                self.states[index as usize].clone()
             };
             self.discoveries.push(Discovery { marks: model.judge(&state), bytes: model.bytes(&state) as u32, ordinal });
             self.new.push(state);
         }
-        // Here several threads can free them at the same time.
+        // Free these states now, in the phase that threads run in parallel.
         self.parents.clear();
         self.states.clear();
     }
 }
 
-/// Returns the fingerprint as the tables hold it: 0 marks an empty slot there.
+/// Maps the fingerprint 0 to 1, because the hash tables use 0 for an empty slot.
 #[inline]
-fn occupied(fingerprint: u64) -> u64 {
+fn nonzero(fingerprint: u64) -> u64 {
     fingerprint.max(1)
 }
 
 /// Adds the steps of one state to a batch.
-struct BatchSteps<'a, M: Model> {
+struct StepCollector<'a, M: Model> {
     model: &'a M,
     batch: &'a mut Batch<M::State, M::Action>,
-    /// The fingerprint of that state.
-    own: u64,
+    parent_fingerprint: u64,
+    /// The index of the parent's next step.
     ordinal: u32,
+    /// The marks that the search has not found yet.
     wanted: u64,
 }
 
-impl<M: Model> BatchSteps<'_, M> {
+impl<M: Model> StepCollector<'_, M> {
     /// Adds a step. Returns whether it is a candidate.
     #[inline]
     fn add(&mut self, fingerprint: u64, marks: u64) -> bool {
@@ -185,8 +191,8 @@ impl<M: Model> BatchSteps<'_, M> {
         let batch = &mut *self.batch;
         let before = batch.steps;
         batch.steps += 1;
-        let print = occupied(fingerprint);
-        let known = print == self.own || batch.recent.insert(print);
+        let print = nonzero(fingerprint);
+        let known = print == self.parent_fingerprint || batch.recent.insert(print);
         if marks & self.wanted != 0 {
             batch.marks.push((batch.candidates.len() as u32, marks & self.wanted));
         } else if known {
@@ -197,7 +203,7 @@ impl<M: Model> BatchSteps<'_, M> {
     }
 }
 
-impl<M: Model> Steps<M> for BatchSteps<'_, M> {
+impl<M: Model> Steps<M> for StepCollector<'_, M> {
     #[inline]
     fn marked(&mut self, _action: M::Action, state: M::State, marks: u64) {
         if self.add(self.model.fingerprint(&state), marks) {

@@ -1,4 +1,5 @@
-//! Breadth-first order: level by level, so that the first path to a state is a shortest one.
+//! The frontier of a breadth-first state-space search. It expands states level by level, in batches, so the first path
+//! that it finds to a state is a shortest one.
 
 use super::batch::{Batch, Candidate};
 use super::lineage::Lineage;
@@ -7,24 +8,31 @@ use super::queue::StateQueue;
 use super::results::{Frontier, SearchResults, StopReason};
 use super::visited::Visited;
 
-/// The approximate size of a batch in bytes. Its lookups overlap in time, and it fits into a near cache.
+/// The target size of a batch: large enough for its table lookups to overlap, and small enough for the CPU cache.
 const BATCH_BYTES: u64 = 1 << 16;
 
-/// The frontier of a breadth-first search.
+/// The states that wait to be expanded, and the paths to them.
 #[derive(Debug)]
 pub struct Breadth<S> {
     queue: StateQueue<S>,
     queued_bytes: u64,
+    /// The parent of every discovered state, from which paths are reconstructed.
     lineage: Lineage,
     /// The number of waiting states of the current level. The rest of the queue is the next level.
-    level: u64,
+    remaining_in_level: u64,
     /// The depth of the current level.
     depth: u32,
 }
 
 impl<S> Default for Breadth<S> {
     fn default() -> Self {
-        Breadth { queue: StateQueue::default(), queued_bytes: 0, lineage: Lineage::default(), level: 0, depth: 0 }
+        Breadth {
+            queue: StateQueue::default(),
+            queued_bytes: 0,
+            lineage: Lineage::default(),
+            remaining_in_level: 0,
+            depth: 0,
+        }
     }
 }
 
@@ -32,17 +40,18 @@ impl<S: Clone> Breadth<S> {
     /// Returns the number of waiting states of the current level.
     #[cfg(not(target_arch = "wasm32"))]
     pub fn level(&self) -> u64 {
-        self.level
+        self.remaining_in_level
     }
 
-    /// Estimates from the search so far how many states have successors of this size in bytes.
+    /// Estimates how many states to expand so that their successors take `bytes` of memory. `generated` is the number
+    /// of steps that the search has generated so far.
     pub fn states_for(&self, generated: u64, bytes: u64) -> u64 {
         let steps_per_state = generated / self.lineage.parent().max(1) + 1;
         let bytes_per_step = self.queued_bytes / self.queue.waiting().max(1) + size_of::<Candidate>() as u64;
         (bytes / bytes_per_step / steps_per_state).max(1)
     }
 
-    /// Expands a batch of states, at most `budget` of them. Returns their number.
+    /// Expands one batch of at most `budget` states. Returns how many it expanded.
     pub fn advance<M: Model<State = S>>(
         &mut self,
         model: &M,
@@ -51,7 +60,7 @@ impl<S: Clone> Breadth<S> {
         batch: &mut Batch<S, M::Action>,
         budget: u64,
     ) -> u64 {
-        let count = self.states_for(results.generated, BATCH_BYTES).min(budget).min(self.level);
+        let count = self.states_for(results.generated, BATCH_BYTES).min(budget).min(self.remaining_in_level);
         self.fill(model, batch, count);
         batch.expand(model, results.wanted());
         batch.look_up(visited);
@@ -66,13 +75,14 @@ impl<S: Clone> Breadth<S> {
         batch.clear();
         self.queue.move_into(&mut batch.parents, count as usize);
         self.queued_bytes -= batch.parents.iter().map(|state| model.bytes(state) as u64).sum::<u64>();
-        self.level -= count;
+        self.remaining_in_level -= count;
     }
 
-    /// Admits a batch that was judged: as a whole if the search neither finds anything nor stops there.
+    /// Adds the new states of a checked batch to `results` and to the queue.
     pub fn admit<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
-        let finds = batch.discoveries.iter().any(|discovery| discovery.marks & results.wanted() != 0);
-        if finds || !batch.marks.is_empty() || batch.fresh.len() as u64 > results.states_left() {
+        let has_new_marks = batch.discoveries.iter().any(|discovery| discovery.marks & results.wanted() != 0);
+        if has_new_marks || !batch.marks.is_empty() || batch.fresh.len() as u64 > results.states_left() {
+            // The batch has a finding for some property, or exceeds the state limit, so it is added step by step.
             return results.admit(batch, self);
         }
         results.generated += u64::from(batch.steps);
@@ -80,14 +90,15 @@ impl<S: Clone> Breadth<S> {
         if !batch.new.is_empty() {
             results.depth = self.depth + 1;
         }
-        let mut next = 0;
-        for end in &batch.ends {
-            while batch.fresh.get(next).is_some_and(|at| at < end) {
-                let discovery = batch.discoveries[next];
+        let mut next_discovery = 0;
+        // Record the new states parent by parent.
+        for parent_end in &batch.ends {
+            while batch.fresh.get(next_discovery).is_some_and(|candidate| candidate < parent_end) {
+                let discovery = batch.discoveries[next_discovery];
                 results.count(discovery.marks);
                 self.lineage.push(discovery.ordinal);
                 self.queued_bytes += u64::from(discovery.bytes);
-                next += 1;
+                next_discovery += 1;
             }
             self.lineage.close();
         }
@@ -96,7 +107,7 @@ impl<S: Clone> Breadth<S> {
 
     /// Goes to the next level if the current one is done. The search stops if there is none or if it is too deep.
     pub fn enter(&mut self, results: &mut SearchResults) {
-        if self.level > 0 || results.ended.is_some() {
+        if self.remaining_in_level > 0 || results.ended.is_some() {
             return;
         }
         if self.queue.waiting() == 0 {
@@ -104,8 +115,9 @@ impl<S: Clone> Breadth<S> {
         } else if results.depth >= results.bounds.depth {
             results.ended = Some(StopReason::Depth);
         } else {
-            (self.level, self.depth) = (self.queue.waiting(), results.depth);
-            results.levels.push(self.level);
+            self.remaining_in_level = self.queue.waiting();
+            self.depth = results.depth;
+            results.levels.push(self.remaining_in_level);
         }
     }
 }

@@ -1,20 +1,26 @@
-//! The decisions of majorities that run by themselves. Each can be reached, since a run shows it. There may be others.
+//! Finds decisions that a run can still reach, by running each majority in isolation from the other nodes.
+//!
+//! This is much cheaper than an exhaustive search. Every decision found is reachable, but some may be missed.
 
-use super::{Configuration, Decision, FlpAdversary, MOST_NODES, Planner, StepOutcome, Undecided, adopt, majorities};
+use super::{
+    Configuration, Decision, FlpAdversary, MAX_EXHAUSTIVE_NODES, Planner, StepOutcome, Undecided, configuration_of,
+    majorities,
+};
 use crate::checker::cluster::transition_cache::TransitionCache;
 use crate::checker::cluster::{Envelope, NodeEvent};
 use consensus_protocols::protocol::*;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::World;
 
-/// The configuration of a run, and the steps from it.
+/// Finds the decisions that isolated majorities reach from one configuration of a run.
 pub struct ReachByMajorities {
     cache: TransitionCache,
     config: Configuration,
+    /// The highest log index that is already decided.
     frontier: u64,
 }
 
-/// A next step of the run.
+/// A step that the run may take next.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Next {
     /// A message with this digest arrives.
@@ -27,14 +33,14 @@ impl ReachByMajorities {
     /// Begins at the present configuration of `world`. Returns `None` if the protocol cannot be searched.
     pub fn of(scenario: &Scenario, world: &World) -> Option<ReachByMajorities> {
         let mut cache = FlpAdversary::new(scenario).fresh_cache()?;
-        let config = adopt(&mut cache, world)?;
+        let config = configuration_of(&mut cache, world)?;
         Some(ReachByMajorities { cache, config, frontier: world.frontier() })
     }
 
     /// Returns up to two decisions that can be reached now.
     pub fn now(&mut self) -> Vec<Decision> {
         let config = self.config.clone();
-        self.from(&config)
+        self.reachable_decisions(&config)
     }
 
     /// Returns whether a decision for which `wanted` holds can be reached now.
@@ -42,16 +48,17 @@ impl ReachByMajorities {
         self.try_to_reach(wanted) == Some(true)
     }
 
-    /// Does the same as [`reaches`](Self::reaches), but returns `None` in place of `false` if a majority was left out or cut
-    /// short.
+    /// Works like [`reaches`](Self::reaches), but returns `None` instead of `false` if the result is inconclusive,
+    /// because a majority was skipped or hit its step limit.
     #[doc(hidden)]
     pub fn try_to_reach(&mut self, wanted: impl Fn(Command) -> bool) -> Option<bool> {
         let config = self.config.clone();
-        let mut is_complete = config.members.len() <= MOST_NODES;
+        let mut is_complete = config.members.len() <= MAX_EXHAUSTIVE_NODES;
         for majority in majorities(config.members.len()) {
-            match self.plan(|planner| planner.run_majority(&config, majority)) {
+            match self.with_planner(|planner| planner.run_majority(&config, majority)) {
                 Ok((_, command)) if wanted(command) => return Some(true),
-                result => is_complete &= result != Err(Undecided::CutShort),
+                Err(Undecided::StepLimit) => is_complete = false,
+                Ok(_) | Err(Undecided::Stalled) => {}
             }
         }
         is_complete.then_some(false)
@@ -63,34 +70,38 @@ impl ReachByMajorities {
         let (node, event) = match next {
             Next::Fire(node, timer) => (node, NodeEvent::Fire(timer)),
             Next::Deliver { from, to, digest } => {
-                let is = |envelope: Envelope| {
+                let is_wanted = |envelope: Envelope| {
                     (envelope.from, envelope.to) == (from, to)
                         && self.cache.handlers.digests(envelope.message).0 == digest
                 };
                 let mut envelopes = self.config.in_flight.iter().map(|message| message.envelope);
-                let Some(envelope) = envelopes.find(|envelope| is(*self.cache.envelope(*envelope))) else {
+                let Some(envelope) = envelopes.find(|envelope| is_wanted(*self.cache.envelope(*envelope))) else {
                     return Vec::new();
                 };
                 (to, NodeEvent::Deliver(envelope))
             }
         };
         let config = self.config.clone();
-        let StepOutcome { after, decided, is_random } = self.plan(|planner| planner.step(&config, node, event, false));
+        let StepOutcome { after, decided, is_random } =
+            self.with_planner(|planner| planner.step(&config, node, event, false));
+        if is_random {
+            return Vec::new();
+        }
         match decided {
-            _ if is_random => Vec::new(),
             Some(decision) => vec![decision],
-            None => self.from(&after),
+            None => self.reachable_decisions(&after),
         }
     }
 
-    fn from(&mut self, config: &Configuration) -> Vec<Decision> {
+    /// Returns up to two different decisions that isolated majorities reach from `config`.
+    fn reachable_decisions(&mut self, config: &Configuration) -> Vec<Decision> {
+        // Compare values rather than commands, because two clients may request the same value.
+        let key = |(epoch, command): Decision| (epoch, command.value);
         let mut found = Vec::<Decision>::new();
         for majority in majorities(config.members.len()) {
-            let decided = self.plan(|planner| planner.run_majority(config, majority)).ok();
-            // Two clients may ask for the same value.
-            let what = |(epoch, command): Decision| (epoch, command.value);
-            if decided.is_some_and(|decision| found.iter().all(|known| what(*known) != what(decision))) {
-                found.extend(decided);
+            let Ok(decision) = self.with_planner(|planner| planner.run_majority(config, majority)) else { continue };
+            if found.iter().all(|known| key(*known) != key(decision)) {
+                found.push(decision);
             }
             if found.len() > 1 {
                 break;
@@ -99,8 +110,8 @@ impl ReachByMajorities {
         found
     }
 
-    fn plan<T>(&mut self, act: impl FnOnce(&mut Planner<'_>) -> T) -> T {
+    fn with_planner<T>(&mut self, action: impl FnOnce(&mut Planner<'_>) -> T) -> T {
         let ReachByMajorities { cache, frontier, .. } = self;
-        act(&mut Planner { cache, differing: Vec::new(), steps: 0, frontier: *frontier, overdue: false })
+        action(&mut Planner { cache, witnesses: Vec::new(), steps: 0, frontier: *frontier, overdue: false })
     }
 }

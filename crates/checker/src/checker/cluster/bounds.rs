@@ -1,34 +1,38 @@
-//! How far a search goes, and by which reductions.
+//! The settings that keep a cluster's state space small enough to search: bounds on crashes, timeouts and client
+//! requests, the channel semantics, and the state-space reductions.
 
 use super::goal::Goal;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
-/// The bounds of a search on what happens to the cluster.
+/// The maximum number of timer kinds in a protocol.
+pub(super) const TIMER_KINDS: u8 = 8;
+
+/// Limits on the faults, timeouts and requests in each run that a search explores.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClusterBounds {
-    /// Crashes in all. Where the protocol recovers, each is followed by a restart.
+    /// The maximum total number of crashes. If the protocol supports recovery, each is followed by a restart.
     pub crashes: u8,
     /// The nodes that may crash; `None` for all.
     pub crashes_at: Option<NodeSet>,
-    /// Crashes in which the disk is lost.
+    /// The maximum number of crashes that also lose the disk.
     pub lost_disks: u8,
     /// Whether crashed nodes restart although the protocol does not promise to survive that.
     pub restarts: bool,
-    /// How often each timer of each node may fire; from [`UNCOUNTED`] on without a bound.
+    /// How often each timer of each node may fire. [`UNCOUNTED`] or more means no limit.
     pub timeouts: u8,
-    /// The same by kind of timer.
+    /// Overrides `timeouts`, by timer kind.
     pub timeouts_of: [Option<u8>; 8],
-    /// The same for one node: kind of timer, node, bound.
+    /// Overrides both limits above for single nodes, as `(timer kind, node, limit)`.
     pub timeouts_at: Vec<(u8, NodeId, u8)>,
-    /// Whether clients ask only the node that the scenario's step names.
+    /// Whether a client sends its request only to the node that the script names, rather than to any node.
     pub clients_stay: bool,
-    /// How often, in all, clients retry a command that no node has executed yet, at any node.
+    /// The maximum total number of client retries. A command may be retried at any node until some node executes it.
     pub retries: u8,
     /// How many of the scenario's commands clients may ask for, counted from the first.
     pub commands: u8,
     /// How many epochs a node may go beyond the highest epoch at the start.
     pub epochs: Option<u64>,
-    /// The goals to reach first, in their order.
+    /// Conditions that the search must reach, in this order, before it explores exhaustively.
     pub goals: Vec<Goal>,
 }
 
@@ -54,16 +58,19 @@ impl Default for ClusterBounds {
 impl ClusterBounds {
     /// Returns how often a timer of this kind may fire at `node`; for `None`, at a node without a bound of its own.
     pub fn of_timer(&self, timer: u8, node: Option<NodeId>) -> u8 {
-        let here = self.timeouts_at.iter().rev().find(|(kind, at, _)| *kind == timer && Some(*at) == node);
-        let most = here.map(|(.., most)| *most).or(self.timeouts_of[usize::from(timer)]);
-        most.unwrap_or(self.timeouts).min(UNCOUNTED)
+        let node_override =
+            self.timeouts_at.iter().rev().find(|(kind, limited_node, _)| *kind == timer && Some(*limited_node) == node);
+        let limit = node_override.map(|(.., limit)| *limit).or(self.timeouts_of[usize::from(timer)]);
+        limit.unwrap_or(self.timeouts).min(UNCOUNTED)
     }
 
-    /// Returns the bounds with every timeout counted: where there was no bound, the highest count that fits.
+    /// Replaces each unlimited timeout bound with the highest finite one, so that every timeout is counted.
     pub fn counted(mut self) -> ClusterBounds {
-        let of = self.timeouts_of.iter_mut().flatten();
-        let all = of.chain(self.timeouts_at.iter_mut().map(|(.., most)| most)).chain([&mut self.timeouts]);
-        all.for_each(|most| *most = (*most).min(UNCOUNTED - 1));
+        let kind_limits = self.timeouts_of.iter_mut().flatten();
+        let node_limits = self.timeouts_at.iter_mut().map(|(.., limit)| limit);
+        for limit in kind_limits.chain(node_limits).chain([&mut self.timeouts]) {
+            *limit = (*limit).min(UNCOUNTED - 1);
+        }
         self
     }
 
@@ -74,25 +81,28 @@ impl ClusterBounds {
 
     /// Returns whether some timer of `node` may fire.
     pub fn fires_at(&self, node: NodeId) -> bool {
-        (0..8).any(|timer| self.of_timer(timer, Some(node)) > 0)
+        (0..TIMER_KINDS).any(|timer| self.of_timer(timer, Some(node)) > 0)
     }
 
-    /// Returns whether the same bounds apply to both nodes.
+    /// Returns whether neither the bounds nor the goals distinguish the two nodes.
     pub fn alike(&self, one: NodeId, other: NodeId) -> bool {
-        let same = |timer| self.of_timer(timer, Some(one)) == self.of_timer(timer, Some(other));
-        let named = self.goals.iter().any(|goal| goal.names(one) || goal.names(other));
-        one == other || (0..8).all(same) && self.crashes_at(one) == self.crashes_at(other) && !named
+        if one == other {
+            return true;
+        }
+        let same_limit = |timer| self.of_timer(timer, Some(one)) == self.of_timer(timer, Some(other));
+        let named_by_goal = self.goals.iter().any(|goal| goal.names(one) || goal.names(other));
+        (0..TIMER_KINDS).all(same_limit) && self.crashes_at(one) == self.crashes_at(other) && !named_by_goal
     }
 }
 
-/// From this bound on, timeouts are not counted, and something else must bound them. (A count has four bits.)
+/// The timeout bound that means "unlimited", and the largest value of a four-bit counter. Such timeouts are not
+/// counted, so another bound must keep the search finite.
 pub const UNCOUNTED: u8 = 15;
 
 /// How the channels between nodes behave.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Channels {
-    /// A message that was sent may arrive at any time, any number of times, or never: loss and duplication cost
-    /// nothing.
+    /// A sent message may arrive at any time, any number of times, or never. Loss and duplication add no states.
     Set,
     /// Each message arrives at most once, and only after all earlier messages of its link. A link that loses a message
     /// delivers nothing more.
@@ -101,10 +111,11 @@ pub enum Channels {
     Bag,
 }
 
-/// The reductions that a search uses. Each leaves out states that show nothing new; `soundness.md` says why.
+/// The state-space reductions that a search uses. `own_messages` and `latest` are heuristics; `soundness.md` explains
+/// why the others miss no violation.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct EnabledReductions {
-    /// The network is a set that only grows, unless the protocol needs links that keep order.
+    /// The network is a set that only grows, unless the protocol needs FIFO links.
     pub set: bool,
     /// A node handles a message to itself in the step that sends it.
     pub own_messages: bool,
@@ -112,17 +123,17 @@ pub struct EnabledReductions {
     pub fused_restarts: bool,
     /// A step that changes nothing but a count of timeouts is left out.
     pub idle_timeouts: bool,
-    /// Messages that serve learning only are not delivered: a value is chosen once a majority has accepted it.
+    /// Messages that only inform learners are not delivered: a value is chosen once a majority has accepted it.
     pub learners: bool,
-    /// Where channels may lose messages, a crash without a restart is no step: the node just takes no more steps.
+    /// If channels may lose messages, crashes without a restart are skipped: such a node looks like a very slow one.
     pub silent_crashes: bool,
     /// Two timers of a node fire in order if their ranges cannot overlap (not in the asynchronous model).
     pub timer_order: bool,
     /// States that differ only in the names of interchangeable nodes count as one.
     pub symmetry: bool,
-    /// Where channels keep order, a message that a later one supersedes counts as lost.
+    /// On FIFO links, a message that a later one supersedes counts as lost.
     pub latest: bool,
-    /// Nodes forget what no handler will read any more.
+    /// Node states are normalised: data that no handler will read again is dropped.
     pub normal: bool,
 }
 

@@ -1,4 +1,8 @@
-//! A cluster as a model that can be searched.
+//! Implements [`Model`] for a cluster: lists the steps that are enabled in a state, and checks the state's properties.
+//!
+//! States refer to *members* (a node's state, disk and timers) and *envelopes* (addressed messages) by their ids in a
+//! shared `TransitionCache`. *Marks* are a bit mask of the properties that a state or a step violates, followed by the
+//! coverage conditions that it meets.
 
 use super::bounds::Channels;
 use super::enabled_step::EnabledStep;
@@ -22,21 +26,21 @@ use std::sync::{RwLock as CacheLock, RwLockReadGuard as CacheReadGuard, RwLockWr
 /// A step: an event at a node, and which of its transitions follows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ClusterStep {
-    /// The node.
+    /// The node that takes the step.
     pub node: NodeId,
-    /// The event.
+    /// The event that the node handles.
     pub event: NodeEvent,
-    /// The index of the transition.
+    /// The index among the event's possible transitions, which differ in random choices and crash points.
     pub transition: u16,
 }
 
 /// An event that may happen.
 #[derive(Clone, Copy)]
 struct PossibleEvent {
-    /// The number of the node as it is before the event.
+    /// The member id of the node before the event.
     member: u32,
     event: NodeEvent,
-    /// The number of the transitions that follow, as soon as they are looked up.
+    /// The id of the event's transitions; 0 until they are looked up.
     transitions: u32,
 }
 
@@ -48,120 +52,122 @@ impl PossibleEvent {
 
 thread_local! {
     /// An empty list that is reused for the events of each state.
-    static EVENTS: Cell<Vec<PossibleEvent>> = const { Cell::new(Vec::new()) };
+    static EVENT_BUFFER: Cell<Vec<PossibleEvent>> = const { Cell::new(Vec::new()) };
 }
 
-/// How often a thread tries to lock the cache before it sleeps. Other threads hold the lock for microseconds, and it takes
-/// longer to wake a thread.
-const TRIES: usize = 1_000;
+/// How often a thread tries to lock the cache before it blocks. The lock is held only for microseconds, which is less
+/// than it takes to wake a thread.
+const MAX_SPINS: usize = 1_000;
 
-/// A cluster within bounds.
+/// The bounded state space of a cluster.
 ///
 /// The results of handlers are shared by all threads and all searches of the model.
 pub struct ClusterModel {
-    /// Locked for every state. Each thread has a part of the lock for itself when it reads: a common counter of readers
-    /// would slow the threads down.
+    /// Read-locked for every state. The lock is sharded, because threads would contend on a single reader count.
     cache: CacheLock<TransitionCache>,
-    /// The number of threads that wait to write to the cache. Readers let them go first, or it would hardly ever be free.
+    /// The number of threads that wait for the write lock. Readers yield to them, or writers would starve.
     writers: AtomicU32,
-    /// The mark of a state in which two logs do not match; 0 if this is not judged.
-    unmatched_logs: u64,
+    /// The mark of a state that violates Log Matching; 0 if that property is not checked.
+    log_mismatch_mark: u64,
     /// The mark of a state in which a handler has failed; 0 if handlers cannot fail.
     pub(super) failure: u64,
     /// See [`TransitionCache::timers`].
     timers: u8,
     starts: Vec<State>,
-    /// The marks of the steps that have led to the starts. Every state has them.
+    /// The marks of the steps that led to the initial states. Every state inherits them.
     start_marks: u64,
 }
 
 impl ClusterModel {
-    /// Creates the model of everything that may happen from `starts` on. Computes their fingerprints.
+    /// Creates a model with the initial states `starts`, and computes their fingerprints.
     pub fn new(cache: TransitionCache, mut starts: Vec<State>) -> Self {
         for start in &mut starts {
             start.print = start.prints(&cache).into_iter().min().unwrap_or(0);
         }
-        let unmatched_logs = cache.checked.mark(consensus_simulation::properties::Name::LogMatching);
+        let log_mismatch_mark = cache.checked.mark(consensus_simulation::properties::Name::LogMatching);
         ClusterModel {
-            // It follows the judged properties and the two things that a search must see.
-            failure: u64::from(cache.handlers.can_fail()) << (cache.checked.judged.len() + 2),
+            // This bit comes after those of the checked properties and the coverage conditions.
+            failure: u64::from(cache.handlers.can_fail()) << (cache.checked.judged.len() + COVERAGE_CONDITIONS),
             timers: cache.timers(),
             cache: CacheLock::new(cache),
             writers: AtomicU32::new(0),
-            unmatched_logs,
+            log_mismatch_mark,
             starts,
             start_marks: 0,
         }
     }
 
-    /// Adds the marks of the steps that have led to the starts.
-    pub(super) fn with_marks(self, start_marks: u64) -> Self {
+    /// Sets the marks of the steps that led to the initial states.
+    pub(super) fn with_start_marks(self, start_marks: u64) -> Self {
         ClusterModel { start_marks, ..self }
     }
 
-    /// Returns the results of handlers so far.
+    /// Locks the cache of handler results for reading.
     #[inline]
     pub fn cache(&self) -> CacheReadGuard<'_, TransitionCache> {
         let writers = || self.writers.load(Ordering::Relaxed);
-        let cache = try_often(|| if writers() == 0 { self.cache.try_read().ok() } else { None });
+        let cache = spin_for_lock(|| if writers() == 0 { self.cache.try_read().ok() } else { None });
         cache.unwrap_or_else(|| self.cache.read().unwrap_or_else(PoisonError::into_inner))
     }
 
     fn cache_mut(&self) -> CacheWriteGuard<'_, TransitionCache> {
         self.writers.fetch_add(1, Ordering::Relaxed);
-        let cache = try_often(|| self.cache.try_write().ok());
+        let cache = spin_for_lock(|| self.cache.try_write().ok());
         let cache = cache.unwrap_or_else(|| self.cache.write().unwrap_or_else(PoisonError::into_inner));
         self.writers.fetch_sub(1, Ordering::Relaxed);
         cache
     }
 
     /// Lists every event that may happen in `state`. The content of the state determines the order.
-    fn events(&self, cache: &TransitionCache, state: &State, out: &mut Vec<PossibleEvent>) {
+    fn list_events(&self, cache: &TransitionCache, state: &State, out: &mut Vec<PossibleEvent>) {
         let members = state.members.as_slice();
         if cache.begins_with_own_message
             && let Some(&envelope) = state.in_flight.iter().find(|envelope| cache.is_own(**envelope))
         {
-            // Nothing else happens before.
+            // This self-addressed message must be delivered before anything else happens.
             let member = members[cache.envelope(envelope).to.index()];
             return out.push(PossibleEvent::new(member, NodeEvent::Deliver(envelope)));
         }
         let round = RoundProgress::of(cache, state);
         let mut last = None;
         for envelope in &state.in_flight {
-            let before = last.replace(*envelope);
+            let previous = last.replace(*envelope);
             let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
-            let repeated = match cache.channels {
+            // A bag offers only one of several equal messages, and a queue only its head.
+            let is_skipped = match cache.channels {
                 Channels::Set => false,
-                Channels::Bag => before == Some(*envelope),
-                Channels::Queues => before.is_some_and(|before| link(before) == link(*envelope)),
+                Channels::Bag => previous == Some(*envelope),
+                Channels::Queues => previous.is_some_and(|previous| link(previous) == link(*envelope)),
             };
             let to = cache.envelope(*envelope).to;
-            if !repeated && round.delivers(to) {
+            if !is_skipped && round.allows_delivery(to) {
                 out.push(PossibleEvent::new(members[to.index()], NodeEvent::Deliver(*envelope)));
             }
         }
-        let commands = cache.checked.commands.len() as u8;
+        let command_count = cache.checked.commands.len() as u8;
         for (node, &member) in members.iter().enumerate() {
-            if round.fires(cache, member) {
+            if round.allows_timeout(cache, member) {
                 for timer in 0..self.timers {
                     out.push(PossibleEvent::new(member, NodeEvent::Fire(timer)));
                 }
             }
-            for command in (0..commands).filter(|command| round.asks() && self.may_ask(cache, state, *command)) {
-                if state.used.has_asked(command)
-                    || cache.checked.at[usize::from(command)].is_none_or(|at| at.index() == node)
-                {
+            for command in 0..command_count {
+                if !round.allows_requests() || !self.may_request(cache, state, command) {
+                    continue;
+                }
+                let is_retry = state.used.has_asked(command);
+                if is_retry || cache.checked.at[usize::from(command)].is_none_or(|target| target.index() == node) {
                     out.push(PossibleEvent::new(member, NodeEvent::Ask(command)));
                 }
             }
-            let crashes = cache.can_crash() && cache.bounds.crashes_at(NodeId(node as u8));
-            if crashes && state.used.crashes() < cache.bounds.crashes {
+            let may_crash = cache.can_crash() && cache.bounds.crashes_at(NodeId(node as u8));
+            if may_crash && state.used.crashes() < cache.bounds.crashes {
                 out.push(PossibleEvent::new(member, NodeEvent::Crash));
             }
-            if crashes && cache.restarts() && state.used.lost_disks() < cache.bounds.lost_disks {
+            if may_crash && cache.restarts() && state.used.lost_disks() < cache.bounds.lost_disks {
                 out.push(PossibleEvent::new(member, NodeEvent::Wipe));
             }
-            // Also if a crash and its restart are one step: the node may have been down when the search began.
+            // Needed even if a crash includes its restart: the node may have been down when the search began.
             if cache.restarts() && cache.member(member).state.is_none() {
                 out.push(PossibleEvent::new(member, NodeEvent::Restart));
             }
@@ -170,23 +176,25 @@ impl ClusterModel {
 
     /// Returns whether a client may ask for a command: for the first time, or again while it has no answer.
     #[inline]
-    fn may_ask(&self, cache: &TransitionCache, state: &State, command: u8) -> bool {
+    fn may_request(&self, cache: &TransitionCache, state: &State, command: u8) -> bool {
         let unanswered = || !cache.history(state.history).has_delivered(cache.checked.commands[usize::from(command)]);
         !state.used.has_asked(command) || state.used.retries() < cache.bounds.retries && unanswered()
     }
 
-    /// Looks up the transitions of `events`. Returns the cache with them and with the histories after them.
-    fn prepare<'a>(
+    /// Fills in the transitions of `events`. If a transition or its resulting history is not cached yet, takes the
+    /// write lock to compute it. Returns a read lock again.
+    fn resolve_transitions<'a>(
         &'a self,
         cache: CacheReadGuard<'a, TransitionCache>,
         state: &State,
         events: &mut [PossibleEvent],
     ) -> CacheReadGuard<'a, TransitionCache> {
-        let recorded = |transition: &Transition| cache.recorded(state.history, transition.history_events).is_some();
+        let has_cached_history =
+            |transition: &Transition| cache.recorded(state.history, transition.history_events).is_some();
         let all_known = events.iter_mut().all(|possible| {
             let found = cache.transitions_of(possible.member, possible.event);
             possible.transitions = found.unwrap_or(0);
-            found.is_some_and(|id| cache.transitions(id).iter().all(recorded))
+            found.is_some_and(|id| cache.transitions(id).iter().all(has_cached_history))
         });
         if all_known {
             return cache;
@@ -195,8 +203,8 @@ impl ClusterModel {
         let mut cache = self.cache_mut();
         for possible in events {
             possible.transitions = cache.find(possible.member, possible.event);
-            for at in 0..cache.transitions(possible.transitions).len() {
-                let history_events = cache.transitions(possible.transitions)[at].history_events;
+            for index in 0..cache.transitions(possible.transitions).len() {
+                let history_events = cache.transitions(possible.transitions)[index].history_events;
                 cache.record(state.history, history_events);
             }
         }
@@ -204,26 +212,26 @@ impl ClusterModel {
         self.cache()
     }
 
-    /// Calls `act` with every step that can be taken from `state`, and with the fingerprint of the state after it.
-    fn for_each_step(&self, state: &State, mut act: impl FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
-        let mut events = EVENTS.take();
+    /// Calls `visit` with every step that is enabled in `state`, and with the fingerprint of its successor state.
+    fn for_each_step(&self, state: &State, mut visit: impl FnMut(ClusterStep, &EnabledStep<'_>, u64)) {
+        let mut events = EVENT_BUFFER.take();
         let cache = self.cache();
-        self.events(&cache, state, &mut events);
-        let cache = self.prepare(cache, state, &mut events);
-        let prints = &mut [0; symmetry::MOST][..cache.permutations()];
-        let sums = &mut [0; symmetry::MOST][..cache.permutations()];
+        self.list_events(&cache, state, &mut events);
+        let cache = self.resolve_transitions(cache, state, &mut events);
+        let prints = &mut [0; symmetry::MAX_PERMUTATIONS][..cache.permutations()];
+        let scratch = &mut [0; symmetry::MAX_PERMUTATIONS][..cache.permutations()];
         state.summed_prints(&cache, prints);
         for &PossibleEvent { member, event, transitions } in &events {
-            for (number, transition) in cache.transitions(transitions).iter().enumerate() {
+            for (index, transition) in cache.transitions(transitions).iter().enumerate() {
                 let node = cache.member(member).node;
                 let Some(step) = EnabledStep::new(&cache, state, node.index(), event, transition) else { continue };
                 if !step.is_idle() {
-                    act(ClusterStep { node, event, transition: number as u16 }, &step, step.print(prints, sums));
+                    visit(ClusterStep { node, event, transition: index as u16 }, &step, step.print(prints, scratch));
                 }
             }
         }
         events.clear();
-        EVENTS.set(events);
+        EVENT_BUFFER.set(events);
     }
 
     /// Takes `step` from `state`. Returns the state after it and its marks, or `None` if it cannot be taken.
@@ -235,14 +243,17 @@ impl ClusterModel {
     /// Returns every step from `state`, with the state after it and its marks.
     pub fn steps(&self, state: &State) -> Vec<(ClusterStep, State, u64)> {
         let mut steps = Vec::new();
-        self.for_each_step(state, |step, enabled, print| steps.push((step, enabled.build(print), enabled.marks)));
+        self.for_each_step(state, |step, enabled, fingerprint| {
+            steps.push((step, enabled.build(fingerprint), enabled.marks))
+        });
         steps
     }
 
-    /// Returns whether `step` delivers a message that serves learning only.
+    /// Returns whether `step` delivers a message that only informs learners.
     pub fn serves_learning_only(&self, step: ClusterStep) -> bool {
         let cache = self.cache();
-        matches!(step.event, NodeEvent::Deliver(envelope) if cache.handlers.serves_learning_only(cache.envelope(envelope).message))
+        let NodeEvent::Deliver(envelope) = step.event else { return false };
+        cache.handlers.serves_learning_only(cache.envelope(envelope).message)
     }
 
     /// Returns the initial states.
@@ -250,17 +261,19 @@ impl ClusterModel {
         &self.starts
     }
 
-    /// Returns the marks of a state, however it was reached.
+    /// Returns the marks of the state itself, without those of the step that led to it.
     pub fn marks(&self, state: &State) -> u64 {
-        let known = self.known_marks(&self.cache(), state);
+        let cached = self.cached_marks(&self.cache(), state);
         let failure = if self.failure != 0 && self.has_failed(state) { self.failure } else { 0 };
-        failure
-            | self.start_marks
-            | known.unwrap_or_else(|| {
-                let mut cache = self.cache_mut();
-                let logs_match = all_pairs(&state.members, |a, b| cache.find_match(a, b));
-                cache.history(state.history).seen(&cache.checked) | if logs_match { 0 } else { self.unmatched_logs }
-            })
+        failure | self.start_marks | cached.unwrap_or_else(|| self.compute_marks(state))
+    }
+
+    /// Compares the nodes' logs under the write lock, and returns the marks for Log Matching and coverage.
+    fn compute_marks(&self, state: &State) -> u64 {
+        let mut cache = self.cache_mut();
+        let logs_match = all_pairs(&state.members, |a, b| cache.find_match(a, b));
+        let mismatch = if logs_match { 0 } else { self.log_mismatch_mark };
+        cache.history(state.history).seen(&cache.checked) | mismatch
     }
 
     fn has_failed(&self, state: &State) -> bool {
@@ -268,19 +281,19 @@ impl ClusterModel {
         state.members.iter().filter_map(|id| cache.member(*id).state).any(|state| cache.handlers.has_failed(state))
     }
 
-    /// Returns the marks of a state, or `None` unless its logs were compared before and match.
+    /// Returns the coverage marks of a state, or `None` if its logs must match and are not yet known to.
     #[inline]
-    fn known_marks(&self, cache: &TransitionCache, state: &State) -> Option<u64> {
+    fn cached_marks(&self, cache: &TransitionCache, state: &State) -> Option<u64> {
         let logs_match =
-            self.unmatched_logs == 0 || all_pairs(&state.members, |a, b| cache.matched(a, b) == Some(true));
+            self.log_mismatch_mark == 0 || all_pairs(&state.members, |a, b| cache.matched(a, b) == Some(true));
         logs_match.then(|| cache.history(state.history).seen(&cache.checked))
     }
 }
 
-/// Tries to lock until it works, at most [`TRIES`] times.
-fn try_often<T>(lock: impl Fn() -> Option<T>) -> Option<T> {
-    (0..TRIES).find_map(|_| {
-        let locked = lock();
+/// Calls `try_lock` until it succeeds, at most [`MAX_SPINS`] times.
+fn spin_for_lock<T>(try_lock: impl Fn() -> Option<T>) -> Option<T> {
+    (0..MAX_SPINS).find_map(|_| {
+        let locked = try_lock();
         if locked.is_none() {
             hint::spin_loop();
         }
@@ -288,9 +301,9 @@ fn try_often<T>(lock: impl Fn() -> Option<T>) -> Option<T> {
     })
 }
 
-/// Returns whether every two members fit.
-fn all_pairs(members: &[u32], mut fit: impl FnMut(u32, u32) -> bool) -> bool {
-    members.iter().enumerate().all(|(at, a)| members[at + 1..].iter().all(|b| fit(*a, *b)))
+/// Returns whether `predicate` holds for every pair of members.
+fn all_pairs(members: &[u32], mut predicate: impl FnMut(u32, u32) -> bool) -> bool {
+    members.iter().enumerate().all(|(index, a)| members[index + 1..].iter().all(|b| predicate(*a, *b)))
 }
 
 impl Model for ClusterModel {
@@ -302,23 +315,31 @@ impl Model for ClusterModel {
     }
 
     fn successors(&self, state: &State, steps: &mut impl Steps<Self>) {
-        self.for_each_step(state, |step, enabled, print| {
-            steps.deferred(step, print, enabled.marks, || enabled.build(print))
+        self.for_each_step(state, |step, enabled, fingerprint| {
+            steps.deferred(step, fingerprint, enabled.marks, || enabled.build(fingerprint))
         });
     }
 
-    fn build(&self, before: &State, step: &ClusterStep, print: u64) -> State {
-        let (cache, node) = (self.cache(), step.node.index());
+    fn build(&self, before: &State, step: &ClusterStep, fingerprint: u64) -> State {
+        let cache = self.cache();
+        let node = step.node.index();
         let transitions = cache.transitions_of(before.members[node], step.event).expect("a step that was listed");
         let transition = &cache.transitions(transitions)[usize::from(step.transition)];
-        EnabledStep::new(&cache, before, node, step.event, transition).expect("a step that was listed").build(print)
+        EnabledStep::new(&cache, before, node, step.event, transition)
+            .expect("a step that was listed")
+            .build(fingerprint)
     }
 
     fn properties(&self) -> Vec<ModelProperty> {
         let cache = self.cache();
-        let judged = cache.checked.judged.iter().map(|name| ModelProperty::always(name.text()));
-        let seen = [DELIVERED[cache.checked.problem as usize], SECOND_LEADER].map(ModelProperty::sometimes);
-        judged.chain(seen).chain((self.failure != 0).then_some(ModelProperty::always(NO_FAILURE))).collect()
+        let safety = cache.checked.judged.iter().map(|name| ModelProperty::always(name.text()));
+        let coverage: [&str; COVERAGE_CONDITIONS] =
+            [DELIVERY_COVERAGE[cache.checked.problem as usize], SECOND_LEADER_COVERAGE];
+        let mut properties: Vec<ModelProperty> = safety.chain(coverage.map(ModelProperty::sometimes)).collect();
+        if self.failure != 0 {
+            properties.push(ModelProperty::always(NO_FAILURE));
+        }
+        properties
     }
 
     fn judge(&self, state: &State) -> u64 {
@@ -330,7 +351,7 @@ impl Model for ClusterModel {
     }
 
     fn bytes(&self, state: &State) -> usize {
-        size_of::<State>() + 4 * state.in_flight.len()
+        size_of::<State>() + size_of::<u32>() * state.in_flight.len()
     }
 }
 
@@ -338,15 +359,16 @@ impl Model for ClusterModel {
 /// then all messages of the round arrive, and then the next round begins.
 #[derive(Default)]
 struct RoundProgress {
+    /// Whether the model is synchronous. If not, every event is allowed.
     lockstep: bool,
     /// The lowest and the highest number of timeouts at the nodes that still take rounds. A node that is done, or that
     /// has restarted and takes no part, does not delay the others.
-    least_fired: u32,
-    most_fired: u32,
-    /// Whether some node has begun.
+    min_fired: u32,
+    max_fired: u32,
+    /// Whether some node has begun the first round.
     begun: bool,
-    /// The first node with a message in flight. Nodes receive their messages one node after the other. This changes
-    /// nothing, since they send nothing before the next round.
+    /// The lowest node that has a message to receive. Delivering node by node loses no behaviour, because nodes send
+    /// nothing before the next round.
     receiver: Option<NodeId>,
 }
 
@@ -355,35 +377,39 @@ impl RoundProgress {
         if !cache.lockstep {
             return RoundProgress::default();
         }
-        let all = || state.members.iter().map(|id| cache.member(*id)).filter(|member| member.state.is_some());
-        let up = || all().filter(|member| !member.timers.is_empty() || cache.has_exhausted_timer(member));
-        let fired = || up().map(|member| member.fired);
-        let (least_fired, most_fired) = (fired().min().unwrap_or(0), fired().max().unwrap_or(0));
-        let begun = all().any(|member| member.fired > 0);
+        let running = || state.members.iter().map(|id| cache.member(*id)).filter(|member| member.state.is_some());
+        let participants = || running().filter(|member| !member.timers.is_empty() || cache.has_exhausted_timer(member));
+        let fired = || participants().map(|member| member.fired);
+        let min_fired = fired().min().unwrap_or(0);
+        let max_fired = fired().max().unwrap_or(0);
+        let begun = running().any(|member| member.fired > 0);
         let receiver = state.in_flight.iter().map(|envelope| cache.envelope(*envelope).to).min();
-        RoundProgress { lockstep: true, least_fired, most_fired, begun, receiver }
+        RoundProgress { lockstep: true, min_fired, max_fired, begun, receiver }
     }
 
     #[inline]
-    fn delivers(&self, to: NodeId) -> bool {
-        !self.lockstep || self.least_fired == self.most_fired && self.receiver == Some(to)
+    fn allows_delivery(&self, to: NodeId) -> bool {
+        !self.lockstep || self.min_fired == self.max_fired && self.receiver == Some(to)
     }
 
     #[inline]
-    fn fires(&self, cache: &TransitionCache, member: u32) -> bool {
+    fn allows_timeout(&self, cache: &TransitionCache, member: u32) -> bool {
         !self.lockstep
-            || cache.member(member).fired == self.least_fired
-                && (self.least_fired < self.most_fired || self.receiver.is_none())
+            || cache.member(member).fired == self.min_fired
+                && (self.min_fired < self.max_fired || self.receiver.is_none())
     }
 
     #[inline]
-    fn asks(&self) -> bool {
+    fn allows_requests(&self) -> bool {
         !self.lockstep || !self.begun
     }
 }
 
-/// By problem: what a search must see, so that it is not vacuous.
-const DELIVERED: [&str; 3] = ["A value is decided", "A message is delivered", "A command is committed"];
+/// The number of coverage conditions. Reaching them shows that a search is not vacuous.
+const COVERAGE_CONDITIONS: usize = 2;
 
-/// What a search with several epochs should see.
-const SECOND_LEADER: &str = "A second leader is elected";
+/// The coverage condition that every search should reach, indexed by [`Problem`].
+const DELIVERY_COVERAGE: [&str; 3] = ["A value is decided", "A message is delivered", "A command is committed"];
+
+/// The coverage condition that a search with several epochs should reach.
+const SECOND_LEADER_COVERAGE: &str = "A second leader is elected";

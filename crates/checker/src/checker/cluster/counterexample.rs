@@ -1,4 +1,5 @@
-//! Counterexamples: the steps that a search has found, and the run that takes them.
+//! Turns a path to a violation into a counterexample: minimises its steps, describes them, and replays them in the
+//! simulator to confirm the violation.
 
 use super::cluster_model::{ClusterModel, ClusterStep};
 use super::manual_run::{self, CounterexampleRun};
@@ -13,45 +14,54 @@ use consensus_protocols::protocol::*;
 use consensus_simulation::properties::Name;
 use consensus_simulation::scenario;
 
-/// A counterexample.
+/// The state limit of the search for the steps in which learners learn the chosen values.
+const MAX_LEARNING_STATES: u64 = 1_000_000;
+
+/// A sequence of steps that violates a property.
 #[derive(Clone, Debug)]
 pub struct Counterexample {
     /// The violated property.
     pub property: &'static str,
-    /// The steps.
+    /// The steps that lead to the violation.
     pub trace: Vec<TraceStep>,
-    /// The run that takes these steps, or one sentence that says why there is none.
+    /// The simulated run that takes these steps, or the reason why they could not be replayed.
     pub run: Result<CounterexampleRun, String>,
 }
 
 impl ClusterModel {
-    /// Takes `steps` from `start` until one has a mark of `wanted`. Returns their number, or `None` if no step has such
-    /// a mark or one cannot be taken.
+    /// Takes `steps` from `start` until a property in the bit mask `wanted` is violated. Returns the number of steps
+    /// taken, or `None` if there is no such violation or a step is not enabled.
     pub fn walk(&self, start: &State, steps: &[ClusterStep], wanted: u64) -> Option<usize> {
         let mut state = start.clone();
-        for (at, step) in steps.iter().enumerate() {
+        for (index, step) in steps.iter().enumerate() {
             let (after, marks) = self.apply(&state, *step)?;
             if (marks | self.judge(&after)) & wanted != 0 {
-                return Some(at + 1);
+                return Some(index + 1);
             }
             state = after;
         }
         None
     }
 
-    /// Describes the steps from `start` on.
-    pub fn trace(&self, start: &State, steps: &[ClusterStep], value: &dyn Fn(Value) -> String) -> Vec<TraceStep> {
+    /// Converts `steps`, taken from `start`, to a trace that does not depend on this model's ids.
+    pub fn trace(
+        &self,
+        start: &State,
+        steps: &[ClusterStep],
+        format_value: &dyn Fn(Value) -> String,
+    ) -> Vec<TraceStep> {
         let mut state = start.clone();
         let mut trace = Vec::with_capacity(steps.len());
         for step in steps {
             let Some((after, _)) = self.apply(&state, *step) else { break };
-            trace.push(self.describe(&state, *step, value));
+            trace.push(self.describe(&state, *step, format_value));
             state = after;
         }
         trace
     }
 
-    /// Returns the counterexample to the property with this index, whose `steps` begin in the initial state.
+    /// Builds a counterexample from `steps`, which lead from the initial state to a violation of the property with
+    /// index `property`.
     pub fn counterexample(
         &self,
         origin: Origin<'_>,
@@ -62,39 +72,38 @@ impl ClusterModel {
         let start = &self.starts()[0];
         let steps = minimize(steps, |steps| self.walk(start, steps, 1 << property));
         let values = origin.values();
-        let value = |value| values.show(value);
-        let mut trace = self.trace(start, &steps, &value);
+        let format_value = |value| values.show(value);
+        let mut trace = self.trace(start, &steps, &format_value);
         let name = self.properties()[property].name;
         if self.cache().checked.chosen {
-            match with_learners(origin, question, &trace, name, &value) {
-                Ok(more) => trace = more,
-                Err(sentence) => return Counterexample { property: name, trace, run: Err(sentence) },
+            match add_learning_steps(origin, question, &trace, name, &format_value) {
+                Ok(extended) => trace = extended,
+                Err(reason) => return Counterexample { property: name, trace, run: Err(reason) },
             }
         }
         let restarts_at_once = self.cache().restarts_at_once();
-        let value = |command: u8| origin.proposals().nth(command.into()).map(str::to_owned);
+        let command_value = |command: u8| origin.proposals().nth(command.into()).map(str::to_owned);
         let run = match origin {
             Origin::Start(scenario) if scenario.network.model == scenario::Model::Synchronous => {
-                synchronous_run::of(scenario, &trace)
+                synchronous_run::build(scenario, &trace)
             }
             Origin::Start(scenario) => manual_run::of(scenario, &trace, restarts_at_once),
-            Origin::Run(world) => continued_run::of(world, &trace, restarts_at_once, &value),
+            Origin::Run(world) => continued_run::build(world, &trace, restarts_at_once, &command_value),
         };
-        let run = run.and_then(|run| {
-            let same = run.violated.iter().any(|violated| violated.name == name);
-            if same { Ok(run) } else { Err(format!("the run of these steps does not violate {name}")) }
-        });
-        let run = run.map(|mut run| {
-            if let Origin::Run(world) = origin {
-                run.file = as_scenario::of(world, origin, &trace, restarts_at_once, name);
+        let run = run.and_then(|mut run| {
+            if !run.violated.iter().any(|violated| violated.name == name) {
+                return Err(format!("the run of these steps does not violate {name}"));
             }
-            run
+            if let Origin::Run(world) = origin {
+                run.file = as_scenario::build(world, origin, &trace, restarts_at_once, name);
+            }
+            Ok(run)
         });
         Counterexample { property: name, trace, run }
     }
 }
 
-/// A model in which only messages that serve learning are delivered.
+/// A restriction of `model` to the delivery of messages that only inform learners.
 struct LearningModel<'a> {
     model: &'a ClusterModel,
     start: State,
@@ -129,34 +138,34 @@ impl Model for LearningModel<'_> {
     }
 }
 
-/// Takes the same steps in a model with learners. Where two values are chosen, it goes on until two learners have
-/// learned different ones.
-fn with_learners(
+/// Completes a trace that was found with the `learners` reduction, which stops as soon as two values are chosen.
+/// Repeats the steps without the reduction, and continues until two learners have learned different values.
+fn add_learning_steps(
     origin: Origin<'_>,
     question: &Question,
     trace: &[TraceStep],
     name: &str,
-    value: &dyn Fn(Value) -> String,
+    format_value: &dyn Fn(Value) -> String,
 ) -> Result<Vec<TraceStep>, String> {
     let mut question = Question { only: Name::of(name).into_iter().collect(), ..question.clone() };
     question.reductions.learners = false;
     let model = ClusterModel::of(origin, &question)?;
     let property = model.properties().iter().position(|property| property.name == name).unwrap_or(0);
     let mut state = model.starts()[0].clone();
-    let mut all = Vec::with_capacity(trace.len());
+    let mut extended = Vec::with_capacity(trace.len());
     for trace_step in trace {
         let (step, after, marks) = model.follow(&state, trace_step).ok_or("with learners the steps cannot be taken")?;
-        all.push(model.describe(&state, step, value));
+        extended.push(model.describe(&state, step, format_value));
         state = after;
-        if (marks | model.judge(&state)) >> property & 1 != 0 {
-            return Ok(all);
+        if (marks | model.judge(&state)) & (1 << property) != 0 {
+            return Ok(extended);
         }
     }
-    let bounds = Bounds { states: 1_000_000, ..Bounds::NONE };
+    let bounds = Bounds { states: MAX_LEARNING_STATES, ..Bounds::NONE };
     let mut search = Search::new(LearningModel { model: &model, start: state.clone() }, Order::Breadth, bounds);
     search.run(u64::MAX);
     let path = search.path(property).ok_or("two values are chosen, and no learner learns both")?;
     let steps: Vec<ClusterStep> = path.steps.iter().map(|(step, _)| *step).collect();
-    all.extend(model.trace(&state, &steps, value));
-    Ok(all)
+    extended.extend(model.trace(&state, &steps, format_value));
+    Ok(extended)
 }

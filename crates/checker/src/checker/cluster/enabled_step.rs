@@ -1,5 +1,7 @@
-//! What a step changes in a cluster. Most steps lead to a known state, so the fingerprint of the state after a step is
-//! computed without the state itself.
+//! Applies one node's transition to a cluster state. Most steps lead to a state that the search has already visited, so
+//! the successor's fingerprint (`print`) is computed incrementally, and the state is built only if it is new.
+//!
+//! Members (a node's state, disk and timers), envelopes and histories are ids in the [`TransitionCache`].
 
 use super::bounds::Channels;
 use super::state::{self, InFlight, State, add, subtract};
@@ -7,22 +9,22 @@ use super::transition_cache::{NodeEvent, Transition, TransitionCache};
 use super::used_budget::UsedBudget;
 use smallvec::SmallVec;
 
-/// A step that can be taken.
+/// A step that is enabled in the state `before`.
 pub struct EnabledStep<'a> {
     cache: &'a TransitionCache,
     before: &'a State,
     /// The node that takes the step.
     node: usize,
-    /// The number of its member before the step.
+    /// The member id of the node before the step.
     member: u32,
     transition: &'a Transition,
-    /// The index of the delivered message if it is taken out.
-    taken: Option<usize>,
+    /// The index in `before.in_flight` of the delivered message, if delivery removes it.
+    consumed: Option<usize>,
     /// The history after the step.
     history: u32,
-    /// The budget that is used after the step.
+    /// The crashes and requests so far, including this step.
     used: UsedBudget,
-    /// The properties that the step violates.
+    /// The bit mask of the properties that the step violates.
     pub marks: u64,
 }
 
@@ -44,27 +46,27 @@ impl<'a> EnabledStep<'a> {
             }
             used.crash();
         }
-        let mut taken = None;
+        let mut consumed = None;
         match event {
             NodeEvent::Ask(command) => used.ask(command),
             NodeEvent::Wipe => used.lose_disk(),
             NodeEvent::Deliver(envelope) if cache.channels != Channels::Set || cache.is_own(envelope) => {
-                taken = before.in_flight.iter().position(|other| *other == envelope);
+                consumed = before.in_flight.iter().position(|other| *other == envelope);
             }
             _ => {}
         }
         let member = before.members.as_slice()[node];
-        Some(EnabledStep { cache, before, node, member, transition, taken, history, used, marks })
+        Some(EnabledStep { cache, before, node, member, transition, consumed, history, used, marks })
     }
 
     /// Returns whether the step changes nothing but a count of timeouts or crashes.
     #[inline]
     pub fn is_idle(&self) -> bool {
-        if !self.transition.idle || self.taken.is_some() || self.history != self.before.history {
+        if !self.transition.idle || self.consumed.is_some() || self.history != self.before.history {
             return false;
         }
         for &envelope in &self.transition.envelopes {
-            if self.adds(envelope) {
+            if self.adds_message(envelope) {
                 return false;
             }
         }
@@ -73,11 +75,11 @@ impl<'a> EnabledStep<'a> {
 
     /// Returns whether a message that the node sends is added to those in flight.
     #[inline]
-    fn adds(&self, envelope: u32) -> bool {
+    fn adds_message(&self, envelope: u32) -> bool {
         let EnabledStep { cache, before, .. } = *self;
         if cache.channels == Channels::Set {
             let index = before.in_flight.iter().position(|other| *other == envelope);
-            if index.is_some() && index != self.taken {
+            if index.is_some() && index != self.consumed {
                 return false;
             }
         }
@@ -86,23 +88,27 @@ impl<'a> EnabledStep<'a> {
         !(cache.drops_obsolete() && cache.is_obsolete(receiver, envelope))
     }
 
-    /// Calls `act` with the index and the number of each message that is no longer in flight after the step, the last one first.
+    /// Calls `visit` with the index and the id of each message that the step consumes or makes obsolete, in descending
+    /// order of index.
     #[inline]
-    fn for_each_removed(&self, mut act: impl FnMut(usize, u32)) {
-        let EnabledStep { cache, before, node, taken, .. } = *self;
+    fn for_each_removed(&self, mut visit: impl FnMut(usize, u32)) {
+        let EnabledStep { cache, before, node, consumed, .. } = *self;
         let member = self.transition.member;
         let may_be_obsolete = cache.drops_obsolete() && member != self.member;
         let in_flight = before.in_flight.as_slice();
         if !may_be_obsolete {
-            return taken.into_iter().for_each(|index| act(index, in_flight[index]));
+            if let Some(index) = consumed {
+                visit(index, in_flight[index]);
+            }
+            return;
         }
-        // The search for the next message to the node calls no handler, which makes it a fast loop.
+        // The scan for messages to this node is a separate inner loop, which is fast because it calls no protocol code.
         let mut end = in_flight.len();
         while let Some(index) =
             in_flight[..end].iter().rposition(|envelope| cache.envelope(*envelope).to.index() == node)
         {
-            if Some(index) == taken || cache.is_obsolete(member, in_flight[index]) {
-                act(index, in_flight[index]);
+            if Some(index) == consumed || cache.is_obsolete(member, in_flight[index]) {
+                visit(index, in_flight[index]);
             }
             end = index;
         }
@@ -114,22 +120,22 @@ impl<'a> EnabledStep<'a> {
         let mut in_flight = InFlight::from_slice(&self.before.in_flight);
         self.for_each_removed(|index, _| _ = in_flight.remove(index));
         for &envelope in &self.transition.envelopes {
-            if self.adds(envelope) {
+            if self.adds_message(envelope) {
                 state::send(self.cache, &mut in_flight, envelope);
             }
         }
         in_flight
     }
 
-    /// Returns the fingerprint of the state after the step. `prints` are the [`State::summed_prints`] before it, and
-    /// `sums` is room for as many words.
+    /// Returns the fingerprint of the state after the step: the minimum over all node permutations. `prints` holds the
+    /// [`State::summed_prints`] before the step, and `sums` is scratch space of the same length.
     pub fn print(&self, prints: &[u64], sums: &mut [u64]) -> u64 {
         let EnabledStep { cache, before, transition, history, used, .. } = *self;
         let (old, new) = (cache.member_prints(self.member), cache.member_prints(transition.member));
-        // With equal lengths, the loops below check no bounds.
+        // Slicing to equal lengths lets the compiler remove bounds checks from the loops below.
         let (prints, sums) = (&prints[..old.len()], &mut sums[..old.len()]);
-        for at in 0..sums.len() {
-            sums[at] = prints[at].wrapping_sub(old[at]).wrapping_add(new[at]);
+        for index in 0..sums.len() {
+            sums[index] = prints[index].wrapping_sub(old[index]).wrapping_add(new[index]);
         }
         if history != before.history {
             subtract(sums, cache.history_prints(before.history));
@@ -144,7 +150,7 @@ impl<'a> EnabledStep<'a> {
         } else {
             self.for_each_removed(|_, envelope| subtract(sums, cache.envelope_prints(envelope)));
             for &envelope in &transition.envelopes {
-                if self.adds(envelope) {
+                if self.adds_message(envelope) {
                     add(sums, cache.envelope_prints(envelope));
                 }
             }

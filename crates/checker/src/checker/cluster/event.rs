@@ -1,5 +1,5 @@
-//! Events at a node and the transitions that follow, as numbers of a
-//! [`TransitionCache`](super::transition_cache::TransitionCache).
+//! The events that a node can handle during a search, and the transitions that result. Nodes and messages are referred
+//! to by their ids in a [`TransitionCache`](super::transition_cache::TransitionCache).
 
 use consensus_protocols::protocol::*;
 
@@ -10,18 +10,18 @@ pub struct Envelope {
     pub from: NodeId,
     /// The receiver.
     pub to: NodeId,
-    /// The number of the message.
+    /// The id of the message's content.
     pub message: u32,
 }
 
 /// An event at a node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum NodeEvent {
-    /// The message with this number arrives.
+    /// The [`Envelope`] with this id arrives.
     Deliver(u32),
     /// The timer of this kind fires.
     Fire(u8),
-    /// A client asks for the command with this number.
+    /// A client requests the command with this index.
     Ask(u8),
     /// The node crashes. If crash and restart are one step, it restarts at once.
     Crash,
@@ -32,42 +32,43 @@ pub enum NodeEvent {
 }
 
 impl NodeEvent {
-    /// Returns a number that distinguishes the event among those of one node.
+    /// Encodes the event as a cache key, with the variant in the top four bits and its argument below.
     #[inline]
     pub(super) fn code(self) -> u32 {
+        const TAG_SHIFT: u32 = 28;
         match self {
             NodeEvent::Deliver(envelope) => envelope,
-            NodeEvent::Fire(timer) => 1 << 28 | u32::from(timer),
-            NodeEvent::Ask(command) => 2 << 28 | u32::from(command),
-            NodeEvent::Crash => 3 << 28,
-            NodeEvent::Restart => 4 << 28,
-            NodeEvent::Wipe => 5 << 28,
+            NodeEvent::Fire(timer) => 1 << TAG_SHIFT | u32::from(timer),
+            NodeEvent::Ask(command) => 2 << TAG_SHIFT | u32::from(command),
+            NodeEvent::Crash => 3 << TAG_SHIFT,
+            NodeEvent::Restart => 4 << TAG_SHIFT,
+            NodeEvent::Wipe => 5 << TAG_SHIFT,
         }
     }
 }
 
-/// A transition that follows an event.
+/// One possible result of an event at a node.
 #[derive(Clone, Debug)]
 pub struct Transition {
-    /// The number of the node after it.
+    /// The id of the node's state, disk and timers after the event.
     pub member: u32,
-    /// The numbers of the messages that it sends.
+    /// The ids of the messages that the node sends.
     pub envelopes: Box<[u32]>,
-    /// The number of its events for the history, 0 if there are none.
+    /// The id of the events to record for the property checks, or 0 if there are none.
     pub history_events: u32,
-    /// Whether it counts as a crash.
+    /// Whether the transition counts towards the bound on crashes.
     pub crashes: bool,
     /// Whether nothing has changed at the node, except perhaps a count of timeouts.
     pub idle: bool,
-    /// The answers to its choices, each with the number of alternatives.
+    /// The handler's random choices, as `(result, number of alternatives)`.
     pub answers: Box<[(u32, u32)]>,
-    /// If a crash cut the handler short: how many writes were done by then.
+    /// If a crash interrupted the handler, the number of disk writes completed before it.
     pub cut: Option<u32>,
 }
 
 impl Transition {
     /// Returns the transition in which the node becomes `member` and nothing else happens.
-    pub(super) fn plain(member: u32) -> Self {
+    pub(super) fn without_effects(member: u32) -> Self {
         Transition {
             member,
             envelopes: Box::default(),

@@ -1,4 +1,5 @@
-//! The goals of a search by stages.
+//! Parses and evaluates goals: conditions on the nodes, such as "node 0 leads in epoch 2", that a search must reach
+//! before it explores exhaustively. Goals steer a search towards states that are too deep to reach otherwise.
 
 use consensus_protocols::protocol::*;
 
@@ -6,44 +7,36 @@ use consensus_protocols::protocol::*;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Goal {
     text: String,
-    /// All of them must hold.
+    /// The conditions, which different nodes may meet.
     pub conditions: Vec<Condition>,
 }
 
-/// A condition on one node, or on any.
+/// Requires that a quantity, such as the epoch, has a given value at a given node or at any node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Condition {
     /// The index in [`QUANTITIES`].
     quantity: usize,
+    /// The node that must meet the condition; `None` if any node may.
     node: Option<NodeId>,
+    /// The required value.
     number: u64,
 }
 
 type Quantity = fn(&NodeSummary) -> u64;
 
-/// The quantities of a node that is up, by name.
+/// The quantities that a condition can test, by name. `last` and `committed` are log indices.
 const QUANTITIES: &[(&str, Quantity)] = &[
-    ("leads", |view| u64::from(view.leads)),
-    ("epoch", |view| view.epoch),
-    ("last", |view| view.last),
-    ("committed", |view| view.committed),
+    ("leads", |summary| u64::from(summary.leads)),
+    ("epoch", |summary| summary.epoch),
+    ("last", |summary| summary.last),
+    ("committed", |summary| summary.committed),
 ];
 
 impl Goal {
-    /// Reads a goal of a cluster of `nodes`: `"leads=1"`, `"leads@0=1,epoch@0=2"`, `"last@2=1"`, `"committed=1"`. An
-    /// error is one sentence.
+    /// Parses a comma-separated list of `quantity=value` or `quantity@node=value`, such as `"committed=1"` or
+    /// `"leads@0=1,epoch@0=2"`. `nodes` is the size of the cluster. Errors are messages for the user.
     pub fn parse(text: &str, nodes: u8) -> Result<Goal, String> {
-        let condition = |part: &str| {
-            let (left, number) = part.split_once('=')?;
-            let (name, node) = left.split_once('@').map_or((left, None), |(name, node)| (name, Some(node)));
-            let node = match node {
-                None => None,
-                Some(node) => Some(NodeId(node.parse().ok().filter(|node| *node < nodes)?)),
-            };
-            let quantity = QUANTITIES.iter().position(|(quantity, _)| *quantity == name)?;
-            Some(Condition { quantity, node, number: number.parse().ok()? })
-        };
-        let conditions: Option<Vec<Condition>> = text.split(',').map(condition).collect();
+        let conditions: Option<Vec<Condition>> = text.split(',').map(|part| Condition::parse(part, nodes)).collect();
         let conditions = conditions.ok_or_else(|| {
             let names: Vec<&str> = QUANTITIES.iter().map(|(name, _)| *name).collect();
             format!("expected {} of any node or of one, as leads@0=1,epoch@0=2, found {text:?}", names.join(", "))
@@ -51,21 +44,35 @@ impl Goal {
         Ok(Goal { text: text.to_owned(), conditions })
     }
 
-    /// Returns the text from which it was read.
+    /// Returns the text from which the goal was parsed.
     pub fn text(&self) -> &str {
         &self.text
     }
 
-    /// Returns whether it names `node`.
+    /// Returns whether a condition refers to `node` explicitly.
     pub fn names(&self, node: NodeId) -> bool {
         self.conditions.iter().any(|condition| condition.node == Some(node))
     }
 }
 
 impl Condition {
+    fn parse(text: &str, nodes: u8) -> Option<Condition> {
+        let (subject, number) = text.split_once('=')?;
+        let (name, node) = match subject.split_once('@') {
+            Some((name, id)) => {
+                let id = id.parse::<u8>().ok().filter(|id| *id < nodes)?;
+                (name, Some(NodeId(id)))
+            }
+            None => (subject, None),
+        };
+        let quantity = QUANTITIES.iter().position(|(known, _)| *known == name)?;
+        Some(Condition { quantity, node, number: number.parse().ok()? })
+    }
+
     /// Returns whether a node that is up meets the condition.
     pub fn is_met(&self, node: NodeId, summary: &NodeSummary) -> bool {
-        self.node.is_none_or(|wanted| wanted == node) && QUANTITIES[self.quantity].1(summary) == self.number
+        let (_, quantity) = QUANTITIES[self.quantity];
+        self.node.is_none_or(|wanted| wanted == node) && quantity(summary) == self.number
     }
 }
 
@@ -74,7 +81,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_goal_is_read() {
+    fn parses_valid_goals_and_rejects_malformed_ones() {
         assert!(
             Goal::parse("leads@0=1,epoch@0=2", 3).is_ok_and(|goal| goal.names(NodeId(0)) && !goal.names(NodeId(1)))
         );

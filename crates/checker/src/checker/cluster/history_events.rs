@@ -1,5 +1,8 @@
-//! The events that history variables record. Each is judged as it is recorded, by the rules that [`consensus_simulation::properties`]
-//! has for a run. A violation is a mark on the step.
+//! Records events such as elections, commits and decisions in the history variables of a search, and checks the safety
+//! properties as it does so. The rules are those of simulated runs, from [`consensus_simulation::properties`].
+//!
+//! Each recording method returns *marks*: a bit mask of the properties that the event violates. A `position` is a log
+//! index.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_variables::{Acceptance, BroadcastVariables, HistoryVariables, Leader};
@@ -9,28 +12,28 @@ use consensus_simulation::properties::history::Entry;
 use consensus_simulation::properties::rules::*;
 use consensus_simulation::properties::{Name, Proposal};
 
-/// An event at a node that some property needs to know.
+/// An event at a node that is relevant to a safety property.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub enum HistoryEvent {
-    /// A client asks the node to broadcast this.
+    /// A client asks the node to broadcast `command`.
     Requested { command: Command },
-    /// The node hands this to its application, which leaves out repeats if it is `deduplicated`; or it decides this.
+    /// The node decides `command`, or delivers it to its application, which ignores repeats if `deduplicated` is set.
     Delivered { position: u64, command: Command, deduplicated: bool },
-    /// The state of the node's application is replaced by the one after this position.
+    /// The node installs a snapshot that covers the log up to `position`.
     Installed { position: u64 },
-    /// The node leads this epoch, with this log.
+    /// The node becomes the leader of `epoch`, and holds `log` at that moment.
     Leads { epoch: u64, log: Vec<Entry> },
-    /// The node, in this epoch, knows this prefix of its log to be committed.
+    /// The node learns in `epoch` that `log`, a prefix of its log, is committed.
     Commits { epoch: u64, log: Vec<Entry> },
-    /// The node, which leads this epoch, broadcasts this after its log.
+    /// The leader of `epoch` appends `command` to `log` and broadcasts it.
     Broadcasts { epoch: u64, command: Command, log: Vec<Entry> },
-    /// A proposer proposes this.
+    /// A proposer proposes `command` in `ballot`.
     Proposes { position: u64, ballot: u64, command: Command },
-    /// An acceptor accepts this.
+    /// An acceptor accepts `command` in `ballot`.
     Accepts { position: u64, ballot: u64, command: Command },
     /// The node promises this ballot.
     Promises { ballot: u64 },
-    /// The node, which leads, deletes entries of its log.
+    /// A leader deletes entries from its own log.
     LeaderTruncates,
     /// The node starts again.
     Restarted,
@@ -38,9 +41,11 @@ pub enum HistoryEvent {
     DiskLost,
 }
 
-/// Resets the variable of `node`. A variable that no judged property reads is an empty list.
+/// Resets the entry of `node`, if there is one. The list is empty unless a checked property reads it.
 fn reset<T: Default>(by_node: &mut [T], node: NodeId) {
-    by_node.get_mut(node.index()).map(std::mem::take);
+    if let Some(variable) = by_node.get_mut(node.index()) {
+        *variable = T::default();
+    }
 }
 
 impl HistoryVariables {
@@ -121,7 +126,7 @@ impl HistoryVariables {
     ) -> u64 {
         let gap = state_machine_safety::gap(&self.view(checked), node, position).is_some();
         let request = checked.requests().find(|request| **request == command);
-        let created = no_creation::is_violated(command, request);
+        let never_requested = no_creation::is_violated(command, request);
         self.last_delivered[node.index()] = position;
         if position == self.order.len() as u64 + 1 {
             self.order.push(command);
@@ -130,21 +135,22 @@ impl HistoryVariables {
         let conflict = state_machine_safety::violation(&history, position, command).is_some();
         let repeated = !deduplicated && !conflict && no_duplication::earlier_position(&history, position).is_some();
         checked.marks_if(gap, &[Name::StateMachineSafety])
-            | checked.marks_if(created, &[Name::NoCreation])
+            | checked.marks_if(never_requested, &[Name::NoCreation])
             | checked.marks_if(conflict, state_machine_safety::NAMES)
             | checked.marks_if(repeated, &[Name::NoDuplication])
     }
 
     fn lead(&mut self, checked: &CheckedProperties, node: NodeId, epoch: u64, log: &[Entry]) -> u64 {
         let history = self.view(checked);
-        let second = election_safety::violation(&history, node, epoch).is_some();
+        let second_leader = election_safety::violation(&history, node, epoch).is_some();
         let incomplete = checked.judges_any(leader_completeness::NAMES)
             && leader_completeness::violation_by_election(&history, epoch, log).is_some();
-        let at = self.leaders.partition_point(|leader| leader.epoch < epoch);
-        if self.leaders.get(at).is_none_or(|leader| leader.epoch != epoch) {
-            self.leaders.insert(at, Leader { epoch, node, log: log.to_vec() });
+        let index = self.leaders.partition_point(|leader| leader.epoch < epoch);
+        if self.leaders.get(index).is_none_or(|leader| leader.epoch != epoch) {
+            self.leaders.insert(index, Leader { epoch, node, log: log.to_vec() });
         }
-        checked.marks_if(second, election_safety::NAMES) | checked.marks_if(incomplete, leader_completeness::NAMES)
+        checked.marks_if(second_leader, election_safety::NAMES)
+            | checked.marks_if(incomplete, leader_completeness::NAMES)
     }
 
     fn commit(&mut self, checked: &CheckedProperties, node: NodeId, epoch: u64, log: &[Entry]) -> u64 {
@@ -153,16 +159,17 @@ impl HistoryVariables {
         if checked.judges_any(PRIMARY_ORDER) {
             marks |= self.deliver_transactions(checked, node, log);
         }
-        let completeness = checked.judges_any(leader_completeness::NAMES);
-        let known = self.committed.len();
-        if log.len() <= known {
+        let checks_completeness = checked.judges_any(leader_completeness::NAMES);
+        let committed_len = self.committed.len();
+        if log.len() <= committed_len {
             return marks;
         }
-        let committed_in = self.committed_in.last().copied().unwrap_or(0).max(if completeness { epoch } else { 0 });
-        self.committed.extend(&log[known..]);
+        let commit_epoch = if checks_completeness { epoch } else { 0 };
+        let committed_in = self.committed_in.last().copied().unwrap_or(0).max(commit_epoch);
+        self.committed.extend(&log[committed_len..]);
         self.committed_in.resize(log.len(), committed_in);
         let incomplete =
-            completeness && leader_completeness::violation_by_commit(&self.view(checked), epoch, log).is_some();
+            checks_completeness && leader_completeness::violation_by_commit(&self.view(checked), epoch, log).is_some();
         marks | checked.marks_if(incomplete, leader_completeness::NAMES)
     }
 
@@ -176,78 +183,86 @@ impl HistoryVariables {
     ) -> u64 {
         if checked.judges(Name::LocalPrimaryOrder) {
             let broadcasts = &mut self.primaries.broadcasts;
-            let at = broadcasts.partition_point(|(other, ..)| *other <= epoch);
-            let before = broadcasts[..at].last().filter(|(other, ..)| *other == epoch);
-            let number = before.map_or(1, |(_, number, _)| number + 1);
-            broadcasts.insert(at, (epoch, number, command));
+            let index = broadcasts.partition_point(|(other_epoch, ..)| *other_epoch <= epoch);
+            let previous = broadcasts[..index].last().filter(|(other_epoch, ..)| *other_epoch == epoch);
+            let number = previous.map_or(1, |(_, number, _)| number + 1);
+            broadcasts.insert(index, (epoch, number, command));
         }
-        let first = &self.primaries.first_broadcasts;
-        let at = first.partition_point(|(other, _)| *other < epoch);
-        if !checked.judges(Name::PrimaryIntegrity) || first.get(at).is_some_and(|(other, _)| *other == epoch) {
+        let first_broadcasts = &self.primaries.first_broadcasts;
+        let index = first_broadcasts.partition_point(|(other_epoch, _)| *other_epoch < epoch);
+        if !checked.judges(Name::PrimaryIntegrity)
+            || first_broadcasts.get(index).is_some_and(|(other_epoch, _)| *other_epoch == epoch)
+        {
             return 0;
         }
-        let delivered = &log[..self.transactions(node).min(log.len())];
+        let delivered = &log[..self.delivered_count(node).min(log.len())];
         let violated = primary_integrity::violation_by_broadcast(&self.view(checked), epoch, delivered).is_some();
-        self.primaries.first_broadcasts.insert(at, (epoch, delivered.to_vec()));
+        self.primaries.first_broadcasts.insert(index, (epoch, delivered.to_vec()));
         checked.marks_if(violated, &[Name::PrimaryIntegrity])
     }
 
     /// Returns how many transactions `node` has delivered since it last started.
-    fn transactions(&self, node: NodeId) -> usize {
-        self.primaries.delivered[node.index()].1.iter().map(|(_, count)| *count as usize).sum()
+    fn delivered_count(&self, node: NodeId) -> usize {
+        let (_, counts_by_epoch) = &self.primaries.delivered[node.index()];
+        counts_by_epoch.iter().map(|(_, count)| *count as usize).sum()
     }
 
     /// Records that `node` delivers the transactions of `log` that it has not delivered yet.
     fn deliver_transactions(&mut self, checked: &CheckedProperties, node: NodeId, log: &[Entry]) -> u64 {
         let mut marks = 0;
-        for last in self.transactions(node) + 1..=log.len() {
-            let entry @ (epoch, _) = log[last - 1];
+        for position in self.delivered_count(node) + 1..=log.len() {
+            let entry @ (epoch, _) = log[position - 1];
             let history = self.view(checked);
-            let global = global_primary_order::violation(&history, node, entry).is_some();
-            let local = local_primary_order::violation(&history, node, entry).is_some();
-            let integrity = primary_integrity::violation_by_delivery(&history, &log[..last]).is_some();
-            marks |= checked.marks_if(global, &[Name::GlobalPrimaryOrder])
-                | checked.marks_if(local, &[Name::LocalPrimaryOrder])
-                | checked.marks_if(integrity, &[Name::PrimaryIntegrity]);
+            let violates_global = global_primary_order::violation(&history, node, entry).is_some();
+            let violates_local = local_primary_order::violation(&history, node, entry).is_some();
+            let violates_integrity = primary_integrity::violation_by_delivery(&history, &log[..position]).is_some();
+            marks |= checked.marks_if(violates_global, &[Name::GlobalPrimaryOrder])
+                | checked.marks_if(violates_local, &[Name::LocalPrimaryOrder])
+                | checked.marks_if(violates_integrity, &[Name::PrimaryIntegrity]);
             let (last_epoch, counts) = &mut self.primaries.delivered[node.index()];
             *last_epoch = epoch;
-            match counts.binary_search_by_key(&epoch, |(other, _)| *other) {
-                Ok(at) => counts[at].1 += 1,
-                Err(at) => counts.insert(at, (epoch, 1)),
+            match counts.binary_search_by_key(&epoch, |(other_epoch, _)| *other_epoch) {
+                Ok(index) => counts[index].1 += 1,
+                Err(index) => counts.insert(index, (epoch, 1)),
             }
         }
         marks
     }
 
     fn propose(&mut self, checked: &CheckedProperties, proposal: Proposal) -> u64 {
-        let marks = self.judge_ballot(checked, proposal);
-        if let Err(at) = self.proposed.binary_search(&proposal) {
-            self.proposed.insert(at, proposal);
+        let marks = self.check_one_value_per_ballot(checked, proposal);
+        if let Err(index) = self.proposed.binary_search(&proposal) {
+            self.proposed.insert(index, proposal);
         }
         let Proposal { position, ballot, command } = proposal;
-        let refuted = checked.judges(Name::P2c)
+        let violates_p2c = checked.judges(Name::P2c)
             && p2c::violation_by_proposal(&self.view(checked), position, ballot, command).is_some();
-        marks | checked.marks_if(refuted, &[Name::P2c])
+        marks | checked.marks_if(violates_p2c, &[Name::P2c])
     }
 
     fn accept(&mut self, checked: &CheckedProperties, acceptance: Acceptance) -> u64 {
         let proposal @ Proposal { position, ballot, command } = acceptance.proposal();
-        let marks = self.judge_ballot(checked, proposal);
-        if let Err(at) = self.accepted.binary_search(&acceptance) {
-            self.accepted.insert(at, acceptance);
+        let marks = self.check_one_value_per_ballot(checked, proposal);
+        if let Err(index) = self.accepted.binary_search(&acceptance) {
+            self.accepted.insert(index, acceptance);
         }
-        let refuted =
+        let violates_p2c =
             checked.judges(Name::P2c) && p2c::violation_by_acceptance(&self.view(checked), position, ballot).is_some();
         let acceptors = self.accepted.iter().filter(|other| other.proposal() == proposal);
         let is_chosen = checked.chosen && acceptors.count() >= majority(checked.nodes);
-        marks | checked.marks_if(refuted, &[Name::P2c]) | if is_chosen { self.choose(checked, command) } else { 0 }
+        let agreement_marks = if is_chosen { self.choose(checked, command) } else { 0 };
+        marks | checked.marks_if(violates_p2c, &[Name::P2c]) | agreement_marks
     }
 
-    /// Judges that a proposal is issued or accepted.
-    fn judge_ballot(&self, checked: &CheckedProperties, Proposal { position, ballot, command }: Proposal) -> u64 {
-        let all = self.proposed.iter().copied().chain(self.accepted.iter().map(Acceptance::proposal));
-        let of_ballot = all.filter(|other| (other.position, other.ballot) == (position, ballot));
-        let violated = one_value_per_ballot::violation(of_ballot.map(|other| other.command), command).is_some();
+    /// Checks that no other command was proposed or accepted for the same position and ballot.
+    fn check_one_value_per_ballot(
+        &self,
+        checked: &CheckedProperties,
+        Proposal { position, ballot, command }: Proposal,
+    ) -> u64 {
+        let proposals = self.proposed.iter().copied().chain(self.accepted.iter().map(Acceptance::proposal));
+        let same_ballot = proposals.filter(|other| (other.position, other.ballot) == (position, ballot));
+        let violated = one_value_per_ballot::violation(same_ballot.map(|other| other.command), command).is_some();
         checked.marks_if(violated, one_value_per_ballot::NAMES)
     }
 
@@ -255,11 +270,13 @@ impl HistoryVariables {
         if self.broadcasts.iter().any(|broadcast| broadcast.command == command) {
             return 0;
         }
-        // What the sender broadcast or delivered before, and the causal past of that.
+        // Merge the vector clocks of all messages that the sender has broadcast or delivered.
         let mut causal_past = vec![0; checked.nodes];
         for (id, earlier) in (0..).zip(&self.broadcasts) {
             if earlier.sender == sender || self.delivered[sender.index()].contains(&id) {
-                causal_past.iter_mut().zip(&earlier.causal_past).for_each(|(own, other)| *own = (*own).max(*other));
+                for (count, earlier_count) in causal_past.iter_mut().zip(&earlier.causal_past) {
+                    *count = (*count).max(*earlier_count);
+                }
             }
         }
         causal_past[sender.index()] += 1;
@@ -270,17 +287,17 @@ impl HistoryVariables {
     fn deliver_broadcast(&mut self, checked: &CheckedProperties, node: NodeId, command: Command) -> u64 {
         let history = self.view(checked);
         let message = history.message(command);
-        let created = no_creation::is_violated(command, message.as_ref());
-        let Some(message) = message else { return checked.marks_if(created, &[Name::NoCreation]) };
+        let never_requested = no_creation::is_violated(command, message.as_ref());
+        let Some(message) = message else { return checked.marks_if(never_requested, &[Name::NoCreation]) };
         if no_duplication::is_violated(&message, node) {
             return checked.mark(Name::NoDuplication);
         }
-        let fifo = fifo_order::violation(&history, node, &message).is_some();
-        let causal = causal_order::violation(&history, node, &message).is_some();
-        let total = total_order::violation(&history, node, &message).is_some();
+        let violates_fifo = fifo_order::violation(&history, node, &message).is_some();
+        let violates_causal = causal_order::violation(&history, node, &message).is_some();
+        let violates_total = total_order::violation(&history, node, &message).is_some();
         self.delivered[node.index()].push(message.id as u8);
-        checked.marks_if(fifo, &[Name::FifoOrder])
-            | checked.marks_if(causal, &[Name::CausalOrder])
-            | checked.marks_if(total, &[Name::TotalOrder])
+        checked.marks_if(violates_fifo, &[Name::FifoOrder])
+            | checked.marks_if(violates_causal, &[Name::CausalOrder])
+            | checked.marks_if(violates_total, &[Name::TotalOrder])
     }
 }

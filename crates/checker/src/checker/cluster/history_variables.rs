@@ -1,7 +1,7 @@
-//! The history variables of a search: what was decided or delivered where, who led when, what was proposed and
-//! accepted.
+//! The history variables of a search: the facts about a run's past that safety properties refer to, such as decisions,
+//! deliveries, leaders, proposals and acceptances.
 //!
-//! They are part of every state, so they are kept small: only what a judged property reads is recorded.
+//! They are part of every state, so only those that a checked property reads are recorded.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use consensus_protocols::protocol::*;
@@ -17,12 +17,12 @@ pub(super) struct Leader {
     pub log: Vec<Entry>,
 }
 
-/// A message of a broadcast.
+/// A message that was broadcast.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub(super) struct BroadcastVariables {
     pub command: Command,
     pub sender: NodeId,
-    /// By sender: how many of its messages are in the causal past, this one included.
+    /// A vector clock: for each sender, the number of its messages in the causal past, including this message.
     pub causal_past: Vec<u8>,
 }
 
@@ -41,58 +41,60 @@ impl Acceptance {
     }
 }
 
-/// The history variables.
+/// The past of a run, as far as the checked properties depend on it.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct HistoryVariables {
-    /// By position: the first command that was delivered there. In consensus: the first decision.
+    /// The first command delivered at each log index. In single-value consensus, only the first decision.
     pub(super) order: Vec<Command>,
-    /// By node, in replication: the last position that it has delivered since it last started.
+    /// For log replication: the last index that each node has delivered since it last started.
     pub(super) last_delivered: Vec<u64>,
-    /// By node, in consensus: its first decision.
+    /// For single-value consensus: the first decision of each node.
     pub(super) decided: Vec<Option<Command>>,
     /// The first leader of each epoch, ascending.
     pub(super) leaders: Vec<Leader>,
     /// The committed log.
     pub(super) committed: Vec<Entry>,
-    /// By committed position: the highest epoch in which it was committed, 0 if no property asks.
+    /// The highest epoch in which each entry was committed; 0 unless Leader Completeness is checked.
     pub(super) committed_in: Vec<u64>,
     /// All proposals, ascending.
     pub(super) proposed: Vec<Proposal>,
     /// All acceptances, ascending.
     pub(super) accepted: Vec<Acceptance>,
-    /// By node: the highest ballot that it has promised.
+    /// The highest ballot that each node has promised.
     pub(super) promised: Vec<u64>,
     /// All broadcasts, in their order.
     pub(super) broadcasts: Vec<BroadcastVariables>,
-    /// By node: the numbers of the broadcasts that it has delivered since it last started, in order.
+    /// For each node, the indices in `broadcasts` of the messages that it has delivered since it last started, in
+    /// order.
     pub(super) delivered: Vec<Vec<u8>>,
-    /// The transactions of primaries.
+    /// The transactions that Zab's primaries have broadcast, and their deliveries.
     pub primaries: PrimaryVariables,
 }
 
 impl HistoryVariables {
     /// Creates the variables of a run in which nothing has happened.
     pub fn new(checked: &CheckedProperties) -> Self {
-        let n = checked.nodes;
+        let node_count = checked.nodes;
         let mut history = HistoryVariables::default();
         match checked.problem {
-            Problem::Consensus => history.decided = vec![None; n],
-            Problem::Broadcast => history.delivered = vec![Vec::new(); n],
-            Problem::Replication => history.last_delivered = vec![0; n],
+            Problem::Consensus => history.decided = vec![None; node_count],
+            Problem::Broadcast => history.delivered = vec![Vec::new(); node_count],
+            Problem::Replication => history.last_delivered = vec![0; node_count],
         }
         if checked.judges(Name::PromisesNeverDecrease) {
-            history.promised = vec![0; n];
+            history.promised = vec![0; node_count];
         }
         if checked.judges_any(PRIMARY_ORDER) {
-            history.primaries.delivered = vec![(0, Vec::new()); n];
+            history.primaries.delivered = vec![(0, Vec::new()); node_count];
         }
         history
     }
 
-    /// Returns the marks of the two things that a search must see: something was delivered or decided, and two epochs have
-    /// had leaders.
+    /// Returns the bit mask of the two coverage conditions, which show that a search is not vacuous: something was
+    /// delivered or decided, and two epochs have had leaders. Their bits follow those of the checked properties.
     pub fn seen(&self, checked: &CheckedProperties) -> u64 {
-        (u64::from(self.has_delivery()) | u64::from(self.has_second_leader()) << 1) << checked.judged.len()
+        let coverage = u64::from(self.has_delivery()) | (u64::from(self.has_second_leader()) << 1);
+        coverage << checked.judged.len()
     }
 
     pub(crate) fn has_delivery(&self) -> bool {
@@ -105,8 +107,9 @@ impl HistoryVariables {
 
     /// Returns whether a majority of `nodes` nodes has accepted one proposal.
     pub fn has_chosen(&self, nodes: usize) -> bool {
-        let same = |one: &Acceptance, other: &Acceptance| (one.position, one.ballot) == (other.position, other.ballot);
-        self.accepted.chunk_by(same).any(|acceptances| acceptances.len() >= majority(nodes))
+        let same_proposal =
+            |one: &Acceptance, other: &Acceptance| (one.position, one.ballot) == (other.position, other.ballot);
+        self.accepted.chunk_by(same_proposal).any(|acceptances| acceptances.len() >= majority(nodes))
     }
 
     /// Returns whether `command` was delivered or decided.
@@ -114,7 +117,7 @@ impl HistoryVariables {
         self.order.contains(&command)
     }
 
-    /// Returns what was delivered first at an index, or decided. Indices count from 0; in consensus there is no other.
+    /// Returns the first command delivered or decided at the zero-based `index`. Single-value consensus uses only 0.
     pub fn decision(&self, index: usize) -> Option<Command> {
         self.order.get(index).copied()
     }
@@ -124,26 +127,30 @@ impl HistoryVariables {
         self.order.len()
     }
 
-    /// Returns the committed log, if a judged property reads it.
+    /// Returns the committed log, which is empty unless a checked property reads it.
     pub(crate) fn committed(&self) -> &[Entry] {
         &self.committed
     }
 
-    /// Returns the same history with other names for the nodes.
-    pub fn renamed(&self, names: &NodePermutation) -> HistoryVariables {
+    /// Returns a copy of the history with the node ids permuted.
+    pub fn renamed(&self, permutation: &NodePermutation) -> HistoryVariables {
         let mut history = self.clone();
-        names.list(&mut history.last_delivered);
-        names.list(&mut history.decided);
-        names.list(&mut history.promised);
-        names.list(&mut history.delivered);
-        names.list(&mut history.primaries.delivered);
-        history.leaders.iter_mut().for_each(|leader| leader.node = names.node(leader.node));
-        history.accepted.iter_mut().for_each(|acceptance| acceptance.node = names.node(acceptance.node));
+        permutation.list(&mut history.last_delivered);
+        permutation.list(&mut history.decided);
+        permutation.list(&mut history.promised);
+        permutation.list(&mut history.delivered);
+        permutation.list(&mut history.primaries.delivered);
+        for leader in &mut history.leaders {
+            leader.node = permutation.node(leader.node);
+        }
+        for acceptance in &mut history.accepted {
+            acceptance.node = permutation.node(acceptance.node);
+        }
         history.accepted.sort();
-        history.broadcasts.iter_mut().for_each(|broadcast| {
-            broadcast.sender = names.node(broadcast.sender);
-            names.list(&mut broadcast.causal_past);
-        });
+        for broadcast in &mut history.broadcasts {
+            broadcast.sender = permutation.node(broadcast.sender);
+            permutation.list(&mut broadcast.causal_past);
+        }
         history
     }
 
@@ -155,7 +162,7 @@ impl HistoryVariables {
         }
     }
 
-    /// Sets the transactions of primaries before the search, as far as a judged property reads them.
+    /// Sets the transactions from before the search, and drops the parts that no checked property reads.
     pub fn set_primaries(&mut self, checked: &CheckedProperties, primaries: PrimaryVariables) {
         self.primaries = primaries;
         if !checked.judges_any(PRIMARY_ORDER) {

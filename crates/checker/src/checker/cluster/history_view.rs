@@ -1,4 +1,5 @@
-//! The history variables as the rules of [`consensus_simulation::properties`] read them.
+//! Implements the history traits of [`consensus_simulation::properties`] for the model checker's record of the past,
+//! [`HistoryVariables`]. This lets a search check safety properties with the same rules as a simulated run.
 
 use super::checked_properties::CheckedProperties;
 use super::history_variables::HistoryVariables;
@@ -21,8 +22,9 @@ impl HistoryView<'_> {
         let id = self.history.broadcasts.iter().position(|broadcast| broadcast.command == command)?;
         let broadcast = &self.history.broadcasts[id];
         let number = broadcast.causal_past[broadcast.sender.index()].into();
-        let lists = (0..).map(NodeId).zip(&self.history.delivered);
-        let delivered: NodeSet = lists.filter(|(_, list)| list.contains(&(id as u8))).map(|(node, _)| node).collect();
+        let deliveries = (0..).map(NodeId).zip(&self.history.delivered);
+        let delivered: NodeSet =
+            deliveries.filter(|(_, ids)| ids.contains(&(id as u8))).map(|(node, _)| node).collect();
         Some(BroadcastMessage { id: id as u32, sender: broadcast.sender, number, delivered })
     }
 }
@@ -41,6 +43,7 @@ impl DecisionHistory for HistoryView<'_> {
     }
 
     fn has_decided_since_start(&self, _: NodeId) -> bool {
+        // A search does not record this, so it reports a second decision only if the value differs.
         false
     }
 }
@@ -57,11 +60,13 @@ impl BroadcastHistory for HistoryView<'_> {
     }
 
     fn other_deliveries(&self, node: NodeId, message: &BroadcastMessage) -> impl Iterator<Item = OtherDelivery> {
-        let (own, id) = (&self.history.delivered[node.index()], message.id as u8);
+        let own_deliveries = &self.history.delivered[node.index()];
+        let id = message.id as u8;
         let others = (0..).map(NodeId).zip(&self.history.delivered).filter(move |(other, _)| *other != node);
         others.filter_map(move |(node, delivered)| {
             let rank = delivered.iter().position(|other| *other == id)? as u32 + 1;
-            let last = delivered.iter().rposition(|other| own.contains(other));
+            let last = delivered.iter().rposition(|other| own_deliveries.contains(other));
+            // The one-based rank and the id of the last message that both nodes delivered; zeros if there is none.
             let last_common = last.map_or((0, 0), |last| (last as u32 + 1, delivered[last].into()));
             Some(OtherDelivery { node, rank, last_common })
         })
@@ -111,25 +116,28 @@ impl LogHistory for HistoryView<'_> {
 impl PrimaryHistory for HistoryView<'_> {
     fn broadcast(&self, epoch: u64, number: u64) -> Option<Command> {
         let mut broadcasts = self.history.primaries.broadcasts.iter();
-        broadcasts.find(|(e, n, _)| (*e, *n) == (epoch, number)).map(|(.., command)| *command)
+        let (.., command) =
+            broadcasts.find(|(other_epoch, other_number, _)| *other_epoch == epoch && *other_number == number)?;
+        Some(*command)
     }
 
     fn last_delivered_epoch(&self, node: NodeId) -> u64 {
-        self.history.primaries.delivered[node.index()].0
+        let (last_epoch, _) = &self.history.primaries.delivered[node.index()];
+        *last_epoch
     }
 
     fn delivered_of_epoch(&self, node: NodeId, epoch: u64) -> u64 {
-        let mut counts = self.history.primaries.delivered[node.index()].1.iter();
-        counts.find(|(other, _)| *other == epoch).map_or(0, |(_, count)| *count)
+        let (_, counts_by_epoch) = &self.history.primaries.delivered[node.index()];
+        counts_by_epoch.iter().find(|(other_epoch, _)| *other_epoch == epoch).map_or(0, |(_, count)| *count)
     }
 
     fn committed_of_epochs_before(&self, epoch: u64) -> &[Entry] {
         // Epochs ascend along a log.
-        &self.history.committed[..self.history.committed.partition_point(|(other, _)| *other < epoch)]
+        &self.history.committed[..self.history.committed.partition_point(|(other_epoch, _)| *other_epoch < epoch)]
     }
 
     fn primaries_after(&self, epoch: u64) -> impl Iterator<Item = (u64, &[Entry])> {
-        let later = self.history.primaries.first_broadcasts.iter().filter(move |(other, _)| *other > epoch);
+        let later = self.history.primaries.first_broadcasts.iter().filter(move |(other_epoch, _)| *other_epoch > epoch);
         later.map(|(epoch, delivered)| (*epoch, &delivered[..]))
     }
 }
@@ -146,8 +154,11 @@ impl BallotHistory for HistoryView<'_> {
     }
 
     fn proposed_above(&self, position: u64, ballot: u64) -> impl Iterator<Item = (u64, Command)> {
-        let above =
-            self.history.proposed.iter().filter(move |other| other.position == position && other.ballot > ballot);
+        let above = self
+            .history
+            .proposed
+            .iter()
+            .filter(move |proposal| proposal.position == position && proposal.ballot > ballot);
         above.map(|proposal| (proposal.ballot, proposal.command))
     }
 }

@@ -1,4 +1,5 @@
-//! The run of a trace: a scenario under the manual scheduler that takes exactly the steps of the trace.
+//! Replays a counterexample of the model checker in the simulator. It converts the trace into a scenario's script for
+//! the manual scheduler, under which messages arrive and timers fire only when the script says so.
 
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::erased::program::NO_FAILURE;
@@ -10,22 +11,23 @@ use consensus_simulation::scenario::{
 use consensus_simulation::simulation::{self, Options, World};
 use std::sync::Arc;
 
-/// The duration of a write in µs, where a crash must come before it is done. Even, and in whole milliseconds.
+/// The duration of a disk write in runs where a crash interrupts one. The crash comes halfway through the write, which
+/// must be at a whole millisecond.
 pub(crate) const WRITE_US: u64 = 2_000;
 
-/// The number of seeds from which the run of a counterexample gets its own.
+/// The number of seeds to try when looking for one that reproduces the random choices of a trace.
 pub(crate) const SEEDS: u64 = 1 << 20;
 
 /// A run that takes the steps of a counterexample and ends with the last one.
 #[derive(Clone, Debug)]
 pub struct CounterexampleRun {
-    /// The scenario.
+    /// The scenario to simulate.
     pub scenario: Scenario,
-    /// The interventions. There are none if the search began at the start of a scenario: the script has all steps.
+    /// Manual actions on top of the script. Empty if the search began at the start of a scenario.
     pub interventions: Vec<Intervention>,
     /// A scenario whose script alone takes the same steps, if there is one.
     pub file: Option<Scenario>,
-    /// The properties that its last event violates, as the monitor of the run judges.
+    /// The properties that the last event violates, according to the simulator.
     pub violated: Vec<Property>,
 }
 
@@ -36,15 +38,15 @@ impl CounterexampleRun {
     }
 }
 
-/// Returns the run that takes the steps of `trace` from the start of `scenario`. `restarts_at_once`: a crashed node
-/// restarts at once.
+/// Builds the run that takes the steps of `trace` from the start of `scenario`. `restarts_at_once` says whether a crash
+/// includes the restart.
 pub fn of(scenario: &Scenario, trace: &[TraceStep], restarts_at_once: bool) -> Result<CounterexampleRun, String> {
-    let seed = seed(trace).ok_or("no seed gives the answers that the steps rest on")?;
-    seeded(scenario, seed, trace, restarts_at_once)
+    let seed = find_seed(trace).ok_or("no seed gives the answers that the steps rest on")?;
+    build_with_seed(scenario, seed, trace, restarts_at_once)
 }
 
-/// Does the same with a given seed.
-pub(super) fn seeded(
+/// Works like [`of`], but with a given seed.
+pub(super) fn build_with_seed(
     scenario: &Scenario,
     seed: u64,
     trace: &[TraceStep],
@@ -54,22 +56,22 @@ pub(super) fn seeded(
     run.seed = seed;
     let proposals: Vec<&Verb> =
         scenario.script.iter().map(|step| &step.verb).filter(|verb| matches!(verb, Verb::Propose { .. })).collect();
-    for (at, trace_step) in trace.iter().enumerate() {
+    for (index, trace_step) in trace.iter().enumerate() {
         let node = trace_step.node;
         match &trace_step.what {
             _ if trace_step.is_own_message() => {}
             TraceAction::Deliver { from, kind, digest, fields, .. } => {
-                let again = trace[at + 1..].iter().any(|later| later.delivers_as(trace_step));
-                let skip = in_flight(&world(&run)?, (*from, node, *kind), *digest, fields)?.place;
+                let delivered_again = trace[index + 1..].iter().any(|later| later.delivers_same_message(trace_step));
+                let skip = find_message(&simulate(&run)?, (*from, node, *kind), *digest, fields)?.index;
                 let pattern = Pattern { from: Some(*from), to: Some(node), kind: Some(*kind), skip };
-                if again {
+                if delivered_again {
                     run.script.push(untimed(Verb::Duplicate { pattern, count: Count::Number(1) }));
                 }
                 run.script.push(untimed(Verb::Deliver { pattern, count: Count::Number(1) }));
             }
-            TraceAction::Ask(_) if trace[..at].iter().any(|before| before.what == trace_step.what) => {
-                // By then its client has waited for a second and has found the leader.
-                let at_us = world(&run)?.now() + RETRY_US;
+            TraceAction::Ask(_) if trace[..index].iter().any(|earlier| earlier.what == trace_step.what) => {
+                // A repeated request is a retry. `Heal` serves as a no-op that waits until the client has retried.
+                let at_us = simulate(&run)?.now() + RETRY_US;
                 run.script.push(timed(at_us, Verb::Heal));
             }
             TraceAction::Ask(command) => {
@@ -81,7 +83,8 @@ pub(super) fn seeded(
             _ => run.script.extend(trace_step.verbs().into_iter().map(untimed)),
         }
         if let Some(writes) = trace_step.cut {
-            let at_us = began(&run, node)? + u64::from(writes) * WRITE_US + WRITE_US / 2;
+            // Crash halfway through the next write.
+            let at_us = last_step_start_us(&run, node)? + u64::from(writes) * WRITE_US + WRITE_US / 2;
             run.script.push(timed(at_us, Verb::Crash { node }));
         }
         if restarts_at_once && trace_step.crashes() {
@@ -99,12 +102,13 @@ pub(crate) fn untimed(verb: Verb) -> Step {
     Step { at_us: None, verb, optional: false }
 }
 
-/// Returns the scenario with an empty script, in which nothing happens without an intervention.
+/// Returns a copy of `scenario` with the manual scheduler, no script and no clients. Disk writes take [`WRITE_US`] if
+/// `slow_disk` is set, and otherwise no time.
 pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
-    let write = if slow_disk { WRITE_US } else { 0 };
+    let write_us = if slow_disk { WRITE_US } else { 0 };
     Scenario {
         network: Network::asynchronous(0, Scheduler::Manual),
-        disk: Disk { min_us: write, max_us: write },
+        disk: Disk { min_us: write_us, max_us: write_us },
         settings: consensus_protocols::protocol::liars::at_once(&scenario.settings),
         clients: None,
         script: Vec::new(),
@@ -115,8 +119,8 @@ pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
     }
 }
 
-/// Returns a seed with which choices get the answers of `trace`.
-pub(super) fn seed(trace: &[TraceStep]) -> Option<u64> {
+/// Finds a seed with which the simulator makes the same random choices as `trace`.
+pub(super) fn find_seed(trace: &[TraceStep]) -> Option<u64> {
     let answers: Vec<(u32, u32)> = trace.iter().flat_map(|trace_step| trace_step.answers.iter().copied()).collect();
     (1..=SEEDS).find(|seed| {
         let mut choices = World::choices(*seed);
@@ -125,8 +129,9 @@ pub(super) fn seed(trace: &[TraceStep]) -> Option<u64> {
 }
 
 /// Runs the script to its end and returns the world.
-pub(super) fn world(run: &Scenario) -> Result<World, String> {
-    world_until(run, run.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0) + PATIENCE_US)
+pub(super) fn simulate(run: &Scenario) -> Result<World, String> {
+    let last_step_us = run.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
+    world_until(run, last_step_us + SETTLE_US)
 }
 
 /// Runs the events before `end_us`, and returns the world.
@@ -134,67 +139,74 @@ pub(crate) fn world_until(run: &Scenario, end_us: u64) -> Result<World, String> 
     let mut world = World::new(Arc::new(run.clone()), Arc::default(), Options::default())?;
     while world.next_at().is_some_and(|at| at < end_us) && world.step() {}
     match world.ended() {
-        Some(simulation::EndReason::Refused(sentence)) if world.failure().is_none() => Err(sentence.clone()),
+        Some(simulation::EndReason::Refused(reason)) if world.failure().is_none() => Err(reason.clone()),
         _ => Ok(world),
     }
 }
 
-/// Clients without an answer retry after a second. The script ends before, unless it waits for a retry.
-const PATIENCE_US: u64 = 850_000;
-/// By then a client has retried, and the node that it asked has forwarded the request.
+/// How long to simulate after the last timed step. It is less than the one second after which clients retry.
+const SETTLE_US: u64 = 850_000;
+/// The time that it takes for a client to retry, and for the node that it asks to forward the request.
 const RETRY_US: u64 = 1_120_000;
 
-/// The place of a message in a world.
+/// A message in flight in the simulator.
 pub(super) struct FoundMessage {
-    /// How many messages of its kind were sent before it on its link.
-    pub place: u32,
-    /// Its number.
+    /// The number of older messages of the same kind that are in flight on its link.
+    pub index: u32,
+    /// The simulator's id of the message.
     pub id: u32,
-    /// How many messages are equal to it, itself included.
-    pub alike: usize,
+    /// The number of equal messages in flight, including this one.
+    pub copies: usize,
 }
 
-/// Finds the message with these fields, if there are any, and among several the one with this digest. The digest alone
-/// is not enough, because a run numbers values and clients in the order in which they appear.
-pub(super) fn in_flight(
+/// Finds a message in flight by its `fields`, preferring one that also has this `digest`. Without fields, the digest
+/// must match. Digests can differ from those of the search, because a run numbers values and clients in order of
+/// appearance.
+pub(super) fn find_message(
     world: &World,
     (from, to, kind): (NodeId, NodeId, u8),
     digest: u64,
     fields: &[(&'static str, String)],
 ) -> Result<FoundMessage, String> {
-    let fits = |flight: &simulation::InFlight| (flight.from, flight.to, flight.kind) == (from, to, kind);
-    let value = |value| world.values().show(value);
+    let matches_link_and_kind =
+        |flight: &simulation::InFlight| (flight.from, flight.to, flight.kind) == (from, to, kind);
+    let format_value = |value| world.values().show(value);
     let has_fields = !fields.is_empty();
-    let same = |slot: u32| !has_fields || world.cluster().message_fields(slot, &value) == fields;
-    let messages: Vec<(u32, u32)> = world.oldest_first(fits).map(|(slot, flight)| (flight.id, slot)).collect();
-    let exact = |(_, slot): &(u32, u32)| same(*slot) && world.cluster().digest(*slot) == digest;
-    let alike = |(_, slot): &(u32, u32)| has_fields && same(*slot);
-    let place = messages.iter().position(exact).or_else(|| messages.iter().position(alike));
-    let place = place.ok_or_else(|| format!("the run has no such message from {from} to {to}"))?;
-    let known = messages.iter().filter(|message| exact(message)).count();
-    let alike = if known > 0 { known } else { messages.iter().filter(|message| alike(message)).count() };
-    Ok(FoundMessage { place: place as u32, id: messages[place].0, alike })
+    let fields_match = |slot: u32| !has_fields || world.cluster().message_fields(slot, &format_value) == fields;
+    let messages: Vec<(u32, u32)> =
+        world.oldest_first(matches_link_and_kind).map(|(slot, flight)| (flight.id, slot)).collect();
+    let is_exact = |(_, slot): &(u32, u32)| fields_match(*slot) && world.cluster().digest(*slot) == digest;
+    let is_equivalent = |(_, slot): &(u32, u32)| has_fields && fields_match(*slot);
+    let index = messages.iter().position(is_exact).or_else(|| messages.iter().position(is_equivalent));
+    let index = index.ok_or_else(|| format!("the run has no such message from {from} to {to}"))?;
+    let mut copies = messages.iter().filter(|message| is_exact(message)).count();
+    if copies == 0 {
+        copies = messages.iter().filter(|message| is_equivalent(message)).count();
+    }
+    let (id, _) = messages[index];
+    Ok(FoundMessage { index: index as u32, id, copies })
 }
 
 /// Returns when the last step of the run so far began at `node`, in µs.
-fn began(run: &Scenario, node: NodeId) -> Result<u64, String> {
-    let mut before = run.clone();
-    before.script.pop();
-    let first = world(&before)?.events();
-    let world = world(run)?;
-    let events = world.trace().events.from(first as usize);
-    let mut own = events.filter(|event| event.node == node && event.kind != simulation::EventKind::Write);
-    own.next().map(|event| event.at).ok_or_else(|| "the run does not take the step".to_owned())
+fn last_step_start_us(run: &Scenario, node: NodeId) -> Result<u64, String> {
+    let mut without_last_step = run.clone();
+    without_last_step.script.pop();
+    let first_event = simulate(&without_last_step)?.events();
+    let world = simulate(run)?;
+    let events = world.trace().events.from(first_event as usize);
+    let mut node_events = events.filter(|event| event.node == node && event.kind != simulation::EventKind::Write);
+    node_events.next().map(|event| event.at).ok_or_else(|| "the run does not take the step".to_owned())
 }
 
-/// Ends the run with its last step, and judges it.
+/// Simulates `run`, collects the violated properties, and makes the run stop at its last violation.
 pub(super) fn finish(mut run: Scenario) -> Result<CounterexampleRun, String> {
-    let (last, violated) = violated(&world(&run)?);
-    run.stop = Stop { at_us: None, events: Some(u64::from(last) + 1), quiescent: false };
+    let (last_event, violated) = violated(&simulate(&run)?);
+    run.stop = Stop { at_us: None, events: Some(u64::from(last_event) + 1), quiescent: false };
     Ok(CounterexampleRun { file: Some(run.clone()), scenario: run, interventions: Vec::new(), violated })
 }
 
-/// Returns the last event of `world` that violates a property, or its last event, and the properties that it violates.
+/// Returns the last event that violates a safety property, and the properties that it violates. If there is none,
+/// returns the last event of the run, together with the failure of a handler if one has failed.
 pub(crate) fn violated(world: &World) -> (u32, Vec<Property>) {
     let event = world.events().saturating_sub(1);
     let mut violated: Vec<(u32, Property)> = Vec::new();

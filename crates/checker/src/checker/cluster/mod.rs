@@ -1,28 +1,28 @@
-//! A cluster of nodes that run a protocol, as a model that can be searched: the same code as in a simulated run, with
-//! every order of events instead of one.
+//! The model of a cluster for the model checker. It runs the same protocol handlers as the simulator, but explores
+//! every order of events.
 //!
-//! The model:
-//! - [`bounds`]: how far a search goes, and which reductions it uses; [`goal`]: goals on the way;
-//! - `node_step`: one step of one node, with every answer to its choices and every point at which it may crash;
-//! - `event`, `transition_cache`: events and the transitions that follow, computed once per node and event;
-//! - [`state`]: one configuration; `used_budget`: what it has used of the bounds;
-//! - `enabled_step`: what a step changes in a configuration;
-//! - `symmetry`: permutations of interchangeable nodes;
-//! - [`cluster_model`]: the model; `stages`: a search by way of goals; [`start`]: the initial state.
+//! In each step, a message arrives, a timer fires, a client sends a request, or a node crashes or restarts. The node's
+//! handler runs, and its effects are applied in order. A crash may interrupt them before any disk write that follows a
+//! send or another write; other crash points add no new behaviour. There is no clock, so an armed timer may fire at any
+//! moment.
 //!
-//! The properties:
-//! - `checked_properties`: those that a search judges;
-//! - `history_variables`: what they need to know of the past; [`history_events`]: how that is recorded and judged;
-//!   `history_view`: how the rules of [`consensus_simulation::properties`] read it.
+//! The state space:
+//! - [`cluster_model`] lists the steps from a [`state`], and [`start`] builds the initial state.
+//! - [`bounds`] limits faults and requests, and `used_budget` counts them.
+//! - `node_step` runs a handler for an `event`, with every random choice and crash point.
+//! - `transition_cache` caches the results, and `enabled_step` applies them to a state.
+//! - `symmetry` finds the interchangeable nodes.
+//! - `stages` steers a search through intermediate conditions, which [`goal`] defines.
 //!
-//! The result:
-//! - [`trace_step`]: steps that do not depend on the model; [`counterexample`]: the steps to a violation;
-//! - `manual_run`, `synchronous_run`, `continued_run`: the run that takes these steps; `as_scenario`: the same as one
-//!   script.
+//! The safety properties:
+//! - `checked_properties` lists the properties to check.
+//! - `history_variables` holds the facts about the past that they refer to, and [`history_events`] updates those facts.
+//! - `history_view` exposes them to the rules of [`consensus_simulation::properties`].
 //!
-//! **Steps.** A message arrives, a timer fires, a client asks, a node crashes or restarts. The handler runs, and its
-//! effects happen in their order. A crash may cut them short before any write that follows another effect. A crash
-//! elsewhere shows nothing that one of these does not show. There is no time: an armed timer may fire at any moment.
+//! Counterexamples:
+//! - [`counterexample`] minimises the path to a violation, and [`trace_step`] describes its steps.
+//! - `manual_run`, `synchronous_run` and `continued_run` replay the steps in the simulator.
+//! - `as_scenario` exports a continued run as a standalone scenario.
 
 mod as_scenario;
 pub mod bounds;

@@ -1,5 +1,8 @@
-//! One step of one node: its handler with every answer to its choices, the messages that it sends to itself, and every
-//! point at which a crash may cut it short.
+//! Executes one step of one node for the model checker, and enumerates its possible results.
+//!
+//! A step runs the handler for an input, and optionally those for the messages that the node sends to itself. There is
+//! a result for each combination of random choices and each crash point. A *crash point* lies before any disk write
+//! that follows a send or another write. States, disks and messages are ids that the [`ErasedProtocol`] assigns.
 
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::history_events::HistoryEvent;
@@ -8,15 +11,16 @@ use consensus_protocols::protocol::*;
 use consensus_simulation::properties::Name;
 use consensus_simulation::properties::history::Entry;
 use consensus_simulation::properties::rules::{leader_append_only, leader_completeness, one_value_per_ballot};
+use std::collections::VecDeque;
 
-/// One node.
+/// Everything that a search tracks about one node: its state, disk and timers.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Member {
-    /// Its id.
+    /// The id of the node.
     pub node: NodeId,
-    /// The number of its state; `None` while it is down.
+    /// The id of its volatile state; `None` while it is down.
     pub state: Option<u32>,
-    /// The number of its disk.
+    /// The id of its disk contents.
     pub disk: u32,
     /// The armed timers, in the order in which they were armed if that matters, else by kind.
     pub timers: Vec<ArmedTimer>,
@@ -31,27 +35,27 @@ impl Member {
     }
 }
 
-/// An armed timer.
+/// A timer that has been set and has not fired yet.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
 pub struct ArmedTimer {
-    /// Its kind.
+    /// The timer's kind, as an index into the protocol's timers.
     pub timer: u8,
-    /// The shortest and the longest wait; 0 if the order does not matter.
+    /// The minimum and maximum duration; zeros if timers may fire in any order.
     pub range: (u64, u64),
 }
 
-/// The result of a step, before its parts have numbers.
+/// One possible result of a step.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct StepResult {
     /// The node after the step.
     pub member: Member,
-    /// The messages that it sent and has not handled itself, each after its receiver.
+    /// The messages that it sent and has not handled itself, as `(receiver, message id)`.
     pub sent: Vec<(NodeId, u32)>,
-    /// The events that some property needs to know.
+    /// The events to record for the property checks.
     pub history_events: Vec<HistoryEvent>,
-    /// The answers to its choices, each with the number of alternatives.
+    /// The random choices, as `(result, number of alternatives)`.
     pub answers: Vec<(u32, u32)>,
-    /// If a crash cut it short: how many writes were done by then.
+    /// If a crash interrupted the step, the number of disk writes completed before it.
     pub cut: Option<u32>,
 }
 
@@ -62,7 +66,7 @@ pub struct StepRequest {
     pub input: Input,
     /// Whether the disk was lost.
     pub lost: bool,
-    /// Crash before this write, of those that follow another effect, counted from 0.
+    /// The index of the crash point at which the node crashes, if any.
     pub cut: Option<u32>,
     /// Whether the node restarts at once after a crash.
     pub restart: bool,
@@ -72,11 +76,11 @@ pub struct StepRequest {
     pub options: HandlerOptions,
     /// Whether the order in which timers were armed matters.
     pub timer_order: bool,
-    /// The facts that some property needs to know.
+    /// The kinds of facts to record.
     pub recorded: RecordedFacts,
 }
 
-/// The facts that some property needs to know.
+/// Selects the kinds of facts that a step records as history events.
 #[derive(Clone, Copy, Debug, Default)]
 pub struct RecordedFacts {
     /// Requests of clients.
@@ -85,11 +89,11 @@ pub struct RecordedFacts {
     pub commits: bool,
     /// Logs of leaders.
     pub leader_logs: bool,
-    /// Proposals.
+    /// Proposals of a value in a ballot.
     pub proposals: bool,
-    /// Acceptances.
+    /// Acceptances of a proposal.
     pub acceptances: bool,
-    /// Promises.
+    /// Promises to ignore lower ballots.
     pub promises: bool,
     /// Deletions in a leader's log.
     pub deletions: bool,
@@ -98,7 +102,7 @@ pub struct RecordedFacts {
 }
 
 impl RecordedFacts {
-    /// Returns the facts that the judged properties need.
+    /// Selects the facts that the checked properties need.
     pub(crate) fn of(checked: &CheckedProperties) -> RecordedFacts {
         let ballots = checked.judges(Name::P2c) || checked.judges_any(one_value_per_ballot::NAMES);
         RecordedFacts {
@@ -116,31 +120,32 @@ impl RecordedFacts {
     }
 }
 
-/// Answers choices from a list, and enumerates all lists.
+/// Enumerates all sequences of random choices depth-first, one per execution of the step.
 #[derive(Default)]
 struct ChoiceEnumerator {
-    /// Each answer with the number of alternatives.
-    given: Vec<(u32, u32)>,
-    at: usize,
+    /// The current sequence, as `(result, number of alternatives)`.
+    sequence: Vec<(u32, u32)>,
+    /// The index of the next choice in the sequence.
+    cursor: usize,
 }
 
 impl Chooser for ChoiceEnumerator {
     fn choose(&mut self, bound: u32) -> u32 {
-        if self.at == self.given.len() {
-            self.given.push((0, bound));
+        if self.cursor == self.sequence.len() {
+            self.sequence.push((0, bound));
         }
-        self.at += 1;
-        self.given[self.at - 1].0
+        self.cursor += 1;
+        self.sequence[self.cursor - 1].0
     }
 }
 
 impl ChoiceEnumerator {
-    /// Goes to the next list. Returns `false` if there is none.
-    fn next(&mut self) -> bool {
-        self.at = 0;
-        while let Some((answer, bound)) = self.given.pop() {
+    /// Moves to the next sequence. Returns `false` if there is none.
+    fn advance(&mut self) -> bool {
+        self.cursor = 0;
+        while let Some((answer, bound)) = self.sequence.pop() {
             if answer + 1 < bound {
-                self.given.push((answer + 1, bound));
+                self.sequence.push((answer + 1, bound));
                 return true;
             }
         }
@@ -148,9 +153,14 @@ impl ChoiceEnumerator {
     }
 }
 
-/// Returns every result of `run` on `member`, first without and then with crashes that cut it short.
-pub fn all(handlers: &mut dyn ErasedProtocol, member: &Member, request: StepRequest, cuts: bool) -> Vec<StepResult> {
-    outcomes(handlers, member, request, cuts).results
+/// Returns every result of `request` at `member`. If `with_crashes` is set, the results that a crash interrupts follow.
+pub fn all(
+    handlers: &mut dyn ErasedProtocol,
+    member: &Member,
+    request: StepRequest,
+    with_crashes: bool,
+) -> Vec<StepResult> {
+    outcomes(handlers, member, request, with_crashes).results
 }
 
 /// The results of a step.
@@ -161,57 +171,59 @@ pub(super) struct Outcomes {
     pub handled_own_message: bool,
 }
 
-/// Does the same as [`all`], and tells whether the reduction `own-messages` had an effect.
+/// Works like [`all`], and also reports whether the reduction `own-messages` had an effect.
 pub(super) fn outcomes(
     handlers: &mut dyn ErasedProtocol,
     member: &Member,
     request: StepRequest,
-    cuts: bool,
+    with_crashes: bool,
 ) -> Outcomes {
-    let mut results = Outcomes::default();
-    let mut most = collect(handlers, member, request, &mut results);
-    let mut cut = 0;
-    while cuts && cut < most {
-        most = most.max(collect(handlers, member, StepRequest { cut: Some(cut), ..request }, &mut results));
-        cut += 1;
+    let mut outcomes = Outcomes::default();
+    let mut crash_points = collect_results(handlers, member, request, &mut outcomes);
+    let mut crash_point = 0;
+    while with_crashes && crash_point < crash_points {
+        let interrupted = StepRequest { cut: Some(crash_point), ..request };
+        crash_points = crash_points.max(collect_results(handlers, member, interrupted, &mut outcomes));
+        crash_point += 1;
     }
-    results
+    outcomes
 }
 
-/// Adds the results of all answers. Returns the largest number of points at which a crash may come.
-fn collect(
+/// Adds the distinct results of all sequences of random choices. Returns the maximum number of crash points in any.
+fn collect_results(
     handlers: &mut dyn ErasedProtocol,
     member: &Member,
     request: StepRequest,
     Outcomes { results, handled_own_message }: &mut Outcomes,
 ) -> u32 {
-    let mut answers = ChoiceEnumerator::default();
-    let mut most = 0;
+    let mut choices = ChoiceEnumerator::default();
+    let mut max_crash_points = 0;
     loop {
-        let mut step = StepExecution { most_choices: MOST_CHOICES, ..StepExecution::new(member, request, &[]) };
-        step.run(handlers, &mut answers);
-        most = most.max(step.cuts);
+        let mut step = StepExecution { choices_left: MAX_CHOICES, ..StepExecution::new(member, request, &[]) };
+        step.run(handlers, &mut choices);
+        max_crash_points = max_crash_points.max(step.crash_points);
         *handled_own_message |= step.handled_own_message;
         if request.cut.is_none() || step.cut.is_some() {
-            let result = step.result(answers.given.clone());
-            let same = |other: &StepResult| {
+            let result = step.result(choices.sequence.clone());
+            let is_duplicate = |other: &StepResult| {
                 (&other.member, &other.sent, &other.history_events)
                     == (&result.member, &result.sent, &result.history_events)
                     && other.cut.is_some() == result.cut.is_some()
             };
-            if !results.iter().any(same) {
+            if !results.iter().any(is_duplicate) {
                 results.push(result);
             }
         }
-        if !answers.next() {
-            return most;
+        if !choices.advance() {
+            return max_crash_points;
         }
     }
 }
 
-/// Returns the one result of `request` in which `chooser` answers the choices; it does not list the answers. `compacted` is
-/// a log with the entries that a snapshot may have replaced at the node. Returns `None` if the node keeps sending messages
-/// to itself, as a quorum of one does in a protocol that goes from round to round.
+/// Executes `request` once, with random choices from `chooser`, which the result does not list. `compacted` supplies
+/// the log entries that a snapshot has replaced at the node.
+///
+/// Returns `None` if the node keeps sending messages to itself, as a quorum of one does in a round-based protocol.
 pub(crate) fn once(
     handlers: &mut dyn ErasedProtocol,
     member: &Member,
@@ -221,22 +233,23 @@ pub(crate) fn once(
 ) -> Option<StepResult> {
     let mut step = StepExecution::new(member, request, compacted);
     step.run(handlers, chooser);
-    step.own.is_empty().then(|| step.result(Vec::new()))
+    if step.own_messages.is_empty() { Some(step.result(Vec::new())) } else { None }
 }
 
-/// The highest number of its own messages that a node handles in one step.
-const MOST_OWN_MESSAGES: u32 = 1024;
+/// The maximum number of self-addressed messages that a node handles in one step.
+const MAX_OWN_MESSAGES: u32 = 1024;
 
-/// The number of choices after which it handles none of them any more, where every answer is tried.
-const MOST_CHOICES: u32 = 8;
+/// When choices are enumerated, a step stops handling self-addressed messages after this many choices, because each
+/// choice multiplies the number of results.
+const MAX_CHOICES: u32 = 8;
 
 /// Counts down the choices that a step may make.
-struct Countdown<'a> {
+struct CountingChooser<'a> {
     chooser: &'a mut dyn Chooser,
     left: &'a mut u32,
 }
 
-impl Chooser for Countdown<'_> {
+impl Chooser for CountingChooser<'_> {
     fn choose(&mut self, bound: u32) -> u32 {
         *self.left = self.left.saturating_sub(1);
         self.chooser.choose(bound)
@@ -246,23 +259,25 @@ impl Chooser for Countdown<'_> {
 /// A step that is being executed.
 struct StepExecution<'a> {
     request: StepRequest,
-    /// See [`once`].
+    /// The log entries that a snapshot may have replaced at the node.
     compacted: &'a [Entry],
     member: Member,
     sent: Vec<(NodeId, u32)>,
     history_events: Vec<HistoryEvent>,
-    /// The messages to itself that it has not handled yet.
-    own: std::collections::VecDeque<u32>,
-    /// How many more of them it may handle, and after how many more choices it handles none.
-    most_own: u32,
-    most_choices: u32,
+    /// The self-addressed messages that the node has not handled yet.
+    own_messages: VecDeque<u32>,
+    /// How many more self-addressed messages the step may handle.
+    own_messages_left: u32,
+    /// How many more random choices the step may make before it stops handling such messages.
+    choices_left: u32,
     handled_own_message: bool,
-    /// Whether it has had an effect that remains after a crash.
-    visible: bool,
+    /// Whether the step has sent a message or written to disk, which a crash cannot undo.
+    has_lasting_effect: bool,
     /// The number of writes so far.
     writes: u32,
-    /// The number of points so far at which a crash may come.
-    cuts: u32,
+    /// The number of crash points passed so far.
+    crash_points: u32,
+    /// Once the node has crashed, the number of writes completed before the crash.
     cut: Option<u32>,
 }
 
@@ -274,18 +289,18 @@ impl<'a> StepExecution<'a> {
             member: member.clone(),
             sent: Vec::new(),
             history_events: Vec::new(),
-            own: Default::default(),
-            most_own: MOST_OWN_MESSAGES,
-            most_choices: u32::MAX,
+            own_messages: Default::default(),
+            own_messages_left: MAX_OWN_MESSAGES,
+            choices_left: u32::MAX,
             handled_own_message: false,
-            visible: false,
+            has_lasting_effect: false,
             writes: 0,
-            cuts: 0,
+            crash_points: 0,
             cut: None,
         }
     }
 
-    fn run(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser) {
+    fn run(&mut self, handlers: &mut dyn ErasedProtocol, chooser: &mut dyn Chooser) {
         if self.request.recorded.requests
             && let Input::Request(command) = self.request.input
         {
@@ -294,73 +309,73 @@ impl<'a> StepExecution<'a> {
         if self.request.lost {
             self.history_events.push(HistoryEvent::DiskLost);
         }
-        self.handle(handlers, answers, self.request.input);
+        self.handle(handlers, chooser, self.request.input);
         while self.cut.is_none()
-            && let Some(message) = self.next_own()
+            && let Some(message) = self.next_own_message()
         {
             self.handled_own_message = true;
-            self.handle(handlers, answers, Input::Message { from: self.member.node, message });
+            self.handle(handlers, chooser, Input::Message { from: self.member.node, message });
         }
         if self.cut.is_some() {
-            self.crash(handlers, answers);
+            self.crash(handlers, chooser);
         }
     }
 
-    fn next_own(&mut self) -> Option<u32> {
-        if self.most_own == 0 || self.most_choices == 0 {
+    fn next_own_message(&mut self) -> Option<u32> {
+        if self.own_messages_left == 0 || self.choices_left == 0 {
             return None;
         }
-        self.most_own -= 1;
-        self.own.pop_front()
+        self.own_messages_left -= 1;
+        self.own_messages.pop_front()
     }
 
     fn result(self, answers: Vec<(u32, u32)>) -> StepResult {
-        let StepExecution { member, mut sent, history_events, cut, own, .. } = self;
-        // The messages to itself that are left travel like any others.
-        sent.extend(own.into_iter().map(|message| (member.node, message)));
+        let StepExecution { member, mut sent, history_events, cut, own_messages, .. } = self;
+        // Unhandled self-addressed messages go through the network.
+        sent.extend(own_messages.into_iter().map(|message| (member.node, message)));
         StepResult { member, sent, history_events, answers, cut }
     }
 
-    /// Runs one handler and carries out its effects, up to the crash.
-    fn handle(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser, input: Input) {
+    /// Runs one handler and applies its effects. Stops early at the requested crash point.
+    fn handle(&mut self, handlers: &mut dyn ErasedProtocol, chooser: &mut dyn Chooser, input: Input) {
         let node = self.member.node;
         if let Input::Start = input {
             self.history_events.push(HistoryEvent::Restarted);
         }
         let before = self.member.state.unwrap_or(0);
-        let view = (!matches!(input, Input::Start)).then(|| handlers.summary(before));
-        // The epoch that it leads after each fact.
-        let mut leads = view.filter(|view| view.leads).map(|view| view.epoch);
+        let summary = if matches!(input, Input::Start) { None } else { Some(handlers.summary(before)) };
+        // The epoch in which the node is the leader, if any. The handler's facts update it below.
+        let mut led_epoch = summary.filter(|summary| summary.leads).map(|summary| summary.epoch);
         let mut effects = Vec::new();
-        let answers = &mut Countdown { chooser: answers, left: &mut self.most_choices };
-        let after = handlers.handle(self.request.options, node, before, self.member.disk, input, answers, &mut effects);
+        let chooser = &mut CountingChooser { chooser, left: &mut self.choices_left };
+        let after = handlers.handle(self.request.options, node, before, self.member.disk, input, chooser, &mut effects);
         self.member.state = Some(after);
         for effect in effects {
             match effect {
                 NumberedEffect::Persist(disk) => {
-                    if self.visible && self.reaches_cut() {
+                    if self.has_lasting_effect && self.pass_crash_point() {
                         return;
                     }
                     self.member.disk = disk;
                     self.writes += 1;
-                    self.visible = true;
+                    self.has_lasting_effect = true;
                 }
                 NumberedEffect::Send { to, message } => {
                     if to == node && self.request.own_messages {
-                        self.own.push_back(message);
+                        self.own_messages.push_back(message);
                     } else {
                         self.sent.push((to, message));
                     }
-                    self.visible = true;
+                    self.has_lasting_effect = true;
                 }
                 NumberedEffect::Other(Effect::Observe(fact)) => {
                     match fact {
-                        Fact::Leads { epoch } => leads = Some(epoch),
-                        Fact::StepsDown => leads = None,
-                        Fact::Epoch { epoch } => leads = leads.filter(|leads| *leads >= epoch),
+                        Fact::Leads { epoch } => led_epoch = Some(epoch),
+                        Fact::StepsDown => led_epoch = None,
+                        Fact::Epoch { epoch } => led_epoch = led_epoch.filter(|led_epoch| *led_epoch >= epoch),
                         _ => {}
                     }
-                    self.observe(handlers, after, leads, fact);
+                    self.observe(handlers, after, led_epoch, fact);
                 }
                 NumberedEffect::Other(effect) => self.execute(effect),
             }
@@ -384,27 +399,27 @@ impl<'a> StepExecution<'a> {
         }
     }
 
-    /// Passes a write that follows another effect. Returns whether the crash comes here.
-    fn reaches_cut(&mut self) -> bool {
-        let here = self.request.cut == Some(self.cuts);
-        self.cuts += 1;
-        if here {
+    /// Counts a crash point. Returns whether the node crashes at it.
+    fn pass_crash_point(&mut self) -> bool {
+        let crashes_here = self.request.cut == Some(self.crash_points);
+        self.crash_points += 1;
+        if crashes_here {
             self.cut = Some(self.writes);
         }
-        here
+        crashes_here
     }
 
-    fn crash(&mut self, handlers: &mut dyn ErasedProtocol, answers: &mut dyn Chooser) {
-        self.own.clear();
+    fn crash(&mut self, handlers: &mut dyn ErasedProtocol, chooser: &mut dyn Chooser) {
+        self.own_messages.clear();
         self.member.state = None;
         self.member.timers.clear();
         if self.request.restart {
-            // A crash during the restart is another crash.
-            self.visible = false;
+            // The restart is not interrupted, because that would be a second crash.
+            self.has_lasting_effect = false;
             self.request.cut = None;
-            self.handle(handlers, answers, Input::Start);
-            while let Some(message) = self.next_own() {
-                self.handle(handlers, answers, Input::Message { from: self.member.node, message });
+            self.handle(handlers, chooser, Input::Start);
+            while let Some(message) = self.next_own_message() {
+                self.handle(handlers, chooser, Input::Message { from: self.member.node, message });
             }
         }
     }
@@ -415,30 +430,33 @@ impl<'a> StepExecution<'a> {
         if self.request.timer_order {
             timers.push(ArmedTimer { timer, range });
         } else {
-            let at = timers.partition_point(|armed| armed.timer < timer);
-            timers.insert(at, ArmedTimer { timer, range: (0, 0) });
+            let index = timers.partition_point(|armed| armed.timer < timer);
+            timers.insert(index, ArmedTimer { timer, range: (0, 0) });
         }
     }
 
-    fn observe(&mut self, handlers: &dyn ErasedProtocol, state: u32, leads: Option<u64>, fact: Fact) {
+    /// Records `fact` as a history event if a checked property needs it.
+    fn observe(&mut self, handlers: &dyn ErasedProtocol, state: u32, led_epoch: Option<u64>, fact: Fact) {
         let recorded = self.request.recorded;
-        let log = |needed: bool, last: u64| {
+        let log_up_to = |last: u64| -> Vec<Entry> {
             let entry = |position| match handlers.log_entry(state, position) {
                 Some(row) => Some((row.epoch, row.command)),
                 None if position < handlers.summary(state).first => self.compacted.get(position as usize - 1).copied(),
                 None => None,
             };
-            (1..=if needed { last } else { 0 }).map_while(entry).collect()
+            (1..=last).map_while(entry).collect()
         };
         let event = match fact {
             Fact::Leads { epoch } if !handlers.lies(self.member.node) => {
-                HistoryEvent::Leads { epoch, log: log(recorded.leader_logs, handlers.summary(state).last) }
+                let last = handlers.summary(state).last;
+                let log = if recorded.leader_logs { log_up_to(last) } else { Vec::new() };
+                HistoryEvent::Leads { epoch, log }
             }
             Fact::Commits { position } if recorded.commits => {
-                HistoryEvent::Commits { epoch: handlers.summary(state).epoch, log: log(true, position) }
+                HistoryEvent::Commits { epoch: handlers.summary(state).epoch, log: log_up_to(position) }
             }
-            Fact::Appends { position, epoch, command } if recorded.broadcasts && leads == Some(epoch) => {
-                HistoryEvent::Broadcasts { epoch, command, log: log(true, position - 1) }
+            Fact::Appends { position, epoch, command } if recorded.broadcasts && led_epoch == Some(epoch) => {
+                HistoryEvent::Broadcasts { epoch, command, log: log_up_to(position - 1) }
             }
             Fact::Proposes { position, ballot, command } if recorded.proposals => {
                 HistoryEvent::Proposes { position, ballot, command }
@@ -447,7 +465,7 @@ impl<'a> StepExecution<'a> {
                 HistoryEvent::Accepts { position, ballot, command }
             }
             Fact::Epoch { epoch } if recorded.promises => HistoryEvent::Promises { ballot: epoch },
-            Fact::Truncates { .. } if recorded.deletions && leader_append_only::is_violated(leads) => {
+            Fact::Truncates { .. } if recorded.deletions && leader_append_only::is_violated(led_epoch) => {
                 HistoryEvent::LeaderTruncates
             }
             _ => return,

@@ -1,4 +1,8 @@
-//! The initial state of a search: the start of a scenario, or the present state of a run.
+//! Builds a [`ClusterModel`] and its initial state, from the start of a scenario or from the current state of a
+//! simulated run. In the second case, the run's nodes, messages and history are converted to the model's
+//! representation.
+//!
+//! A *member* is a node's state, disk and timers. *Marks* are a bit mask of violated properties.
 
 use super::bounds::{Channels, ClusterBounds, EnabledReductions};
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
@@ -24,13 +28,13 @@ use smallvec::SmallVec;
 pub struct Question {
     /// The bounds on what happens to the cluster.
     pub bounds: ClusterBounds,
-    /// The reductions.
+    /// The state-space reductions to use.
     pub reductions: EnabledReductions,
-    /// The properties to judge. If there are none: all that the protocol promises.
+    /// The properties to check. If empty, all that the protocol guarantees.
     pub only: Vec<Name>,
 }
 
-/// The origin of a search.
+/// Where a search starts.
 #[derive(Clone, Copy)]
 pub enum Origin<'a> {
     /// The start of a scenario.
@@ -40,7 +44,7 @@ pub enum Origin<'a> {
 }
 
 impl<'a> Origin<'a> {
-    /// Returns the scenario.
+    /// Returns the scenario that defines the cluster.
     pub fn scenario(self) -> &'a Scenario {
         match self {
             Origin::Start(scenario) => scenario,
@@ -48,21 +52,21 @@ impl<'a> Origin<'a> {
         }
     }
 
-    /// Returns the values that clients may ask for, in the order of the commands' numbers.
+    /// Returns the values that clients may request, by command index.
     pub fn proposals(self) -> impl Iterator<Item = &'a str> {
         self.requests().map(|(_, value)| value)
     }
 
     /// Returns the requests in the rest of the script, each with the node that it names.
     fn requests(self) -> impl Iterator<Item = (NodeId, &'a str)> {
-        let done = if let Origin::Run(world) = self { world.next_step() } else { 0 };
-        self.scenario().script.iter().skip(done).filter_map(|step| match &step.verb {
+        let next_step = if let Origin::Run(world) = self { world.next_step() } else { 0 };
+        self.scenario().script.iter().skip(next_step).filter_map(|step| match &step.verb {
             Verb::Propose { node, value } | Verb::ProposeOnce { node, value } => Some((*node, value.as_str())),
             _ => None,
         })
     }
 
-    /// Returns the values that clients have asked for or may ask for, with the numbers that a model gives them.
+    /// Returns the table of all past and possible request values, with the ids that the model uses.
     pub fn values(self) -> Values {
         let mut values = if let Origin::Run(world) = self { world.values().clone() } else { Values::default() };
         let Scenario { clients, nodes, .. } = self.scenario();
@@ -75,7 +79,7 @@ impl<'a> Origin<'a> {
 }
 
 impl ClusterModel {
-    /// Creates the model of everything that may happen from `origin` on. An error is one sentence.
+    /// Creates the model of all runs from `origin`. Errors are messages for the user.
     pub fn of(origin: Origin<'_>, question: &Question) -> Result<ClusterModel, String> {
         match origin {
             Origin::Start(scenario) => ClusterModel::of_scenario(scenario, question),
@@ -83,19 +87,19 @@ impl ClusterModel {
         }
     }
 
-    /// Creates the model of everything that may happen from the start of `scenario`. Its `propose` steps say what
-    /// clients may ask for. An error is one sentence.
+    /// Creates the model of all runs from the start of `scenario`, whose `propose` steps give the values that clients
+    /// may request. Errors are messages for the user.
     pub fn of_scenario(scenario: &Scenario, question: &Question) -> Result<ClusterModel, String> {
         let mut cache = prepare(scenario, question, None)?;
-        let n = usize::from(scenario.nodes);
+        let node_count = usize::from(scenario.nodes);
         let disk = cache.handlers.empty_disk();
         let history = HistoryVariables::new(&cache.checked);
         let history = cache.put_history(history);
-        let members = NodeId::all(n).map(|node| cache.put_member(Member::down(node, disk))).collect();
+        let members = NodeId::all(node_count).map(|node| cache.put_member(Member::down(node, disk))).collect();
         let mut start = State::new(members, history);
-        let marks = (0..n).fold(0, |marks, node| marks | step(&mut cache, &mut start, node, NodeEvent::Restart));
-        limit(&mut cache, &start, question.bounds.epochs);
-        Ok(ClusterModel::new(cache, vec![start]).with_marks(marks))
+        let marks = start_nodes(&mut cache, &mut start, 0);
+        set_epoch_limit(&mut cache, &start, question.bounds.epochs);
+        Ok(ClusterModel::new(cache, vec![start]).with_start_marks(marks))
     }
 
     /// Creates the model of everything that may happen from the present state of a run on. Pending writes count as
@@ -103,83 +107,123 @@ impl ClusterModel {
     pub fn of_world(world: &World, question: &Question) -> Result<ClusterModel, String> {
         let scenario = world.scenario();
         let mut cache = prepare(scenario, question, Some(world))?;
-        // The clients of a run retry by their own timeouts.
+        // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
         cache.bounds.retries = 0;
         cache.sends_shortcuts |= !world.trace().messages.is_empty();
-        let n = usize::from(scenario.nodes);
+        let node_count = usize::from(scenario.nodes);
         let (envelopes, timers) = pending(world);
         // The order in which timers must fire is not known any more, so they may fire in any order.
         let range = (0, if cache.reductions.timer_order { u64::MAX } else { 0 });
         let slots: Vec<u32> = envelopes.iter().map(|sent| sent.slot).collect();
         let normal = cache.reductions.normal;
         let adopted = cache.handlers.adopt(world.cluster(), &slots, normal).ok_or("the run is of another protocol")?;
-        let fired = if cache.lockstep { rounds_begun(world) } else { vec![0; n] };
+        let fired = if cache.lockstep { rounds_begun(world) } else { vec![0; node_count] };
         let mut members = SmallVec::new();
-        for (((node, armed), (state, disk)), fired) in NodeId::all(n).zip(timers).zip(adopted.nodes).zip(fired) {
+        for (((node, armed), (state, disk)), fired) in NodeId::all(node_count).zip(timers).zip(adopted.nodes).zip(fired)
+        {
             let timers = (0..=u8::MAX).filter(|timer| armed.contains(timer));
             let timers = timers.map(|timer| ArmedTimer { timer, range }).collect();
             let mut member = Member { node, state, disk, timers, fired };
             cache.disarm(&mut member);
             members.push(cache.put_member(member));
         }
-        let history = history(&cache, world, &members);
+        let history = history_of_run(&cache, world, &members);
         let history = cache.put_history(history);
         let mut start = State::new(members, history);
+        // `aux` is 0 for a node's first start, and 1 for a restart.
         let started =
             world.trace().events.iter().filter(|event| event.kind == EventKind::Start && event.aux == 0).count();
-        let mut marks =
-            (started..n).fold(0, |marks, node| marks | step(&mut cache, &mut start, node, NodeEvent::Restart));
+        let mut marks = start_nodes(&mut cache, &mut start, started);
         for (PendingMessage { from, to, .. }, message) in envelopes.into_iter().zip(adopted.messages) {
-            let envelope = cache.put_envelope(Envelope { from, to, message });
-            // A message from a node to itself counts as delivered, unless the delivery has several results.
-            let own = from == to && cache.reductions.own_messages;
-            let event = NodeEvent::Deliver(envelope);
-            let transitions = if own { cache.find(start.members[to.index()], event) } else { 0 };
-            if own && cache.transitions(transitions).len() < 2 {
-                cache.handled_own_message = true;
-                marks |= step(&mut cache, &mut start, to.index(), event);
-                continue;
-            }
-            cache.begins_with_own_message |= own;
-            cache.handled_own_message |= own;
-            send(&cache, &mut start, &[envelope]);
+            marks |= add_pending_message(&mut cache, &mut start, Envelope { from, to, message });
         }
         if cache.drops_obsolete() {
             let live =
                 |envelope: &u32| !cache.is_obsolete(start.members[cache.envelope(*envelope).to.index()], *envelope);
             start.in_flight = start.in_flight.iter().copied().filter(live).collect();
         }
-        limit(&mut cache, &start, question.bounds.epochs);
-        Ok(ClusterModel::new(cache, vec![start]).with_marks(marks))
+        set_epoch_limit(&mut cache, &start, question.bounds.epochs);
+        Ok(ClusterModel::new(cache, vec![start]).with_start_marks(marks))
     }
 }
 
-/// Returns by how many rounds each node is ahead of the last node that is up. All nodes begin a round before any
-/// message of it arrives.
+/// Starts all nodes from `first_node` on. Returns the marks of these steps.
+fn start_nodes(cache: &mut TransitionCache, start: &mut State, first_node: usize) -> u64 {
+    let mut marks = 0;
+    for node in first_node..cache.checked.nodes {
+        marks |= apply_initial_step(cache, start, node, NodeEvent::Restart);
+    }
+    marks
+}
+
+/// Adds a run's message to the initial state. With the `own_messages` reduction, a self-addressed message is delivered
+/// at once, unless that has several possible results. Returns the marks of the delivery, or 0.
+fn add_pending_message(cache: &mut TransitionCache, start: &mut State, envelope: Envelope) -> u64 {
+    let id = cache.put_envelope(envelope);
+    if envelope.from == envelope.to && cache.reductions.own_messages {
+        let node = envelope.to.index();
+        let event = NodeEvent::Deliver(id);
+        let transitions = cache.find(start.members[node], event);
+        cache.handled_own_message = true;
+        if cache.transitions(transitions).len() <= 1 {
+            return apply_initial_step(cache, start, node, event);
+        }
+        cache.begins_with_own_message = true;
+    }
+    send(cache, start, &[id]);
+    0
+}
+
+/// Returns by how many synchronous rounds each node is ahead of the slowest running node. All nodes begin a round
+/// before any of its messages arrives.
 fn rounds_begun(world: &World) -> Vec<u32> {
     let mut fired = vec![0u32; usize::from(world.scenario().nodes)];
     for event in world.trace().events.iter().filter(|event| event.kind == EventKind::Fire) {
         fired[event.node.index()] += 1;
     }
-    let least = world.up().iter().map(|node| fired[node.index()]).min().unwrap_or(0);
-    fired.into_iter().map(|fired| fired.saturating_sub(least)).collect()
+    let min_fired = world.up().iter().map(|node| fired[node.index()]).min().unwrap_or(0);
+    fired.into_iter().map(|fired| fired.saturating_sub(min_fired)).collect()
 }
 
-/// Returns the history variables of a run.
-fn history(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVariables {
+/// A history event, as `(index of the simulator's event, node, event)`. The index serves as the sort key.
+type IndexedEvent = (u32, NodeId, HistoryEvent);
+
+/// Returns the broadcast requests of a run so far.
+fn broadcast_requests(checked: &CheckedProperties, world: &World) -> Vec<IndexedEvent> {
+    let mut requests = Vec::new();
+    let mut unmatched = checked.done.clone();
+    for (number, event) in (0..).zip(world.trace().events.iter()).filter(|(_, event)| event.kind == EventKind::Ask) {
+        // A client requests its broadcasts in order, and each only once.
+        if let Some(index) = unmatched.iter().position(|command| command.client.0 == event.data) {
+            requests.push((number, event.node, HistoryEvent::Requested { command: unmatched.remove(index) }));
+        }
+    }
+    requests
+}
+
+/// Returns the proposals, acceptances and promises of a run so far. They sort as if they came at its start.
+fn ballot_events(checked: &CheckedProperties, snapshot: &HistorySnapshot) -> Vec<IndexedEvent> {
+    let mut events = Vec::new();
+    for &(position, ballot, node, command) in &snapshot.proposed {
+        events.push((0, node, HistoryEvent::Proposes { position, ballot, command }));
+    }
+    for &(position, ballot, node, command) in &snapshot.accepted {
+        events.push((0, node, HistoryEvent::Accepts { position, ballot, command }));
+    }
+    for (node, &ballot) in NodeId::all(checked.nodes).zip(&snapshot.promised) {
+        events.push((0, node, HistoryEvent::Promises { ballot }));
+    }
+    events
+}
+
+/// Reconstructs the history variables, which the safety properties read, from a run.
+fn history_of_run(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVariables {
     let checked = &cache.checked;
     let mut history = HistoryVariables::new(checked);
-    let mut history_events = Vec::new();
-    // Within one event, a request comes before a delivery.
+    let mut history_events: Vec<IndexedEvent> = Vec::new();
+    // Requests are added first, so that the stable sort keeps them before the deliveries of the same event.
     if checked.problem == Problem::Broadcast {
-        let mut done: Vec<Command> = checked.done.iter().rev().copied().collect();
-        for (number, event) in (0..).zip(world.trace().events.iter()).filter(|(_, event)| event.kind == EventKind::Ask)
-        {
-            // A client asks for each broadcast once, and for one after the other.
-            if let Some(at) = done.iter().rposition(|command| command.client.0 == event.data) {
-                history_events.push((number, event.node, HistoryEvent::Requested { command: done.remove(at) }));
-            }
-        }
+        history_events.extend(broadcast_requests(checked, world));
     }
     for node in NodeId::all(checked.nodes) {
         let delivered = world.application(node).delivered.iter();
@@ -188,28 +232,22 @@ fn history(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVa
             (event, node, HistoryEvent::Delivered { position, command, deduplicated: true })
         }));
     }
-    // Effects that wait for a disk write count as done.
     let snapshot = world.monitor().snapshot();
-    let mut leaderships = Vec::new();
-    for &(position, ballot, node, command) in &snapshot.proposed {
-        history_events.push((0, node, HistoryEvent::Proposes { position, ballot, command }));
-    }
-    for &(position, ballot, node, command) in &snapshot.accepted {
-        history_events.push((0, node, HistoryEvent::Accepts { position, ballot, command }));
-    }
-    for (node, &ballot) in NodeId::all(checked.nodes).zip(&snapshot.promised) {
-        history_events.push((0, node, HistoryEvent::Promises { ballot }));
-    }
+    history_events.extend(ballot_events(checked, &snapshot));
+    // Effects that wait for a disk write count as done, and sort last.
+    let mut pending_leaders = Vec::new();
     for (node, effect) in
         NodeId::all(checked.nodes).flat_map(|node| world.outbox(node).map(move |effect| (node, effect)))
     {
         let delivered = |position, command, deduplicated| HistoryEvent::Delivered { position, command, deduplicated };
-        let done = match *effect {
+        let event = match *effect {
             Effect::Deliver { position, command } => delivered(position, command, true),
             Effect::DeliverUnchecked { position, command } => delivered(position, command, false),
             Effect::InstallSnapshot(snapshot) => HistoryEvent::Installed { position: snapshot.position },
             Effect::Observe(Fact::Leads { epoch }) => {
-                leaderships.extend((!cache.handlers.lies(node)).then_some((node, epoch)));
+                if !cache.handlers.lies(node) {
+                    pending_leaders.push((node, epoch));
+                }
                 continue;
             }
             Effect::Observe(Fact::Proposes { position, ballot, command }) => {
@@ -221,52 +259,59 @@ fn history(cache: &TransitionCache, world: &World, members: &[u32]) -> HistoryVa
             Effect::Observe(Fact::Epoch { epoch }) => HistoryEvent::Promises { ballot: epoch },
             _ => continue,
         };
-        history_events.push((u32::MAX, node, done));
+        history_events.push((u32::MAX, node, event));
     }
     history_events.sort_by_key(|(number, ..)| *number);
     for (_, node, event) in history_events.iter().filter(|(.., event)| cache.records(event)) {
         history.record(checked, *node, event);
     }
     let primaries = snapshot.primaries.clone();
-    leaders_and_logs(cache, members, snapshot, leaderships, &mut history);
+    record_leaders_and_commits(cache, members, snapshot, pending_leaders, &mut history);
     history.set_primaries(checked, primaries);
     history
 }
 
-/// Records leaders with their logs, and what is committed. `leaderships` wait for a disk write.
-fn leaders_and_logs(
+/// Records the leaders with their logs, and the committed entries. `pending_leaders` holds the `(node, epoch)` of
+/// elections that still wait for a disk write.
+fn record_leaders_and_commits(
     cache: &TransitionCache,
     members: &[u32],
     snapshot: HistorySnapshot,
-    leaderships: Vec<(NodeId, u64)>,
+    pending_leaders: Vec<(NodeId, u64)>,
     history: &mut HistoryVariables,
 ) {
     let checked = &cache.checked;
-    let logs = checked.judges_any(leader_completeness::NAMES);
+    let needs_leader_logs = checked.judges_any(leader_completeness::NAMES);
     let log = |state: u32, last: u64| -> Vec<Entry> {
-        (1..=last).map_while(|at| cache.handlers.log_entry(state, at)).map(|row| (row.epoch, row.command)).collect()
+        (1..=last)
+            .map_while(|index| cache.handlers.log_entry(state, index))
+            .map(|row| (row.epoch, row.command))
+            .collect()
     };
     let state = |node: NodeId| cache.member(members[node.index()]).state;
-    // A log that a snapshot has cut was equal to the committed one.
+    // If compaction has left a leader's log unknown, the committed log is used instead.
     let committed: Vec<Entry> = snapshot.committed.iter().map(|(entry, _)| *entry).collect();
-    let watched = logs || checked.judges_any(PRIMARY_ORDER) || checked.judges(Name::PrefixConsistency);
-    history.set_committed(checked, if watched { snapshot.committed } else { Vec::new() });
-    let led =
+    let needs_commits =
+        needs_leader_logs || checked.judges_any(PRIMARY_ORDER) || checked.judges(Name::PrefixConsistency);
+    history.set_committed(checked, if needs_commits { snapshot.committed } else { Vec::new() });
+    let past =
         snapshot.leaders.into_iter().map(|(epoch, node, log)| (node, epoch, log.unwrap_or_else(|| committed.clone())));
-    let leads = leaderships.into_iter().map(|(node, epoch)| {
+    let pending = pending_leaders.into_iter().map(|(node, epoch)| {
         let mut log = state(node).map_or_else(Vec::new, |state| log(state, cache.handlers.summary(state).last));
-        log.retain(|(earlier, _)| *earlier <= epoch);
+        log.retain(|(entry_epoch, _)| *entry_epoch <= epoch);
         (node, epoch, log)
     });
-    for (node, epoch, log) in led.chain(leads) {
-        history.record(checked, node, &HistoryEvent::Leads { epoch, log: if logs { log } else { Vec::new() } });
+    for (node, epoch, log) in past.chain(pending) {
+        let log = if needs_leader_logs { log } else { Vec::new() };
+        history.record(checked, node, &HistoryEvent::Leads { epoch, log });
     }
-    if !watched {
+    if !needs_commits {
         return;
     }
     for (node, state) in NodeId::all(checked.nodes).filter_map(|node| Some((node, state(node)?))) {
-        let view = cache.handlers.summary(state);
-        history.record(checked, node, &HistoryEvent::Commits { epoch: view.epoch, log: log(state, view.committed) });
+        let summary = cache.handlers.summary(state);
+        let commit = HistoryEvent::Commits { epoch: summary.epoch, log: log(state, summary.committed) };
+        history.record(checked, node, &commit);
     }
 }
 
@@ -278,7 +323,7 @@ pub(crate) fn prepare(
     world: Option<&World>,
 ) -> Result<TransitionCache, String> {
     let info = scenario.protocol;
-    let n = usize::from(scenario.nodes);
+    let node_count = usize::from(scenario.nodes);
     if world.is_some_and(|world| world.lying() != world.liars().nodes) {
         return Err("a search has no clock, so it can start only after the Byzantine faults have begun".to_owned());
     }
@@ -287,36 +332,39 @@ pub(crate) fn prepare(
     let kind = scenario.clients.map_or(StateMachine::Log, |clients| clients.state_machine);
     let operations = world.iter().flat_map(|world| world.clients().history().iter());
     let done: Vec<Command> = operations.map(|operation| operation.command).collect();
-    let one_shot = |command: &&Command| command.client.0 >= FIRST_ONE_SHOT;
-    let first = FIRST_ONE_SHOT + done.iter().filter(one_shot).count() as u32;
+    let is_one_shot = |command: &&Command| command.client.0 >= FIRST_ONE_SHOT;
+    let first_client = FIRST_ONE_SHOT + done.iter().filter(is_one_shot).count() as u32;
     let proposed = world.map_or(Origin::Start(scenario), Origin::Run).requests();
     let mut commands = Vec::new();
-    let mut at = Vec::new();
+    let mut targets = Vec::new();
     for (number, (node, text)) in (0..).zip(proposed.take(usize::from(question.bounds.commands.min(MAX_COMMANDS)))) {
-        let client = ClientId(first + number);
-        commands.push(Command { client, serial: 1, value: values.parse(text, kind, n) });
+        let client = ClientId(first_client + number);
+        commands.push(Command { client, serial: 1, value: values.parse(text, kind, node_count) });
         if [LEADER, FOLLOWER].contains(&node) {
             return Err("a search needs the node of each propose step by its number".to_owned());
         }
-        at.push((info.problem != Problem::Replication || question.bounds.clients_stay).then_some(node));
+        let has_fixed_target = info.problem != Problem::Replication || question.bounds.clients_stay;
+        targets.push(has_fixed_target.then_some(node));
     }
     let judged = judged(scenario, &question.only, &*handlers)?;
     let mut reductions = question.reductions;
     reductions.timer_order &= scenario.network.model != Model::Asynchronous;
     let chosen = reductions.learners && handlers.learning_is_passive();
-    let checked = CheckedProperties { nodes: n, problem: info.problem, commands, at, done, judged, chosen };
+    let checked =
+        CheckedProperties { nodes: node_count, problem: info.problem, commands, at: targets, done, judged, chosen };
     let lockstep = scenario.network.model == Model::Synchronous;
-    // The number of rounds that a node has taken is the number of its timeouts.
+    // A synchronous node's round is its number of timeouts, so all timeouts must be counted.
     let bounds = if lockstep { question.bounds.clone().counted() } else { question.bounds.clone() };
     let mut cache = TransitionCache::new(handlers, checked, bounds, reductions, world.is_none());
     if lockstep {
-        (cache.lockstep, cache.channels) = (true, Channels::Bag);
+        cache.lockstep = true;
+        cache.channels = Channels::Bag;
     }
     Ok(cache)
 }
 
-/// Returns the promises that a search judges: those among `only`, or all if it is empty. An error says that there is
-/// nothing to judge, or that liars rule out one of `only`.
+/// Returns the guarantees to check: those in `only`, or all if it is empty. Fails if there is nothing to check, or if a
+/// property in `only` cannot be checked with Byzantine nodes.
 pub(crate) fn judged(scenario: &Scenario, only: &[Name], handlers: &dyn ErasedProtocol) -> Result<Vec<Name>, String> {
     let info = scenario.protocol;
     let watched = if scenario.setup().has_liars() { NameSet::among_liars(info) } else { NameSet::watched(info) };
@@ -331,16 +379,16 @@ pub(crate) fn judged(scenario: &Scenario, only: &[Name], handlers: &dyn ErasedPr
     Ok(judged)
 }
 
-/// Returns whether the protocol promises `name` and a search can judge it.
+/// Returns whether the protocol guarantees the property `name` and a search can check it.
 pub fn judges(info: &ProtocolInfo, name: Name) -> bool {
     info.promises.contains(&name.text()) && !name.liveness(info.problem) && name != Name::Linearizability
 }
 
-/// The highest number of commands that clients may ask for in a search: each has one bit.
+/// The maximum number of commands that clients may request in a search. Each takes one bit of every state.
 pub const MAX_COMMANDS: u8 = 16;
 
-/// Takes a step of `node` before the search begins. If it has several results, it takes the first. Returns its marks.
-fn step(cache: &mut TransitionCache, start: &mut State, node: usize, event: NodeEvent) -> u64 {
+/// Applies `event` at `node` to the initial state, taking the first of its possible results. Returns the step's marks.
+fn apply_initial_step(cache: &mut TransitionCache, start: &mut State, node: usize, event: NodeEvent) -> u64 {
     let transitions = cache.find(start.members[node], event);
     let Some(transition) = cache.transitions(transitions).first().cloned() else { return 0 };
     start.members[node] = transition.member;
@@ -360,7 +408,7 @@ fn send(cache: &TransitionCache, start: &mut State, envelopes: &[u32]) {
 }
 
 /// Sets the highest epoch of the search, counted from the highest one at its start.
-fn limit(cache: &mut TransitionCache, start: &State, epochs: Option<u64>) {
+fn set_epoch_limit(cache: &mut TransitionCache, start: &State, epochs: Option<u64>) {
     let states = start.members.iter().filter_map(|member| cache.member(*member).state);
     let highest = states.map(|state| cache.handlers.summary(state).epoch).max().unwrap_or(0);
     cache.last_epoch = epochs.map_or(u64::MAX, |epochs| highest.saturating_add(epochs));

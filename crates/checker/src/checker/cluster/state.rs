@@ -1,4 +1,8 @@
-//! One configuration of a cluster: numbers of a `TransitionCache`, small enough for a frontier of millions.
+//! The state of a whole cluster during a search, and its fingerprint. A state holds only ids into a `TransitionCache`,
+//! so that millions of states fit in memory.
+//!
+//! A fingerprint (`print`) is the wrapping sum of the hashes of a state's parts. There is one for each permutation of
+//! the interchangeable nodes. The smallest identifies the state, so symmetric states count as one.
 
 use super::bounds::Channels;
 use super::transition_cache::TransitionCache;
@@ -7,27 +11,26 @@ use consensus_protocols::fingerprint::Fingerprinter;
 use smallvec::SmallVec;
 use std::hash::Hasher;
 
-/// A configuration.
+/// The nodes of a cluster, the messages in flight, and the past as far as properties and bounds depend on it.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct State {
-    /// The fingerprint by which a search knows the state: the lowest of [`State::prints`].
+    /// The fingerprint that identifies the state: the smallest of [`State::prints`].
     pub print: u64,
-    /// By node: the number of the member.
+    /// For each node, the id of its state, disk and timers.
     pub members: SmallVec<[u32; 5]>,
-    /// The number of the history variables.
+    /// The id of the history variables, which the safety properties read.
     pub history: u32,
-    /// What the run has used of the bounds.
+    /// The crashes and client requests so far, which count against the bounds.
     pub used: UsedBudget,
-    /// The messages in flight. In a set or a bag: in the order of their fingerprints. In queues: by link, the oldest
-    /// first.
+    /// The messages in flight, sorted by fingerprint. With FIFO channels, they are sorted by link, oldest first.
     pub in_flight: InFlight,
 }
 
-/// The messages in flight in a state. Most lists need no allocation, which threads would slow each other down by.
+/// The ids of the messages in flight. Most lists fit inline, which avoids allocator contention between threads.
 pub type InFlight = SmallVec<[u32; 24]>;
 
 impl State {
-    /// Returns a configuration in which nothing has happened yet. Its fingerprint is still to be computed.
+    /// Creates a state with no messages in flight. The caller must still compute its fingerprint.
     pub fn new(members: SmallVec<[u32; 5]>, history: u32) -> State {
         State { print: 0, members, history, used: UsedBudget::default(), in_flight: InFlight::new() }
     }
@@ -42,8 +45,8 @@ impl State {
         sums
     }
 
-    /// Adds the fingerprints of the parts to `sums`, one per permutation of the nodes. In a sum, a step can replace just
-    /// the parts that it changes. Messages in queues are left out, because their order matters.
+    /// Adds the fingerprints of the parts to `sums`, one per permutation of the nodes. In a sum, a step can replace
+    /// just the parts that it changes. Messages in queues are left out, because their order matters.
     pub fn summed_prints(&self, cache: &TransitionCache, sums: &mut [u64]) {
         for &member in &self.members {
             add(sums, cache.member_prints(member));
@@ -77,25 +80,26 @@ pub fn subtract(sums: &mut [u64], prints: &[u64]) {
 /// Adds the fingerprints of messages in queues to those of a state.
 pub fn add_queues(cache: &TransitionCache, sums: &mut [u64], in_flight: &[u32]) {
     for (permutation, sum) in sums.iter_mut().enumerate() {
-        *sum = sum.wrapping_add(queues_print(cache, in_flight, permutation));
+        *sum = sum.wrapping_add(queues_fingerprint(cache, in_flight, permutation));
     }
 }
 
-fn queues_print(cache: &TransitionCache, in_flight: &[u32], permutation: usize) -> u64 {
+/// Hashes each link's queue in order, and returns the sum of these hashes.
+fn queues_fingerprint(cache: &TransitionCache, in_flight: &[u32], permutation: usize) -> u64 {
     let mut sum = 0u64;
-    let mut link = Fingerprinter::default();
-    for (at, envelope) in in_flight.iter().enumerate() {
-        link.write_u64(cache.envelope_print(*envelope, permutation));
-        let of = |id: u32| (cache.envelope(id).from, cache.envelope(id).to);
-        if in_flight.get(at + 1).is_none_or(|next| of(*next) != of(*envelope)) {
-            sum = sum.wrapping_add(link.finish());
-            link = Fingerprinter::default();
+    let mut hasher = Fingerprinter::default();
+    for (index, envelope) in in_flight.iter().enumerate() {
+        hasher.write_u64(cache.envelope_print(*envelope, permutation));
+        let link_of = |id: u32| (cache.envelope(id).from, cache.envelope(id).to);
+        if in_flight.get(index + 1).is_none_or(|next| link_of(*next) != link_of(*envelope)) {
+            sum = sum.wrapping_add(hasher.finish());
+            hasher = Fingerprinter::default();
         }
     }
     sum
 }
 
-/// Adds a message to those in flight. A set must not hold it yet.
+/// Inserts a message into the sorted list `in_flight`. With [`Channels::Set`], it must not be in the list yet.
 pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
     if cache.channels == Channels::Queues {
         let link = |envelope: u32| (cache.envelope(envelope).from, cache.envelope(envelope).to);
@@ -103,12 +107,12 @@ pub fn send(cache: &TransitionCache, in_flight: &mut InFlight, envelope: u32) {
         let index = in_flight.partition_point(|earlier| link(*earlier) <= link(envelope));
         return in_flight.insert(index, envelope);
     }
-    let print = cache.envelope_print(envelope, 0);
+    let fingerprint = cache.envelope_print(envelope, 0);
     // The list is short, so one step of insertion sort is faster than a binary search and a move.
     in_flight.push(envelope);
     let in_flight = in_flight.as_mut_slice();
     let mut index = in_flight.len() - 1;
-    while index > 0 && cache.envelope_print(in_flight[index - 1], 0) > print {
+    while index > 0 && cache.envelope_print(in_flight[index - 1], 0) > fingerprint {
         in_flight[index] = in_flight[index - 1];
         index -= 1;
     }

@@ -1,28 +1,29 @@
-//! Interchangeable nodes: the permutations under which a model stays the same.
+//! Symmetry reduction: finds the permutations of node ids that leave a model's behaviour unchanged. A search treats
+//! states that differ only by such a permutation as one.
 
 use super::bounds::ClusterBounds;
 use super::checked_properties::CheckedProperties;
 use consensus_protocols::protocol::*;
 
-/// The highest number of permutations: a state has a fingerprint for each.
-pub const MOST: usize = 24;
+/// Limits the number of permutations, because every step computes a fingerprint for each.
+pub const MAX_PERMUTATIONS: usize = 24;
 
-/// A permutation of the nodes that changes nothing, with the permutation of the commands that follows from it.
+/// A permutation of interchangeable nodes, with the matching permutation of the commands that they receive.
 #[derive(Clone, Debug)]
 pub struct ClusterPermutation {
-    /// By node: its new id.
+    /// The new id of each node.
     pub nodes: NodePermutation,
-    /// By command: the one that takes its place.
+    /// The new index of each command.
     commands: Vec<u8>,
-    /// Whether some command changes its place.
+    /// Whether `commands` differs from the identity.
     pub moves_commands: bool,
 }
 
 impl ClusterPermutation {
-    /// Returns the commands that take the place of `asked`, one bit each.
-    pub fn commands(&self, asked: u32) -> u32 {
-        let bits = self.commands.iter().enumerate().map(|(command, to)| (asked >> command & 1) << to);
-        bits.fold(0, |all, bit| all | bit)
+    /// Permutes a bit set of command indices.
+    pub fn commands(&self, requested: u32) -> u32 {
+        let bits = self.commands.iter().enumerate().map(|(command, new_index)| (requested >> command & 1) << new_index);
+        bits.fold(0, |set, bit| set | bit)
     }
 }
 
@@ -34,76 +35,81 @@ struct SymmetryClasses<'a> {
 }
 
 impl SymmetryClasses<'_> {
-    /// Returns the commands that clients ask of `node`, in their order.
-    fn asked_at(&self, node: NodeId) -> impl Iterator<Item = usize> {
+    /// Returns the indices of the commands that clients send to `node`, in order.
+    fn requests_at(&self, node: NodeId) -> impl Iterator<Item = usize> {
         (0..self.checked.commands.len()).filter(move |command| self.checked.at[*command] == Some(node))
     }
 
-    /// Returns whether `node` can be interchangeable with any other node.
-    fn nameless(&self, node: NodeId) -> bool {
+    /// Returns whether `node` meets the protocol's condition for being swapped with another node.
+    fn is_permutable(&self, node: NodeId) -> bool {
         // A retry may go to any node.
-        let unasked = || self.asked_at(node).next().is_none() && self.bounds.retries == 0;
+        let gets_no_requests = || self.requests_at(node).next().is_none() && self.bounds.retries == 0;
         match self.symmetry {
             None => false,
             Some(Interchangeable::Silent) => {
-                unasked() && self.checked.at.iter().all(Option::is_some) && !self.bounds.fires_at(node)
+                gets_no_requests() && self.checked.at.iter().all(Option::is_some) && !self.bounds.fires_at(node)
             }
-            Some(Interchangeable::Unasked) => unasked(),
+            Some(Interchangeable::Unasked) => gets_no_requests(),
             Some(Interchangeable::SameValues) => true,
         }
     }
 
-    fn alike(&self, one: NodeId, other: NodeId) -> bool {
-        let values = |node| self.asked_at(node).map(|command| self.checked.commands[command].value);
+    /// Returns whether both nodes have the same bounds and receive requests for the same values.
+    fn are_interchangeable(&self, one: NodeId, other: NodeId) -> bool {
+        let values = |node| self.requests_at(node).map(|command| self.checked.commands[command].value);
         self.bounds.alike(one, other) && values(one).eq(values(other))
     }
 
-    /// Returns the permutation to these ids, by node.
-    fn permutation(&self, names: Vec<NodeId>) -> ClusterPermutation {
+    /// Builds the permutation that maps node `i` to `new_ids[i]`.
+    fn permutation(&self, new_ids: Vec<NodeId>) -> ClusterPermutation {
         let mut commands: Vec<u8> = (0..self.checked.commands.len() as u8).collect();
-        for (node, name) in NodeId::all(self.checked.nodes).zip(&names) {
-            for (from, to) in self.asked_at(node).zip(self.asked_at(*name)) {
+        for (node, new_id) in NodeId::all(self.checked.nodes).zip(&new_ids) {
+            for (from, to) in self.requests_at(node).zip(self.requests_at(*new_id)) {
                 commands[from] = to as u8;
             }
         }
-        ClusterPermutation { nodes: NodePermutation(names), moves_commands: !commands.is_sorted(), commands }
+        ClusterPermutation { nodes: NodePermutation(new_ids), moves_commands: !commands.is_sorted(), commands }
     }
 }
 
-/// Returns the permutations that change nothing, the identity first. In a large cluster these are some of them, which
-/// is sound as well. Bounds and goals that name a node, and changes of the membership, distinguish nodes. `fresh`: the
-/// search begins at the start of a run, so that every node has done only what the bounds allow.
+/// Returns up to [`MAX_PERMUTATIONS`] symmetries of the model, the identity first. Using only some is still sound.
+///
+/// Membership changes, and bounds or goals that name a node, break symmetry. `from_start` says that the search begins
+/// at the start of a run, so that every node has done only what the bounds allow.
 pub fn permutations(
     symmetry: Option<Interchangeable>,
     checked: &CheckedProperties,
     bounds: &ClusterBounds,
-    fresh: bool,
+    from_start: bool,
 ) -> Vec<ClusterPermutation> {
-    let members = |command: &Command| command.value.membership().is_some();
+    let changes_membership = |command: &Command| command.value.membership().is_some();
     let symmetry = match symmetry {
-        _ if checked.commands.iter().chain(&checked.done).any(members) => None,
-        Some(Interchangeable::Silent) if !fresh => None,
+        _ if checked.commands.iter().chain(&checked.done).any(changes_membership) => None,
+        Some(Interchangeable::Silent) if !from_start => None,
         symmetry => symmetry,
     };
     let classes = SymmetryClasses { symmetry, checked, bounds };
-    let mut left: Vec<NodeId> = NodeId::all(checked.nodes).filter(|node| classes.nameless(*node)).collect();
-    let mut all = vec![NodeId::all(checked.nodes).collect::<Vec<_>>()];
-    while let Some(&first) = left.first() {
-        let (class, rest): (Vec<_>, Vec<_>) = left.into_iter().partition(|node| classes.alike(first, *node));
-        left = rest;
-        for (at, node) in class.iter().enumerate().skip(1) {
-            if all.len() * (at + 1) > MOST {
+    let mut unclassified: Vec<NodeId> =
+        NodeId::all(checked.nodes).filter(|node| classes.is_permutable(*node)).collect();
+    let identity: Vec<NodeId> = NodeId::all(checked.nodes).collect();
+    let mut mappings = vec![identity];
+    while let Some(&first) = unclassified.first() {
+        let (class, rest): (Vec<_>, Vec<_>) =
+            unclassified.into_iter().partition(|node| classes.are_interchangeable(first, *node));
+        unclassified = rest;
+        for (index, node) in class.iter().enumerate().skip(1) {
+            if mappings.len() * (index + 1) > MAX_PERMUTATIONS {
                 break;
             }
-            // It keeps its place, or changes it with one of those before it.
-            for before in 0..all.len() {
-                for other in &class[..at] {
-                    let mut names = all[before].clone();
-                    names.swap(node.index(), other.index());
-                    all.push(names);
+            // Keep each existing mapping, and add a copy for every swap of `node` with an earlier node of its class.
+            for existing in 0..mappings.len() {
+                for other in &class[..index] {
+                    let mut new_ids = mappings[existing].clone();
+                    new_ids.swap(node.index(), other.index());
+                    mappings.push(new_ids);
                 }
             }
         }
     }
-    all.into_iter().map(|names| classes.permutation(names)).collect()
+    mappings.into_iter().map(|new_ids| classes.permutation(new_ids)).collect()
 }

@@ -1,7 +1,7 @@
-//! The run of a counterexample in the synchronous model. The network keeps its delays by itself, so the script only
-//! needs proposals, and crashes at their moments.
+//! Replays a counterexample of the synchronous model in the simulator. The network delivers each round's messages on
+//! its own, so the generated script holds only the proposals and the timed crashes.
 
-use super::manual_run::{CounterexampleRun, finish, timed, untimed, world};
+use super::manual_run::{CounterexampleRun, finish, simulate, timed, untimed};
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Disk, Links, Network, Scenario, Scheduler, Step, Verb};
@@ -10,8 +10,19 @@ use consensus_simulation::simulation;
 /// The duration of a write in µs: long enough for a crash at a whole millisecond before it is done.
 const WRITE_US: u64 = 4_000;
 
-/// Returns the run of `trace`, in which every message takes Δ and every crash comes in its round.
-pub fn of(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, String> {
+const US_PER_MS: u64 = 1_000;
+
+/// A crash in a trace.
+struct Crash {
+    node: NodeId,
+    /// The number of rounds that the node had begun.
+    rounds_begun: usize,
+    /// If the crash interrupted a step, the number of disk writes completed before it.
+    completed_writes: Option<u32>,
+}
+
+/// Builds the run of `trace`, in which every message takes the maximum delay Δ and every crash happens in its round.
+pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, String> {
     let proposals: Vec<&Step> =
         scenario.script.iter().filter(|step| matches!(step.verb, Verb::Propose { .. })).collect();
     let mut run = Scenario {
@@ -24,47 +35,50 @@ pub fn of(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun,
         disk: Disk { min_us: WRITE_US, max_us: WRITE_US },
         ..super::manual_run::bare(scenario, false)
     };
-    let (mut asked, mut fired) = (Vec::new(), vec![0usize; usize::from(scenario.nodes)]);
+    let mut requested = Vec::new();
+    let mut rounds_begun = vec![0usize; usize::from(scenario.nodes)];
     let mut crashes = Vec::new();
     for trace_step in trace {
         let node = trace_step.node;
         match trace_step.what {
-            TraceAction::Ask(command) => asked.push(usize::from(command)),
-            TraceAction::Fire(_) => fired[node.index()] += 1,
-            TraceAction::Crash => crashes.push((node, fired[node.index()], None)),
+            TraceAction::Ask(command) => requested.push(usize::from(command)),
+            TraceAction::Fire(_) => rounds_begun[node.index()] += 1,
+            TraceAction::Crash => {
+                crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: None })
+            }
             TraceAction::Deliver { .. } | TraceAction::Restart | TraceAction::Wipe => {}
         }
         if let Some(writes) = trace_step.cut {
-            crashes.push((node, fired[node.index()], Some(writes)));
+            crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: Some(writes) });
         }
     }
     // All proposals come before the first round, in the order of the script: values are numbered in the order in which
     // they appear, and the lowest is decided.
-    asked.sort_unstable();
-    for command in asked {
+    requested.sort_unstable();
+    for command in requested {
         let step = proposals.get(command).ok_or("a command that no step proposes")?;
         run.script.push(untimed(step.verb.clone()));
     }
-    let begins = rounds(&run)?;
-    let begin = |round: usize| begins.get(round).copied().ok_or("the run has fewer rounds");
-    let mut steps = Vec::new();
-    for (node, fired, cut) in crashes {
-        let at_us = match cut {
-            // After this number of writes in the round that has just begun, and before the next write is done.
-            Some(writes) => begin(fired.saturating_sub(1))? + u64::from(writes) * WRITE_US + WRITE_US / 2,
-            // Before the next round begins.
-            None => begin(fired)? - WRITE_US / 2,
+    let start_times = round_start_times(&run)?;
+    let start_of = |round: usize| start_times.get(round).copied().ok_or("the run has fewer rounds");
+    let mut crash_steps = Vec::new();
+    for Crash { node, rounds_begun, completed_writes } in crashes {
+        let at_us = match completed_writes {
+            // Crash halfway through the next write of the current round.
+            Some(writes) => start_of(rounds_begun.saturating_sub(1))? + u64::from(writes) * WRITE_US + WRITE_US / 2,
+            // Crash just before the next round begins.
+            None => start_of(rounds_begun)? - WRITE_US / 2,
         };
-        let step = timed(at_us / 1000 * 1000, Verb::Crash { node });
-        steps.insert(steps.partition_point(|earlier: &Step| earlier.at_us <= step.at_us), step);
+        let step = timed(at_us / US_PER_MS * US_PER_MS, Verb::Crash { node });
+        crash_steps.insert(crash_steps.partition_point(|earlier: &Step| earlier.at_us <= step.at_us), step);
     }
-    run.script.extend(steps);
+    run.script.extend(crash_steps);
     finish(run)
 }
 
 /// Returns when each round begins, in µs.
-fn rounds(run: &Scenario) -> Result<Vec<u64>, String> {
-    let world = world(run)?;
+fn round_start_times(run: &Scenario) -> Result<Vec<u64>, String> {
+    let world = simulate(run)?;
     let events = world.trace().events.iter();
     let timeouts = events.filter(|event| event.kind == simulation::EventKind::Fire && event.node == NodeId(0));
     Ok(timeouts.map(|event| event.at).collect())

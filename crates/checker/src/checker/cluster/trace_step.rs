@@ -1,4 +1,5 @@
-//! A step in terms that do not depend on the numbers of a model: for another model of the same cluster, and for a run.
+//! Describes the steps of a search without the ids that are local to one model, so that they can be printed, replayed
+//! in the simulator, or repeated in another model of the same cluster.
 
 use super::cluster_model::{ClusterModel, ClusterStep};
 use super::state::State;
@@ -6,39 +7,39 @@ use super::transition_cache::NodeEvent;
 use consensus_protocols::protocol::*;
 use consensus_simulation::scenario::Verb;
 
-/// A step of a trace.
+/// One event at one node, with everything needed to reproduce its result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct TraceStep {
-    /// The node.
+    /// The node that takes the step.
     pub node: NodeId,
-    /// What happened to it.
+    /// The event that the node handles.
     pub what: TraceAction,
-    /// The answers to its choices, each with the number of alternatives.
+    /// The handler's random choices, as `(result, number of alternatives)`.
     pub answers: Vec<(u32, u32)>,
-    /// If a crash cut it short: how many writes were done by then.
+    /// If a crash interrupted the step, the number of disk writes completed before it.
     pub cut: Option<u32>,
 }
 
 /// What happened to a node.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum TraceAction {
-    /// A message arrived. `gist` is the digest of the message without what serves learning.
+    /// A message arrived. `digest` is its hash, and `gist` is its hash without the parts that only inform learners.
     Deliver { from: NodeId, kind: u8, digest: u64, gist: u64, fields: Vec<(&'static str, String)> },
     /// A timer fired.
     Fire(u8),
-    /// A client asked for the command with this number.
+    /// A client requested the command with this index.
     Ask(u8),
-    /// A crash.
+    /// The node crashed and kept its disk.
     Crash,
-    /// A restart.
+    /// The node restarted from its disk.
     Restart,
-    /// A crash, and a restart with the disk lost.
+    /// The node crashed and restarted without its disk.
     Wipe,
 }
 
 impl ClusterModel {
-    /// Describes `step`, taken from `state`. `value` returns the string of a value.
-    pub fn describe(&self, state: &State, step: ClusterStep, value: &dyn Fn(Value) -> String) -> TraceStep {
+    /// Converts `step`, taken from `state`, to a [`TraceStep`].
+    pub fn describe(&self, state: &State, step: ClusterStep, format_value: &dyn Fn(Value) -> String) -> TraceStep {
         let cache = self.cache();
         let what = match step.event {
             NodeEvent::Deliver(envelope) => {
@@ -50,7 +51,7 @@ impl ClusterModel {
                     kind: handlers.kind(envelope.message),
                     digest,
                     gist,
-                    fields: handlers.message_fields(envelope.message, value),
+                    fields: handlers.message_fields(envelope.message, format_value),
                 }
             }
             NodeEvent::Fire(timer) => TraceAction::Fire(timer),
@@ -69,15 +70,18 @@ impl ClusterModel {
         }
     }
 
-    /// Takes a described step from `state`. Returns the step of this model, the state after it and its marks.
+    /// Finds the step from `state` that matches `trace_step`. Returns it with its successor state and the bit mask of
+    /// the properties that it violates.
     pub fn follow(&self, state: &State, trace_step: &TraceStep) -> Option<(ClusterStep, State, u64)> {
-        self.steps(state).into_iter().find(|(step, ..)| self.describe(state, *step, &|_| String::new()).is(trace_step))
+        self.steps(state)
+            .into_iter()
+            .find(|(step, ..)| self.describe(state, *step, &|_| String::new()).is_equivalent(trace_step))
     }
 }
 
 impl TraceStep {
     /// Returns whether both steps deliver the same message.
-    pub(super) fn delivers_as(&self, other: &TraceStep) -> bool {
+    pub(super) fn delivers_same_message(&self, other: &TraceStep) -> bool {
         let message = |trace_step: &TraceStep| match trace_step.what {
             TraceAction::Deliver { from, digest, .. } => Some((trace_step.node, from, digest)),
             _ => None,
@@ -85,7 +89,8 @@ impl TraceStep {
         message(self).is_some() && message(self) == message(other)
     }
 
-    /// Returns the actions of a script for a timeout, a crash or a restart. Those of other steps depend on the run.
+    /// Returns the script actions for a timeout, a crash or a restart. Returns none for deliveries and requests, whose
+    /// actions depend on the state of the run.
     pub(super) fn verbs(&self) -> Vec<Verb> {
         let node = self.node;
         match self.what {
@@ -102,18 +107,20 @@ impl TraceStep {
         self.cut.is_some() || self.what == TraceAction::Crash
     }
 
-    /// Returns whether a node receives its own message. In a run this needs no intervention.
+    /// Returns whether the step delivers a self-addressed message, which the simulator does automatically.
     pub(super) fn is_own_message(&self) -> bool {
         matches!(self.what, TraceAction::Deliver { from, .. } if from == self.node)
     }
 
-    fn is(&self, other: &TraceStep) -> bool {
-        let same = match (&self.what, &other.what) {
-            (TraceAction::Deliver { from, gist, .. }, TraceAction::Deliver { from: sender, gist: content, .. }) => {
-                (from, gist) == (sender, content)
-            }
+    /// Compares two steps, ignoring the parts of a message that only inform learners.
+    fn is_equivalent(&self, other: &TraceStep) -> bool {
+        let same_action = match (&self.what, &other.what) {
+            (
+                TraceAction::Deliver { from, gist, .. },
+                TraceAction::Deliver { from: other_from, gist: other_gist, .. },
+            ) => (from, gist) == (other_from, other_gist),
             (one, other) => one == other,
         };
-        same && (self.node, &self.answers, self.cut) == (other.node, &other.answers, other.cut)
+        same_action && (self.node, &self.answers, self.cut) == (other.node, &other.answers, other.cut)
     }
 }
