@@ -1,13 +1,15 @@
-//! Accounts for every line of a log: it is either used, or counted under one reason why it is not.
+//! Accounts for every line of an audited log file: it is either used, or counted under one reason why it is not.
+//!
+//! An unused line is *unread* if it may hold an event that Raft's rules need. The report says how to fix such lines.
 
-use super::count;
+use super::pluralize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
 /// The maximum number of characters in an example.
 const MAX_EXAMPLE_LENGTH: usize = 120;
 
-/// Why a line is not used. If several reasons apply to a line, the first one counts.
+/// Why a line is not used. If several reasons apply to a line, it is counted under the one that is declared first.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Reason {
     Damaged,
@@ -75,7 +77,7 @@ pub(super) struct Location {
     pub line: u32,
 }
 
-/// The unused lines with one reason.
+/// The lines that are unused for the same reason.
 #[derive(Debug)]
 struct Group {
     lines: usize,
@@ -92,7 +94,7 @@ pub(super) struct UnreadLines {
     pub last: Location,
 }
 
-/// The number of lines in all files, and those that are not used. All others are used.
+/// Counts the lines of all files, and groups the unused ones by reason.
 #[derive(Debug, Default)]
 pub(super) struct Accounting {
     pub total: usize,
@@ -127,7 +129,7 @@ impl Accounting {
 
     /// Returns one notice about the used lines, and one for each reason.
     pub fn notices(&self, files: &[String]) -> Vec<String> {
-        let summary = format!("Used {} of {}.", self.used(), count(self.total, "line", "lines"));
+        let summary = format!("Used {} of {}.", self.used(), pluralize(self.total, "line", "lines"));
         let groups = self.unused.iter().map(|(reason, group)| group.describe(*reason, files));
         std::iter::once(summary).chain(groups).collect()
     }
@@ -154,7 +156,7 @@ impl Accounting {
 
 impl Group {
     fn describe(&self, reason: Reason, files: &[String]) -> String {
-        let lines = count(self.lines, "line", "lines");
+        let lines = pluralize(self.lines, "line", "lines");
         let (_, label) = reason.id_and_label();
         let mut example = format!("first at {}, line {}", files[self.first.file as usize], self.first.line);
         if !self.example.is_empty() {
@@ -180,3 +182,4 @@ fn excerpt(text: &str) -> String {
     excerpt.extend(characters.next().map(|_| '…'));
     excerpt
 }
+

@@ -1,6 +1,6 @@
-//! The part that a message plays in Raft.
+//! Classifies logged messages by their role in Raft, whatever the audited program calls them.
 
-/// What a message is in Raft.
+/// The role of a message in Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Class {
     PreVote,
@@ -11,10 +11,10 @@ pub(super) enum Class {
     AppendReply,
     Snapshot,
     SnapshotReply,
-    /// A leader's message that names no index of the log.
+    /// A leader's message that has no log index.
     Heartbeat,
     HeartbeatReply,
-    /// A message that seems to have a term, but is not understood. It may tell its receiver anything.
+    /// A message that may be part of Raft, but was not understood. Its receiver may have learned anything from it.
     Unknown,
     /// A message that Raft's rules do not cover.
     Other,
@@ -29,8 +29,8 @@ impl Class {
         self.is_from_leader() || matches!(self, Class::PreVote | Class::Vote)
     }
 
-    /// Returns whether it is a request that its sender makes in its own term.
-    pub fn is_binding(self) -> bool {
+    /// Returns whether this is a request whose sender must have entered its term. That excludes pre-votes.
+    pub fn claims_term(self) -> bool {
         self.is_from_leader() || self == Class::Vote
     }
 
@@ -42,7 +42,8 @@ impl Class {
         matches!(self, Class::PreVote | Class::PreVoteReply | Class::Vote | Class::VoteReply)
     }
 
-    /// Returns whether a reply of this class can answer `request`. Programs share one type among several replies.
+    /// Returns whether a reply of this class can answer `request`. Some programs use one reply type for several kinds
+    /// of request.
     pub fn answers(self, request: Class) -> bool {
         match self {
             Class::PreVoteReply => request == Class::PreVote,
@@ -53,3 +54,4 @@ impl Class {
         }
     }
 }
+

@@ -1,22 +1,24 @@
-//! Recognises the remains of a damaged line, and says what that line may have held.
+//! Recognises damaged lines of a message log, such as truncated JSON, and counts the events that may be lost in
+//! unreadable lines. The audit must not report a violation that a lost event could explain.
 
 use super::names::KIND_MEANINGS;
 use std::collections::BTreeMap;
 
-/// What an unread line may have held.
+/// The kind of event that an unread line may have held.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Gap {
     /// A commit, on which no other event depends.
     Commit,
     /// An event without a message, such as a restart.
     Local,
-    /// The sending or the receipt of a message, by any node.
+    /// The send or the receipt of a message, by any node.
     Message,
     Any,
 }
 
-/// Returns what a line may have held, or `None` if `text`, which is not JSON, cannot be the remains of an event.
-pub(super) fn remains(text: &str) -> Option<Gap> {
+/// Guesses which kind of event `text` held before it became invalid JSON. Returns `None` if it does not look like an
+/// event.
+pub(super) fn guess_lost_event(text: &str) -> Option<Gap> {
     if !text.contains(['"', '\'']) && !text.contains("kind") && !text.contains("Kind") {
         return None;
     }
@@ -51,15 +53,16 @@ pub(super) fn is_second_half(text: &str) -> bool {
 /// The unread lines of one file so far.
 #[derive(Debug, Default)]
 pub(super) struct Damage {
-    /// The number of the latest one.
-    latest: u32,
-    all: Losses,
-    /// The losses that precede the latest event of the file, and the latest event of each cluster.
+    /// The line number of the latest unread line.
+    latest_line: u32,
+    total: Losses,
+    /// The value of `total` at the latest event of the file.
     reported: Losses,
+    /// The value of `total` at the latest event of each cluster.
     reported_to: BTreeMap<u32, Losses>,
 }
 
-/// The numbers of sendings or receipts, and of restarts, that unread lines may have held.
+/// The numbers of sends or receipts, and of restarts, that unread lines may have held.
 #[derive(Clone, Copy, Debug, Default)]
 struct Losses {
     events: usize,
@@ -69,24 +72,25 @@ struct Losses {
 impl Damage {
     /// Returns whether `line` directly follows a line in which a message may be lost.
     pub fn precedes(&self, line: u32) -> bool {
-        self.latest + 1 == line && self.all.events > self.reported.events
+        self.latest_line + 1 == line && self.total.events > self.reported.events
     }
 
     /// Records an unread event in `line`.
     pub fn add(&mut self, line: u32, gap: Gap) {
-        self.latest = line;
-        self.all.events += usize::from(matches!(gap, Gap::Message | Gap::Any));
-        self.all.restarts += usize::from(matches!(gap, Gap::Local | Gap::Any));
+        self.latest_line = line;
+        self.total.events += usize::from(matches!(gap, Gap::Message | Gap::Any));
+        self.total.restarts += usize::from(matches!(gap, Gap::Local | Gap::Any));
     }
 
-    /// Returns whether a restart may be lost before the present event, and how many sendings and receipts. The clusters
-    /// of a process print in any order, so a loss concerns each of them.
+    /// Returns what may be lost since the previous event of `cluster`: whether a restart, and how many sends and
+    /// receipts. The clusters of one process interleave their output, so each loss is reported to all of them.
     pub fn take(&mut self, cluster: Option<u32>) -> (bool, u8) {
-        let mut known = std::mem::replace(&mut self.reported, self.all);
+        let mut reported = std::mem::replace(&mut self.reported, self.total);
         if let Some(cluster) = cluster {
-            known = self.reported_to.insert(cluster, self.all).unwrap_or(known);
+            reported = self.reported_to.insert(cluster, self.total).unwrap_or(reported);
         }
-        let lost = self.all.events - known.events;
-        (self.all.restarts > known.restarts, lost.try_into().unwrap_or(u8::MAX))
+        let lost_events = self.total.events - reported.events;
+        (self.total.restarts > reported.restarts, lost_events.try_into().unwrap_or(u8::MAX))
     }
 }
+

@@ -1,18 +1,21 @@
-//! Sorts the fields of a message by their meaning, and describes them.
+//! Maps the JSON fields of a logged message to their meanings in Raft, and summarises them for reports.
 
 use super::class::Class;
-use super::count;
-use super::json::{Json, MAX_SHOWN_CHARACTERS, Member, plain, short, spells};
+use super::json::{Json, MAX_SHOWN_CHARACTERS, Member, abbreviate, matches_name, normalize};
 use super::names::{FIELD_COUNT, Field, Names};
+use super::pluralize;
 use super::synonyms::{self, Synonym};
 
-/// Separates the type, the names and the values in the result of [`text`].
+/// Separates the type, the names and the values in the result of [`summary`].
 pub(super) const SEPARATOR: char = '\0';
-const MOST_FIELDS: usize = 12;
+/// The maximum number of fields in a summary, apart from the term.
+const MAX_SHOWN_FIELDS: usize = 12;
+/// The initial capacity of a summary, in bytes.
+const SUMMARY_CAPACITY: usize = 160;
 
 /// The fields of a message, or of an entry.
 pub(super) struct Fields<'a> {
-    /// For each meaning, the precedence of its name, and its value.
+    /// For each [`Field`], the precedence of the name that supplied it (the lowest wins), and its value.
     known: [Option<(usize, &'a Json<'a>)>; FIELD_COUNT],
     /// The other names, with their values. A member of an object has the form `outer.inner`.
     unknown: Vec<(String, &'a Json<'a>)>,
@@ -22,37 +25,48 @@ impl<'a> Fields<'a> {
     pub fn new(members: &'a [Member<'a>], names: &Names) -> Fields<'a> {
         let mut fields = Fields { known: [None; FIELD_COUNT], unknown: Vec::new() };
         for (key, value) in members {
-            match value.object().filter(|_| names.field(key).is_none()) {
-                Some(inner) => {
-                    inner.iter().for_each(|(name, value)| fields.add(&format!("{key}.{name}"), value, names));
+            if names.field(key).is_none()
+                && let Some(nested) = value.object()
+            {
+                for (name, value) in nested {
+                    fields.add(&format!("{key}.{name}"), value, names);
                 }
-                None => fields.add(key, value, names),
+            } else {
+                fields.add(key, value, names);
             }
         }
         fields
     }
 
     fn add(&mut self, key: &str, value: &'a Json<'a>, names: &Names) {
-        let Some((field, precedence)) = names.field(key) else { return self.unknown.push((key.to_owned(), value)) };
+        let Some((field, precedence)) = names.field(key) else {
+            self.unknown.push((key.to_owned(), value));
+            return;
+        };
         let known = &mut self.known[field as usize];
         if known.is_none_or(|(other, _)| precedence < other) {
             *known = Some((precedence, value));
         }
     }
 
-    /// Gives each meaning that is still missing to the one unknown name whose words have it, and returns those names.
+    /// Fills in each missing field for which exactly one unknown name is a synonym, such as `CandidateTerm` for `term`.
+    /// Returns the synonyms that were used.
     pub fn add_synonyms(&mut self, class: Class, names: &Names) -> Vec<Synonym> {
         let has_answer = self.answer().is_some() || self.get(Field::Reject).is_some();
         let is_missing = |field| match field {
             Field::VoteGranted | Field::Success => !has_answer,
             _ => self.get(field).is_none(),
         };
-        let open = self.unknown.iter().filter(|(name, _)| !names.is_ignored(name));
-        let read = open.filter_map(|(name, value)| Some((synonyms::of_field(name, value, class)?, *value)));
-        let all = Vec::from_iter(read.filter(|(synonym, _)| is_missing(synonym.field)));
-        let is_unique = |field| all.iter().filter(|(other, _)| other.field == field).count() == 1;
+        let candidates: Vec<_> = self
+            .unknown
+            .iter()
+            .filter(|(name, _)| !names.is_ignored(name))
+            .filter_map(|(name, value)| Some((synonyms::of_field(name, value, class)?, *value)))
+            .filter(|(synonym, _)| is_missing(synonym.field))
+            .collect();
+        let is_unique = |field| candidates.iter().filter(|(other, _)| other.field == field).count() == 1;
         let mut added = Vec::new();
-        for (synonym, value) in all.iter().filter(|(synonym, _)| is_unique(synonym.field)) {
+        for (synonym, value) in candidates.iter().filter(|(synonym, _)| is_unique(synonym.field)) {
             self.known[synonym.field as usize] = Some((usize::MAX, value));
             self.unknown.retain(|(name, _)| *name != synonym.name);
             added.push(synonym.clone());
@@ -81,23 +95,23 @@ impl<'a> Fields<'a> {
         self.get(field)?.integer()
     }
 
-    /// Returns whether a reply grants or accepts.
+    /// Returns whether a reply grants the vote or accepts the entries, or `None` if no field says so.
     pub fn answer(&self) -> Option<bool> {
-        let is_fine = |error: &Json<'_>| match error {
-            Json::Text(text) => ["", "ok", "none", "nil", "success"].contains(&&*plain(text)),
+        let means_no_error = |error: &Json<'_>| match error {
+            Json::Text(text) => ["", "ok", "none", "nil", "success"].contains(&&*normalize(text)),
             _ => error.is_empty() || flag(error) == Some(false),
         };
         let stated = [Field::VoteGranted, Field::Success].into_iter().find_map(|field| flag(self.get(field)?));
-        stated.or_else(|| self.get(Field::Error).map(is_fine))
+        stated.or_else(|| self.get(Field::Error).map(means_no_error))
     }
 }
 
-/// Reads a truth value, as it is written with or without the type `bool`.
+/// Reads a boolean, which may also be written as 0, 1, or a string such as "yes".
 pub(super) fn flag(value: &Json<'_>) -> Option<bool> {
     match value {
         Json::Bool(flag) => Some(*flag),
         Json::Integer(number @ (0 | 1)) => Some(*number == 1),
-        Json::Text(text) => match &*plain(text) {
+        Json::Text(text) => match &*normalize(text) {
             "true" | "yes" | "ok" => Some(true),
             "false" | "no" => Some(false),
             _ => None,
@@ -106,49 +120,51 @@ pub(super) fn flag(value: &Json<'_>) -> Option<bool> {
     }
 }
 
-/// Returns whether a field of a vote, such as `IsPreElection: true` or `phase: "pre-vote"`, says that the vote is a trial.
+/// Returns whether a field, such as `IsPreElection: true` or `phase: "pre-vote"`, marks its message as a pre-vote.
 pub(super) fn marks_pre_vote((name, value): &Member<'_>) -> bool {
-    let word = plain(if *value == Json::Bool(true) { name } else { value.text().unwrap_or_default() });
+    let word = normalize(if *value == Json::Bool(true) { name } else { value.text().unwrap_or_default() });
     ["pre", "dry", "trial", "probe"].iter().any(|start| word.trim_start_matches("is").starts_with(start))
 }
 
-/// Returns whether an entry has a word with which programs name a change of the members.
-pub(super) fn names_members(entry: &Json<'_>) -> bool {
-    const WORDS: [&str; 8] =
+/// Returns whether an entry contains a keyword that suggests a membership change.
+pub(super) fn mentions_membership(entry: &Json<'_>) -> bool {
+    const KEYWORDS: [&str; 8] =
         ["confchange", "config", "member", "voter", "addn", "removen", "addserver", "removeserver"];
-    let is_named = |text: &str| {
-        let text = plain(text);
-        WORDS.iter().any(|word| text.contains(word))
+    let has_keyword = |text: &str| {
+        let text = normalize(text);
+        KEYWORDS.iter().any(|word| text.contains(word))
     };
     match entry {
-        Json::Text(text) => text.len() <= MAX_SHOWN_CHARACTERS && is_named(text),
+        Json::Text(text) => text.len() <= MAX_SHOWN_CHARACTERS && has_keyword(text),
         Json::Object(members) => members.iter().any(|(key, value)| {
-            !value.is_empty() && !spells(key, "term") && !spells(key, "command") && is_named(key)
-                || names_members(value)
+            let is_metadata = !value.is_empty() && !matches_name(key, "term") && !matches_name(key, "command");
+            (is_metadata && has_keyword(key)) || mentions_membership(value)
         }),
         _ => false,
     }
 }
 
-/// Returns the type, and then the name and the short value of each field.
-pub(super) fn text(type_name: &str, members: &[Member<'_>]) -> Box<str> {
-    let mut text = String::with_capacity(160);
+/// Joins the type, and the name and abbreviated value of each field, with [`SEPARATOR`]. The term is the first field.
+pub(super) fn summary(type_name: &str, members: &[Member<'_>]) -> Box<str> {
+    let mut text = String::with_capacity(SUMMARY_CAPACITY);
     let mut add = |part: &str| {
         let is_short = part.len() <= MAX_SHOWN_CHARACTERS && part.bytes().all(|byte| (b' '..=b'~').contains(&byte));
         if is_short {
             text.push_str(part)
         } else {
-            text.extend(short(part))
+            text.extend(abbreviate(part))
         }
         text.push(SEPARATOR);
     };
     add(type_name);
     for is_term in [true, false] {
-        for (name, value) in members.iter().filter(|(name, _)| spells(name, "term") == is_term).take(MOST_FIELDS) {
+        for (name, value) in
+            members.iter().filter(|(name, _)| matches_name(name, "term") == is_term).take(MAX_SHOWN_FIELDS)
+        {
             add(name);
             match value {
                 Json::Text(text) => add(text),
-                Json::List(items) => add(&(count(items.len(), "entry", "entries") + &of_terms(items))),
+                Json::List(items) => add(&(pluralize(items.len(), "entry", "entries") + &describe_terms(items))),
                 Json::Null => add("none"),
                 _ => add(&value.to_string()),
             }
@@ -159,7 +175,7 @@ pub(super) fn text(type_name: &str, members: &[Member<'_>]) -> Box<str> {
 }
 
 /// Returns " of term 2" or " of terms 1 to 3", if the items are entries with terms.
-fn of_terms(items: &[Json<'_>]) -> String {
+fn describe_terms(items: &[Json<'_>]) -> String {
     let term = |item: Option<&Json<'_>>| item?.get("term")?.integer();
     match term(items.first()).zip(term(items.last())) {
         Some((first, last)) if first == last => format!(" of term {first}"),

@@ -1,22 +1,24 @@
-//! A JSON value that borrows its strings from a line. It is read several times faster than `serde_json::Value`.
+//! A JSON value that borrows its strings from a line of a log, and so parses several times faster than
+//! `serde_json::Value`. This module also hashes such values, and compares keys regardless of case and punctuation.
 
 use serde::de::{Deserialize, Deserializer, MapAccess, SeqAccess, Visitor};
 use std::borrow::Cow;
 use std::fmt;
 
-/// The bound on the magnitude of indices and terms. The sum of two such numbers cannot overflow.
+/// Exceeds the magnitude of every accepted index and term, so it serves as infinity. The sum of two such numbers cannot
+/// overflow.
 pub(super) const UNBOUNDED: i64 = 1 << 60;
 
-/// The most characters of a name or a value in a report.
+/// The maximum number of characters of a name or a value in a report.
 pub(super) const MAX_SHOWN_CHARACTERS: usize = 40;
 
-/// Returns `text` as a report can show it: short, and in one line.
-pub(super) fn short(text: &str) -> impl Iterator<Item = char> {
+/// Truncates `text` for a report, and replaces control characters with spaces.
+pub(super) fn abbreviate(text: &str) -> impl Iterator<Item = char> {
     let characters = text.chars().map(|character| if character.is_control() { ' ' } else { character });
     characters.take(MAX_SHOWN_CHARACTERS).chain(text.chars().nth(MAX_SHOWN_CHARACTERS).map(|_| '…'))
 }
 
-/// A name and its value.
+/// A key of an object, and its value.
 pub(super) type Member<'a> = (Cow<'a, str>, Json<'a>);
 
 #[derive(Clone, Debug, PartialEq)]
@@ -32,7 +34,7 @@ pub(super) enum Json<'a> {
 }
 
 impl<'a> Json<'a> {
-    /// Reads an integer. The JSON of Protocol Buffers writes it as a string.
+    /// Reads an integer, also from a string, because Protocol Buffers writes 64-bit integers that way.
     pub fn integer(&self) -> Option<i64> {
         let number = match self {
             Json::Integer(number) => i64::try_from(*number).ok(),
@@ -54,72 +56,77 @@ impl<'a> Json<'a> {
         if let Json::Object(members) = self { Some(members) } else { None }
     }
 
-    /// Returns the member with this plain name, if the value is an object.
+    /// Returns the member with this normalised name, if the value is an object.
     pub fn get(&self, name: &str) -> Option<&Json<'a>> {
-        field(self.object()?, &[name])
+        find_member(self.object()?, &[name])
     }
 
-    /// Returns whether encodings omit the value or exchange it for another, as Go's does with `nil` and `[]`.
+    /// Returns whether the value is `null` or `[]`. Encodings such as Go's omit these values, or turn one into the
+    /// other.
     pub fn is_empty(&self) -> bool {
         *self == Json::Null || self.list().is_some_and(<[_]>::is_empty)
     }
 
-    /// Continues the hash `state`. The order of members and those that are empty make no difference.
+    /// Hashes the value into `state`, ignoring empty members and the order of members.
     pub fn fingerprint(&self, state: u64) -> u64 {
         match self {
             Json::Object(members) => fingerprint_of_members(state, members),
             Json::List(items) => items.iter().fold(state, |state, item| item.fingerprint(state)),
-            Json::Text(text) => mix(state, text.as_bytes()),
-            Json::Integer(number) => mix(state, &(*number as u64).to_le_bytes()),
-            Json::Fraction(number) => mix(state, &number.to_le_bytes()),
-            Json::Bool(flag) => mix(state, &[u8::from(*flag)]),
-            Json::Null => mix(state, &[2]),
+            Json::Text(text) => hash_bytes(state, text.as_bytes()),
+            Json::Integer(number) => hash_bytes(state, &(*number as u64).to_le_bytes()),
+            Json::Fraction(number) => hash_bytes(state, &number.to_le_bytes()),
+            Json::Bool(flag) => hash_bytes(state, &[u8::from(*flag)]),
+            Json::Null => hash_bytes(state, &[2]),
         }
     }
 }
 
 pub(super) fn fingerprint_of_members(state: u64, members: &[Member<'_>]) -> u64 {
-    let given = members.iter().filter(|(_, value)| !value.is_empty());
-    given.fold(state, |sum, (key, value)| sum.wrapping_add(value.fingerprint(mix(state, key.as_bytes()))))
+    let non_empty = members.iter().filter(|(_, value)| !value.is_empty());
+    non_empty.fold(state, |sum, (key, value)| sum.wrapping_add(value.fingerprint(hash_bytes(state, key.as_bytes()))))
 }
 
 /// Continues the FNV-1a hash `state` with `bytes`, and spreads its bits.
-pub(super) fn mix(state: u64, bytes: &[u8]) -> u64 {
-    // A small state must not cancel out against the first byte.
-    let start = state.wrapping_mul(0x9e37_79b9_7f4a_7c15) ^ 0xcbf2_9ce4_8422_2325;
-    let hash = bytes.iter().fold(start, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(0x100_0000_01b3));
-    (hash ^ hash >> 32).wrapping_mul(0x9e37_79b9_7f4a_7c15).rotate_left(29)
+pub(super) fn hash_bytes(state: u64, bytes: &[u8]) -> u64 {
+    const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
+    const FNV_PRIME: u64 = 0x100_0000_01b3;
+    const GOLDEN_RATIO: u64 = 0x9e37_79b9_7f4a_7c15;
+    // Multiply first, so that a small state cannot cancel out against the first byte.
+    let start = state.wrapping_mul(GOLDEN_RATIO) ^ FNV_OFFSET_BASIS;
+    let hash = bytes.iter().fold(start, |hash, byte| (hash ^ u64::from(*byte)).wrapping_mul(FNV_PRIME));
+    (hash ^ hash >> 32).wrapping_mul(GOLDEN_RATIO).rotate_left(29)
 }
 
-/// Returns a name in lower case and without punctuation: `PrevLogIndex` and `prev_log_index` become one.
-pub(super) fn plain(name: &str) -> String {
-    letters(name).map(char::from).collect()
+/// Returns a name in lower case and without punctuation, so that `PrevLogIndex` equals `prev_log_index`.
+pub(super) fn normalize(name: &str) -> String {
+    normalized_bytes(name).map(char::from).collect()
 }
 
-fn letters(name: &str) -> impl Iterator<Item = u8> {
-    name.bytes().filter(u8::is_ascii_alphanumeric).map(|letter| letter.to_ascii_lowercase())
+fn normalized_bytes(name: &str) -> impl Iterator<Item = u8> {
+    name.bytes().filter(u8::is_ascii_alphanumeric).map(|byte| byte.to_ascii_lowercase())
 }
 
-/// Returns whether `key` is a spelling of `name`, which is plain.
+/// Returns whether `key` normalises to `name`, without allocating.
 #[inline]
-pub(super) fn spells(key: &str, name: &str) -> bool {
-    // Most keys differ in their first letter.
-    let differs = |(own, other): (u8, u8)| own.is_ascii_alphabetic() && own.to_ascii_lowercase() != other;
-    key.len() >= name.len() && !key.bytes().zip(name.bytes()).next().is_some_and(differs) && has_letters(key, name)
+pub(super) fn matches_name(key: &str, name: &str) -> bool {
+    // Fast path: most keys differ in their first character.
+    let differs =
+        |(actual, expected): (u8, u8)| actual.is_ascii_alphabetic() && actual.to_ascii_lowercase() != expected;
+    key.len() >= name.len() && !key.bytes().zip(name.bytes()).next().is_some_and(differs) && normalizes_to(key, name)
 }
 
-fn has_letters(key: &str, name: &str) -> bool {
-    key.eq_ignore_ascii_case(name) || key.len() > name.len() && letters(key).eq(name.bytes())
+fn normalizes_to(key: &str, name: &str) -> bool {
+    key.eq_ignore_ascii_case(name) || key.len() > name.len() && normalized_bytes(key).eq(name.bytes())
 }
 
-/// Returns the member with the first of these plain names that `object` has.
-pub(super) fn field<'a, 'b>(object: &'b [Member<'a>], names: &[&str]) -> Option<&'b Json<'a>> {
-    names.iter().find_map(|name| object.iter().find(|(key, _)| spells(key, name))).map(|(_, value)| value)
+/// Looks up each of the normalised `names` in turn, and returns the first value that is found.
+pub(super) fn find_member<'a, 'b>(object: &'b [Member<'a>], names: &[&str]) -> Option<&'b Json<'a>> {
+    names.iter().find_map(|name| object.iter().find(|(key, _)| matches_name(key, name))).map(|(_, value)| value)
 }
 
 impl fmt::Display for Json<'_> {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let comma = |place: usize| if place == 0 { "" } else { "," };
+        let comma = |index: usize| if index == 0 { "" } else { "," };
         match self {
             Json::Null => f.write_str("null"),
             Json::Bool(flag) => flag.fmt(f),
@@ -128,13 +135,13 @@ impl fmt::Display for Json<'_> {
             Json::Text(text) => write!(f, "\"{text}\""),
             Json::List(items) => {
                 f.write_str("[")?;
-                items.iter().enumerate().try_for_each(|(place, item)| write!(f, "{}{item}", comma(place)))?;
+                items.iter().enumerate().try_for_each(|(index, item)| write!(f, "{}{item}", comma(index)))?;
                 f.write_str("]")
             }
             Json::Object(members) => {
                 f.write_str("{")?;
                 let mut members = members.iter().enumerate();
-                members.try_for_each(|(place, (key, value))| write!(f, "{}\"{key}\":{value}", comma(place)))?;
+                members.try_for_each(|(index, (key, value))| write!(f, "{}\"{key}\":{value}", comma(index)))?;
                 f.write_str("}")
             }
         }

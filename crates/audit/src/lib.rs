@@ -5,11 +5,14 @@
 //!
 //! [`Reader`] takes the files, and the modules work in this order:
 //!
-//! - `reader` splits files into lines, `json` parses them, `damage` recognises broken ones, and `record` extracts events;
+//! - `reader` splits files into lines, `json` parses them, `damage` recognises broken ones, and `record` extracts
+//!   events;
 //! - `unread` recognises the events that cannot be interpreted, and `accounting` counts the used and the unused lines;
-//! - `names`, `synonyms`, `fields`, `class` and `message` say what a message means in Raft, and `conventions` how its program counts;
-//! - `runs` separates the runs of clusters, and `pairing` and `order` put the events of each into a causal order;
-//! - `raft` judges the events, and `report` holds the result.
+//! - `names`, `synonyms`, `fields`, `class` and `message` map a message to its meaning in Raft;
+//! - `conventions` infers how the program numbers terms and indices;
+//! - `runs` separates the runs (one cluster each, as in one test), and `pairing` and `order` sort their events
+//!   causally;
+//! - `raft` checks the events, and `report` holds the result.
 //!
 //! This crate is internal and can change in any release. Programs use the command `consensus audit`.
 
@@ -44,8 +47,10 @@ use message::Message;
 use runs::Run;
 use synonyms::Synonyms;
 
-/// Stands for a number that a [`Line`] lacks. An `Option` would take twice the memory.
+/// Marks an absent ID or index in a [`Line`]. An `Option` would take twice the memory.
 const NONE: u32 = u32::MAX;
+/// Marks an absent log index in a [`Line`].
+const NO_INDEX: i64 = i64::MIN;
 
 /// What happens in an event.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -63,9 +68,9 @@ pub enum Kind {
 pub struct Event {
     pub kind: Kind,
     pub node: usize,
-    /// The other end of its message.
+    /// The node to which the message is sent, or from which it is received.
     pub peer: Option<usize>,
-    /// The sending of a receipt, or the first receipt of a sending.
+    /// The index of the matching event: the send of a receipt, or the first receipt of a send.
     pub partner: Option<usize>,
 }
 
@@ -77,7 +82,7 @@ pub struct Audit {
     pub finding: Option<Finding>,
     /// The names of the rules that were checked throughout the log.
     pub checked: Vec<&'static str>,
-    /// Sentences that name a rule that was not checked, or only in part, and what would allow it.
+    /// Explains which rules were not fully checked, and what the log would need for a full check.
     pub unchecked: Vec<String>,
 }
 
@@ -93,7 +98,7 @@ pub struct Finding {
     pub scenario: &'static str,
 }
 
-/// What an event says beyond its [`Kind`].
+/// Refines the [`Kind`] of a restart or a crash.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Detail {
     None,
@@ -103,31 +108,34 @@ enum Detail {
     LostDisk,
 }
 
-/// An event as it is stored.
+/// The compact stored form of an event. An ID or index that does not apply is [`NONE`].
 #[derive(Clone, Copy, Debug)]
 struct Line {
     kind: Kind,
     detail: Detail,
-    /// Whether the unread lines directly before it in its file may have held a start or a restart.
+    /// Whether a start or a restart may be lost in the unreadable lines directly before this one.
     may_follow_restart: bool,
-    /// How many sendings and receipts those lines may have held. An unknown message also counts itself.
-    lost: u8,
-    /// Whether the members of the cluster may change from here on.
+    /// How many sends and receipts may be lost in those lines, plus one if this line's message was not understood.
+    lost_events: u8,
+    /// Whether the membership of the cluster may change from here on.
     changes_members: bool,
-    /// Whether its message has an identity, which tells it from equal ones.
+    /// Whether the message has an ID that distinguishes it from messages with equal content.
     has_id: bool,
     node: u16,
     file: u32,
+    /// The line number in the file.
     number: u32,
-    /// The run of a cluster in which it is printed.
+    /// An index into [`Log::runs`].
     run: u32,
+    /// An index into [`Log::messages`].
     message: u32,
-    /// The number that it shares with the sendings and receipts that cannot be told from its own.
-    copy: u32,
-    /// The number that a request shares with its reply.
+    /// An ID that all sends and receipts of indistinguishable messages share.
+    copy_group: u32,
+    /// An ID that a request shares with its reply.
     call: u32,
-    /// The life of the node that prints it.
+    /// The ID of the node's incarnation, which changes at each restart.
     life: u32,
+    /// See [`Event::partner`].
     partner: u32,
     /// See [`Line::index`].
     index: i64,
@@ -138,19 +146,19 @@ struct Line {
 impl Line {
     /// Returns the index of a commit. In other events, returns the last index of the node's log, if it is given.
     fn index(&self) -> Option<i64> {
-        Some(self.index).filter(|index| *index != i64::MIN)
+        (self.index != NO_INDEX).then_some(self.index)
     }
 }
 
-/// The events of all files in a causal order: a sending precedes its receipt, and each node's own order is kept.
+/// The events of all files in a causal order: a send precedes its receipt, and each node's own order is kept.
 #[derive(Debug, Default)]
 pub struct Log {
     nodes: Vec<String>,
     files: Vec<String>,
     lines: Vec<Line>,
-    /// Messages with the same ends, type and fields are stored once.
+    /// Messages with the same sender, receiver, type and fields are stored once.
     messages: Vec<Message>,
-    /// The numbers of different values of [`Line::copy`] and [`Line::call`].
+    /// The numbers of different values of [`Line::copy_group`] and [`Line::call`].
     copies: usize,
     calls: usize,
     runs: Vec<Run>,
@@ -159,8 +167,8 @@ pub struct Log {
     synonyms: Synonyms,
     notices: Vec<String>,
     accounting: Accounting,
-    /// Whether the log has the output of a test runner. It may then be a part of a longer one.
-    has_tests: bool,
+    /// Whether the log contains the output of a test runner. It may then be an excerpt of a longer log.
+    has_test_output: bool,
     /// Whether the files of one cluster have different numbers of runs, so that it is unknown which belong together.
     has_uneven_runs: bool,
 }
@@ -171,7 +179,7 @@ impl Log {
         &self.nodes
     }
 
-    /// Returns a node as a sentence names it: "n1", but "node 1".
+    /// Returns a node's name for use in a sentence: "n1" stays as it is, and "1" becomes "node 1".
     pub fn name(&self, node: usize) -> String {
         let name = &self.nodes[node];
         format!("{}{name}", if name.starts_with(char::is_alphabetic) { "" } else { "node " })
@@ -187,7 +195,7 @@ impl Log {
         self.lines.is_empty()
     }
 
-    /// Returns an event.
+    /// Returns the event at `index` in the causal order.
     pub fn event(&self, index: usize) -> Event {
         let line = &self.lines[index];
         let peer = self.message(index).map(|message| if line.kind == Kind::Send { message.to } else { message.from });
@@ -200,7 +208,7 @@ impl Log {
         self.message(index).map_or("", Message::type_name)
     }
 
-    /// Returns the fields of an event's message in short, with the term first, or the index of a commit: "term: 1, success: true".
+    /// Summarises the fields of an event's message, as in "term: 1, success: true", or the index of a commit.
     pub fn fields(&self, index: usize) -> String {
         match (self.message(index), self.lines[index]) {
             (Some(message), _) => message.fields(),
@@ -211,7 +219,8 @@ impl Log {
 
     /// Describes an event, without its fields: "node 1 sends RequestVote to node 2".
     pub fn describe(&self, index: usize) -> String {
-        let (event, message) = (self.event(index), self.message_type(index));
+        let event = self.event(index);
+        let message = self.message_type(index);
         let peer = event.peer.map(|peer| self.name(peer)).unwrap_or_default();
         let predicate = match event.kind {
             Kind::Send => &format!("sends {message} to {peer}"),
@@ -226,7 +235,8 @@ impl Log {
 
     /// Describes an event, with its fields.
     pub fn describe_fully(&self, index: usize) -> String {
-        let (what, fields) = (self.describe(index), self.fields(index));
+        let what = self.describe(index);
+        let fields = self.fields(index);
         if fields.is_empty() { what } else { format!("{what} ({fields})") }
     }
 
@@ -242,7 +252,8 @@ impl Log {
         format!("{file}, line {line}")
     }
 
-    /// Returns sentences about how the log was read: what is missing, how many lines were used, and why the others were not.
+    /// Returns sentences about how the log was read: what is missing, how many lines were used, and why the others were
+    /// not.
     pub fn notices(&self) -> Vec<String> {
         [self.notices.clone(), self.accounting.notices(&self.files)].concat()
     }
@@ -252,7 +263,7 @@ impl Log {
         self.report().audit
     }
 
-    /// Checks the rules of Raft.
+    /// Checks the rules of Raft, and also returns unproven suspicions and a description of any stall.
     pub fn report(&self) -> Report {
         let report = if self.is_raft() { raft::report(self) } else { Report::default() };
         Report { unknown_names: self.unknown_names.clone(), ..report }
@@ -274,6 +285,7 @@ impl Log {
 }
 
 /// Returns "1 line" or "2 lines".
-fn count(number: usize, one: &str, many: &str) -> String {
-    format!("{number} {}", if number == 1 { one } else { many })
+fn pluralize(number: usize, singular: &str, plural: &str) -> String {
+    format!("{number} {}", if number == 1 { singular } else { plural })
 }
+

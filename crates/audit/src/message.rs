@@ -1,27 +1,29 @@
-//! A message of a log, and what it means in Raft.
+//! Interprets a logged message: decides which Raft message it is, and extracts the fields that the rules need.
+//!
+//! The audited program chooses its own names and may omit fields, so most of the results are optional.
 
 use super::class::Class;
 use super::fields::{self, Fields, SEPARATOR};
-use super::json::{Json, Member, UNBOUNDED, plain, short};
-use super::names::{Field, Names, UnknownName, is_generic, names_raft};
+use super::json::{Json, Member, UNBOUNDED, abbreviate, normalize};
+use super::names::{Field, Names, UnknownName, has_raft_keyword, is_generic};
 use super::synonyms::{self, Synonyms};
 use consensus_simulation::properties::local_rules::raft::EntryId;
 use smallvec::SmallVec;
 
-/// The members of a line that hold all fields of its message.
-const PAYLOADS: [&str; 2] = ["fields", "body"];
+/// The keys under which a line can nest the fields of its message.
+const PAYLOAD_KEYS: [&str; 2] = ["fields", "body"];
 
 #[derive(Clone, Debug)]
 pub(super) struct Message {
     pub from: u16,
     pub to: u16,
-    /// The type, and then the name and the short value of each field.
-    text: Box<str>,
+    /// The type and the abbreviated fields, as [`fields::summary`] joins them.
+    summary: Box<str>,
     pub class: Class,
-    /// Whether a reply grants or accepts.
-    pub agrees: Option<bool>,
+    /// Whether a reply grants the vote or accepts the entries.
+    pub success: Option<bool>,
     /// Whether it lacks all fields that are specific to requests. It may then be a reply under the name of its request.
-    pub is_bare: bool,
+    pub lacks_request_fields: bool,
     pub has_unknown_fields: bool,
     /// Whether it is a reply whose answer may be in a field that was not understood.
     pub has_unread_answer: bool,
@@ -37,22 +39,24 @@ pub(super) struct Message {
     pub changes_members: bool,
     /// The term, or 0 if the message has none.
     pub term: i64,
-    /// The candidate's last index, the index before the entries, the last index of a snapshot's message, or the index that a reply confirms.
+    /// The class's log index: `lastLogIndex`, `prevLogIndex`, `matchIndex`, or the last index that a snapshot message
+    /// covers.
     pub index: Option<i64>,
     /// The term of the entry at `index`, or 0 in an empty log.
     pub log_term: Option<i64>,
     pub commit: Option<i64>,
     /// The number of entries.
     pub entries: Option<u32>,
-    /// For each term among the entries: the number of entries up to its last one, and the term. Empty if the terms are unknown.
+    /// The entries' terms, as pairs of a cumulative entry count and a term: the terms 4, 4, 5 give `[(2, 4), (3, 5)]`.
+    /// Empty if the terms are unknown.
     pub entry_terms: SmallVec<[(u32, i64); 1]>,
     /// A hash of each entry's command. Empty if the commands are unknown.
     pub commands: SmallVec<[u32; 4]>,
 }
 
 impl Message {
-    /// Reads a message, and adds the names that may hide a missing part of it to `unknown`. Adds the names that it
-    /// reads by their words to `synonyms`.
+    /// Interprets a message. If a required part is missing, adds the names that were not understood to `unknown`. Adds
+    /// the names whose meaning was inferred to `synonyms`.
     pub fn new(
         (from, to): (u16, u16),
         type_name: &str,
@@ -61,54 +65,60 @@ impl Message {
         unknown: &mut Vec<UnknownName>,
         synonyms: &mut Synonyms,
     ) -> Message {
-        let (meaning, mut fields) = (names.of_type(type_name), Fields::new(members, names));
-        let name = plain(meaning.unwrap_or(type_name));
+        let meaning = names.of_type(type_name);
+        let mut fields = Fields::new(members, names);
+        let name = normalize(meaning.unwrap_or(type_name));
         for synonym in suggested_class(&name).map(|class| fields.add_synonyms(class, names)).unwrap_or_default() {
-            note(unknown, synonym.is_doubtful.then_some(&*synonym.name), Some(type_name));
+            add_unknown_names(unknown, synonym.is_ambiguous.then_some(&*synonym.name), Some(type_name));
             synonyms.add(synonym);
         }
         // etcd and its ports use one structure for all messages.
         let is_etcd = name.starts_with("msg");
-        let etcd_index = fields.number(Field::Index).filter(|_| is_etcd);
-        let named = if meaning == Some("other") { Some(Class::Other) } else { class(&name, members, &fields) };
+        let etcd_index = if is_etcd { fields.number(Field::Index) } else { None };
+        let class_by_name =
+            if meaning == Some("other") { Some(Class::Other) } else { classify(&name, members, &fields) };
         let has_term = fields.number(Field::Term).is_some();
-        let may_have_term = || has_term || fields.unknown().any(|name| plain(name).contains("term"));
-        let class = match named {
+        let may_have_term = || has_term || fields.unknown().any(|name| normalize(name).contains("term"));
+        let class = match class_by_name {
             Some(class) if has_term || fields.answer().is_some() || class == Class::Other => class,
             _ if may_have_term() => Class::Unknown,
             _ => Class::Other,
         };
-        let (last, previous) = (fields.number(Field::LastLogIndex), fields.number(Field::PrevLogIndex));
+        let last = fields.number(Field::LastLogIndex);
+        let previous = fields.number(Field::PrevLogIndex);
         let index = match class {
             Class::Vote => last.or(etcd_index),
             Class::Append => previous.or(etcd_index),
-            Class::Snapshot => fields.number(Field::LastIncludedIndex).or(last).map(|last| last + tail(members)),
+            Class::Snapshot => {
+                fields.number(Field::LastIncludedIndex).or(last).map(|last| last + attached_entry_count(members))
+            }
             Class::SnapshotReply => fields.number(Field::LastIncludedIndex).filter(|index| *index > 0),
             // A field that a program never sets is 0.
             Class::AppendReply => fields.number(Field::MatchIndex).or(etcd_index).filter(|index| *index > 0),
             _ => None,
         };
-        let mut agrees = fields.answer().or(fields.get(Field::Reject).and_then(fields::flag).map(|reject| !reject));
-        let lacks_answer = matches!(class, Class::VoteReply | Class::AppendReply) && agrees.is_none();
+        let mut success = fields.answer().or(fields.get(Field::Reject).and_then(fields::flag).map(|reject| !reject));
+        let lacks_answer = matches!(class, Class::VoteReply | Class::AppendReply) && success.is_none();
         if class == Class::AppendReply && is_etcd && index.is_none() {
-            // This is how etcd tells an old leader the new term.
-            agrees = agrees.filter(|agrees| !agrees);
+            // etcd sends such a reply only to inform an old leader of the new term, so it acknowledges nothing.
+            success = success.filter(|success| !success);
         }
         let log_term = if class == Class::Append { Field::PrevLogTerm } else { Field::LastLogTerm };
-        let (entries, commit) = (fields.get(Field::Entries), fields.number(Field::LeaderCommit));
+        let entries = fields.get(Field::Entries);
+        let commit = fields.number(Field::LeaderCommit);
         let has_sender = is_etcd || fields.get(Field::Sender).is_some();
         let mut message = Message {
             from,
             to,
-            text: fields::text(type_name, members),
+            summary: fields::summary(type_name, members),
             class,
-            agrees,
-            is_bare: !has_sender && last.or(previous).or(commit).is_none() && entries.is_none(),
+            success,
+            lacks_request_fields: !has_sender && last.or(previous).or(commit).is_none() && entries.is_none(),
             has_unknown_fields: fields.has_unread(),
             has_unread_answer: lacks_answer && fields.has_unread(),
             has_unread_entries: false,
-            has_invalid_fields: !has_term && fields.unknown().any(|name| PAYLOADS.contains(&name)),
-            is_unidentified: class == Class::Other && named != Some(Class::Other),
+            has_invalid_fields: !has_term && fields.unknown().any(|name| PAYLOAD_KEYS.contains(&name)),
+            is_unidentified: class == Class::Other && class_by_name != Some(Class::Other),
             may_have_entries: entries.is_some() || members.iter().any(|(_, value)| value.list().is_some()),
             changes_members: false,
             term: fields.number(Field::Term).unwrap_or(0),
@@ -119,20 +129,22 @@ impl Message {
             entry_terms: SmallVec::new(),
             commands: SmallVec::new(),
         };
-        if let Some(entries) = entries.filter(|_| class == Class::Append) {
-            let in_entries = message.read_entries(entries, names, synonyms);
-            message.has_unread_entries = message.entries.is_none();
-            note(unknown, in_entries.iter().map(String::as_str), Some(type_name));
-        }
-        // No single meaning fits a type that all messages share.
-        if named.is_none() && !is_generic(type_name) {
-            note(unknown, [type_name], None);
-        }
-        if named != Some(Class::Other) && (!has_term && class != Class::Other || message.lacks_fields())
-            || named.is_some_and(Class::is_raft) && class == Class::Other
+        if class == Class::Append
+            && let Some(entries) = entries
         {
-            // A payload that is not an object holds all fields at once, so no meaning fits it.
-            note(unknown, fields.unknown().filter(|name| !PAYLOADS.contains(name)), Some(type_name));
+            let unknown_in_entries = message.read_entries(entries, names, synonyms);
+            message.has_unread_entries = message.entries.is_none();
+            add_unknown_names(unknown, unknown_in_entries.iter().map(String::as_str), Some(type_name));
+        }
+        // Do not ask the user to map a generic type such as `dict`, which all messages share.
+        if class_by_name.is_none() && !is_generic(type_name) {
+            add_unknown_names(unknown, [type_name], None);
+        }
+        let is_incomplete = (!has_term && class != Class::Other) || message.lacks_fields();
+        let is_raft_in_name_only = class_by_name.is_some_and(Class::is_raft) && class == Class::Other;
+        if (class_by_name != Some(Class::Other) && is_incomplete) || is_raft_in_name_only {
+            // A payload that is not an object holds all fields at once, so the user cannot map it to one of them.
+            add_unknown_names(unknown, fields.unknown().filter(|name| !PAYLOAD_KEYS.contains(name)), Some(type_name));
         }
         message
     }
@@ -144,28 +156,30 @@ impl Message {
             return Vec::new();
         };
         self.entries = Some(list.len() as u32);
-        self.changes_members = list.iter().any(fields::names_members);
-        let (mut terms, mut commands) = (SmallVec::new(), SmallVec::with_capacity(list.len()));
+        self.changes_members = list.iter().any(fields::mentions_membership);
+        let mut terms = SmallVec::new();
+        let mut commands = SmallVec::with_capacity(list.len());
         let first = list.first().and_then(Json::object).unwrap_or_default();
-        let lacks_term = Fields::new(first, names).get(Field::Term).is_none();
-        let synonym = lacks_term.then(|| synonyms::of_entry_term(first)).flatten();
-        let term_name = synonym.filter(|own| !names.is_ignored(&own.name)).map(|synonym| {
-            let name = plain(&synonym.name);
+        let mut term_name = None;
+        if Fields::new(first, names).get(Field::Term).is_none()
+            && let Some(synonym) = synonyms::of_entry_term(first)
+            && !names.is_ignored(&synonym.name)
+        {
+            term_name = Some(normalize(&synonym.name));
             synonyms.add(synonym);
-            name
-        });
+        }
         for (nth, entry) in (1..).zip(list) {
             let fields = Fields::new(entry.object().unwrap_or_default(), names);
             let term = fields.number(Field::Term).or_else(|| entry.get(term_name.as_ref()?)?.integer());
             let Some(term) = term else { return fields.unknown().map(str::to_owned).collect() };
-            let own_index = fields.number(Field::Index).filter(|index| *index > 0);
-            if own_index.zip(self.index).is_some_and(|(own, previous)| own != previous + i64::from(nth)) {
-                // The entries do not begin where the paper says.
+            let stated_index = fields.number(Field::Index).filter(|index| *index > 0);
+            if stated_index.zip(self.index).is_some_and(|(stated, previous)| stated != previous + i64::from(nth)) {
+                // The entries do not directly follow `prevLogIndex`, so treat them as unknown.
                 self.entries = None;
                 return Vec::new();
             }
             match terms.last_mut() {
-                Some((last, own)) if *own == term => *last = nth,
+                Some((count, last_term)) if *last_term == term => *count = nth,
                 _ => terms.push((nth, term)),
             }
             commands.extend(fields.get(Field::Command).map(|command| command.fingerprint(0) as u32));
@@ -177,13 +191,13 @@ impl Message {
         Vec::new()
     }
 
-    /// Returns whether it lacks a field that Figure 2 gives it.
+    /// Returns whether the message lacks a field from Figure 2 of the Raft paper.
     pub fn lacks_fields(&self) -> bool {
         match self.class {
             Class::Vote => self.entry_id().is_none(),
             Class::Append => self.entry_id().is_none() || self.entries.is_none() || self.commit.is_none(),
             Class::Snapshot => self.index.is_none(),
-            Class::VoteReply | Class::AppendReply => self.agrees.is_none(),
+            Class::VoteReply | Class::AppendReply => self.success.is_none(),
             _ => false,
         }
     }
@@ -193,22 +207,24 @@ impl Message {
         if !self.is_unidentified {
             return false;
         }
-        // Other protocols also have votes and heartbeats, whose readable fields have no term.
-        let name = plain(self.type_name());
-        name.contains("requestvote") || name.contains("appendentries") || self.has_invalid_fields && names_raft(&name)
+        // Other protocols also have votes and heartbeats, so these keywords count only if the fields are unreadable.
+        let name = normalize(self.type_name());
+        name.contains("requestvote")
+            || name.contains("appendentries")
+            || self.has_invalid_fields && has_raft_keyword(&name)
     }
 
     pub fn type_name(&self) -> &str {
-        self.text.split(SEPARATOR).next().unwrap_or_default()
+        self.summary.split(SEPARATOR).next().unwrap_or_default()
     }
 
     pub fn fields(&self) -> String {
-        let mut parts = self.text.split(SEPARATOR).skip(1);
+        let mut parts = self.summary.split(SEPARATOR).skip(1);
         Vec::from_iter(std::iter::from_fn(|| Some(format!("{}: {}", parts.next()?, parts.next()?)))).join(", ")
     }
 
-    /// Returns the last index that a leader's message covers, which is unbounded if its fields do not tell.
-    pub fn end(&self) -> i64 {
+    /// Returns the last index that a leader's message covers, or [`UNBOUNDED`] if that is unknown.
+    pub fn end_index(&self) -> i64 {
         let entries = if self.class == Class::Append { self.entries } else { Some(0) };
         self.index.zip(entries).map_or(UNBOUNDED, |(index, entries)| index + i64::from(entries))
     }
@@ -228,32 +244,35 @@ impl Message {
     }
 
     /// Returns a lower bound of the last entry that an AppendEntries covers.
-    pub fn last(&self) -> Option<EntryId> {
-        let previous = self.entry_id().filter(|_| self.class == Class::Append)?;
+    pub fn last_entry(&self) -> Option<EntryId> {
+        if self.class != Class::Append {
+            return None;
+        }
+        let previous = self.entry_id()?;
         let index = previous.index + i64::from(self.entries.unwrap_or(0));
         Some(EntryId { term: self.term_at(index).unwrap_or(previous.term), index })
     }
 
     /// Returns whether a node that accepts this message may get `entry` from it.
-    pub fn may_bring(&self, entry: EntryId) -> bool {
+    pub fn may_contain(&self, entry: EntryId) -> bool {
         let has_index =
             self.index < Some(entry.index) && self.term_at(entry.index).is_none_or(|term| term == entry.term);
-        entry.index <= self.end() && (self.class == Class::Snapshot || self.class == Class::Append && has_index)
+        entry.index <= self.end_index() && (self.class == Class::Snapshot || self.class == Class::Append && has_index)
     }
 }
 
-/// Returns the number of entries that a snapshot's message carries along.
-fn tail(members: &[Member<'_>]) -> i64 {
+/// Returns the number of log entries that are sent together with a snapshot.
+fn attached_entry_count(members: &[Member<'_>]) -> i64 {
     let lists = members.iter().filter_map(|(_, value)| value.list());
     lists.filter(|list| list.iter().all(|item| item.object().is_some())).map(|list| list.len() as i64).sum()
 }
 
-fn names_reply(name: &str) -> bool {
+fn is_reply_name(name: &str) -> bool {
     ["reply", "resp", "result"].iter().any(|word| name.contains(word))
         || ["ack", "res", "ok"].iter().any(|end| name.ends_with(end))
 }
 
-/// Returns the class that the plain name of a type suggests, whatever fields the message has.
+/// Returns the class that a normalised type name suggests, regardless of the message's fields.
 fn suggested_class(name: &str) -> Option<Class> {
     let classes = [
         ("vote", Class::Vote, Class::VoteReply),
@@ -262,51 +281,58 @@ fn suggested_class(name: &str) -> Option<Class> {
         ("heartbeat", Class::Append, Class::AppendReply),
     ];
     let (_, request, reply) = classes.into_iter().find(|(word, ..)| name.contains(word))?;
-    Some(if names_reply(name) { reply } else { request })
+    Some(if is_reply_name(name) { reply } else { request })
 }
 
-/// Returns the class that the plain name of a type stands for, if the audit knows a word in it.
-fn class(name: &str, members: &[Member<'_>], fields: &Fields<'_>) -> Option<Class> {
+/// Classifies a message by its normalised type name and its fields. Returns `None` if the name has no known keyword.
+fn classify(name: &str, members: &[Member<'_>], fields: &Fields<'_>) -> Option<Class> {
     let has = |words: &[&str]| words.iter().any(|word| name.contains(word));
     let is_given = |field| fields.get(field).is_some();
     let has_answer = fields.answer().is_some();
-    let is_reply = has_answer || names_reply(name);
+    let is_reply = has_answer || is_reply_name(name);
     let has_sender = name.starts_with("msg") || is_given(Field::Sender);
-    let either = |request, reply| if is_reply { reply } else { request };
-    Some(match () {
-        _ if has(&["prevote"]) || has(&["vote"]) && members.iter().any(fields::marks_pre_vote) => {
-            either(Class::PreVote, Class::PreVoteReply)
-        }
-        _ if has(&["vote"]) => either(Class::Vote, Class::VoteReply),
-        _ if has(&["snap"]) && (is_reply || members.len() == 1) => Class::SnapshotReply,
-        _ if has(&["snap"]) && (has_sender || is_given(Field::LastIncludedIndex) || is_given(Field::LastLogIndex)) => {
-            Class::Snapshot
-        }
-        _ if has(&["append", "msgapp"]) || has(&["heartbeat"]) && (is_given(Field::PrevLogIndex) || has_answer) => {
-            either(Class::Append, Class::AppendReply)
-        }
-        _ if has(&["heartbeat"]) && (is_reply || !has_sender && !is_given(Field::LeaderCommit)) => {
-            Class::HeartbeatReply
-        }
-        _ if has(&["heartbeat"]) => Class::Heartbeat,
-        _ if has(&["timeoutnow", "prop", "client", "transfer"]) => Class::Other,
-        _ => return None,
-    })
+    let request_or_reply = |request, reply| if is_reply { reply } else { request };
+    let has_last_index = is_given(Field::LastIncludedIndex) || is_given(Field::LastLogIndex);
+    let class = if has(&["prevote"]) || (has(&["vote"]) && members.iter().any(fields::marks_pre_vote)) {
+        request_or_reply(Class::PreVote, Class::PreVoteReply)
+    } else if has(&["vote"]) {
+        request_or_reply(Class::Vote, Class::VoteReply)
+    } else if has(&["snap"]) && (is_reply || members.len() == 1) {
+        Class::SnapshotReply
+    } else if has(&["snap"]) && (has_sender || has_last_index) {
+        Class::Snapshot
+    } else if has(&["append", "msgapp"]) || (has(&["heartbeat"]) && (is_given(Field::PrevLogIndex) || has_answer)) {
+        request_or_reply(Class::Append, Class::AppendReply)
+    } else if has(&["heartbeat"]) {
+        let has_request_fields = has_sender || is_given(Field::LeaderCommit);
+        if is_reply || !has_request_fields { Class::HeartbeatReply } else { Class::Heartbeat }
+    } else if has(&["timeoutnow", "prop", "client", "transfer"]) {
+        Class::Other
+    } else {
+        return None;
+    };
+    Some(class)
 }
 
-fn note<'a>(unknown: &mut Vec<UnknownName>, names: impl IntoIterator<Item = &'a str>, field_of: Option<&str>) {
+fn add_unknown_names<'a>(
+    unknown: &mut Vec<UnknownName>,
+    names: impl IntoIterator<Item = &'a str>,
+    field_of: Option<&str>,
+) {
     for name in names {
-        let field_of = field_of.map(|type_name| short(type_name).collect());
+        let field_of = field_of.map(|type_name| abbreviate(type_name).collect());
         UnknownName { name: name.to_owned(), field_of, is_kind: false }.add_to(unknown);
     }
 }
 
-/// Returns whether the messages leave open that a field such as `Logs` holds the leader's whole log.
+/// Returns whether a field such as `Logs` may hold the leader's whole log, and not only the entries after
+/// `prevLogIndex`.
 pub(super) fn may_hold_whole_logs(messages: &[Message]) -> bool {
-    let follows_entry = |own: &&Message| own.class == Class::Append && own.log_term > Some(0);
-    let mut appends = messages.iter().filter(follows_entry).filter(|own| own.entries > Some(0)).peekable();
-    let is_tail = |own: &Message| {
-        own.entries.map(i64::from) < own.index || own.entry_terms.first().map(|first| first.1) > own.log_term
+    let follows_entry = |message: &&Message| message.class == Class::Append && message.log_term > Some(0);
+    let mut appends = messages.iter().filter(follows_entry).filter(|message| message.entries > Some(0)).peekable();
+    let is_suffix = |message: &Message| {
+        message.entries.map(i64::from) < message.index
+            || message.entry_terms.first().map(|first| first.1) > message.log_term
     };
-    appends.peek().is_some() && !appends.any(is_tail)
+    appends.peek().is_some() && !appends.any(is_suffix)
 }

@@ -1,6 +1,8 @@
-//! The names of messages and fields: those that the audit knows, those that the user maps, and those that remain unknown.
+//! Maps the names of fields, message types and event kinds in an audited log to their meanings in Raft.
+//!
+//! Common names are built in. Other names are reported as [`UnknownName`]s, which the user can map with [`Names::add`].
 
-use super::json::{plain, short, spells};
+use super::json::{abbreviate, matches_name, normalize};
 
 /// What a field means in Raft.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -18,7 +20,7 @@ pub(super) enum Field {
     MatchIndex,
     LastIncludedIndex,
     Command,
-    // The user cannot choose the rest.
+    // The user cannot map a name to the remaining variants.
     Sender,
     Reject,
     Index,
@@ -85,10 +87,10 @@ pub const TYPE_MEANINGS: &[&str] = &[
 pub(super) const KIND_MEANINGS: &[&str] =
     &["send", "receive", "start", "restart", "crash", "commit", "members", "other"];
 
-/// The maximum number of unknown names of kinds in a report, and that of the other unknown names.
+/// The maximum number of unknown names in a report. Event kinds are counted separately from types and fields.
 const MAX_UNKNOWN_NAMES: usize = 24;
 
-/// What a program's own names mean.
+/// The user's mapping from the audited program's names to their meanings.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Names {
     fields: Vec<(String, Field)>,
@@ -121,25 +123,28 @@ impl UnknownName {
     pub(super) fn add_to(self, list: &mut Vec<UnknownName>) {
         let is_listed = list.iter().any(|other| other.name == self.name && other.meanings() == self.meanings());
         let is_full = list.iter().filter(|other| other.is_kind == self.is_kind).count() >= MAX_UNKNOWN_NAMES;
-        if !is_listed && !is_full && short(&self.name).eq(self.name.chars()) {
+        if !is_listed && !is_full && abbreviate(&self.name).eq(self.name.chars()) {
             list.push(self);
         }
     }
 }
 
 impl Names {
-    /// Gives `name` one of the [meanings](UnknownName::meanings) of a field, a type or a kind, in any spelling. An error is one sentence.
+    /// Maps `name` to one of the [meanings](UnknownName::meanings) of a field, a type or a kind, ignoring case and
+    /// punctuation. Fails if there is no such meaning.
     pub fn add(&mut self, name: &str, meaning: &str) -> Result<(), String> {
-        let (name, wanted) = (name.trim().to_owned(), plain(meaning));
-        if let Some(place) = FIELD_MEANINGS.iter().position(|known| spells(known, &wanted)) {
-            self.fields.push((name, FIELDS[place].0));
-        } else if let Some(known) = TYPE_MEANINGS.iter().find(|known| spells(known, &wanted)) {
+        let name = name.trim().to_owned();
+        let wanted = normalize(meaning);
+        if let Some(index) = FIELD_MEANINGS.iter().position(|known| matches_name(known, &wanted)) {
+            self.fields.push((name, FIELDS[index].0));
+        } else if let Some(known) = TYPE_MEANINGS.iter().find(|known| matches_name(known, &wanted)) {
             self.types.push((name, known));
         } else if let Some(known) = KIND_MEANINGS.iter().find(|known| **known == wanted) {
             self.kinds.push((name, known));
         } else {
             let kinds = KIND_MEANINGS.join(", ");
-            let (fields, types) = (FIELD_MEANINGS.join(", "), TYPE_MEANINGS.join(", "));
+            let fields = FIELD_MEANINGS.join(", ");
+            let types = TYPE_MEANINGS.join(", ");
             return Err(format!(
                 "{name} cannot mean \"{meaning}\"; a field can mean {fields}; a type {types}; and a kind {kinds}"
             ));
@@ -149,10 +154,13 @@ impl Names {
 
     /// Returns what the field `key` means, and its precedence among the names for that meaning. The lowest one wins.
     pub(super) fn field(&self, key: &str) -> Option<(Field, usize)> {
-        let own = self.fields.iter().rfind(|(name, _)| are_equal(name, key)).map(|(_, field)| (*field, 0));
-        let usual =
-            |(field, names): &(Field, &[&str])| Some((*field, 1 + names.iter().position(|name| spells(key, name))?));
-        own.or_else(|| FIELDS.iter().find_map(usual))
+        if let Some((_, field)) = self.fields.iter().rfind(|(name, _)| are_equal(name, key)) {
+            return Some((*field, 0));
+        }
+        FIELDS.iter().find_map(|(field, names)| {
+            let index = names.iter().position(|name| matches_name(key, name))?;
+            Some((*field, 1 + index))
+        })
     }
 
     /// Returns whether the user has said that the field or the kind `key` is not part of Raft.
@@ -172,7 +180,7 @@ impl Names {
 }
 
 fn are_equal(name: &str, other: &str) -> bool {
-    name == other || name.is_ascii() && other.is_ascii() && spells(other, &plain(name))
+    name == other || name.is_ascii() && other.is_ascii() && matches_name(other, &normalize(name))
 }
 
 /// Removes what precedes the name of a type, as in `*raft.RequestVoteArgs`, `raft::Append` and `Raft$Append`.
@@ -180,15 +188,15 @@ pub(super) fn without_package(type_name: &str) -> &str {
     type_name.rsplit(['.', ':', '$', '*']).next().filter(|name| !name.is_empty()).unwrap_or(type_name)
 }
 
-/// Returns whether `name` contains a word of one of Raft's messages.
-pub(super) fn names_raft(name: &str) -> bool {
-    let name = plain(name);
+/// Returns whether `name` contains the keyword of a Raft message.
+pub(super) fn has_raft_keyword(name: &str) -> bool {
+    let name = normalize(name);
     ["vote", "append", "snap", "heartbeat"].iter().any(|word| name.contains(word))
 }
 
 /// Returns whether a type, such as `dict`, is that of a container which can hold any message.
 pub(super) fn is_generic(type_name: &str) -> bool {
-    let name = plain(type_name);
+    let name = normalize(type_name);
     ["dict", "map", "object", "namespace"].iter().any(|suffix| name.ends_with(suffix))
         || ["message", "msg", "raftmessage", "rpc", "value"].contains(&&*name)
 }

@@ -1,26 +1,28 @@
-//! Puts the events of each run into a causal order, and matches each receipt with a sending.
+//! Sorts the logged events of each run of a cluster into a causal order, and pairs each receipt with a send.
 //!
-//! A run that one file has in the order of time keeps that order. Other runs are merged from the events of their nodes. Clocks
-//! may disagree, so a time only chooses among the events that can come next. Equal messages cannot be told apart; their
-//! receipts are matched in order. That choice is for diagrams, and no finding depends on it.
+//! A run that is logged chronologically in one file keeps its order. Other runs are merged from the event sequences of
+//! their nodes. Clocks may disagree, so timestamps only choose among the events that causality allows next.
+//!
+//! Indistinguishable messages form a *copy group*, whose receipts are paired in order. That arbitrary choice is for
+//! diagrams, and no reported violation depends on it.
 
 use super::message::Message;
-use super::{Detail, Kind, Line, Log, NONE, count};
+use super::{Detail, Kind, Line, Log, NONE, pluralize};
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
-/// The sendings and the receipts of equal messages.
+/// The state of one copy group during a pass over a run.
 #[derive(Clone, Copy, Default)]
-struct Copies {
-    /// The sendings and the receipts that are still to be ordered.
-    sendings: u32,
-    receipts: u32,
-    /// The number of sendings in flight, the oldest of them, and the latest sending.
+struct CopyGroup {
+    remaining_sends: u32,
+    remaining_receipts: u32,
     in_flight: u32,
+    /// The index of the oldest send in flight.
     oldest: u32,
+    /// The index of the latest send.
     latest: Option<u32>,
 }
 
-/// Sorts the nodes of `log` by name and its events by cause, and sets their partners.
+/// Sorts the nodes of `log` by name and its events causally, and links sends with receipts.
 pub(super) fn arrange(log: &mut Log) {
     sort_nodes(log);
     if !log.lines.is_sorted_by_key(|line| line.run) {
@@ -28,175 +30,219 @@ pub(super) fn arrange(log: &mut Log) {
         order.sort_by_key(|index| log.lines[*index as usize].run);
         permute(&mut log.lines, order);
     }
-    let (mut copies, mut first) = (vec![Copies::default(); log.copies], 0);
-    let mut is_old = vec![false; log.copies];
+    let mut copies = vec![CopyGroup::default(); log.copies];
+    let mut first_event = 0;
+    let mut was_sent_earlier = vec![false; log.copies];
     for lines in log.lines.chunk_by_mut(|one, next| one.run == next.run) {
-        let is_chronological = is_chronological(lines, &log.messages, &mut copies, &is_old);
+        let is_chronological = is_chronological(lines, &log.messages, &mut copies, &was_sent_earlier);
         if !is_chronological {
             let order = merge(lines, &mut copies);
             permute(lines, order);
         }
         log.runs[lines[0].run as usize].is_chronological = is_chronological;
-        pair(lines, first, &mut copies);
-        first += lines.len() as u32;
-        lines.iter().filter(|line| line.kind == Kind::Send).for_each(|line| is_old[line.copy as usize] = true);
+        pair(lines, first_event, &mut copies);
+        first_event += lines.len() as u32;
+        for line in lines.iter().filter(|line| line.kind == Kind::Send) {
+            was_sent_earlier[line.copy_group as usize] = true;
+        }
     }
+    report_unmatched_receipts(log);
+}
+
+fn report_unmatched_receipts(log: &mut Log) {
     let is_unmatched = |event: &usize| log.lines[*event].kind == Kind::Receive && log.lines[*event].partner == NONE;
-    if let Some(first) = (0..log.len()).find(is_unmatched) {
-        let receipts = count((0..log.len()).filter(is_unmatched).count(), "receipt has", "receipts have");
+    if let Some(first_event) = (0..log.len()).find(is_unmatched) {
+        let receipts = pluralize((0..log.len()).filter(is_unmatched).count(), "receipt has", "receipts have");
         let scope = if log.accounting.unread().is_some() { " among the used lines" } else { "" };
         log.notices.push(format!(
             "{receipts} no matching send with the same type and fields{scope}, first at {}.",
-            log.location(first)
+            log.location(first_event)
         ));
     }
 }
 
 /// Prepares `copies` for a pass over `lines`.
-fn count_copies(lines: &[Line], copies: &mut [Copies]) {
-    let messages = lines.iter().filter(|line| line.copy != NONE);
-    messages.clone().for_each(|line| copies[line.copy as usize] = Copies::default());
+fn count_copies(lines: &[Line], copies: &mut [CopyGroup]) {
+    let messages = lines.iter().filter(|line| line.copy_group != NONE);
+    for line in messages.clone() {
+        copies[line.copy_group as usize] = CopyGroup::default();
+    }
     for line in messages {
-        let copies = &mut copies[line.copy as usize];
-        *(if line.kind == Kind::Send { &mut copies.sendings } else { &mut copies.receipts }) += 1;
+        let copies = &mut copies[line.copy_group as usize];
+        if line.kind == Kind::Send {
+            copies.remaining_sends += 1;
+        } else {
+            copies.remaining_receipts += 1;
+        }
     }
 }
 
-/// Returns whether the lines are of one file, in which no receipt seems to precede its sending.
+/// Returns whether the lines come from one file, in which no receipt seems to precede its send.
 ///
-/// `is_old` says which messages the earlier runs have.
-fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [Copies], is_old: &[bool]) -> bool {
+/// `was_sent_earlier` says for each copy group whether an earlier run has sent it.
+fn is_chronological(lines: &[Line], messages: &[Message], copies: &mut [CopyGroup], was_sent_earlier: &[bool]) -> bool {
     if lines.iter().any(|line| line.file != lines[0].file) {
         return false;
     }
     count_copies(lines, copies);
-    let (mut has_started, mut has_pairs) = (BTreeSet::new(), false);
-    // The number of sendings that damaged lines may have held.
+    let mut has_started = BTreeSet::new();
+    let mut has_election = false;
+    // The number of sends that damaged lines may have held.
     let mut damaged = 0;
     for line in lines {
-        damaged += usize::from(line.lost);
+        damaged += usize::from(line.lost_events);
         if line.detail == Detail::FirstStart {
             has_started.insert(line.node);
         }
-        let Some(copies) = copies.get_mut(line.copy as usize) else { continue };
+        let Some(copies) = copies.get_mut(line.copy_group as usize) else { continue };
         if line.kind == Kind::Send {
-            (copies.sendings, copies.in_flight) = (copies.sendings - 1, copies.in_flight + 1);
+            copies.remaining_sends -= 1;
+            copies.in_flight += 1;
             continue;
         }
-        // A run begins with an election. Other receipts before that one are left over from an earlier run.
+        // A run begins with an election, so replication messages that arrive before it are from an earlier run.
         let message = &messages[line.message as usize];
         let is_replication = message.class.is_raft() && !message.class.is_election();
-        let is_left_over =
-            is_old[line.copy as usize] || !has_pairs && is_replication && has_started.contains(&message.from);
-        // A receipt that no later sending can explain is a duplicate, or its sending is not in this run.
-        if copies.in_flight == 0 && copies.sendings >= copies.receipts && !is_left_over {
+        let is_left_over = was_sent_earlier[line.copy_group as usize]
+            || !has_election && is_replication && has_started.contains(&message.from);
+        // A receipt that no later send can explain is a duplicate, or its send is not in this run.
+        if copies.in_flight == 0 && copies.remaining_sends >= copies.remaining_receipts && !is_left_over {
             let Some(rest) = damaged.checked_sub(1) else { return false };
             damaged = rest;
         }
-        has_pairs |= copies.in_flight > 0 && !is_replication;
-        (copies.receipts, copies.in_flight) = (copies.receipts - 1, copies.in_flight.saturating_sub(1));
+        has_election |= copies.in_flight > 0 && !is_replication;
+        copies.remaining_receipts -= 1;
+        copies.in_flight = copies.in_flight.saturating_sub(1);
     }
     true
 }
 
-/// Returns a causal order of `lines`.
-fn merge(lines: &[Line], copies: &mut [Copies]) -> Vec<u32> {
+/// Whether an event can come next in a merge. Earlier variants are preferred.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+enum Readiness {
+    Ready,
+    /// A receipt that waits for another send of its message. If all nodes wait, it is taken as a duplicate.
+    AwaitsResend,
+    /// A receipt whose message has not been sent at all yet.
+    AwaitsFirstSend,
+}
+
+fn readiness(line: &Line, groups: &[CopyGroup]) -> Readiness {
+    if line.kind != Kind::Receive {
+        return Readiness::Ready;
+    }
+    let group = &groups[line.copy_group as usize];
+    if group.in_flight > 0 || group.remaining_sends == 0 {
+        Readiness::Ready
+    } else if group.latest.is_some() {
+        Readiness::AwaitsResend
+    } else {
+        Readiness::AwaitsFirstSend
+    }
+}
+
+/// Merges the event sequences of all nodes, and returns the indices of `lines` in a causal order.
+fn merge(lines: &[Line], copies: &mut [CopyGroup]) -> Vec<u32> {
     count_copies(lines, copies);
     let mut queues: BTreeMap<u16, VecDeque<u32>> = BTreeMap::new();
-    (0..).zip(lines).for_each(|(index, line)| queues.entry(line.node).or_default().push_back(index));
+    for (index, line) in (0..).zip(lines) {
+        queues.entry(line.node).or_default().push_back(index);
+    }
     let has_times = lines.iter().all(|line| line.time > 0);
-    // The lowest rank comes next. A receipt waits for its sending, unless all nodes wait: then it is a duplicate.
-    let rank = |index: u32, copies: &[Copies]| {
+    // The event with the lowest rank comes next.
+    let rank = |index: u32, copies: &[CopyGroup]| {
         let line = &lines[index as usize];
-        let copies = (line.kind == Kind::Receive).then(|| &copies[line.copy as usize]);
-        let waits = copies.filter(|copies| copies.in_flight == 0 && copies.sendings > 0);
-        (waits.map(|copies| copies.latest.is_none()), if has_times { line.time } else { 0 }, line.number, index)
+        let time = if has_times { line.time } else { 0 };
+        (readiness(line, copies), time, line.number, index)
     };
-    // The next event of each node, and among those the receipts of each message.
-    let (mut heads, mut receipts) = (BTreeSet::new(), BTreeMap::new());
-    let mut arrivals = Vec::from_iter(queues.values_mut().filter_map(VecDeque::pop_front));
-    let (mut order, mut next_copy) = (Vec::with_capacity(lines.len()), vec![0; lines.len()]);
+    // The rank of each node's next event.
+    let mut heads = BTreeSet::new();
+    // The receipts among those events, by copy group.
+    let mut receipts = BTreeMap::new();
+    let mut new_heads: Vec<_> = queues.values_mut().filter_map(VecDeque::pop_front).collect();
+    let mut order = Vec::with_capacity(lines.len());
+    let mut next_copy = vec![0; lines.len()];
     loop {
-        for index in arrivals.drain(..) {
+        for index in new_heads.drain(..) {
             heads.insert(rank(index, copies));
             if lines[index as usize].kind == Kind::Receive {
-                receipts.insert(lines[index as usize].copy, index);
+                receipts.insert(lines[index as usize].copy_group, index);
             }
         }
         let Some((.., index)) = heads.pop_first() else { return order };
         let line = &lines[index as usize];
         if line.kind == Kind::Send {
-            // The sending changes the rank of its receipt.
-            if let Some(receipt) = receipts.remove(&line.copy) {
+            // The send changes the rank of its receipt.
+            if let Some(receipt) = receipts.remove(&line.copy_group) {
                 heads.remove(&rank(receipt, copies));
-                arrivals.push(receipt);
+                new_heads.push(receipt);
             }
-            copies[line.copy as usize].send(index, &mut next_copy);
+            copies[line.copy_group as usize].send(index, &mut next_copy);
         } else if line.kind == Kind::Receive {
-            receipts.remove(&line.copy);
-            copies[line.copy as usize].receive(&next_copy);
+            receipts.remove(&line.copy_group);
+            copies[line.copy_group as usize].receive(&next_copy);
         }
         order.push(index);
-        arrivals.extend(queues.get_mut(&line.node).and_then(VecDeque::pop_front));
+        new_heads.extend(queues.get_mut(&line.node).and_then(VecDeque::pop_front));
     }
 }
 
-/// Sets the partners within a run whose first event has the number `first`.
-fn pair(lines: &mut [Line], first: u32, copies: &mut [Copies]) {
+/// Links the sends and receipts of a run. `first_event` is the index of the run's first event in the whole log.
+fn pair(lines: &mut [Line], first_event: u32, copies: &mut [CopyGroup]) {
     count_copies(lines, copies);
-    // For each sending, the next one of an equal message.
+    // For each send, the next one of an equal message.
     let mut next_copy = vec![0; lines.len()];
     for index in 0..lines.len() {
-        let Some(copies) = copies.get_mut(lines[index].copy as usize) else { continue };
+        let Some(copies) = copies.get_mut(lines[index].copy_group as usize) else { continue };
         if lines[index].kind == Kind::Send {
             copies.send(index as u32, &mut next_copy);
-        } else if let Some(sending) = copies.receive(&next_copy) {
-            lines[index].partner = first + sending;
-            let partner = &mut lines[sending as usize].partner;
-            *partner = (*partner).min(first + index as u32);
+        } else if let Some(send) = copies.receive(&next_copy) {
+            lines[index].partner = first_event + send;
+            let partner = &mut lines[send as usize].partner;
+            *partner = (*partner).min(first_event + index as u32);
         }
     }
 }
 
-/// Moves the line `order[n]` to the place `n`, without a second copy of all lines.
+/// Moves the line `order[n]` to index `n`, in place.
 fn permute(lines: &mut [Line], mut order: Vec<u32>) {
     for start in 0..lines.len() {
-        let mut place = start;
+        let mut target = start;
         loop {
-            let source = std::mem::replace(&mut order[place], place as u32) as usize;
-            if source == start || source == place {
+            let source = std::mem::replace(&mut order[target], target as u32) as usize;
+            if source == start || source == target {
                 break;
             }
-            lines.swap(place, source);
-            place = source;
+            lines.swap(target, source);
+            target = source;
         }
     }
 }
 
-impl Copies {
-    fn send(&mut self, position: u32, next_copy: &mut [u32]) {
-        match self.latest.replace(position) {
-            Some(latest) if self.in_flight > 0 => next_copy[latest as usize] = position,
-            _ => self.oldest = position,
+impl CopyGroup {
+    fn send(&mut self, index: u32, next_copy: &mut [u32]) {
+        match self.latest.replace(index) {
+            Some(latest) if self.in_flight > 0 => next_copy[latest as usize] = index,
+            _ => self.oldest = index,
         }
-        self.sendings -= 1;
+        self.remaining_sends -= 1;
         self.in_flight += 1;
     }
 
-    /// Returns the sending of the next receipt.
+    /// Counts a receipt, and returns the index of the send to pair it with.
     fn receive(&mut self, next_copy: &[u32]) -> Option<u32> {
-        let mut sending = self.latest;
-        self.receipts -= 1;
+        let mut send = self.latest;
+        self.remaining_receipts -= 1;
         while self.in_flight > 0 {
-            sending = Some(self.oldest);
+            send = Some(self.oldest);
             self.oldest = next_copy[self.oldest as usize];
             self.in_flight -= 1;
-            // While there are more sendings than receipts, the oldest ones count as lost.
-            if self.in_flight + self.sendings <= self.receipts {
+            // While there are more sends than receipts, the oldest ones count as lost.
+            if self.in_flight + self.remaining_sends <= self.remaining_receipts {
                 break;
             }
         }
-        sending
+        send
     }
 }
 

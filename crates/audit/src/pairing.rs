@@ -1,28 +1,37 @@
-//! Lets replies match whose callers print other fields than their handlers, as when a caller fills in a reply before the call.
+//! Pairs the send and the receipt of a reply even if the two nodes log different fields for it.
+//!
+//! That happens when an RPC's caller fills in a part of the reply before the call.
 
 use super::message::Message;
 use super::{Kind, Line, Log};
 use std::collections::BTreeMap;
 
-/// If many receipts of replies have no equal sending, makes copies of all replies that mean the same.
+/// Exact matching is abandoned if more than one in this many received replies has no identical send.
+const RECEIPTS_PER_MISMATCH: usize = 4;
+
+/// If many received replies have no identical send, treats all replies that mean the same in Raft as copies of one
+/// message. Replies with an ID are left alone.
 pub(super) fn match_replies_by_meaning(log: &mut Log) {
     let Log { lines, messages, .. } = log;
     let reply = |line: &Line| {
-        let is_reply = |own: &&Message| own.class.is_raft() && !own.class.is_request();
-        messages.get(line.message as usize).filter(is_reply).filter(|_| !line.has_id)
+        let message = messages.get(line.message as usize)?;
+        let is_reply = message.class.is_raft() && !message.class.is_request();
+        (is_reply && !line.has_id).then_some(message)
     };
     let replies = |kind| lines.iter().filter(move |line| line.kind == kind && reply(line).is_some());
     let mut is_sent = vec![false; messages.len()];
-    replies(Kind::Send).for_each(|line| is_sent[line.message as usize] = true);
+    for line in replies(Kind::Send) {
+        is_sent[line.message as usize] = true;
+    }
     let unsent = replies(Kind::Receive).filter(|line| !is_sent[line.message as usize]).count();
-    if unsent * 4 <= replies(Kind::Receive).count() {
+    if unsent * RECEIPTS_PER_MISMATCH <= replies(Kind::Receive).count() {
         return;
     }
     let mut copies = BTreeMap::new();
     for line in lines {
-        if let Some(own) = reply(line) {
-            let meaning = (own.from, own.to, own.class, own.term, own.agrees, own.index);
-            line.copy = *copies.entry(meaning).or_insert(line.copy);
+        if let Some(message) = reply(line) {
+            let meaning = (message.from, message.to, message.class, message.term, message.success, message.index);
+            line.copy_group = *copies.entry(meaning).or_insert(line.copy_group);
         }
     }
 }

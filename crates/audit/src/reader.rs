@@ -1,16 +1,19 @@
-//! Reads the files of a log line by line, and finds the JSON among other output.
+//! Builds a [`Log`] from the files that a Raft implementation has printed.
+//!
+//! Events are JSON objects, which may be mixed with other output, spread over several lines, or damaged. Every line is
+//! counted as either used or skipped, so that the report can say what the audit could not read.
 
 use super::accounting::{Location, Reason};
 use super::class::Class;
 use super::damage::{self, Damage, Gap};
-use super::fields::names_members;
-use super::json::{Json, Member, fingerprint_of_members, mix};
+use super::fields::mentions_membership;
+use super::json::{Json, Member, fingerprint_of_members, hash_bytes};
 use super::message::Message;
 use super::names::{Names, UnknownName, is_generic};
-use super::record::{self, Call, Record, Records, Sent};
+use super::record::{self, Call, RawMessage, Record, Records};
 use super::runs::Runs;
 use super::unread::{self, UnreadEvent};
-use super::{Detail, Kind, Line, Log, NONE, conventions, order, pairing};
+use super::{Detail, Kind, Line, Log, NO_INDEX, NONE, conventions, order, pairing};
 use consensus_simulation::input;
 use indexmap::IndexSet;
 use std::collections::BTreeMap;
@@ -22,6 +25,8 @@ pub const MOST_BYTES: u64 = 1 << 30;
 pub const MOST_EVENTS: usize = 5_000_000;
 /// The maximum number of nodes, including clients.
 pub const MOST_NODES: usize = 1000;
+/// How many bytes at the start of a file are inspected to detect compression and the text encoding.
+const SNIFFED_BYTES: u64 = 512;
 
 /// Reads the files of one log.
 #[derive(Debug, Default)]
@@ -29,37 +34,37 @@ pub struct Reader {
     log: Log,
     names: Names,
     bytes: u64,
-    /// The fingerprints of all that a [`Line`] refers to by a number.
+    /// These sets intern hashes: a [`Line`] refers to a node, a message and so on by its index in the set.
     nodes: IndexSet<u64>,
     messages: IndexSet<u64>,
     copies: IndexSet<u64>,
     calls: IndexSet<u64>,
     lives: IndexSet<u64>,
-    /// For each message, the number of its copies without an identity. It saves a search among `copies`.
-    plain_copies: Vec<u32>,
+    /// For each message, the index in `copies` that its sends and receipts without an ID share. This saves a lookup.
+    copy_groups_without_id: Vec<u32>,
     runs: Runs,
     /// How many lines count as used for the events at a location, wherever that is not exactly one.
     used_lines: BTreeMap<Location, usize>,
-    file: File,
+    file: FileState,
 }
 
-/// The state of the present file.
+/// The state of the current file.
 #[derive(Debug, Default)]
-struct File {
+struct FileState {
     line: u32,
-    /// The number of lines that the accounting already has.
+    /// The number of lines that have been counted as used or skipped.
     counted: u32,
-    /// Why a part of the present line is not used.
+    /// Why a part of the current line is not used.
     reason: Option<Reason>,
     events: usize,
     damage: Damage,
     changes_members: bool,
-    unfinished: Option<Unfinished>,
+    unfinished: Option<UnfinishedObject>,
 }
 
 /// An object that is spread over several indented lines.
 #[derive(Debug)]
-struct Unfinished {
+struct UnfinishedObject {
     first_line: u32,
     indentation: usize,
     text: String,
@@ -71,7 +76,7 @@ impl Reader {
         Reader { names, ..Reader::default() }
     }
 
-    /// Reads one whole file. An error is one sentence.
+    /// Reads one whole file, which may be compressed with gzip.
     pub fn read(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), String> {
         let named = |sentence: String| format!("{file_name}: {sentence}");
         if bytes.starts_with(input::GZIP) {
@@ -86,25 +91,26 @@ impl Reader {
         let failed = |error: std::io::Error| format!("{file_name}: {error}");
         let named = |sentence: String| format!("{file_name}: {sentence}");
         let mut source = BufReader::new(source.take(MOST_BYTES + 1));
-        let mut piece = Vec::new();
-        source.by_ref().take(512).read_to_end(&mut piece).map_err(failed)?;
-        if !input::has_plain_lines(&piece) {
-            source.read_to_end(&mut piece).map_err(failed)?;
-            return self.read(file_name, &piece);
+        let mut buffer = Vec::new();
+        source.by_ref().take(SNIFFED_BYTES).read_to_end(&mut buffer).map_err(failed)?;
+        if !input::has_plain_lines(&buffer) {
+            source.read_to_end(&mut buffer).map_err(failed)?;
+            return self.read(file_name, &buffer);
         }
-        self.begin(file_name);
-        while source.read_until(b'\n', &mut piece).map_err(failed)? > 0 || !piece.is_empty() {
-            self.lines(&piece).map_err(named)?;
-            piece.clear();
+        self.begin_file(file_name);
+        while source.read_until(b'\n', &mut buffer).map_err(failed)? > 0 || !buffer.is_empty() {
+            self.read_lines(&buffer).map_err(named)?;
+            buffer.clear();
         }
-        self.end().map_err(named)
+        self.end_file().map_err(named)
     }
 
-    /// Puts the events of all files into order. An error is one sentence.
+    /// Sorts the events of all files causally, and returns the log. Fails if no message was read.
     pub fn finish(mut self) -> Result<Log, String> {
         self.account_for_unknown_messages();
         let Reader { mut log, messages, copies, calls, runs, .. } = self;
-        (log.copies, log.calls) = (copies.len(), calls.len());
+        log.copies = copies.len();
+        log.calls = calls.len();
         drop((messages, copies, calls));
         if log.messages.is_empty() {
             let example = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote","fields":{"term":1}}"#;
@@ -120,20 +126,22 @@ impl Reader {
             });
         }
         if runs.all.len() > 1 {
-            let advice = if runs.are_split_at_start && !runs.has_tests {
+            let advice = if runs.are_split_at_start && !runs.has_test_output {
                 " A node that keeps its disk must log restart, not start."
             } else {
                 ""
             };
             log.notices.push(format!("The log has {} runs, which are checked separately.{advice}", runs.all.len()));
         }
-        (log.runs, log.has_tests, log.has_uneven_runs) = (runs.all, runs.has_tests, runs.are_uneven);
-        log.conventions = conventions::learn(&mut log);
+        log.runs = runs.all;
+        log.has_test_output = runs.has_test_output;
+        log.has_uneven_runs = runs.are_uneven;
+        log.conventions = conventions::infer(&mut log);
         if super::message::may_hold_whole_logs(&log.messages) {
-            log.synonyms.doubt(super::names::Field::Entries);
+            log.synonyms.mark_ambiguous(super::names::Field::Entries);
         }
         log.notices.extend(log.synonyms.notices());
-        // Clients and other layers have types of their own.
+        // If all of Raft's messages were recognised, the unknown types belong to clients or other layers.
         if log.is_raft() && log.messages.iter().all(|message| message.class != Class::Unknown) && log.has_replies() {
             log.unknown_names.retain(|unknown| unknown.field_of.is_some() || unknown.is_kind);
         }
@@ -157,7 +165,7 @@ impl Reader {
                 Reason::UnknownMessage
             };
             let line = &mut log.lines[event];
-            line.lost = line.lost.saturating_add(1);
+            line.lost_events = line.lost_events.saturating_add(1);
             let location = Location { file: line.file, line: line.number };
             let lines = self.used_lines.get(&location).copied().unwrap_or(1);
             if previous.replace(location) != Some(location) && lines > 0 {
@@ -168,22 +176,22 @@ impl Reader {
     }
 
     fn read_text(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), String> {
-        self.begin(file_name);
+        self.begin_file(file_name);
         if input::has_plain_lines(bytes) {
-            self.lines(bytes)?;
+            self.read_lines(bytes)?;
         } else {
-            self.lines(input::text(bytes)?.as_bytes())?;
+            self.read_lines(input::text(bytes)?.as_bytes())?;
         }
-        self.end()
+        self.end_file()
     }
 
-    fn begin(&mut self, file_name: &str) {
+    fn begin_file(&mut self, file_name: &str) {
         self.log.files.push(file_name.to_owned());
         self.runs.begin_file();
-        self.file = File::default();
+        self.file = FileState::default();
     }
 
-    fn end(&mut self) -> Result<(), String> {
+    fn end_file(&mut self) -> Result<(), String> {
         self.finish_object()?;
         self.log.accounting.total += self.file.line as usize;
         if self.file.events == 0 {
@@ -195,7 +203,7 @@ impl Reader {
         Ok(())
     }
 
-    fn lines(&mut self, bytes: &[u8]) -> Result<(), String> {
+    fn read_lines(&mut self, bytes: &[u8]) -> Result<(), String> {
         self.bytes += bytes.len() as u64;
         if self.bytes > MOST_BYTES {
             return Err(format!("the log has more than {MOST_BYTES} bytes; audit one run at a time"));
@@ -205,13 +213,13 @@ impl Reader {
             let text = decoded.unwrap_or_else(|_| String::from_utf8_lossy(line));
             for line in text.trim_end().split('\r') {
                 self.file.line += 1;
-                self.line(line)?;
+                self.read_line(line)?;
             }
         }
         Ok(())
     }
 
-    fn line(&mut self, line: &str) -> Result<(), String> {
+    fn read_line(&mut self, line: &str) -> Result<(), String> {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
         if let Some(object) = &mut self.file.unfinished {
@@ -224,14 +232,15 @@ impl Reader {
         }
         match content {
             "{" | "[{" => {
-                self.file.unfinished = Some(Unfinished { first_line: self.file.line, indentation, text: line.into() });
+                self.file.unfinished =
+                    Some(UnfinishedObject { first_line: self.file.line, indentation, text: line.into() });
             }
             _ => self.read_and_count(line, self.file.line)?,
         }
         Ok(())
     }
 
-    /// Reads `text`, which reaches from the present line to `last_line`, and accounts for its lines.
+    /// Reads `text`, which spans the current line to `last_line`, and counts those lines as used or skipped.
     fn read_and_count(&mut self, text: &str, last_line: u32) -> Result<(), String> {
         let has_events = self.scan(text, 0)?;
         let reason = match self.file.reason.take() {
@@ -256,14 +265,14 @@ impl Reader {
     }
 
     fn finish_object(&mut self) -> Result<(), String> {
-        let Some(Unfinished { first_line, text, .. }) = self.file.unfinished.take() else { return Ok(()) };
+        let Some(UnfinishedObject { first_line, text, .. }) = self.file.unfinished.take() else { return Ok(()) };
         let line = std::mem::replace(&mut self.file.line, first_line);
         self.read_and_count(&text, first_line + text.matches('\n').count() as u32)?;
         self.file.line = line;
         // As in `}, {`, the next object can begin in the same line.
         if let Some((_, last)) = text.rsplit_once('\n').filter(|(_, last)| last.ends_with('{')) {
             let indentation = last.len() - last.trim_start().len();
-            self.file.unfinished = Some(Unfinished { first_line: line, indentation, text: "{".into() });
+            self.file.unfinished = Some(UnfinishedObject { first_line: line, indentation, text: "{".into() });
         }
         Ok(())
     }
@@ -271,27 +280,30 @@ impl Reader {
     /// Reads all objects in `text`, and returns whether one of them is used. `time` is that of an enclosing object.
     fn scan(&mut self, text: &str, time: u64) -> Result<bool, String> {
         self.runs.read_output(text);
-        // The text from `rest` on is not part of an object so far.
-        let (mut found, mut rest, mut next, mut gap) = (false, 0, 0, None);
+        let mut found = false;
+        // The offset after the last parsed object.
+        let mut parsed_end = 0;
+        let mut search_start = 0;
+        let mut gap = None;
         let mut has_fragment = false;
-        while let Some(start) = text[next..].find('{').map(|start| next + start) {
+        while let Some(start) = text[search_start..].find('{').map(|start| search_start + start) {
             let mut values = serde_json::Deserializer::from_str(&text[start..]).into_iter();
-            next = start + 1;
+            search_start = start + 1;
             if let Some(Ok(Json::Object(object))) = values.next() {
-                gap = gap.max(damage::remains(&text[rest..start]));
-                has_fragment |= damage::is_fragment(&text[rest..start]);
-                // The remains of one line can precede the event of another.
+                gap = gap.max(damage::guess_lost_event(&text[parsed_end..start]));
+                has_fragment |= damage::is_fragment(&text[parsed_end..start]);
+                // A truncated event can be followed by a complete one on the same line.
                 if (gap.is_some() || has_fragment) && record::records(&object, "", &self.names).is_some() {
                     self.skip_damage(gap.take());
                     has_fragment = false;
                 }
-                found |= self.object(&object, &text[rest..start], time)?;
-                rest = start + values.byte_offset();
-                next = rest;
+                found |= self.read_object(&object, &text[parsed_end..start], time)?;
+                parsed_end = start + values.byte_offset();
+                search_start = parsed_end;
             }
         }
-        gap = gap.max(damage::remains(&text[rest..]));
-        if gap.is_some() || has_fragment || damage::is_fragment(&text[rest..]) {
+        gap = gap.max(damage::guess_lost_event(&text[parsed_end..]));
+        if gap.is_some() || has_fragment || damage::is_fragment(&text[parsed_end..]) {
             if damage::is_second_half(text) && self.file.damage.precedes(self.file.line) {
                 // Both halves of a split line hold the same event.
                 self.skip(Reason::Damaged);
@@ -302,12 +314,12 @@ impl Reader {
         Ok(found)
     }
 
-    /// Records that a part of the present line is not used.
+    /// Records that a part of the current line is not used.
     fn skip(&mut self, reason: Reason) {
         self.file.reason = Some(self.file.reason.map_or(reason, |other| other.min(reason)));
     }
 
-    /// Records invalid JSON. `gap` is what it has held, if its remains show that.
+    /// Records invalid JSON. `gap` is the kind of event that it held, if that can be recognised.
     fn skip_damage(&mut self, gap: Option<Gap>) {
         self.skip_event(UnreadEvent { reason: Reason::Damaged, gap: gap.unwrap_or(Gap::Any), kind: None });
     }
@@ -316,15 +328,16 @@ impl Reader {
         self.skip(reason);
         self.file.damage.add(self.file.line, gap);
         if let Some(kind) = kind {
-            self.file.changes_members |= gap != Gap::Message && names_members(&Json::Text(kind.into()));
+            self.file.changes_members |= gap != Gap::Message && mentions_membership(&Json::Text(kind.into()));
             UnknownName { name: kind.to_owned(), field_of: None, is_kind: true }.add_to(&mut self.log.unknown_names);
         }
     }
 
-    fn object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, String> {
+    /// Reads the events in `object`, and returns whether it was used. `before` is the text that precedes it.
+    fn read_object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, String> {
         let time = record::time(object).unwrap_or(time);
         let Some(mut records) = record::records(object, before, &self.names) else {
-            return self.unknown_object(object, time);
+            return self.read_unknown_object(object, time);
         };
         if records.begins_run {
             self.runs.begin_run();
@@ -344,12 +357,12 @@ impl Reader {
     }
 
     /// Reads an object without a known kind, in which a logging library or a container may have wrapped a line.
-    fn unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, String> {
+    fn read_unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, String> {
         let event = unread::event(object);
         let mut found = false;
         if event.is_none_or(|event| event.gap != Gap::Message) {
             for (_, value) in object {
-                found |= self.wrapped(value, time)?;
+                found |= self.read_wrapped(value, time)?;
             }
         }
         if let Some(event) = event
@@ -360,11 +373,13 @@ impl Reader {
         Ok(found)
     }
 
-    fn wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, String> {
+    fn read_wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, String> {
         match value {
-            Json::Object(inner) => self.object(inner, "", time),
+            Json::Object(inner) => self.read_object(inner, "", time),
             Json::Text(text) => self.scan(text, time),
-            Json::List(items) => items.iter().try_fold(false, |found, item| Ok(self.wrapped(item, time)? || found)),
+            Json::List(items) => {
+                items.iter().try_fold(false, |found, item| Ok(self.read_wrapped(item, time)? || found))
+            }
             _ => Ok(false),
         }
     }
@@ -374,18 +389,22 @@ impl Reader {
             return Err(format!("the log has more than {MOST_EVENTS} events; audit one run at a time"));
         }
         let Record { kind, detail, index, .. } = record;
-        let (node, file) = (self.node(&record.node)?, self.log.files.len() as u32 - 1);
+        let node = self.intern_node(&record.node)?;
+        let file = self.log.files.len() as u32 - 1;
         let life = records.life.map(|life| life.fingerprint(node.into()));
         let run = match records.cluster {
-            Some(cluster) => self.runs.of_cluster(cluster.fingerprint(0), life.filter(|_| kind == Kind::Restart)),
+            Some(cluster) => {
+                let new_life = if kind == Kind::Restart { life } else { None };
+                self.runs.of_cluster(cluster.fingerprint(0), new_life)
+            }
             None => self.runs.of_node(node, file, detail == Detail::FirstStart, record.message.is_some()),
         };
-        let (may_follow_restart, lost) = self.file.damage.take(records.cluster.map(|_| run));
+        let (may_follow_restart, lost_events) = self.file.damage.take(records.cluster.map(|_| run));
         let mut line = Line {
             kind,
             detail,
             may_follow_restart,
-            lost,
+            lost_events,
             changes_members: std::mem::take(&mut self.file.changes_members),
             has_id: false,
             node,
@@ -393,59 +412,57 @@ impl Reader {
             number: self.file.line,
             run,
             message: NONE,
-            copy: NONE,
+            copy_group: NONE,
             call: NONE,
-            life: life.map_or(NONE, |life| number(&mut self.lives, life)),
+            life: life.map_or(NONE, |life| intern(&mut self.lives, life)),
             partner: NONE,
-            index: index.unwrap_or(i64::MIN),
+            index: index.unwrap_or(NO_INDEX),
             time,
         };
-        if let Some(sent) = &record.message {
-            self.add_message(sent, &mut line)?;
+        if let Some(raw) = &record.message {
+            self.add_message(raw, &mut line)?;
         }
         self.log.lines.push(line);
         self.file.events += 1;
-        self.runs.take_lone_start_for_restart(&mut self.log.lines);
+        self.runs.resolve_lone_start(&mut self.log.lines);
         Ok(())
     }
 
-    fn add_message(&mut self, sent: &Sent<'_>, line: &mut Line) -> Result<(), String> {
-        let peer = self.node(&sent.peer)?;
+    fn add_message(&mut self, raw: &RawMessage<'_>, line: &mut Line) -> Result<(), String> {
+        let peer = self.intern_node(&raw.peer)?;
         let (from, to) = if line.kind == Kind::Send { (line.node, peer) } else { (peer, line.node) };
-        let ends = |first: u16, second: u16| mix(first.into(), &second.to_le_bytes());
-        let key = fingerprint_of_members(mix(ends(from, to), sent.type_name.as_bytes()), &sent.fields);
-        line.message = number(&mut self.messages, key);
+        let hash_link = |first: u16, second: u16| hash_bytes(first.into(), &second.to_le_bytes());
+        let key = fingerprint_of_members(hash_bytes(hash_link(from, to), raw.type_name.as_bytes()), &raw.fields);
+        line.message = intern(&mut self.messages, key);
         let Log { messages, unknown_names, synonyms, .. } = &mut self.log;
         if line.message as usize == messages.len() {
-            messages.push(Message::new(
-                (from, to),
-                &sent.type_name,
-                &sent.fields,
-                &self.names,
-                unknown_names,
-                synonyms,
-            ));
-            self.plain_copies.push(NONE);
+            messages.push(Message::new((from, to), &raw.type_name, &raw.fields, &self.names, unknown_names, synonyms));
+            self.copy_groups_without_id.push(NONE);
         }
         let is_request = messages[line.message as usize].class.is_request();
-        let call = match sent.call {
+        let call = match raw.call {
             Some(Call::Shared(call)) => Some(call),
-            Some(Call::OfRequest(call)) => Some(call).filter(|_| is_request),
-            None => None,
+            Some(Call::OfRequest(call)) if is_request => Some(call),
+            _ => None,
         };
-        let caller_first = if is_request { ends(from, to) } else { ends(to, from) };
-        line.call = call.map_or(NONE, |call| number(&mut self.calls, call.fingerprint(caller_first)));
-        line.has_id = sent.id.or(call).is_some();
-        let plain = &mut self.plain_copies[line.message as usize];
-        if !line.has_id && *plain == NONE {
-            *plain = number(&mut self.copies, key);
-        }
-        line.copy = sent.id.or(call).map_or(*plain, |id| number(&mut self.copies, id.fingerprint(key)));
+        let caller_first = if is_request { hash_link(from, to) } else { hash_link(to, from) };
+        line.call = call.map_or(NONE, |call| intern(&mut self.calls, call.fingerprint(caller_first)));
+        line.has_id = raw.id.or(call).is_some();
+        line.copy_group = match raw.id.or(call) {
+            Some(id) => intern(&mut self.copies, id.fingerprint(key)),
+            None => {
+                let cached = &mut self.copy_groups_without_id[line.message as usize];
+                if *cached == NONE {
+                    *cached = intern(&mut self.copies, key);
+                }
+                *cached
+            }
+        };
         Ok(())
     }
 
-    fn node(&mut self, name: &str) -> Result<u16, String> {
-        let node = number(&mut self.nodes, mix(0, name.as_bytes())) as usize;
+    fn intern_node(&mut self, name: &str) -> Result<u16, String> {
+        let node = intern(&mut self.nodes, hash_bytes(0, name.as_bytes())) as usize;
         if node == MOST_NODES {
             return Err(format!("the log has more than {MOST_NODES} nodes; give each node one name in all lines"));
         }
@@ -456,7 +473,7 @@ impl Reader {
     }
 }
 
-/// Returns the number of a fingerprint. A new one gets the next number.
-fn number(known: &mut IndexSet<u64>, fingerprint: u64) -> u32 {
+/// Returns the index of `fingerprint` in `known`, and inserts it first if it is new.
+fn intern(known: &mut IndexSet<u64>, fingerprint: u64) -> u32 {
     known.insert_full(fingerprint).0 as u32
 }

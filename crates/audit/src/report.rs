@@ -1,34 +1,34 @@
-//! All that an audit has to say.
+//! The report of an audit of a Raft message log, and its JSON form.
 
 use super::{Audit, Finding, Log, UnknownName};
 use serde_json::{Value, json};
 
-/// The result of an audit, with what it cannot prove.
+/// The proven result of an audit, together with unproven observations.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Report {
     /// What the log proves.
     pub audit: Audit,
-    /// At most one for each run.
+    /// Likely violations that the log does not prove, at most one for each run of a cluster.
     pub suspicions: Vec<Suspicion>,
     /// If the commits of a run stop: the last commit, and what has repeated since. These facts blame no node.
     pub stall: Vec<Fact>,
     pub unknown_names: Vec<UnknownName>,
 }
 
-/// An event that breaks a rule if a guess about the log is right.
+/// An event that breaks a rule if an assumption about the log holds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Suspicion {
-    /// The finding that would follow.
+    /// The violation that follows from the assumption.
     pub finding: Finding,
-    /// A sentence that names the guess.
+    /// Describes the assumption.
     pub guess: &'static str,
-    /// A sentence that says how to get a log that needs no guess.
+    /// Explains how to produce a log that needs no such assumption.
     pub remedy: &'static str,
 }
 
-/// A sentence about a log, and an event that shows it.
+/// An observation about a log, and the index of an event that shows it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Fact {
@@ -40,7 +40,8 @@ impl Report {
     /// Returns the object that `consensus audit --json` prints.
     pub fn to_json(&self, log: &Log) -> Value {
         let event = |event: usize| {
-            let ((file, line), node) = (log.file_and_line(event), &log.nodes()[log.event(event).node]);
+            let (file, line) = log.file_and_line(event);
+            let node = &log.nodes()[log.event(event).node];
             json!({"file": file, "line": line, "node": node, "event": log.describe_fully(event)})
         };
         let finding = |Finding { event: at, rule, sentence, evidence, scenario }: &Finding| {
@@ -49,11 +50,18 @@ impl Report {
         };
         let suspicion = |suspicion: &Suspicion| {
             let mut object = finding(&suspicion.finding);
-            (object["guess"], object["remedy"]) = (suspicion.guess.into(), suspicion.remedy.into());
+            object["guess"] = suspicion.guess.into();
+            object["remedy"] = suspicion.remedy.into();
             object
         };
         let fact = |fact: &Fact| json!({"sentence": fact.sentence, "at": fact.event.map(event)});
-        let unknown = |unknown: &UnknownName| json!({"name": unknown.name, "field_of": unknown.field_of, "is_kind": unknown.is_kind});
+        let unknown = |UnknownName { name, field_of, is_kind }: &UnknownName| {
+            json!({
+                "name": name,
+                "field_of": field_of,
+                "is_kind": is_kind,
+            })
+        };
         json!({
             "is_raft": self.audit.is_raft,
             "events": log.len(),
@@ -69,3 +77,4 @@ impl Report {
         })
     }
 }
+

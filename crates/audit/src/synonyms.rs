@@ -1,15 +1,17 @@
-//! Understands a name that is not the paper's by its words, such as `CandidateTerm` or `PreLogIdx`.
+//! Infers which field of the Raft paper a logged name such as `CandidateTerm` or `PreLogIdx` means, by splitting it
+//! into known words.
 
 use super::class::Class;
-use super::json::{Json, Member, plain};
+use super::json::{Json, Member, normalize};
 use super::names::{FIELD_MEANINGS, Field};
 use smallvec::SmallVec;
 
-/// The maximum length of a name, and the maximum number of names in a notice.
-const MOST_LETTERS: usize = 40;
-const MOST_SYNONYMS: usize = 24;
+/// Longer names are not analysed.
+const MAX_NAME_LENGTH: usize = 40;
+/// The maximum number of names that a report lists, apart from the first ambiguous name of each field.
+const MAX_SYNONYMS: usize = 24;
 
-/// What a word of a name stands for. The words of a name are compared in this order.
+/// The meaning of a word in a name. A name's words are sorted into this order before they are matched.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Word {
     Last,
@@ -45,13 +47,13 @@ const WORDS: [(Word, &[&str]); 14] = [
     (Word::Filler, &["current", "curr", "cur", "my", "self", "sender", "node", "server", "is", "new", "append", "id"]),
 ];
 
-/// A name that was read by its words.
+/// A field name whose meaning was inferred from its words.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Synonym {
     pub name: String,
     pub field: Field,
-    /// Whether programs also use such a name for something else. No finding may then rest on it.
-    pub is_doubtful: bool,
+    /// Whether programs also use such a name for something else. A violation that depends on it is only suspected.
+    pub is_ambiguous: bool,
 }
 
 /// Returns what `name` means in a message whose type suggests `class`, if the audit knows all its words.
@@ -85,36 +87,43 @@ pub(super) fn of_field(name: &str, value: &Json<'_>, class: Class) -> Option<Syn
         }
         _ => return None,
     };
-    let fits = match field {
+    let has_expected_type = match field {
         Field::Entries => value.is_empty() || value.list().is_some(),
         Field::VoteGranted | Field::Success => matches!(value, Json::Bool(_)),
         _ => value.integer().is_some(),
     };
-    fits.then(|| Synonym { name: name.to_owned(), field, is_doubtful: is_vague || names_receiver })
+    has_expected_type.then(|| Synonym { name: name.to_owned(), field, is_ambiguous: is_vague || names_receiver })
 }
 
-/// Returns the name of an entry's term, if exactly one of its members can be that.
+/// Returns the name of the field that holds an entry's term, if there is exactly one candidate.
 pub(super) fn of_entry_term(entry: &[Member<'_>]) -> Option<Synonym> {
     use Word::*;
-    let is_term = |name: &str| words(name).is_some_and(|own| matches!(own[..], [Term] | [Log | Command, Term]));
+    let is_term = |name: &str| words(name).is_some_and(|words| matches!(words[..], [Term] | [Log | Command, Term]));
     let mut terms = entry.iter().filter(|(name, value)| value.integer().is_some() && is_term(name));
-    let (name, _) = terms.next().filter(|_| terms.next().is_none())?;
-    Some(Synonym { name: name.to_string(), field: Field::Term, is_doubtful: false })
-}
-
-/// Returns the words of a name in their order, without fillers, or `None` if it has an unknown one.
-fn words(name: &str) -> Option<SmallVec<[Word; 8]>> {
-    let is_usual = |letter: u8| letter.is_ascii_alphanumeric() || b"_-.".contains(&letter);
-    if name.len() > MOST_LETTERS || !name.bytes().all(is_usual) {
+    let (name, _) = terms.next()?;
+    if terms.next().is_some() {
         return None;
     }
-    let (letters, mut words) = (plain(name), SmallVec::<[Word; 8]>::new());
-    let mut rest = &*letters;
+    Some(Synonym { name: name.to_string(), field: Field::Term, is_ambiguous: false })
+}
+
+/// Splits a name into words, longest match first, and returns them sorted and without fillers. Returns `None` if a word
+/// is unknown.
+fn words(name: &str) -> Option<SmallVec<[Word; 8]>> {
+    let is_name_byte = |byte: u8| byte.is_ascii_alphanumeric() || b"_-.".contains(&byte);
+    if name.len() > MAX_NAME_LENGTH || !name.bytes().all(is_name_byte) {
+        return None;
+    }
+    let normalized = normalize(name);
+    let mut words = SmallVec::<[Word; 8]>::new();
+    let mut rest = &*normalized;
     while let Some(first) = rest.bytes().next() {
         let all = WORDS.iter().flat_map(|(word, spellings)| spellings.iter().map(move |spelling| (*word, *spelling)));
         let fitting = all.filter(|(_, spelling)| spelling.as_bytes()[0] == first && rest.starts_with(spelling));
         let (word, spelling) = fitting.max_by_key(|(_, spelling)| spelling.len())?;
-        words.extend((word != Word::Filler).then_some(word));
+        if word != Word::Filler {
+            words.push(word);
+        }
         rest = &rest[spelling.len()..];
     }
     words.sort_unstable();
@@ -128,31 +137,41 @@ pub(super) struct Synonyms(Vec<Synonym>);
 
 impl Synonyms {
     pub fn add(&mut self, new: Synonym) {
-        let is_new_doubt = new.is_doubtful && !self.doubts().any(|field| field == new.field);
-        if is_new_doubt || self.0.len() < MOST_SYNONYMS && !self.0.contains(&new) {
+        let is_new_ambiguity = new.is_ambiguous && !self.ambiguous_fields().any(|field| field == new.field);
+        if is_new_ambiguity || self.0.len() < MAX_SYNONYMS && !self.0.contains(&new) {
             self.0.push(new);
         }
     }
 
-    /// Doubts every name that was read as `field`.
-    pub fn doubt(&mut self, field: Field) {
-        self.0.iter_mut().filter(|own| own.field == field).for_each(|own| own.is_doubtful = true);
+    /// Marks every synonym of `field` as ambiguous.
+    pub fn mark_ambiguous(&mut self, field: Field) {
+        for synonym in self.0.iter_mut().filter(|synonym| synonym.field == field) {
+            synonym.is_ambiguous = true;
+        }
     }
 
-    /// Returns the meanings that rest on a doubtful name.
-    pub fn doubts(&self) -> impl Iterator<Item = Field> {
-        self.0.iter().filter(|own| own.is_doubtful).map(|own| own.field)
+    /// Returns the fields that were read from an ambiguous name.
+    pub fn ambiguous_fields(&self) -> impl Iterator<Item = Field> {
+        self.0.iter().filter(|synonym| synonym.is_ambiguous).map(|synonym| synonym.field)
     }
 
     /// Returns sentences that say how the names were read.
     pub fn notices(&self) -> impl Iterator<Item = String> {
-        [(false, "Read these names by their words"), (true, "Guessed what these names mean")].into_iter().filter_map(
-            |(are_doubtful, heading)| {
-                let own = self.0.iter().filter(|own| own.is_doubtful == are_doubtful);
-                let pairs =
-                    Vec::from_iter(own.map(|own| format!("{}={}", own.name, FIELD_MEANINGS[own.field as usize])));
-                (!pairs.is_empty()).then(|| format!("{heading}: {}.", pairs.join(", ")))
-            },
-        )
+        let certain = self.notice("Read these names by their words", false);
+        let ambiguous = self.notice("Guessed what these names mean", true);
+        certain.into_iter().chain(ambiguous)
+    }
+
+    fn notice(&self, heading: &str, is_ambiguous: bool) -> Option<String> {
+        let pairs: Vec<_> = self
+            .0
+            .iter()
+            .filter(|synonym| synonym.is_ambiguous == is_ambiguous)
+            .map(|synonym| format!("{}={}", synonym.name, FIELD_MEANINGS[synonym.field as usize]))
+            .collect();
+        if pairs.is_empty() {
+            return None;
+        }
+        Some(format!("{heading}: {}.", pairs.join(", ")))
     }
 }

@@ -1,11 +1,11 @@
-//! The rules of the audit, and the acts that break them.
+//! The rules of Raft that the audit checks in a message log, and the data that describes a violation.
 
 use consensus_simulation::properties::local_rules::raft::{EntryId, RaftAct, RaftRule};
 
 /// A rule that the audit checks.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Rule {
-    /// The playground's own protocols are held to it, too.
+    /// A rule about a single node, which the simulator also checks in its own Raft.
     Local(RaftRule),
     EntriesComeFromLeaders,
     OneCommandPerEntry,
@@ -25,24 +25,24 @@ impl Rule {
 #[derive(Clone)]
 pub(super) enum Act {
     Local(RaftRule, RaftAct),
-    /// It refuses entries after `previous`, which it has acknowledged to the leader of `term`.
-    Refuses {
+    /// The node rejects the entries after `previous`, although it has acknowledged `previous` to the leader of `term`.
+    RejectsAcknowledged {
         previous: EntryId,
         term: i64,
     },
-    /// It asks for votes with a log that ends at `last`, but has received the entries of that term only up to `offered`.
-    Invents {
+    /// The node campaigns with a log that ends at `last`, but has accepted that term's entries only up to `max_stored`.
+    InventsEntry {
         last: EntryId,
-        offered: Option<i64>,
+        max_stored: Option<i64>,
     },
-    /// It sends `entry` with another command than an earlier message.
-    Rewrites {
+    /// The node sends `entry` with a different command than an earlier message did.
+    ChangesCommand {
         entry: EntryId,
     },
 }
 
 impl Act {
-    /// Subtracts `shift` from its terms, so that they are those of the program.
+    /// Subtracts `shift` from all terms. This restores the numbering of a program that counts terms from 0.
     pub fn lower_terms(&mut self, shift: i64) {
         let terms = match self {
             Act::Local(_, act) => match act {
@@ -57,20 +57,23 @@ impl Act {
                 RaftAct::ShowsLog { term, held, .. } => term.iter_mut().chain([&mut held.term]).collect(),
                 RaftAct::Follows { .. } => Vec::new(),
             },
-            Act::Refuses { previous, term } => vec![&mut previous.term, term],
-            Act::Invents { last: entry, .. } | Act::Rewrites { entry } => vec![&mut entry.term],
+            Act::RejectsAcknowledged { previous, term } => vec![&mut previous.term, term],
+            Act::InventsEntry { last: entry, .. } | Act::ChangesCommand { entry } => vec![&mut entry.term],
         };
-        terms.into_iter().for_each(|term| *term -= shift);
+        for term in terms {
+            *term -= shift;
+        }
     }
 }
 
 /// An act that breaks a rule, and the earlier events that prove it.
 #[derive(Clone)]
-pub(super) struct Breach {
+pub(super) struct Violation {
     pub act: Act,
     pub event: usize,
     pub evidence: Vec<usize>,
-    /// The events at which the node may have lost entries or a vote.
-    pub shorter: Option<usize>,
+    /// The receipt of a request at which the node may have wrongly truncated its log.
+    pub shorter_request: Option<usize>,
+    /// The crash or restart at which the node may have lost entries or a vote.
     pub restart: Option<usize>,
 }

@@ -1,12 +1,19 @@
-//! Goes through the events of a stretch, and keeps the obligations and the permissions of its nodes.
+//! Replays a segment (consecutive events of one cluster) of a message log, and stops at the first violation of Raft.
+//!
+//! The log may be incomplete, so a node's state is known only within bounds. *Obligations* are lower bounds: the term,
+//! vote and entries that the node certainly has. *Permissions* are upper bounds: all that it may have received. A
+//! *life* is one incarnation of a node, from a start to the next crash. Events are identified by their index in the
+//! log.
+//!
+//! The checks of individual rules are in `follower`, `leader`, `commit` and `entries`.
 
-use super::Reading;
-use super::act::{Act, Breach};
-use super::bounds::{LogBound, TermProof};
+use super::Interpretation;
+use super::act::{Act, Violation};
+use super::bounds::{LogBound, TermBound};
 use super::coverage::Coverage;
-use super::origin::{Mark, Marks, Origin};
+use super::origin::{Attribution, Attributions, Origin};
 use super::pending::Pending;
-use super::stretch::Stretch;
+use super::stretch::Segment;
 use super::survey::Survey;
 use super::terms::Vote;
 use crate::class::Class;
@@ -16,54 +23,59 @@ use crate::{Detail, Finding, Kind, Line, Log};
 use consensus_simulation::properties::local_rules::raft::{EntryId, RaftAct};
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) type Judgement = Result<(), Box<Breach>>;
+pub(super) type CheckResult = Result<(), Box<Violation>>;
 
 /// The term and the log that a node certainly has.
 #[derive(Clone, Copy, Default)]
 pub(super) struct Obligations {
-    pub reached: TermProof,
-    pub held: Option<LogBound>,
+    pub term_bound: TermBound,
+    pub log_bound: Option<LogBound>,
 }
 
+/// What the events so far show about one node.
 #[derive(Clone, Default)]
 pub(super) struct Node<'a> {
     life: u32,
-    /// The obligations of its present life, and those that a crash cannot undo.
-    pub present: Obligations,
+    /// The obligations of its current life.
+    pub current: Obligations,
+    /// The obligations that survive a crash.
     pub durable: Obligations,
-    /// A term that it had reached before it made any request that is still to be logged.
-    pub settled: TermProof,
+    /// The durable term at its latest restart. No request that it logs afterwards can have a lower term.
+    pub term_at_restart: TermBound,
     /// Its latest crash or restart.
-    pub interrupted: Option<usize>,
+    pub last_restart: Option<usize>,
     /// The latest term in which it has certainly sent a request.
     pub own_term: i64,
-    /// A refusal that breaks a rule, unless the node had been killed by then.
-    pub refusal: Option<Box<Breach>>,
-    /// The index and the event of a commit that only a request without a reply allows.
+    /// A wrong rejection, which is reported once a later successful reply shows that the node had not been killed.
+    pub rejection: Option<Box<Violation>>,
+    /// The index and the event of a commit that is valid only if the node accepts a request that is still pending.
     pub early_commit: Option<(i64, usize)>,
-    /// The latest term whose leader its present life has certainly answered.
+    /// The latest term whose leader it has certainly answered in its current life.
     pub answered_term: i64,
 
     pub pending: Pending<'a>,
-    /// Up to this term, the log may lack a receipt of the node.
-    pub blind_until: i64,
-    /// Up to this term, `pending` has forgotten requests.
-    pub forgotten_until: i64,
-    /// The highest term of a message that was sent to it and has no receipt.
-    missed_term: i64,
-    /// The highest term of a request that it has received, and of entries or a snapshot.
-    pub heard_term: i64,
+    /// Up to this term, the node may have received messages that the log does not show.
+    pub unlogged_until: i64,
+    /// Up to this term, `pending` has evicted requests because it was full.
+    pub evicted_until: i64,
+    /// The highest term of a message that was sent to it, but whose receipt is not logged.
+    undelivered_term: i64,
+    /// The highest term of any request that it has received.
+    pub max_request_term: i64,
+    /// The highest term of an AppendEntries or a snapshot that it has received.
     pub leader_term: i64,
     /// The last index that it may have received in a snapshot, or in entries of unknown terms.
-    pub offered: Option<i64>,
-    /// An index that it may commit.
+    pub max_stored: Option<i64>,
+    /// The highest index that it is known to be allowed to commit.
     pub commit_bound: i64,
-    /// An index that it may commit as a leader, and the terms in which acknowledgements may have raised that index.
-    pub counted: i64,
-    pub uncounted: BTreeSet<i64>,
-    /// The highest commit index that a leader has sent it, and the latest receipt from a leader.
-    pub told: i64,
-    pub led_by: Option<usize>,
+    /// The highest index that it may commit as a leader.
+    pub majority_commit: i64,
+    /// The terms with new acknowledgements, which may raise `majority_commit`.
+    pub uncounted_terms: BTreeSet<i64>,
+    /// The highest commit index that a leader has sent it.
+    pub leader_commit: i64,
+    /// Its latest receipt of an AppendEntries or a snapshot.
+    pub last_leader_request: Option<usize>,
     /// Whether it has received a request, or asked for a vote. Otherwise it may be the only voter.
     pub has_peers: bool,
 }
@@ -77,106 +89,99 @@ pub(super) struct Commands {
 
 pub(super) struct Auditor<'a> {
     pub log: &'a Log,
-    pub stretch: &'a Stretch<'a>,
+    pub segment: &'a Segment<'a>,
     pub survey: Survey,
-    pub marks: &'a Marks,
-    pub reading: Reading,
+    pub attributions: &'a Attributions,
+    pub interpretation: Interpretation,
     pub coverage: &'a mut Coverage,
     pub nodes: Vec<Node<'a>>,
     /// For each term, the first event in which a node acts as its leader.
     pub leaders: BTreeMap<i64, usize>,
     pub commands: Commands,
-    /// The sending of each call's request, or `None` if several requests share that call.
+    /// For each RPC ID, the event that sends its request, or `None` if different requests share that ID.
     pub calls: BTreeMap<u32, Option<usize>>,
-    /// The requests that a reply with a wrong term may answer: their sender, receiver, whether they ask for votes, and term.
+    /// The requests that a reply with a stale term may answer, as `(sender, receiver, is_vote, term)`.
     pub uncredited: BTreeSet<(u16, u16, bool, i64)>,
     pub has_fixed_members: bool,
-    /// Whether a line was not judged, which another reading would judge.
-    pub has_doubts: bool,
-    /// The highest term so far, and the highest one at the latest damaged line.
+    /// Whether an ambiguous line was skipped, which [`Interpretation::Likely`] would check.
+    pub has_ambiguous_lines: bool,
+    /// The highest term so far.
     highest_term: i64,
+    /// The highest term that a message in the damaged lines so far can have had.
     pub damaged_until: Option<i64>,
-    /// The number of unread sendings and receipts since `highest_term` last grew.
+    /// The number of unread sends and receipts since `highest_term` last grew.
     lost_in_term: i64,
-    /// The current event, its node and its mark.
+    /// The event that is being checked.
     pub event: usize,
+    /// The node of that event.
     pub me: usize,
-    pub mark: Mark,
+    /// Which life of that node has printed the event.
+    pub attribution: Attribution,
 }
 
 impl<'a> Auditor<'a> {
     pub fn new(
-        stretch: &'a Stretch<'a>,
+        segment: &'a Segment<'a>,
         survey: Survey,
-        marks: &'a Marks,
-        reading: Reading,
+        attributions: &'a Attributions,
+        interpretation: Interpretation,
         coverage: &'a mut Coverage,
     ) -> Auditor<'a> {
-        let commit_bound = if survey.is_fresh { survey.given.index } else { 0 };
-        let node = |horizon: &i64| Node { blind_until: *horizon, commit_bound, ..Node::default() };
+        let commit_bound = if survey.is_fresh { survey.initial.index } else { 0 };
+        let node = |unlogged_term: &i64| Node { unlogged_until: *unlogged_term, commit_bound, ..Node::default() };
         Auditor {
-            log: stretch.log,
-            stretch,
-            nodes: survey.horizons.iter().map(node).collect(),
+            log: segment.log,
+            segment,
+            nodes: survey.unlogged_terms.iter().map(node).collect(),
             survey,
-            marks,
-            reading,
+            attributions,
+            interpretation,
             coverage,
             leaders: BTreeMap::new(),
             commands: Commands::default(),
             calls: BTreeMap::new(),
             uncredited: BTreeSet::new(),
             has_fixed_members: true,
-            has_doubts: false,
+            has_ambiguous_lines: false,
             highest_term: 0,
             damaged_until: None,
             lost_in_term: 0,
             event: 0,
             me: 0,
-            mark: marks.of(stretch.events.start),
+            attribution: attributions.of(segment.events.start),
         }
     }
 
     pub fn first_finding(&mut self) -> Option<Finding> {
-        for (event, line) in self.stretch.lines() {
+        for (event, line) in self.segment.lines() {
             if line.detail == Detail::LostDisk {
                 self.coverage.lost_disk.get_or_insert(event);
                 break;
             }
-            if let Err(breach) = self.step(event, line) {
-                return Some(self.finding(*breach));
+            if let Err(violation) = self.step(event, line) {
+                return Some(self.finding(*violation));
             }
         }
         None
     }
 
-    fn step(&mut self, event: usize, line: &Line) -> Judgement {
+    fn step(&mut self, event: usize, line: &Line) -> CheckResult {
         let message = self.log.message(event);
-        (self.event, self.me, self.mark) = (event, line.node.into(), self.marks.of(event));
-        self.has_doubts |= self.mark.origin == Origin::Open;
-        // A leader counts by the new members as soon as it has the entry, which it may send much later.
-        let may_have_changed = |message: &Message| {
-            message.class.is_from_leader() && self.survey.members_change.is_some_and(|term| message.term >= term)
-        };
-        if line.changes_members || message.is_some_and(may_have_changed) {
-            self.has_fixed_members = false;
-            self.coverage.members_change.get_or_insert(event);
+        self.event = event;
+        self.me = line.node.into();
+        self.attribution = self.attributions.of(event);
+        self.has_ambiguous_lines |= self.attribution.origin == Origin::Uncertain;
+        self.track_membership(line, message);
+        // If events were reordered, the first line after the damage need not be the first one that is checked.
+        let follows_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
+        if line.lost_events > 0 || (self.damaged_until.is_none() && follows_gap()) {
+            self.allow_for_damage(line.lost_events);
         }
-        // In a merged run, an event can precede the line that follows the damage in its file.
-        let passes_gap = || self.survey.first_gaps.get(&line.file).is_some_and(|gap| *gap <= line.number);
-        if line.lost > 0 || self.damaged_until.is_none() && passes_gap() {
-            self.allow_for_damage(line.lost);
-        }
-        self.follow_life(line);
-        if let Some(message) = message.filter(|_| self.mark.origin != Origin::Foreign) {
-            if message.term > self.highest_term {
-                self.highest_term = message.term;
-                self.lost_in_term = 0;
-            }
-            if line.kind == Kind::Send && !self.stretch.is_paired(line) {
-                let missed = &mut self.nodes[usize::from(message.to)].missed_term;
-                *missed = (*missed).max(if message.class.is_request() { message.term } else { self.highest_term });
-            }
+        self.track_restarts(line);
+        if self.attribution.origin != Origin::Stopped
+            && let Some(message) = message
+        {
+            self.track_terms(line, message);
         }
         match (line.kind, message) {
             (_, Some(message)) if message.from == message.to => {}
@@ -184,21 +189,48 @@ impl<'a> Auditor<'a> {
             (Kind::Send, Some(reply)) if reply.class.is_raft() && !reply.class.is_request() => {
                 self.send_reply(reply)?
             }
-            _ if self.mark.origin == Origin::Foreign => {}
+            _ if self.attribution.origin == Origin::Stopped => {}
             (Kind::Send, Some(request)) if request.class.is_request() => self.send_request(request)?,
             (Kind::Receive, Some(message)) => self.receive(message),
-            (Kind::Commit, _) => return self.commit_line(line.index),
+            (Kind::Commit, _) => return self.check_commit_line(line.index),
             _ => {}
         }
-        line.index().filter(|_| self.is_own()).map_or(Ok(()), |last| self.show_log(last, None, UNBOUNDED))
+        match line.index() {
+            Some(last_index) if self.is_from_current_life() => self.check_last_entry(last_index, None, UNBOUNDED),
+            _ => Ok(()),
+        }
+    }
+
+    /// Turns off the checks of majorities once the membership may have changed.
+    fn track_membership(&mut self, line: &Line, message: Option<&Message>) {
+        // A leader uses a new configuration as soon as it appends the entry, which it may send much later.
+        let may_have_changed = |message: &Message| {
+            message.class.is_from_leader() && self.survey.members_change.is_some_and(|term| message.term >= term)
+        };
+        if line.changes_members || message.is_some_and(may_have_changed) {
+            self.has_fixed_members = false;
+            self.coverage.members_change.get_or_insert(self.event);
+        }
+    }
+
+    fn track_terms(&mut self, line: &Line, message: &Message) {
+        if message.term > self.highest_term {
+            self.highest_term = message.term;
+            self.lost_in_term = 0;
+        }
+        if line.kind == Kind::Send && !self.segment.is_paired(line) {
+            let term = if message.class.is_request() { message.term } else { self.highest_term };
+            let receiver = &mut self.nodes[usize::from(message.to)];
+            receiver.undelivered_term = receiver.undelivered_term.max(term);
+        }
     }
 
     fn receive(&mut self, message: &Message) {
         match message.class {
             Class::Unknown => {
-                // Without its term, it may be of any term so far.
+                // A message without a readable term may belong to any term of the segment.
                 let term = if message.term > 0 { message.term } else { self.survey.highest_term.max(1) };
-                self.blind(self.me, term);
+                self.allow_unlogged_receipts(self.me, term);
             }
             Class::Other => {}
             _ => self.receive_reply(message),
@@ -207,108 +239,129 @@ impl<'a> Auditor<'a> {
     }
 
     /// Drops the obligations that a crash may have undone.
-    fn follow_life(&mut self, line: &Line) {
-        let (event, Mark { life, origin, .. }, node) = (self.event, self.mark, self.node());
+    fn track_restarts(&mut self, line: &Line) {
+        let event = self.event;
+        let Attribution { life, origin, .. } = self.attribution;
+        let node = self.node();
         let interrupts = matches!(line.kind, Kind::Crash | Kind::Restart) && line.detail != Detail::FirstStart;
         if std::mem::replace(&mut node.life, life) != life {
-            (node.present, node.refusal, node.early_commit, node.answered_term) = (node.durable, None, None, 0);
+            node.current = node.durable;
+            node.rejection = None;
+            node.early_commit = None;
+            node.answered_term = 0;
         }
-        if interrupts && origin != Origin::Foreign {
-            node.interrupted = Some(event);
+        if interrupts && origin != Origin::Stopped {
+            node.last_restart = Some(event);
             if line.kind == Kind::Restart {
-                node.settled = node.durable.reached;
+                node.term_at_restart = node.durable.term_bound;
             }
         }
     }
 
-    /// Gives the nodes the permissions that a damaged line may have held.
-    fn allow_for_damage(&mut self, lost: u8) {
-        self.lost_in_term += i64::from(lost);
+    /// Allows for the messages that nodes may have received in `lost_events` unreadable lines.
+    fn allow_for_damage(&mut self, lost_events: u8) {
+        self.lost_in_term += i64::from(lost_events);
         let mut highest = self.survey.highest_term;
-        if self.stretch.is_chronological && lost < u8::MAX {
+        if self.segment.is_chronological && lost_events < u8::MAX {
             // Unread lines can hold whole elections, each of which takes at least two lines.
             highest = highest.min(self.highest_term + self.lost_in_term / 2);
         }
         self.damaged_until = self.damaged_until.max(Some(highest));
-        // One line can be the receipt of a sending that the log has. Two lines can be both ends of any message.
-        let unseen = if self.survey.lost > 1 || !self.stretch.is_chronological { highest } else { 0 };
-        (0..self.nodes.len()).for_each(|node| self.blind(node, self.nodes[node].missed_term.max(unseen)));
+        // A single lost line can only be the receipt of a logged send. Two can be the send and receipt of any message.
+        let unseen = if self.survey.lost_events > 1 || !self.segment.is_chronological { highest } else { 0 };
+        for node in 0..self.nodes.len() {
+            self.allow_unlogged_receipts(node, self.nodes[node].undelivered_term.max(unseen));
+        }
     }
 
     /// Records that the log may lack a receipt of `node` whose term is at most `term`.
-    pub fn blind(&mut self, node: usize, term: i64) {
-        self.nodes[node].blind_until = self.nodes[node].blind_until.max(term);
+    pub fn allow_unlogged_receipts(&mut self, node: usize, term: i64) {
+        self.nodes[node].unlogged_until = self.nodes[node].unlogged_until.max(term);
     }
 
-    /// Returns whether the log has all that the node has received in `term`. Otherwise records the obstacle.
-    pub fn sees(&mut self, term: i64) -> bool {
-        let sees = term > self.node().blind_until;
-        if !sees && term <= self.survey.horizons[self.me] {
+    /// Returns whether the log shows all that the node has received in `term`. If not, records why for the report.
+    pub fn is_fully_logged(&mut self, term: i64) -> bool {
+        if term > self.node().unlogged_until {
+            return true;
+        }
+        if term <= self.survey.unlogged_terms[self.me] {
             self.coverage.begins_late.get_or_insert(self.event);
-        } else if !sees && self.damaged_until.is_none() {
+        } else if self.damaged_until.is_none() {
             self.coverage.lacks_request.get_or_insert(self.event);
         }
-        sees
+        false
     }
 
-    /// Returns whether the node's present life has certainly printed the current line.
-    pub fn is_own(&self) -> bool {
-        self.mark.origin == Origin::Own
+    /// Returns whether the node's current life has certainly printed the current line.
+    pub fn is_from_current_life(&self) -> bool {
+        self.attribution.origin == Origin::Current
     }
 
-    /// Records that the node votes for `candidate`, which may be itself.
-    pub fn vote(&mut self, term: i64, candidate: usize) -> Judgement {
-        let (marks, mark, event) = (self.marks, self.mark, self.event);
-        let vote = &mut self.survey.terms.of(self.me, term).vote;
-        let binds = |earlier: usize| marks.of(earlier).is_durable || marks.of(earlier).life == mark.life;
+    /// Records the node's vote for `candidate`, which may be itself, and checks it against any earlier vote in `term`.
+    pub fn check_vote(&mut self, term: i64, candidate: usize) -> CheckResult {
+        let attributions = self.attributions;
+        let attribution = self.attribution;
+        let event = self.event;
+        let vote = &mut self.survey.terms.entry(self.me, term).vote;
+        let binds =
+            |earlier: usize| attributions.of(earlier).is_durable || attributions.of(earlier).life == attribution.life;
         let earlier = vote.filter(|earlier| binds(earlier.event));
-        if earlier.is_none_or(|earlier| !marks.of(earlier.event).is_durable && mark.is_durable) {
+        if earlier.is_none_or(|earlier| !attributions.of(earlier.event).is_durable && attribution.is_durable) {
             *vote = Some(Vote { candidate, event });
         }
         let Some(earlier) = earlier else { return Ok(()) };
-        self.judge(RaftAct::Votes { term, candidate, earlier: earlier.candidate }, &[earlier.event])
+        self.check(RaftAct::Votes { term, candidate, earlier: earlier.candidate }, &[earlier.event])
     }
 
     /// Records that the node has reached `term`.
-    pub fn reach(&mut self, term: i64) {
-        let (proof, is_durable, node) = (TermProof { term, event: self.event }, self.mark.is_durable, self.node());
-        for own in [Some(&mut node.present), is_durable.then_some(&mut node.durable)].into_iter().flatten() {
-            if term > own.reached.term {
-                own.reached = proof;
-            }
+    pub fn raise_term(&mut self, term: i64) {
+        let proof = TermBound { term, event: self.event };
+        let node = &mut self.nodes[self.me];
+        if term > node.current.term_bound.term {
+            node.current.term_bound = proof;
+        }
+        if self.attribution.is_durable && term > node.durable.term_bound.term {
+            node.durable.term_bound = proof;
         }
     }
 
     /// Records that the node's log reaches `last`, which the leader of `term` will not remove.
-    pub fn hold(&mut self, term: i64, last: EntryId, request: Option<usize>) {
-        let new = LogBound { term, last, request, event: self.event, shorter: None };
-        let (is_durable, node) = (self.mark.is_durable && request.is_some(), self.node());
+    pub fn raise_log_bound(&mut self, term: i64, last: EntryId, request: Option<usize>) {
+        let new = LogBound { term, last, request, event: self.event, shorter_request: None };
+        let node = &mut self.nodes[self.me];
         // Programs write the end of an empty log in several ways.
-        if term < node.leader_term || last.term <= 0 && last.index <= 0 {
+        let is_empty = last.term <= 0 && last.index <= 0;
+        if term < node.leader_term || is_empty {
             return;
         }
-        for own in [Some(&mut node.present), is_durable.then_some(&mut node.durable)].into_iter().flatten() {
-            let held = own.held.filter(|held| held.term >= node.blind_until).unwrap_or(new);
-            let shorter = held.shorter.filter(|_| last < held.last);
-            own.held =
-                Some(LogBound { term: term.max(held.term), shorter, ..if last > held.last { new } else { held } });
+        let unlogged_until = node.unlogged_until;
+        let raise = |bound: Option<LogBound>| {
+            let old = bound.filter(|old| old.term >= unlogged_until).unwrap_or(new);
+            let shorter_request = if last < old.last { old.shorter_request } else { None };
+            let higher = if last > old.last { new } else { old };
+            LogBound { term: term.max(old.term), shorter_request, ..higher }
+        };
+        node.current.log_bound = Some(raise(node.current.log_bound));
+        if self.attribution.is_durable && request.is_some() {
+            node.durable.log_bound = Some(raise(node.durable.log_bound));
         }
     }
 
-    /// Returns the bound of the node's log, unless a receipt that the log lacks may have changed that log.
-    pub fn held(&self) -> Option<LogBound> {
+    /// Returns the lower bound on the node's Raft log, unless an unlogged request may have removed entries.
+    pub fn log_bound(&self) -> Option<LogBound> {
         let node = &self.nodes[self.me];
-        node.present.held.filter(|held| held.term >= node.blind_until)
+        node.current.log_bound.filter(|log_bound| log_bound.term >= node.unlogged_until)
     }
 
-    /// Judges the end of the node's log, as it was before the node accepted entries of the term `before` or a later one.
-    pub fn show_log(&mut self, index: i64, term: Option<i64>, before: i64) -> Judgement {
-        let Some(held) = self.held().filter(|held| held.term < before) else { return Ok(()) };
-        self.judge(RaftAct::ShowsLog { index, term, held: held.last }, &held.evidence())
+    /// Checks that the last entry which the node reports is not below its log bound. Ignores a bound from the term
+    /// `before` or later, which may be newer than the report.
+    pub fn check_last_entry(&mut self, index: i64, term: Option<i64>, before: i64) -> CheckResult {
+        let Some(log_bound) = self.log_bound().filter(|log_bound| log_bound.term < before) else { return Ok(()) };
+        self.check(RaftAct::ShowsLog { index, term, held: log_bound.last }, &log_bound.evidence())
     }
 
-    pub fn judge(&self, act: RaftAct, evidence: &[usize]) -> Judgement {
-        act.broken_rule(self.me).map_or(Ok(()), |rule| Err(self.breach(Act::Local(rule, act), evidence)))
+    pub fn check(&self, act: RaftAct, evidence: &[usize]) -> CheckResult {
+        act.broken_rule(self.me).map_or(Ok(()), |rule| Err(self.violation(Act::Local(rule, act), evidence)))
     }
 
     pub fn node(&mut self) -> &mut Node<'a> {

@@ -1,4 +1,4 @@
-//! What a node certainly has, with the events that prove it.
+//! Lower bounds on a node's term and Raft log, with the events of the audited message log that prove them.
 
 use crate::Log;
 use crate::class::Class;
@@ -10,17 +10,19 @@ use consensus_simulation::properties::local_rules::raft::EntryId;
 pub(super) struct LogBound {
     /// The latest term whose leader cannot remove `last`.
     pub term: i64,
+    /// The node's log is at least as up to date as one that ends with this entry.
     pub last: EntryId,
-    /// The receipt of the entries. `None` for the node's own entries, which may still be waiting for its disk.
+    /// The event in which the node received the entries. `None` for its own entries, which may not be on disk yet.
     pub request: Option<usize>,
+    /// The event in which the node acknowledged or sent the entries.
     pub event: usize,
-    /// The latest receipt since then of an AppendEntries or a snapshot that ends before `last`.
-    pub shorter: Option<usize>,
+    /// The latest receipt after `event` of an AppendEntries or a snapshot that ends before `last`.
+    pub shorter_request: Option<usize>,
 }
 
 /// A term that a node has reached, and the event that shows it.
 #[derive(Clone, Copy, Default)]
-pub(super) struct TermProof {
+pub(super) struct TermBound {
     pub term: i64,
     pub event: usize,
 }
@@ -30,7 +32,7 @@ impl LogBound {
         [self.request.unwrap_or(self.event), self.event]
     }
 
-    /// Returns whether the sender of an AppendEntries has the very entry `last`, and so cannot remove it.
+    /// Returns whether the sender of `append` also has the entry `last`, and so will not remove it.
     pub fn is_shared_by(&self, log: &Log, append: &Message) -> bool {
         let is_append = |message: &Message| message.class == Class::Append;
         let EntryId { term, index } = self.last;
@@ -41,8 +43,9 @@ impl LogBound {
         is_exact && is_append(append) && term > 0 && shown == Some(term)
     }
 
-    /// Returns the term of the node's entry at `index`, if the message behind the bound shows it.
+    /// Returns the term of the node's entry at `index`, if the message that proves the bound shows it.
     pub fn term_at(&self, log: &Log, index: i64) -> Option<i64> {
         log.message(self.request.unwrap_or(self.event))?.term_at(index)
     }
 }
+

@@ -1,15 +1,19 @@
-//! Judges a node's commits, by the highest index that all its permissions allow.
+//! Checks that a node in an audited message log commits no more than Raft allows.
+//!
+//! A leader may commit an entry of its own term that a majority has acknowledged. A follower may commit up to
+//! `leaderCommit`, as far as its log matches the leader's. Where the message log is ambiguous, the highest possible
+//! bound applies.
 
-use super::auditor::{Auditor, Judgement};
+use super::auditor::{Auditor, CheckResult};
 use super::origin::Origin;
 use super::pending::Request;
-use super::terms::{Peer, Term};
+use super::terms::{Peer, TermRecord};
 use crate::class::Class;
 use crate::json::UNBOUNDED;
 use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 /// If a leader leaves a voter out of more than this many rounds at the end of its term, it may have removed that voter.
-const SILENT_ROUNDS: usize = 8;
+const MAX_SILENT_ROUNDS: usize = 8;
 
 impl Auditor<'_> {
     pub(super) fn allow_commit(&mut self, index: i64) {
@@ -21,137 +25,157 @@ impl Auditor<'_> {
         self.allow_commit(index.unwrap_or(UNBOUNDED));
     }
 
-    /// Judges a commit that has a line of its own. The node may have learned of it as a leader or as a follower.
-    pub(super) fn commit_line(&mut self, index: i64) -> Judgement {
+    /// Checks a `commit` line, which the node may have printed as a leader or as a follower.
+    pub(super) fn check_commit_line(&mut self, index: i64) -> CheckResult {
         let node = &self.nodes[self.me];
         let logs_both_ends = self.survey.receives(Class::Append) && self.survey.sends(Class::Append);
-        if !self.is_own() || !node.has_peers || !logs_both_ends || self.survey.highest_term == 0 {
+        if !self.is_from_current_life() || !node.has_peers || !logs_both_ends || self.survey.highest_term == 0 {
             return Ok(());
         }
-        let leads = node.own_term >= node.present.reached.term && node.own_term > node.leader_term;
-        let (offset, leader_of) = (self.log.conventions.commit_line_offset, leads.then_some(node.own_term));
-        self.commit(index, offset, leader_of)?;
+        let leads = node.own_term >= node.current.term_bound.term && node.own_term > node.leader_term;
+        let offset = self.log.conventions.commit_line_offset;
+        let leader_of = leads.then_some(node.own_term);
+        self.check_commit(index, offset, leader_of)?;
         if !leads && index - offset > self.node().commit_bound {
             self.node().early_commit = Some((index, self.event));
         }
         Ok(())
     }
 
-    /// Judges a commit again that the node has logged before this reply. A request that it has refused allows no commit.
-    pub(super) fn judge_early_commit(&mut self) -> Judgement {
+    /// Rechecks, at a reply, a commit that depended on a pending request. If the node has rejected that request, the
+    /// commit was wrong.
+    pub(super) fn recheck_early_commit(&mut self) -> CheckResult {
         let Some((index, event)) = self.node().early_commit else { return Ok(()) };
-        let judgement = self.commit(index, self.log.conventions.commit_line_offset, None);
+        let result = self.check_commit(index, self.log.conventions.commit_line_offset, None);
         if self.node().pending.requests.is_empty() {
             self.node().early_commit = None;
         }
-        judgement.map_err(|mut breach| {
-            breach.evidence.push(event);
-            breach
+        result.map_err(|mut violation| {
+            violation.evidence.push(event);
+            violation
         })
     }
 
-    /// Judges that the node regards `index` as committed, as the leader of a term or as a follower. It may mean `offset` less.
-    pub(super) fn commit(&mut self, index: i64, offset: i64, leader_of: Option<i64>) -> Judgement {
+    /// Checks that the node may commit `index - offset`. `offset` is 1 if the program may log a count of entries in
+    /// place of an index. `leader_of` is the term that the node leads, if any.
+    pub(super) fn check_commit(&mut self, index: i64, offset: i64, leader_of: Option<i64>) -> CheckResult {
         if !self.has_fixed_members || index - offset <= self.node().commit_bound {
             return Ok(());
         }
         self.count_acknowledgements();
         let node = &self.nodes[self.me];
-        let pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Foreign);
+        let pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Stopped);
         let allowed = |request: &Request<'_>| {
             let record = self.survey.terms.get(self.me, request.message.term)?;
-            (request.message.class == Class::Append).then(|| record.told.min(request.message.end()))
+            (request.message.class == Class::Append).then(|| record.leader_commit.min(request.message.end_index()))
         };
         let confirmed = pending.filter_map(allowed).fold(node.commit_bound, i64::max);
         if index - offset <= confirmed {
             return Ok(());
         }
-        let Some(confirmed) = self.unseen_commit().map(|unseen| unseen.max(confirmed)) else { return Ok(()) };
-        let Some(term) = leader_of.filter(|_| index - offset > confirmed) else {
-            let act = RaftAct::Follows { index, confirmed: confirmed + offset };
-            return self.judge(act, self.nodes[self.me].led_by.as_slice());
-        };
+        let Some(unlogged) = self.unlogged_commit_bound() else { return Ok(()) };
+        let confirmed = confirmed.max(unlogged);
+        match leader_of {
+            Some(term) if index - offset > confirmed => self.check_leader_commit(index, offset, term),
+            _ => {
+                let act = RaftAct::Follows { index, confirmed: confirmed + offset };
+                self.check(act, self.nodes[self.me].last_leader_request.as_slice())
+            }
+        }
+    }
+
+    /// Checks that a majority has acknowledged the committed entry, and that the entry is from the leader's `term`.
+    fn check_leader_commit(&mut self, index: i64, offset: i64, term: i64) -> CheckResult {
         let may_remove = self.may_remove_voters();
-        let record = self.survey.terms.of(self.me, term);
+        let record = self.survey.terms.entry(self.me, term);
         let calls = record.peers.iter().flat_map(|peer| [peer.acknowledged.request, peer.acknowledgement]);
         let evidence: Vec<usize> = calls.flatten().chain(record.candidacy).collect();
-        let has_it = |peer: &&Peer| peer.acknowledged.index >= index - offset;
-        let holders = record.peers.iter().filter(has_it).map(|peer| peer.node.into()).chain([self.me]).collect();
-        let members = record.peers.iter().filter(|peer| has_it(peer) || record.counts(peer, may_remove));
+        let has_entry = |peer: &&Peer| peer.acknowledged.index >= index - offset;
+        let holders = record.peers.iter().filter(has_entry).map(|peer| peer.node.into()).chain([self.me]).collect();
+        let members = record.peers.iter().filter(|peer| has_entry(peer) || record.is_member(peer, may_remove));
         let acts = [
             RaftAct::Commits { index, term, holders, nodes: members.count() + 1 },
-            RaftAct::Counts { index, term, own: record.first_own() + offset },
+            RaftAct::Counts { index, term, own: record.first_own_index() + offset },
         ];
-        acts.into_iter().try_for_each(|act| self.judge(act, &evidence))
+        acts.into_iter().try_for_each(|act| self.check(act, &evidence))
     }
 
     /// Returns the highest index that the node may have committed before it handled `request`, if that is known.
-    pub(super) fn commit_before(&mut self, request: &Request<'_>) -> Option<i64> {
+    pub(super) fn commit_bound_before(&mut self, request: &Request<'_>) -> Option<i64> {
         self.count_acknowledgements();
-        Some(self.unseen_commit()?.max(request.told).max(self.node().counted).max(self.survey.given.index))
+        Some(
+            self.unlogged_commit_bound()?
+                .max(request.leader_commit)
+                .max(self.node().majority_commit)
+                .max(self.survey.initial.index),
+        )
     }
 
-    /// Returns the highest index that the receipts which the log lacks may allow the node to commit, if that is known.
+    /// Returns the highest index that unlogged messages may have allowed the node to commit, if that is known.
     ///
-    /// The leader of a later term has every entry that was committed in their terms.
-    fn unseen_commit(&mut self) -> Option<i64> {
-        let blind_until = self.node().blind_until;
-        if blind_until == 0 {
+    /// The last index of a later leader is such a bound, because that leader has every committed entry.
+    fn unlogged_commit_bound(&mut self) -> Option<i64> {
+        let unlogged_until = self.node().unlogged_until;
+        if unlogged_until == 0 {
             return Some(0);
         }
         let last_index = |(term, event): (&i64, &usize)| {
-            Some(self.survey.terms.get(self.log.lines[*event].node.into(), *term)?.last_index?.1)
+            let leader = usize::from(self.log.lines[*event].node);
+            let (_, highest) = self.survey.terms.get(leader, *term)?.last_index?;
+            Some(highest)
         };
-        let last = self.leaders.range(blind_until + 1..).next().and_then(last_index);
+        let last = self.leaders.range(unlogged_until + 1..).next().and_then(last_index);
         if last.is_none() {
-            self.sees(blind_until);
+            // Called only to record why the commit cannot be checked.
+            self.is_fully_logged(unlogged_until);
         }
-        last.map(|last| last + self.log.conventions.vote_deficit)
+        last.map(|last| last + self.log.conventions.last_index_deficit)
     }
 
     /// Allows the commits that follow from the acknowledgements that the node may have received as a leader.
     fn count_acknowledgements(&mut self) {
         let may_remove = self.may_remove_voters();
-        for term in std::mem::take(&mut self.node().uncounted) {
-            let record = &*self.survey.terms.of(self.me, term);
-            if record.peers.iter().any(|peer| peer.is_voter && !record.counts(peer, may_remove)) {
+        for term in std::mem::take(&mut self.node().uncounted_terms) {
+            let record = &*self.survey.terms.entry(self.me, term);
+            if record.peers.iter().any(|peer| peer.is_voter && !record.is_member(peer, may_remove)) {
                 self.coverage.silent_voter.get_or_insert(self.event);
             }
-            if let Some(index) = record.majority_index(may_remove).filter(|index| *index >= record.first_own()) {
-                self.node().counted = self.node().counted.max(index);
+            if let Some(index) = record.majority_index(may_remove).filter(|index| *index >= record.first_own_index()) {
+                self.node().majority_commit = self.node().majority_commit.max(index);
                 self.allow_commit(index);
             }
         }
     }
 
-    /// Returns whether the members may change without a line that says so. In the course's tests, they are fixed.
+    /// Returns whether the membership may change without being logged. It is fixed in the tests of MIT's Raft lab,
+    /// which are recognised by their output or by the `life` field.
     fn may_remove_voters(&self) -> bool {
-        !self.log.has_tests && !self.stretch.has_lives()
+        !self.log.has_test_output && !self.segment.has_life_ids()
     }
 }
 
-impl Term {
-    /// Returns whether `peer` is certainly among the nodes of which the leader needs a majority.
-    fn counts(&self, peer: &Peer, may_remove: bool) -> bool {
-        peer.is_voter && !(may_remove && peer.last_sending + SILENT_ROUNDS * self.peers.len() < self.sendings)
+impl TermRecord {
+    /// Returns whether `peer` is certainly a voting member in this term.
+    fn is_member(&self, peer: &Peer, may_remove: bool) -> bool {
+        peer.is_voter && !(may_remove && peer.last_send + MAX_SILENT_ROUNDS * self.peers.len() < self.sends)
     }
 
     /// Returns the first index that can have an entry of this term.
-    fn first_own(&self) -> i64 {
+    fn first_own_index(&self) -> i64 {
         self.last_index.map_or(0, |(lowest, _)| lowest + 1)
     }
 
     /// Returns the highest index that a majority may have acknowledged.
     fn majority_index(&self, may_remove: bool) -> Option<i64> {
-        let mut nodes = 1 + self.peers.iter().filter(|peer| self.counts(peer, may_remove)).count();
+        let mut nodes = 1 + self.peers.iter().filter(|peer| self.is_member(peer, may_remove)).count();
         if nodes == 1 {
             return Some(UNBOUNDED);
         }
         let mut peers = Vec::from_iter(&self.peers);
         peers.sort_unstable_by_key(|peer| -peer.acknowledged.index);
-        // Any other node is a member if that helps the leader.
+        // A peer of uncertain membership counts only if it has the entry. `holders` includes the leader.
         (2..).zip(peers).find_map(|(holders, peer)| {
-            nodes += usize::from(!self.counts(peer, may_remove));
+            nodes += usize::from(!self.is_member(peer, may_remove));
             (2 * holders > nodes).then_some(peer.acknowledged.index)
         })
     }

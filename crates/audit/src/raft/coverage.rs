@@ -1,10 +1,10 @@
-//! Reports which rules can be checked in a log, and what the log lacks for the others.
+//! Reports which of Raft's rules the audit could check in a message log, and what the log lacks for the others.
 
 use super::act::Rule::{self, EntriesComeFromLeaders as FROM_LEADERS, Local, OneCommandPerEntry as ONE_COMMAND};
 use crate::accounting::UnreadLines;
 use crate::class::Class;
 use crate::message::Message;
-use crate::{Kind, Log, Suspicion, count};
+use crate::{Kind, Log, Suspicion, pluralize};
 use consensus_simulation::properties::local_rules::raft::RaftRule;
 
 const TERMS: Rule = Local(RaftRule::TermsNeverGoBack);
@@ -12,8 +12,8 @@ const ONE_VOTE: Rule = Local(RaftRule::OneVotePerTerm);
 const UP_TO_DATE: Rule = Local(RaftRule::VotesGoToUpToDateLogs);
 const ELECTED: Rule = Local(RaftRule::LeadersHaveAMajority);
 const ONE_LEADER: Rule = Local(RaftRule::OneLeaderPerTerm);
-const MATCH: Rule = Local(RaftRule::AppendsMatchTheLog);
-const STAY: Rule = Local(RaftRule::AcknowledgedEntriesStay);
+const LOG_MATCH: Rule = Local(RaftRule::AppendsMatchTheLog);
+const ENTRIES_STAY: Rule = Local(RaftRule::AcknowledgedEntriesStay);
 const MAJORITY: Rule = Local(RaftRule::CommitsHaveAMajority);
 const OWN_TERM: Rule = Local(RaftRule::CommitsAreOfTheLeadersTerm);
 const CONFIRMED: Rule = Local(RaftRule::CommitsAreConfirmed);
@@ -24,41 +24,45 @@ const RULES: &[Rule] = &[
     UP_TO_DATE,
     ELECTED,
     ONE_LEADER,
-    MATCH,
-    STAY,
+    LOG_MATCH,
+    ENTRIES_STAY,
     FROM_LEADERS,
     ONE_COMMAND,
     MAJORITY,
     OWN_TERM,
     CONFIRMED,
 ];
-/// The rules that need every receipt of a node, and those that need the request of each reply.
-const COMPLETE: &[Rule] = &[ELECTED, MATCH, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
-const REPLIES: &[Rule] = &[TERMS, ONE_VOTE, UP_TO_DATE, MATCH, STAY];
-const ALL_OF_NODES: &[Rule] =
-    &[TERMS, ONE_VOTE, UP_TO_DATE, ELECTED, MATCH, STAY, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
+/// The rules that need every message that a node has received.
+const NEED_ALL_RECEIPTS: &[Rule] = &[ELECTED, LOG_MATCH, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
+/// The rules that need to know which request a reply answers.
+const NEED_REQUESTS: &[Rule] = &[TERMS, ONE_VOTE, UP_TO_DATE, LOG_MATCH, ENTRIES_STAY];
+/// The rules about a single node: the union of the two lists above.
+const NODE_RULES: &[Rule] =
+    &[TERMS, ONE_VOTE, UP_TO_DATE, ELECTED, LOG_MATCH, ENTRIES_STAY, FROM_LEADERS, MAJORITY, OWN_TERM, CONFIRMED];
 /// The rules that need the indices and the entries in requests.
-const LOG_CONTENTS: &[Rule] = &[UP_TO_DATE, MATCH, STAY, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED];
+const NEED_ENTRIES: &[Rule] =
+    &[UP_TO_DATE, LOG_MATCH, ENTRIES_STAY, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED];
 
-/// The first event at which each obstacle has kept the audit from judging.
+/// The first event at which each obstacle prevented a check. [`Coverage::obstacles`] has the explanation of each.
 #[derive(Default)]
 pub(super) struct Coverage {
     pub lost_disk: Option<usize>,
-    pub mixed: Option<usize>,
+    pub other_cluster: Option<usize>,
     pub members_change: Option<usize>,
     pub overflow: Option<usize>,
     pub begins_late: Option<usize>,
     pub early_reply: Option<usize>,
     pub lacks_request: Option<usize>,
-    pub vague_reply: Option<usize>,
+    pub ambiguous_reply: Option<usize>,
     pub silent_voter: Option<usize>,
 }
 
 impl Coverage {
-    /// Returns the names of the rules that were checked throughout, and sentences about all that was left out.
-    pub fn sentences(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
-        let (mut checked, mut sentences) = (RULES.to_vec(), Vec::new());
-        // Many programs keep their commands out of the log, which makes it no less complete.
+    /// Returns the names of the fully checked rules, and an explanation of each check that was skipped.
+    pub fn summarize(&self, log: &Log, suspicions: &[Suspicion]) -> (Vec<&'static str>, Vec<String>) {
+        let mut checked = RULES.to_vec();
+        let mut sentences = Vec::new();
+        // Many programs do not log commands. Drop that rule silently, so that their logs still count as complete.
         let has_entries = |message: &&Message| message.entries > Some(0);
         let mut appends = log.messages.iter().filter(has_entries).peekable();
         if appends.peek().is_none() || appends.any(|append| append.commands.is_empty()) {
@@ -67,21 +71,22 @@ impl Coverage {
         let unread = log.accounting.unread();
         if let Some(UnreadLines { lines, first, .. }) = unread {
             sentences.push(format!(
-                "Not fully checked from {}, line {} on: all rules, and whether the commits stop. The audit could not read {}.",
+                "Not fully checked from {}, line {} on: all rules, and whether the commits stop. \
+                 The audit could not read {}.",
                 log.files[first.file as usize],
                 first.line,
-                count(lines, "line that may hold an event", "lines that may hold events"),
+                pluralize(lines, "line that may hold an event", "lines that may hold events"),
             ));
         }
         for (rules, part) in missing_parts(log) {
-            sentences.extend(
-                names(rules, &checked).map(|names| format!("Not checked: {names}. The audit could read no {part}.")),
-            );
+            if let Some(names) = list_rules(rules, &checked) {
+                sentences.push(format!("Not checked: {names}. The audit could read no {part}."));
+            }
             checked.retain(|rule| !rules.contains(rule));
         }
         let possible = checked.clone();
         for (event, rules, reason) in self.obstacles(log) {
-            if let Some((event, names)) = event.zip(names(rules, &possible)) {
+            if let Some((event, names)) = event.zip(list_rules(rules, &possible)) {
                 sentences.push(format!("Not fully checked from {} on: {names}. {reason}", log.location(event)));
                 checked.retain(|rule| !rules.contains(rule));
             }
@@ -93,31 +98,32 @@ impl Coverage {
             sentences.push(format!("Not checked: {name}, which has no events in the log. Add the file of every node."));
         }
         if let Some(first) = suspicions.first() {
-            let place = log.location(first.finding.event);
+            let location = log.location(first.finding.event);
             sentences.push(format!(
-                "Not fully checked from {place} on: all rules. The check of a run ends at its suspicion."
+                "Not fully checked from {location} on: all rules. The check of a run ends at its suspicion."
             ));
             checked.clear();
         }
         (checked.into_iter().map(Rule::name).collect(), sentences)
     }
 
+    /// Lists each obstacle as its first event (if it occurred), the rules that it affects, and an explanation.
     fn obstacles(&self, log: &Log) -> [(Option<usize>, &'static [Rule], &'static str); 13] {
         // An unread line may be the one that seems to be missing.
         let if_all_read = |event: Option<usize>| if log.accounting.unread().is_none() { event } else { None };
         let lacks_field = |event: &usize| {
             log.message(*event).is_some_and(|message| message.lacks_fields() && !message.has_unread_entries)
         };
-        // A field that every RequestVote or AppendEntries lacks has a sentence of its own.
-        let is_whole = |class| log.messages.iter().any(|message| message.class == class && !message.lacks_fields());
+        // `missing_parts` already reports a field that every RequestVote or AppendEntries lacks.
+        let is_complete = |class| log.messages.iter().any(|message| message.class == class && !message.lacks_fields());
         let classes = Vec::from_iter(
-            [Class::Vote, Class::Append].into_iter().filter(|class| is_whole(*class)).chain([Class::Snapshot]),
+            [Class::Vote, Class::Append].into_iter().filter(|class| is_complete(*class)).chain([Class::Snapshot]),
         );
-        let is_of_those = |event: &usize| log.message(*event).is_some_and(|own| classes.contains(&own.class));
+        let is_in_classes = |event: &usize| log.message(*event).is_some_and(|message| classes.contains(&message.class));
         [
             (self.lost_disk, RULES, "A node loses its disk, and Raft's rules assume stable storage."),
             (
-                if_all_read(self.mixed),
+                if_all_read(self.other_cluster),
                 RULES,
                 "Another cluster seems to print at the same time; run one test in each process.",
             ),
@@ -128,38 +134,38 @@ impl Coverage {
             ),
             (
                 (0..log.len()).find(|event| log.message(*event).is_some_and(|reply| reply.has_unread_answer)),
-                ALL_OF_NODES,
+                NODE_RULES,
                 "The answer of a reply was not understood; print voteGranted or success as true or false.",
             ),
             (
-                (0..log.len()).filter(is_of_those).find(lacks_field),
-                LOG_CONTENTS,
+                (0..log.len()).filter(is_in_classes).find(lacks_field),
+                NEED_ENTRIES,
                 "A request lacks a field; print all fields under the paper's names, also those that are 0.",
             ),
             (
                 (0..log.len()).find(|event| log.message(*event).is_some_and(|request| request.has_unread_entries)),
-                LOG_CONTENTS,
+                NEED_ENTRIES,
                 "The audit could not read the entries of an AppendEntries; print those after prevLogIndex as a list \
                  such as [{\"term\":1,\"command\":7}].",
             ),
-            (self.overflow, REPLIES, "Too many requests have no reply; log each reply, with its call."),
+            (self.overflow, NEED_REQUESTS, "Too many requests have no reply; log each reply, with its call."),
             (
                 if_all_read(self.begins_late),
-                COMPLETE,
+                NEED_ALL_RECEIPTS,
                 "The log lacks the node's past; log each run from the start of its nodes.",
             ),
             (
                 if_all_read(self.early_reply),
-                REPLIES,
+                NEED_REQUESTS,
                 "A reply may answer a request from before the log; log the run from its start.",
             ),
             (
                 if_all_read(self.lacks_request),
-                ALL_OF_NODES,
+                NODE_RULES,
                 "A reply has no request; log each request before it is handled.",
             ),
             (
-                self.vague_reply,
+                self.ambiguous_reply,
                 &[MAJORITY, OWN_TERM],
                 "A reply may answer any of several requests; log its call, or add a matchIndex to it.",
             ),
@@ -181,15 +187,15 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
     };
     let either = |class, test| has(Kind::Send, class, test) || has(Kind::Receive, class, test);
     let any: fn(&Message) -> bool = |_| true;
-    let answers: fn(&Message) -> bool = |reply| reply.agrees.is_some();
+    let has_answer: fn(&Message) -> bool = |reply| reply.success.is_some();
     let has_commits = log.lines.iter().any(|line| line.kind == Kind::Commit);
     let needs: [(bool, &[Rule], &str); 13] = [
-        (has(Kind::Send, Class::VoteReply, answers), &[ONE_VOTE, UP_TO_DATE], "sending of a reply with voteGranted"),
-        (has(Kind::Receive, Class::VoteReply, answers), &[ELECTED], "receipt of a reply with voteGranted"),
+        (has(Kind::Send, Class::VoteReply, has_answer), &[ONE_VOTE, UP_TO_DATE], "sending of a reply with voteGranted"),
+        (has(Kind::Receive, Class::VoteReply, has_answer), &[ELECTED], "receipt of a reply with voteGranted"),
         (has(Kind::Receive, Class::Vote, any), &[ONE_VOTE, UP_TO_DATE], "receipt of a RequestVote"),
         (
             either(Class::Vote, |request| request.entry_id().is_some()),
-            &[UP_TO_DATE, STAY, FROM_LEADERS, MAJORITY, OWN_TERM],
+            &[UP_TO_DATE, ENTRIES_STAY, FROM_LEADERS, MAJORITY, OWN_TERM],
             "RequestVote with lastLogIndex and lastLogTerm",
         ),
         (
@@ -199,23 +205,27 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
         ),
         (
             has(Kind::Receive, Class::Append, any),
-            &[MATCH, STAY, FROM_LEADERS, OWN_TERM, CONFIRMED],
+            &[LOG_MATCH, ENTRIES_STAY, FROM_LEADERS, OWN_TERM, CONFIRMED],
             "receipt of an AppendEntries",
         ),
         (
             either(Class::Append, |request| request.entry_id().is_some()),
-            &[UP_TO_DATE, MATCH, STAY],
+            &[UP_TO_DATE, LOG_MATCH, ENTRIES_STAY],
             "AppendEntries with prevLogIndex and prevLogTerm",
         ),
         (
             either(Class::Append, |request| {
                 request.index.is_some() && (request.entries.is_some() || request.has_unread_entries)
             }),
-            &[MATCH, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
+            &[LOG_MATCH, FROM_LEADERS, ONE_COMMAND, MAJORITY, OWN_TERM, CONFIRMED],
             "AppendEntries with prevLogIndex and entries",
         ),
-        (has(Kind::Send, Class::AppendReply, answers), &[UP_TO_DATE, MATCH, STAY], "sending of a reply with success"),
-        (has(Kind::Receive, Class::AppendReply, answers), &[MAJORITY, OWN_TERM], "receipt of a reply with success"),
+        (
+            has(Kind::Send, Class::AppendReply, has_answer),
+            &[UP_TO_DATE, LOG_MATCH, ENTRIES_STAY],
+            "sending of a reply with success",
+        ),
+        (has(Kind::Receive, Class::AppendReply, has_answer), &[MAJORITY, OWN_TERM], "receipt of a reply with success"),
         (
             has_commits || either(Class::Append, |request| request.commit.is_some()),
             &[MAJORITY, OWN_TERM],
@@ -230,15 +240,17 @@ fn missing_parts(log: &Log) -> Vec<(&'static [Rule], &'static str)> {
 /// Returns a node whose messages of Raft are received, but whose own events are missing.
 pub(super) fn unlogged_node(log: &Log) -> Option<usize> {
     let mut is_logged = vec![false; log.nodes.len()];
-    log.lines.iter().for_each(|line| is_logged[usize::from(line.node)] = true);
-    let of_raft = log.messages.iter().filter(|message| message.class.is_raft());
-    of_raft.map(|message| usize::from(message.from)).find(|node| !is_logged[*node])
+    for line in &log.lines {
+        is_logged[usize::from(line.node)] = true;
+    }
+    let raft_messages = log.messages.iter().filter(|message| message.class.is_raft());
+    raft_messages.map(|message| usize::from(message.from)).find(|node| !is_logged[*node])
 }
 
-/// Names those of `rules` that are among `checked`.
-fn names(rules: &[Rule], checked: &[Rule]) -> Option<String> {
-    let names =
-        Vec::from_iter(rules.iter().filter(|rule| checked.contains(rule)).map(|rule| format!("“{}”", rule.name())));
+/// Lists the names of the `rules` that are in `checked`, or returns `None` if there are none.
+fn list_rules(rules: &[Rule], checked: &[Rule]) -> Option<String> {
+    let names: Vec<_> =
+        rules.iter().filter(|rule| checked.contains(rule)).map(|rule| format!("“{}”", rule.name())).collect();
     match names.len() {
         0 => None,
         _ if names.len() == checked.len() && names.len() > 3 => Some("all rules".to_owned()),

@@ -1,9 +1,11 @@
-//! Proves by counting which sendings have arrived. Equal messages cannot be told apart, but `n` receipts need `n` sendings.
+//! Proves by counting which logged messages were delivered. Identical messages cannot be distinguished, but `n`
+//! receipts need `n` sends.
 //!
-//! A stopped node reaches no other node. A sending that has arrived is therefore that of a living node, and what that node
-//! had written before is on its disk.
+//! A killed node may keep printing, but its messages reach nobody. Delivery therefore proves that the sender was alive,
+//! and that its earlier writes are on disk. A *life* is one incarnation of a node, and a *segment* is a range of events
+//! from one run of a cluster.
 
-use super::stretch::{Past, Stretch};
+use super::stretch::{EarlierRuns, Segment};
 use super::survey::Survey;
 use crate::class::Class;
 use crate::message::Message;
@@ -16,88 +18,101 @@ use std::collections::{BTreeMap, BTreeSet};
 pub(super) enum Proof {
     #[default]
     None,
-    /// The sending has arrived, or the receipt is that of the node's latest life.
-    Living,
-    /// Only a sending of an earlier run explains the receipt.
+    /// The sent message was delivered, or the received message reached the node's current life.
+    Alive,
+    /// Only a send of an earlier run explains the receipt.
     LeftOver,
 }
 
 pub(super) struct Deliveries {
-    /// The proof for each event of the stretch.
+    /// The proof for each event of the segment.
     pub proofs: Vec<Proof>,
     /// For each node and life, the last event that certainly precedes its crash.
     pub alive_until: BTreeMap<(u16, u32), usize>,
 }
 
-/// The sendings of equal messages. Places are counted from the beginning of the stretch.
+/// The state of one group of identical messages. Offsets count events from the start of the segment.
 #[derive(Clone, Copy, Default)]
-struct Copies {
-    /// The number of sendings of earlier runs that may still arrive, and whether there were any.
+struct CopyGroup {
+    /// The number of copies from earlier runs that may still arrive.
     left_over: u32,
+    /// Whether `left_over` was positive at first.
     has_left_overs: bool,
-    sendings: u32,
+    sends: u32,
     in_flight: u32,
-    /// The places of the oldest sending that the receipts so far do not need, of the first one without a proof, and of the last.
+    /// The offset of the oldest send that is not needed to explain the receipts so far.
     oldest: u32,
+    /// The offset of the first send since `in_flight` was last 0.
     unproven: u32,
+    /// The offset of the latest send.
     latest: u32,
-    /// The receiver's life at the latest of these lines, and whether a copy was in flight when that life began.
+    /// The receiver's life at the group's latest event.
     life: u32,
+    /// Whether a copy was in flight when that life began.
     precedes_life: bool,
 }
 
-/// `lives` has the life of each event's node, which is 0 until its first restart.
-pub(super) fn count(stretch: &Stretch<'_>, past: &Past, survey: &Survey, lives: &[u32]) -> Deliveries {
+/// Counts the sends and receipts of `segment`. `lives` has the life of each event's node, which is 0 until its first
+/// restart.
+pub(super) fn prove(segment: &Segment<'_>, earlier_runs: &EarlierRuns, survey: &Survey, lives: &[u32]) -> Deliveries {
     let mut counter = Counter {
-        stretch,
+        segment,
         lives,
         next_copy: vec![0; lives.len()],
-        has_duplicates: has_duplicates(stretch, past),
+        has_duplicates: has_duplicates(segment, earlier_runs),
         result: Deliveries { proofs: vec![Proof::None; lives.len()], alive_until: BTreeMap::new() },
     };
-    let mut all: IndexMap<u32, Copies> = IndexMap::new();
-    // Without the order of time, any sending may precede any receipt.
+    let mut groups: IndexMap<u32, CopyGroup> = IndexMap::new();
+    // If the order of events is unknown, any send may precede any receipt, so count all sends first.
     let passes: &[&[Kind]] =
-        if stretch.is_chronological { &[&[Kind::Send, Kind::Receive]] } else { &[&[Kind::Send], &[Kind::Receive]] };
+        if segment.is_chronological { &[&[Kind::Send, Kind::Receive]] } else { &[&[Kind::Send], &[Kind::Receive]] };
     for kinds in passes {
-        let mut present_lives = vec![0; stretch.log.nodes.len()];
-        // Up to this term, a damaged line may have held a sending.
-        let mut damaged_until =
-            Some(survey.highest_term).filter(|_| !survey.first_gaps.is_empty() && !stretch.is_chronological);
-        let (mut highest, mut candidacies) = (0, BTreeSet::new());
-        for (event, line) in stretch.lines() {
-            let place = event - stretch.events.start;
-            present_lives[usize::from(line.node)] = lives[place];
-            damaged_until = damaged_until.max((line.lost > 0).then_some(highest + 1));
-            let Some(message) = stretch.log.message(event).filter(|own| own.class.is_raft()) else { continue };
-            highest = highest.max(message.term);
-            if message.class == Class::Vote && stretch.is_paired(line) {
+        let mut current_lives = vec![0; segment.log.nodes.len()];
+        // Up to this term, a damaged line may have held a send.
+        let mut damaged_until = None;
+        if !survey.first_gaps.is_empty() && !segment.is_chronological {
+            damaged_until = Some(survey.highest_term);
+        }
+        let mut highest_term = 0;
+        let mut candidacies = BTreeSet::new();
+        for (event, line) in segment.lines() {
+            let offset = event - segment.events.start;
+            current_lives[usize::from(line.node)] = lives[offset];
+            if line.lost_events > 0 {
+                damaged_until = damaged_until.max(Some(highest_term + 1));
+            }
+            let Some(message) = segment.log.message(event).filter(|message| message.class.is_raft()) else { continue };
+            highest_term = highest_term.max(message.term);
+            if message.class == Class::Vote && segment.is_paired(line) {
                 candidacies.insert((message.from, message.term));
             }
             if !kinds.contains(&line.kind) {
                 continue;
             }
-            let copies = all.entry(line.copy).or_insert_with(|| {
-                // The log may lack the run in which a killed leader has sent further copies.
-                let may_lack_copies = past.highest_index.is_none() && survey.has_signs[usize::from(message.from)];
+            let copies = groups.entry(line.copy_group).or_insert_with(|| {
+                // A killed leader from a run that the log does not show may have sent any number of copies.
+                let may_lack_copies =
+                    earlier_runs.highest_index.is_none() && survey.has_stale_output[usize::from(message.from)];
                 let is_unelected =
                     message.class.is_from_leader() && !candidacies.contains(&(message.from, message.term));
-                let left_over = match may_lack_copies && is_unelected && survey.is_fresh {
-                    true => u32::MAX,
-                    false => past.in_flight.get(&line.copy).copied().unwrap_or(0),
+                let left_over = if may_lack_copies && is_unelected && survey.is_fresh {
+                    u32::MAX
+                } else {
+                    earlier_runs.in_flight.get(&line.copy_group).copied().unwrap_or(0)
                 };
-                Copies { left_over, has_left_overs: left_over > 0, ..Copies::default() }
+                CopyGroup { left_over, has_left_overs: left_over > 0, ..CopyGroup::default() }
             });
-            let life = present_lives[usize::from(message.to)];
+            let life = current_lives[usize::from(message.to)];
             if std::mem::replace(&mut copies.life, life) != life {
                 copies.precedes_life = copies.in_flight > 0;
             }
             if line.kind == Kind::Send {
-                counter.send(place as u32, copies);
+                counter.send(offset as u32, copies);
             } else {
-                let horizon = Some(survey.horizons[usize::from(message.from)]).filter(|horizon| *horizon > 0);
-                let are_all_logged = line.has_id || horizon.max(damaged_until) < Some(message.term);
-                counter.receive(place, line, message, copies, are_all_logged);
+                let unlogged_term =
+                    Some(survey.unlogged_terms[usize::from(message.from)]).filter(|unlogged_term| *unlogged_term > 0);
+                let are_all_logged = line.has_id || unlogged_term.max(damaged_until) < Some(message.term);
+                counter.receive(offset, line, message, copies, are_all_logged);
             }
         }
     }
@@ -105,78 +120,86 @@ pub(super) fn count(stretch: &Stretch<'_>, past: &Past, survey: &Survey, lives: 
 }
 
 struct Counter<'a> {
-    stretch: &'a Stretch<'a>,
+    segment: &'a Segment<'a>,
     lives: &'a [u32],
-    /// For each sending, the next one of an equal message.
+    /// For each send, the next one of an equal message.
     next_copy: Vec<u32>,
     has_duplicates: bool,
     result: Deliveries,
 }
 
 impl Counter<'_> {
-    fn send(&mut self, place: u32, copies: &mut Copies) {
-        if copies.sendings > 0 {
-            self.next_copy[copies.latest as usize] = place;
+    fn send(&mut self, offset: u32, copies: &mut CopyGroup) {
+        if copies.sends > 0 {
+            self.next_copy[copies.latest as usize] = offset;
         }
         if copies.in_flight == 0 {
-            (copies.oldest, copies.unproven) = (place, place);
+            copies.oldest = offset;
+            copies.unproven = offset;
         }
-        (copies.latest, copies.sendings, copies.in_flight) = (place, copies.sendings + 1, copies.in_flight + 1);
+        copies.latest = offset;
+        copies.sends += 1;
+        copies.in_flight += 1;
     }
 
-    /// `are_all_logged` says whether the stretch has every sending of the message.
-    fn receive(&mut self, place: usize, line: &Line, message: &Message, copies: &mut Copies, are_all_logged: bool) {
-        let is_current = self.stretch.is_chronological && !copies.precedes_life || self.lives[place] == 0;
-        if copies.sendings > 0 && is_current && !copies.has_left_overs && are_all_logged {
-            self.result.proofs[place] = Proof::Living;
+    /// Counts a receipt, and records what it proves. `are_all_logged` says whether the segment shows every send of the
+    /// message.
+    fn receive(&mut self, offset: usize, line: &Line, message: &Message, copies: &mut CopyGroup, are_all_logged: bool) {
+        let is_current = self.segment.is_chronological && !copies.precedes_life || self.lives[offset] == 0;
+        if copies.sends > 0 && is_current && !copies.has_left_overs && are_all_logged {
+            self.result.proofs[offset] = Proof::Alive;
         }
         if copies.left_over > 0 {
             copies.left_over -= 1;
-            if copies.sendings == 0 {
-                self.result.proofs[place] = Proof::LeftOver;
+            if copies.sends == 0 {
+                self.result.proofs[offset] = Proof::LeftOver;
             }
             return;
         }
         if copies.in_flight == 0 {
             return;
         }
-        // A sending from `oldest` to `latest` has arrived.
+        // A send from `oldest` to `latest` has arrived.
         let (oldest, latest) = (copies.oldest as usize, copies.latest as usize);
-        (copies.oldest, copies.in_flight) = (self.next_copy[oldest], copies.in_flight - 1);
+        copies.oldest = self.next_copy[oldest];
+        copies.in_flight -= 1;
         let is_one_life = self.lives[oldest] == self.lives[latest];
-        let is_exact = are_all_logged && (!self.has_duplicates || copies.sendings == 1);
+        let is_exact = are_all_logged && (!self.has_duplicates || copies.sends == 1);
         if message.class.is_request() {
-            // Equal requests say the same whenever they are printed, and a later one has more permissions.
+            // It is safe to pick the latest of identical requests: what a node may send only grows with what it
+            // receives.
             if is_one_life {
-                self.result.proofs[latest] = Proof::Living;
+                self.result.proofs[latest] = Proof::Alive;
             }
-        } else if copies.in_flight == 0 && (is_exact || message.class == Class::VoteReply && copies.sendings == 1) {
-            let mut sending = copies.unproven as usize;
-            while sending != latest {
-                self.result.proofs[sending] = Proof::Living;
-                sending = self.next_copy[sending] as usize;
+        } else if copies.in_flight == 0 && (is_exact || message.class == Class::VoteReply && copies.sends == 1) {
+            // No copy is in flight any more, so all of them were delivered.
+            let mut send = copies.unproven as usize;
+            while send != latest {
+                self.result.proofs[send] = Proof::Alive;
+                send = self.next_copy[send] as usize;
             }
-            self.result.proofs[latest] = Proof::Living;
+            self.result.proofs[latest] = Proof::Alive;
         }
         if is_exact && is_one_life {
-            self.outlives(message.from, self.lives[oldest], oldest);
+            self.record_alive(message.from, self.lives[oldest], oldest);
         }
-        // A node that is killed gets no request that is sent afterwards. A log with identities needs no such inference.
-        if is_exact && message.class.is_request() && self.stretch.is_chronological && !line.has_id {
-            self.outlives(message.to, self.lives[place], oldest);
+        // A killed node receives no request that is sent after its death, so the receiver was alive at the send. A log
+        // with message IDs does not need this inference.
+        if is_exact && message.class.is_request() && self.segment.is_chronological && !line.has_id {
+            self.record_alive(message.to, self.lives[offset], oldest);
         }
     }
 
-    fn outlives(&mut self, node: u16, life: u32, place: usize) {
+    fn record_alive(&mut self, node: u16, life: u32, offset: usize) {
         let until = self.result.alive_until.entry((node, life)).or_default();
-        *until = (*until).max(self.stretch.events.start + place);
+        *until = (*until).max(self.segment.events.start + offset);
     }
 }
 
 /// Returns whether a message is received more often than it is sent.
-fn has_duplicates(stretch: &Stretch<'_>, past: &Past) -> bool {
-    let receipts = stretch.messages().filter(|(_, line, _)| line.kind == Kind::Receive && !line.has_id);
-    let mut paired =
-        receipts.filter(|(_, line, _)| stretch.is_paired(line) && !past.in_flight.contains_key(&line.copy));
-    paired.any(|(event, line, _)| stretch.log.lines[line.partner as usize].partner as usize != event)
+fn has_duplicates(segment: &Segment<'_>, earlier_runs: &EarlierRuns) -> bool {
+    let receipts = segment.messages().filter(|(_, line, _)| line.kind == Kind::Receive && !line.has_id);
+    let mut paired = receipts
+        .filter(|(_, line, _)| segment.is_paired(line) && !earlier_runs.in_flight.contains_key(&line.copy_group));
+    paired.any(|(event, line, _)| segment.log.lines[line.partner as usize].partner as usize != event)
 }

@@ -1,45 +1,55 @@
-//! Judges where the entries of a log come from.
+//! Checks two rules in an audited message log: a node has only entries that a leader gave it or that it created as a
+//! leader, and entries with the same index and term have the same command.
 
 use super::act::Act;
-use super::auditor::{Auditor, Judgement};
+use super::auditor::{Auditor, CheckResult};
 use super::origin::Origin;
 use crate::class::Class;
 use crate::message::Message;
 use consensus_simulation::properties::local_rules::raft::EntryId;
 
 impl Auditor<'_> {
-    /// Returns whether the node may have `entry` in its log.
+    /// Returns whether the node may have `entry`. That is also the case if the message log is too incomplete to rule it
+    /// out.
     pub(super) fn may_have(&mut self, entry: EntryId) -> bool {
-        let given = self.survey.given;
-        let is_given = self.survey.is_fresh && (entry.term < given.term || entry.index <= given.index);
+        let initial = self.survey.initial;
+        let is_initial = self.survey.is_fresh && (entry.term < initial.term || entry.index <= initial.index);
         let has_leader = self.leaders.contains_key(&entry.term);
-        let record = self.survey.terms.of(self.me, entry.term);
+        let record = self.survey.terms.entry(self.me, entry.term);
         // A candidate can win, write entries, and crash before it sends them.
-        let may_have_led = record.sendings > 0 || !has_leader && record.is_candidate;
+        let may_have_led = record.sends > 0 || !has_leader && record.is_candidate;
         let node = &self.nodes[self.me];
-        let mut pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Foreign);
-        is_given
+        let mut pending = node.pending.requests.iter().filter(|request| request.origin != Origin::Stopped);
+        is_initial
             || may_have_led
-            || record.offered.max(node.offered) >= Some(entry.index)
-            || pending.any(|request| request.message.may_bring(entry))
+            || record.max_stored.max(node.max_stored) >= Some(entry.index)
+            || pending.any(|request| request.message.may_contain(entry))
             || !self.survey.receives(Class::Append)
-            || !self.sees(entry.term)
+            || !self.is_fully_logged(entry.term)
     }
 
-    /// Judges the last entry of a candidate's log.
-    pub(super) fn claim(&mut self, last: EntryId) -> Judgement {
-        let least = EntryId { index: last.index - self.log.conventions.vote_excess, ..last };
-        if last.term <= 0 || self.may_have(least) || self.may_have(last) {
+    /// Checks that a candidate can have obtained the entry that it reports as its last one.
+    pub(super) fn check_candidate_entry(&mut self, last: EntryId) -> CheckResult {
+        // Some programs report the length of their log in place of its last index.
+        let adjusted = EntryId { index: last.index - self.log.conventions.last_index_excess, ..last };
+        if last.term <= 0 || self.may_have(adjusted) || self.may_have(last) {
             return Ok(());
         }
-        let offered = self.survey.terms.of(self.me, last.term).offered;
-        let evidence = self.held().map(|held| held.evidence().to_vec()).or(self.node().led_by.map(|event| vec![event]));
-        Err(self.breach(Act::Invents { last, offered }, &evidence.unwrap_or_default()))
+        let max_stored = self.survey.terms.entry(self.me, last.term).max_stored;
+        let evidence = match self.log_bound() {
+            Some(bound) => bound.evidence().to_vec(),
+            None => self.node().last_leader_request.into_iter().collect(),
+        };
+        Err(self.violation(Act::InventsEntry { last, max_stored }, &evidence))
     }
 
-    /// Judges the commands in a leader's AppendEntries.
-    pub(super) fn compare_commands(&mut self, request: &Message) -> Judgement {
-        let Some(previous) = request.index.filter(|_| !self.log.has_uneven_runs) else { return Ok(()) };
+    /// Checks that each entry of an AppendEntries has the same command as in earlier messages.
+    pub(super) fn compare_commands(&mut self, request: &Message) -> CheckResult {
+        // If the runs in different files cannot be aligned, the messages may come from different clusters.
+        if self.log.has_uneven_runs {
+            return Ok(());
+        }
+        let Some(previous) = request.index else { return Ok(()) };
         let mut terms = request.entry_terms.iter().peekable();
         for (nth, command) in (1..).zip(&request.commands) {
             terms.next_if(|(last, _)| *last < nth);
@@ -47,7 +57,7 @@ impl Auditor<'_> {
             let entry = EntryId { term: *term, index: previous + i64::from(nth) };
             let (known, first) = *self.commands.known.entry(entry).or_insert((*command, self.event as u32));
             if known != *command {
-                return Err(self.breach(Act::Rewrites { entry }, &[first as usize]));
+                return Err(self.violation(Act::ChangesCommand { entry }, &[first as usize]));
             }
         }
         Ok(())

@@ -1,18 +1,24 @@
-//! Judges a node's requests, and counts the replies that it may have received.
+//! Checks the requests that candidates and leaders send in an audited message log, and counts their votes and
+//! acknowledgements.
+//!
+//! A reply usually does not identify its request. The leader is then credited with the most that the reply can mean, so
+//! that a correct program is never reported.
 
-use super::auditor::{Auditor, Judgement};
-use super::bounds::TermProof;
+use super::auditor::{Auditor, CheckResult};
+use super::bounds::TermBound;
 use super::origin::Origin;
 use super::pending::Request;
-use super::terms::Reach;
+use super::terms::{Peer, RequestEnd};
 use crate::NONE;
 use crate::class::Class;
 use crate::message::Message;
 use consensus_simulation::properties::local_rules::raft::RaftAct;
 
 impl Auditor<'_> {
-    pub(super) fn send_request(&mut self, request: &Message) -> Judgement {
-        let (term, event, call) = (request.term, self.event, self.log.lines[self.event].call);
+    pub(super) fn send_request(&mut self, request: &Message) -> CheckResult {
+        let term = request.term;
+        let event = self.event;
+        let call = self.log.lines[self.event].call;
         if call != NONE {
             let is_same = |other: &usize| self.log.lines[*other].message == self.log.lines[event].message;
             self.calls.entry(call).and_modify(|other| *other = other.filter(is_same)).or_insert(Some(event));
@@ -20,7 +26,7 @@ impl Auditor<'_> {
         if request.class == Class::PreVote || term <= 0 {
             return Ok(());
         }
-        self.record_sending(request);
+        self.record_send(request);
         if request.class == Class::Vote {
             self.node().has_peers = true;
             if !self.survey.receives(Class::Append) {
@@ -29,104 +35,108 @@ impl Auditor<'_> {
         } else if !self.survey.receives(Class::AppendReply) {
             self.allow_any_commit_up_to(None);
         }
-        if !self.is_own() {
+        if !self.is_from_current_life() {
             return Ok(());
         }
         // A request may be logged long after it was made, but not after a restart.
-        let TermProof { term: earlier, event } = self.node().settled;
-        self.judge(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
-        self.reach(term);
+        let TermBound { term: earlier, event } = self.node().term_at_restart;
+        self.check(RaftAct::ActsInTerm { term, obeys: false, earlier }, &[event])?;
+        self.raise_term(term);
         self.node().own_term = self.node().own_term.max(term);
-        if request.class == Class::Vote { self.ask_for_vote(request) } else { self.lead(request) }
+        if request.class == Class::Vote { self.check_vote_request(request) } else { self.check_leader_request(request) }
     }
 
     /// Records that replies to `request` can arrive from now on.
-    pub(super) fn record_sending(&mut self, request: &Message) {
+    pub(super) fn record_send(&mut self, request: &Message) {
         if matches!(request.class, Class::Vote | Class::Append | Class::Snapshot) {
             self.uncredited.insert((request.from, request.to, request.class == Class::Vote, request.term));
         }
         if matches!(request.class, Class::Append | Class::Snapshot) {
-            let peer = self.survey.terms.of(request.from.into(), request.term).peer(request.to);
-            peer.sent = peer.sent.max(Reach { index: request.end(), request: Some(self.event) });
-            peer.open += u32::from(self.me == usize::from(request.from));
+            let peer = self.survey.terms.entry(request.from.into(), request.term).peer(request.to);
+            peer.sent = peer.sent.max(RequestEnd { index: request.end_index(), request: Some(self.event) });
+            peer.unanswered += u32::from(self.me == usize::from(request.from));
         }
     }
 
-    fn ask_for_vote(&mut self, request: &Message) -> Judgement {
-        self.vote(request.term, self.me)?;
+    fn check_vote_request(&mut self, request: &Message) -> CheckResult {
+        self.check_vote(request.term, self.me)?;
         let Some(mut last) = request.entry_id() else { return Ok(()) };
         let conventions = self.log.conventions;
-        self.show_log(last.index + conventions.vote_deficit, Some(last.term), request.term)?;
-        self.claim(last)?;
-        // Without its restarts, the log does not show when a node loses entries that it has not written yet.
-        if self.survey.shows_lives {
-            last.index -= conventions.vote_excess;
-            self.hold(request.term - 1, last, None);
+        self.check_last_entry(last.index + conventions.last_index_deficit, Some(last.term), request.term)?;
+        self.check_candidate_entry(last)?;
+        // Entries that are not on disk yet are lost in a crash, so this bound is valid only if restarts are logged.
+        if self.survey.logs_restarts {
+            last.index -= conventions.last_index_excess;
+            self.raise_log_bound(request.term - 1, last, None);
         }
         Ok(())
     }
 
-    fn lead(&mut self, request: &Message) -> Judgement {
+    /// Checks a request that only a leader may send.
+    fn check_leader_request(&mut self, request: &Message) -> CheckResult {
         let term = request.term;
-        if !std::mem::replace(&mut self.survey.terms.of(self.me, term).leads, true) {
+        if !std::mem::replace(&mut self.survey.terms.entry(self.me, term).leads, true) {
             self.check_election(term)?;
-            self.node().uncounted.insert(term);
+            self.node().uncounted_terms.insert(term);
         }
         let first = *self.leaders.entry(term).or_insert(self.event);
         if !self.log.has_uneven_runs {
-            self.judge(RaftAct::SharesTerm { term, first: self.log.lines[first].node.into() }, &[first])?;
+            self.check(RaftAct::SharesTerm { term, first: self.log.lines[first].node.into() }, &[first])?;
         }
         self.compare_commands(request)?;
         // Some programs give the length of the log as its last index.
-        if let Some((lowest, _)) = &mut self.survey.terms.of(self.me, term).last_index
+        if let Some((lowest, _)) = &mut self.survey.terms.entry(self.me, term).last_index
             && request.term_at(*lowest) == Some(term)
         {
             *lowest -= 1;
         }
         // A leader may send entries before it writes them.
-        if let Some(last) = request.last().filter(|_| self.survey.shows_lives || request.commit >= Some(request.end()))
-        {
-            self.hold(term, last, None);
+        let must_keep_entries = self.survey.logs_restarts || request.commit >= Some(request.end_index());
+        if must_keep_entries && let Some(last) = request.last_entry() {
+            self.raise_log_bound(term, last, None);
         }
         let offset = self.log.conventions.leader_commit_offset;
-        request.commit.map_or(Ok(()), |index| self.commit(index, offset, Some(term)))
+        request.commit.map_or(Ok(()), |index| self.check_commit(index, offset, Some(term)))
     }
 
-    fn check_election(&mut self, term: i64) -> Judgement {
+    /// Checks that a majority may have voted for the node in `term`.
+    fn check_election(&mut self, term: i64) -> CheckResult {
         let can_count = self.has_fixed_members && self.node().has_peers && self.survey.receives(Class::VoteReply);
-        if !can_count || !self.sees(term) {
+        if !can_count || !self.is_fully_logged(term) {
             return Ok(());
         }
-        let record = self.survey.terms.of(self.me, term);
+        let record = self.survey.terms.entry(self.me, term);
         let has_asked = record.peers.iter().any(|peer| peer.is_voter);
         let electorate = record.peers.iter().filter(|peer| peer.is_voter || !has_asked || peer.vote.is_some());
         let voters = electorate.clone().filter(|peer| peer.vote.is_some());
         let evidence: Vec<usize> = voters.clone().filter_map(|peer| peer.vote).chain(record.candidacy).collect();
         let voters = [self.me].into_iter().chain(voters.map(|peer| peer.node.into())).collect();
         let act = RaftAct::Leads { term, voters, nodes: electorate.count() + 1 };
-        self.judge(act, &evidence)
+        self.check(act, &evidence)
     }
 
-    /// Records that the node may agree to each of `requests`. It has certainly agreed to one of them, and to all of `agreed`.
-    pub(super) fn record_agreement(&mut self, reply: &Message, requests: &[Request<'_>], agreed: &[Request<'_>]) {
-        let ends = |requests: &[Request<'_>]| Vec::from_iter(requests.iter().map(|request| request.message.end()));
-        let certain = ends(agreed).into_iter().max().or(ends(requests).into_iter().min()).unwrap_or(0);
-        for request in requests.iter().filter(|request| request.origin != Origin::Foreign) {
+    /// Records that the node may have accepted any of `requests`. It has certainly accepted one of them, and all of
+    /// `accepted`.
+    pub(super) fn record_acceptance(&mut self, reply: &Message, requests: &[Request<'_>], accepted: &[Request<'_>]) {
+        let ends =
+            |requests: &[Request<'_>]| Vec::from_iter(requests.iter().map(|request| request.message.end_index()));
+        let certain = ends(accepted).into_iter().max().or(ends(requests).into_iter().min()).unwrap_or(0);
+        for request in requests.iter().filter(|request| request.origin != Origin::Stopped) {
             let message = request.message;
-            let peer = self.survey.terms.of(message.from.into(), message.term).peer(message.to);
-            let reach = Reach { index: reply.index.unwrap_or(message.end()), request: Some(request.event) };
+            let peer = self.survey.terms.entry(message.from.into(), message.term).peer(message.to);
+            let end = RequestEnd { index: reply.index.unwrap_or(message.end_index()), request: Some(request.event) };
             match message.class {
                 Class::Vote => peer.has_granted = true,
                 Class::Append | Class::Snapshot => {
-                    peer.accepted = peer.accepted.max(reach);
+                    peer.accepted = peer.accepted.max(end);
                     peer.certainly_accepted = peer.certainly_accepted.max(certain);
                 }
                 _ => continue,
             }
-            // The receipt will not show the term of the request.
-            let hides_term = reply.term < message.term || reply.term > message.term && reply.agrees == Some(true);
-            if hides_term && request.call == NONE && self.stretch.is_chronological {
-                self.credit(reply, message.term, reach);
+            // If the reply's term differs from the request's, its receipt cannot be matched later, so credit it now.
+            let hides_term = reply.term < message.term || reply.term > message.term && reply.success == Some(true);
+            if hides_term && request.call == NONE && self.segment.is_chronological {
+                self.credit(reply, message.term, end);
             }
         }
     }
@@ -135,71 +145,96 @@ impl Auditor<'_> {
         if !matches!(reply.class, Class::VoteReply | Class::AppendReply | Class::SnapshotReply) {
             return;
         }
-        let (line, sender) = (self.log.lines[self.event], usize::from(reply.from));
+        let line = self.log.lines[self.event];
         let is_vote = reply.class == Class::VoteReply;
-        let record = self.survey.terms.of(self.me, reply.term);
-        let is_own_term = record.is_candidate || record.sendings > 0;
+        let record = self.survey.terms.entry(self.me, reply.term);
+        let is_own_term = record.is_candidate || record.sends > 0;
         let peer = record.peer(reply.from);
-        peer.open = peer.open.saturating_sub((!is_vote).into());
+        if !is_vote {
+            peer.unanswered = peer.unanswered.saturating_sub(1);
+        }
         let peer = *peer;
-        if reply.agrees == Some(false) {
+        if reply.success == Some(false) {
             return;
         }
-        let named = |reach: Reach| reply.index.map_or(reach, |index| Reach { index, request: None });
-        if let Some(&Some(event)) = self.calls.get(&line.call)
-            && let Some(request) = self.log.message(event)
-        {
-            if request.class.is_binding() && request.class != Class::Heartbeat {
-                let mut reach = Reach { index: request.end(), request: Some(event) };
-                // An unknown field may tell the leader what the node has accepted in other calls.
-                if reply.has_unknown_fields {
-                    let peer = *self.survey.terms.of(self.me, request.term).peer(reply.from);
-                    let is_seen = self.stretch.is_chronological && self.survey.is_logged[sender];
-                    let is_whole =
-                        is_seen && request.term > self.nodes[sender].blind_until && self.damaged_until.is_none();
-                    reach = reach.max(if is_whole { peer.accepted } else { peer.sent });
-                }
-                self.credit(reply, request.term, named(reach));
+        match self.calls.get(&line.call) {
+            Some(&Some(event)) if let Some(request) = self.log.message(event) => {
+                self.credit_identified(reply, request, event)
             }
+            _ => self.credit_unidentified(reply, &peer, is_own_term),
+        }
+    }
+
+    /// Credits a reply whose RPC ID identifies its `request`, which was sent in `event`.
+    fn credit_identified(&mut self, reply: &Message, request: &Message, event: usize) {
+        if !request.class.claims_term() || request.class == Class::Heartbeat {
             return;
         }
-        let unknown_until = self.nodes[sender].blind_until.max(self.nodes[sender].forgotten_until);
-        let shows_sender = self.stretch.is_chronological
-            && self.stretch.is_paired(&line)
+        let mut end = RequestEnd { index: request.end_index(), request: Some(event) };
+        // An unknown field may report what the follower has accepted in other RPCs.
+        if reply.has_unknown_fields {
+            let sender = usize::from(reply.from);
+            let peer = *self.survey.terms.entry(self.me, request.term).peer(reply.from);
+            let is_sender_fully_logged = self.segment.is_chronological
+                && self.survey.is_logged[sender]
+                && request.term > self.nodes[sender].unlogged_until
+                && self.damaged_until.is_none();
+            end = end.max(if is_sender_fully_logged { peer.accepted } else { peer.sent });
+        }
+        self.credit(reply, request.term, match_index_or(reply, end));
+    }
+
+    /// Credits a reply whose request is unknown with all that `peer` may have accepted. `is_own_term` says whether the
+    /// node campaigns or leads in the reply's term.
+    fn credit_unidentified(&mut self, reply: &Message, peer: &Peer, is_own_term: bool) {
+        let line = self.log.lines[self.event];
+        let sender = usize::from(reply.from);
+        let is_vote = reply.class == Class::VoteReply;
+        let unknown_until = self.nodes[sender].unlogged_until.max(self.nodes[sender].evicted_until);
+        let is_sender_fully_logged = self.segment.is_chronological
+            && self.segment.is_paired(&line)
             && line.call == NONE
             && self.survey.receives(if is_vote { Class::Vote } else { Class::Append })
             && (unknown_until == 0 || reply.term > unknown_until)
             && self.damaged_until < Some(reply.term);
-        let (reach, is_vague) = match shows_sender {
-            true => (named(peer.accepted), peer.accepted.index > peer.certainly_accepted),
-            false => (named(peer.sent), peer.open > 0),
+        let (end, is_ambiguous) = if is_sender_fully_logged {
+            (match_index_or(reply, peer.accepted), peer.accepted.index > peer.certainly_accepted)
+        } else {
+            (match_index_or(reply, peer.sent), peer.unanswered > 0)
         };
-        if !is_vote && is_vague && reply.index.is_none() && reach.index > peer.acknowledged.index {
-            self.coverage.vague_reply.get_or_insert(self.event);
+        if !is_vote && is_ambiguous && reply.index.is_none() && end.index > peer.acknowledged.index {
+            self.coverage.ambiguous_reply.get_or_insert(self.event);
         }
-        if !is_vote || peer.has_granted || !shows_sender {
-            self.credit(reply, reply.term, reach);
+        if !is_vote || peer.has_granted || !is_sender_fully_logged {
+            self.credit(reply, reply.term, end);
         }
+        // A reply with a stale term may also answer a request of any later term.
         let may_be_stale = self.survey.has_stale_replies || !self.survey.is_logged[sender] || unknown_until > 0;
-        if !shows_sender && (may_be_stale || !is_own_term || self.damaged_until.is_some()) {
+        if !is_sender_fully_logged && (may_be_stale || !is_own_term || self.damaged_until.is_some()) {
             let key = |term| (reply.to, reply.from, is_vote, term);
-            let terms = Vec::from_iter(self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true));
+            let terms: Vec<_> = self.uncredited.extract_if(key(reply.term)..=key(i64::MAX), |_| true).collect();
             for (.., term) in terms {
-                let sent = self.survey.terms.of(self.me, term).peer(reply.from).sent;
-                self.credit(reply, term, named(sent));
+                let sent = self.survey.terms.entry(self.me, term).peer(reply.from).sent;
+                self.credit(reply, term, match_index_or(reply, sent));
             }
         }
     }
 
-    /// Counts a reply towards the `term` of its receiver. It acknowledges `reach`, unless it is a vote.
-    fn credit(&mut self, reply: &Message, term: i64, reach: Reach) {
+    /// Counts a reply for its receiver in `term`, either as a vote or as an acknowledgement up to `end`.
+    fn credit(&mut self, reply: &Message, term: i64, end: RequestEnd) {
         let leader = usize::from(reply.to);
-        let peer = self.survey.terms.of(leader, term).peer(reply.from);
+        let peer = self.survey.terms.entry(leader, term).peer(reply.from);
         if reply.class == Class::VoteReply {
             peer.vote = peer.vote.or(Some(self.event));
-        } else if reach.index > peer.acknowledged.index {
-            (peer.acknowledged, peer.acknowledgement) = (reach, Some(self.event));
-            self.nodes[leader].uncounted.insert(term);
+        } else if end.index > peer.acknowledged.index {
+            peer.acknowledged = end;
+            peer.acknowledgement = Some(self.event);
+            self.nodes[leader].uncounted_terms.insert(term);
         }
     }
+}
+
+/// Returns the reply's `matchIndex` if it has one, and otherwise `inferred`.
+fn match_index_or(reply: &Message, inferred: RequestEnd) -> RequestEnd {
+    reply.index.map_or(inferred, |index| RequestEnd { index, request: None })
 }

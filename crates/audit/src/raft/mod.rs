@@ -1,25 +1,27 @@
-//! Judges the events of a log by the rules of Raft. It accuses only with a proof.
+//! Checks the events of a message log against the rules of Raft, and reports a violation only if the log proves it.
 //!
-//! The audit keeps two kinds of knowledge about a node:
-//! - An *obligation*, such as a vote or an acknowledged entry, comes only from a line that is certainly the node's own.
-//! - A *permission*, such as a received vote or entry, comes from every line that may be the node's own, and from every line
-//!   that the log may lack.
+//! A log can hold several *runs* of a cluster, such as one for each test. A node has a new *life* (incarnation) after
+//! each restart, and the threads of a stopped life may keep printing. The audit therefore keeps two kinds of knowledge:
+//! - An *obligation*, such as a vote or an acknowledged entry, comes only from a line that the current life has
+//!   certainly printed.
+//! - A *permission*, such as a received vote or entry, comes from every line that the current life may have printed,
+//!   and from every line that may be missing.
 //!
-//! A finding is a line that is certainly the node's own, and that contradicts an obligation or exceeds all permissions. A
-//! doubtful line can thus hide a mistake, but it cannot cause a finding. A second pass takes the most likely reading of the
-//! doubtful lines, and what it finds is a suspicion.
+//! A *finding* is a line of the current life that contradicts an obligation or exceeds all permissions. An ambiguous
+//! line can thus hide a bug, but cannot cause a finding. A second pass uses the most likely interpretation of the
+//! ambiguous lines, and reports its violations as *suspicions*.
 //!
-//! Every reading shares these premises:
-//! - The program logs all messages. It logs a receipt before it handles the message, and a sending after it has decided on
-//!   the message and before that leaves. Either delay can be long.
-//! - A stopped node can go on printing. No node receives its new messages, and it receives none that are sent after its
+//! Both passes assume the following:
+//! - The program logs all messages. It logs a receipt before it handles the message, and a send between building and
+//!   transmitting the message. Either delay can be long.
+//! - No node receives the new messages of a stopped node, and a stopped node receives none that are sent after its
 //!   successor has started. A message arrives, if at all, before the next run has ended.
 //! - A program that logs `start` also logs `restart`.
 //! - A log that begins with `start` lines, and shows no sign of an earlier run, has none.
 //!
 //! | module | question |
 //! |---|---|
-//! | `stretch` | Which events are certainly of one run? |
+//! | `stretch` | Which events certainly belong to one run? |
 //! | `survey` | Which nodes take part, and from which term on does the log have all their events? |
 //! | `origin`, `delivery`, `survey::signs` | Which life of a node has printed a line? |
 //! | `pending` | Which requests may a reply answer? |
@@ -48,106 +50,128 @@ use super::{Audit, Finding, Log, Report, Suspicion};
 use auditor::Auditor;
 use consensus_simulation::properties::local_rules::raft::RaftRule;
 use coverage::Coverage;
-use origin::Marks;
-use stretch::{Past, Stretch};
+use origin::Attributions;
+use stretch::{EarlierRuns, Segment};
 use survey::{Survey, signs};
 
 /// The maximum number of suspicions in a report.
-const MOST_SUSPICIONS: usize = 3;
+const MAX_SUSPICIONS: usize = 3;
 
-/// The guesses of the likely reading, each with its remedy.
-const ONE_RUN: (&str, &str) = (
-    "This assumes that these lines are of one cluster, and that no stopped node has printed them.",
-    "To settle it, run one test in each process, and log a start or a restart whenever a node starts.",
-);
-const OWN_LINES: (&str, &str) = (
-    "This assumes that no stopped node has printed these lines, and that each reply answers a request that the log shows.",
-    "To settle it, give each line its call, life and cluster, as the manual's file for Go does.",
-);
+/// An assumption on which a suspicion depends, and advice on how to confirm it.
+struct Assumption {
+    guess: &'static str,
+    remedy: &'static str,
+}
 
-const NAMES: (&str, &str) = (
-    "This assumes that the audit has guessed the meaning of the program's own names correctly.",
-    "To settle it, say what each guessed name means, or use the paper's names.",
-);
+const ONE_RUN: Assumption = Assumption {
+    guess: "This assumes that these lines are of one cluster, and that no stopped node has printed them.",
+    remedy: "To settle it, run one test in each process, and log a start or a restart whenever a node starts.",
+};
 
-const NO_UNREAD_RESTART: (&str, &str) = (
-    "This assumes that no unread line is a start or a restart, and that no stopped node has printed these lines.",
-    "To settle it, make the unread lines readable, and give each line its call, life and cluster.",
-);
+const NO_STOPPED_NODE: Assumption = Assumption {
+    guess: "This assumes that no stopped node has printed these lines, and that each reply answers a request that \
+            the log shows.",
+    remedy: "To settle it, give each line its call, life and cluster, as the manual's file for Go does.",
+};
 
-/// How the lines are read whose meaning is open.
+const GUESSED_NAMES: Assumption = Assumption {
+    guess: "This assumes that the audit has guessed the meaning of the program's own names correctly.",
+    remedy: "To settle it, say what each guessed name means, or use the paper's names.",
+};
+
+const NO_UNREAD_RESTART: Assumption = Assumption {
+    guess: "This assumes that no unread line is a start or a restart, and that no stopped node has printed these \
+            lines.",
+    remedy: "To settle it, make the unread lines readable, and give each line its call, life and cluster.",
+};
+
+/// How ambiguous lines are interpreted.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Reading {
+enum Interpretation {
     /// In the way that is most favourable to the program.
     Strict,
+    /// In the most likely way, which proves nothing.
     Likely,
 }
 
-/// The result of one reading of a stretch.
+/// The result of checking a segment under one interpretation.
 struct Pass {
     finding: Option<Finding>,
-    marks: Marks,
-    /// Whether another reading may find more.
-    has_doubts: bool,
+    attributions: Attributions,
+    /// Whether ambiguous lines were skipped, so that a second pass may find more.
+    has_ambiguous_lines: bool,
     /// Whether the log shows where the run begins, and that no other cluster prints during it.
     is_one_run: bool,
 }
 
+/// Checks the runs of `log` in order, up to the first proven violation.
 pub(super) fn report(log: &Log) -> Report {
-    let (mut report, mut coverage) = (Report::default(), Coverage::default());
-    let (mut finding, mut past) = (None, Past::default());
+    let mut report = Report::default();
+    let mut coverage = Coverage::default();
+    let mut finding = None;
+    let mut earlier_runs = EarlierRuns::default();
     let runs = stretch::runs(log);
     let stalled = stall::run_to_describe(log, &runs);
     for run in &runs {
         if !log.runs[log.lines[run.events.start].run as usize].follows_run {
-            past = Past::default();
+            earlier_runs = EarlierRuns::default();
         }
         let is_described = stalled == Some(run.events.start);
-        let (before, parts) = (past.clone(), run.split());
-        let (mut has_doubts, mut is_one_run) = (parts.len() > 1, parts.len() == 1);
-        let mut marks = None;
-        for part in parts {
-            past.has_survivors |= past.exists && !part.has_lives() && signs::of_survivors(&part);
+        let before = earlier_runs.clone();
+        let segments = run.split();
+        let mut has_ambiguous_lines = segments.len() > 1;
+        let mut is_one_run = segments.len() == 1;
+        let mut attributions = None;
+        for segment in segments {
+            earlier_runs.has_survivors |=
+                earlier_runs.exist && !segment.has_life_ids() && signs::is_earlier_cluster_running(&segment);
             if finding.is_none() {
-                let pass = read(&part, &past, Reading::Strict, &mut coverage);
-                (has_doubts, is_one_run) = (has_doubts || pass.has_doubts, is_one_run && pass.is_one_run);
-                (finding, marks) = (pass.finding, Some(pass.marks));
+                let pass = check_segment(&segment, &earlier_runs, Interpretation::Strict, &mut coverage);
+                has_ambiguous_lines |= pass.has_ambiguous_lines;
+                is_one_run &= pass.is_one_run;
+                finding = pass.finding;
+                attributions = Some(pass.attributions);
             }
-            past = past.after(&part);
+            earlier_runs = earlier_runs.after(&segment);
         }
-        if let Some(finding) = finding.take_if(|finding| rests_on_doubtful_name(log, finding)) {
-            report.suspicions.push(Suspicion { finding, guess: NAMES.0, remedy: NAMES.1 });
+        if let Some(finding) = finding.take_if(|finding| depends_on_guessed_name(log, finding)) {
+            report.suspicions.push(Suspicion { finding, guess: GUESSED_NAMES.guess, remedy: GUESSED_NAMES.remedy });
             continue;
         }
         if finding.is_some() {
             break;
         }
-        // No reading is likely if several clusters print at once.
-        if has_doubts && !past.has_survivors {
-            let pass = read(run, &before, Reading::Likely, &mut Coverage::default());
+        // If several clusters print at once, no interpretation is likely enough to report.
+        if has_ambiguous_lines && !earlier_runs.has_survivors {
+            let pass = check_segment(run, &before, Interpretation::Likely, &mut Coverage::default());
             report.suspicions.extend(pass.finding.and_then(|finding| suspicion(run, finding, is_one_run)));
-            marks = Some(pass.marks);
+            attributions = Some(pass.attributions);
         }
-        if let Some(marks) = marks.filter(|_| is_described && !past.has_survivors) {
-            report.stall = stall::facts(run, &marks);
+        if is_described
+            && !earlier_runs.has_survivors
+            && let Some(attributions) = attributions
+        {
+            report.stall = stall::facts(run, &attributions);
         }
     }
-    let (mut checked, unchecked) = coverage.sentences(log, &report.suspicions);
-    // The audit ends at a finding.
-    checked.retain(|_| finding.is_none());
-    report.suspicions.truncate(MOST_SUSPICIONS);
+    let (mut checked, unchecked) = coverage.summarize(log, &report.suspicions);
+    // The audit stops at a finding, so no rule was checked throughout.
+    if finding.is_some() {
+        checked.clear();
+    }
+    report.suspicions.truncate(MAX_SUSPICIONS);
     Report { audit: Audit { is_raft: true, finding, checked, unchecked }, ..report }
 }
 
-/// Turns a finding of the likely reading into a suspicion, unless an unread message may explain it.
-fn suspicion(run: &Stretch<'_>, finding: Finding, is_one_run: bool) -> Option<Suspicion> {
-    if run.lines_up_to(finding.event).any(|line| line.lost > 0) {
+/// Turns a finding of the second pass into a suspicion, unless an unreadable message may explain it.
+fn suspicion(run: &Segment<'_>, finding: Finding, is_one_run: bool) -> Option<Suspicion> {
+    if run.lines_up_to(finding.event).any(|line| line.lost_events > 0) {
         return None;
     }
-    let (guess, remedy) = if run.lines_up_to(finding.event).any(|line| line.may_follow_restart) {
+    let Assumption { guess, remedy } = if run.lines_up_to(finding.event).any(|line| line.may_follow_restart) {
         NO_UNREAD_RESTART
     } else if is_one_run {
-        OWN_LINES
+        NO_STOPPED_NODE
     } else {
         ONE_RUN
     };
@@ -155,24 +179,29 @@ fn suspicion(run: &Stretch<'_>, finding: Finding, is_one_run: bool) -> Option<Su
 }
 
 /// Returns whether a finding may depend on a field whose meaning is a guess.
-fn rests_on_doubtful_name(log: &Log, finding: &Finding) -> bool {
-    let of_elections = [RaftRule::OneVotePerTerm, RaftRule::LeadersHaveAMajority, RaftRule::OneLeaderPerTerm];
-    let needs_logs = of_elections.iter().all(|rule| rule.name() != finding.rule);
-    log.synonyms.doubts().any(|field| needs_logs || matches!(field, Field::Term | Field::VoteGranted))
+fn depends_on_guessed_name(log: &Log, finding: &Finding) -> bool {
+    let election_rules = [RaftRule::OneVotePerTerm, RaftRule::LeadersHaveAMajority, RaftRule::OneLeaderPerTerm];
+    let needs_logs = election_rules.iter().all(|rule| rule.name() != finding.rule);
+    log.synonyms.ambiguous_fields().any(|field| needs_logs || matches!(field, Field::Term | Field::VoteGranted))
 }
 
-fn read(stretch: &Stretch<'_>, past: &Past, reading: Reading, coverage: &mut Coverage) -> Pass {
-    let survey = Survey::new(stretch, past);
-    let marks = Marks::new(stretch, past, &survey, reading);
-    if survey.is_mixed {
-        coverage.mixed.get_or_insert(stretch.events.start);
+fn check_segment(
+    segment: &Segment<'_>,
+    earlier_runs: &EarlierRuns,
+    interpretation: Interpretation,
+    coverage: &mut Coverage,
+) -> Pass {
+    let survey = Survey::new(segment, earlier_runs);
+    let attributions = Attributions::new(segment, earlier_runs, &survey, interpretation);
+    if survey.has_other_cluster {
+        coverage.other_cluster.get_or_insert(segment.events.start);
     }
-    let is_one_run = survey.has_starts && !survey.is_mixed;
-    let mut auditor = Auditor::new(stretch, survey, &marks, reading, coverage);
+    let is_one_run = survey.has_starts && !survey.has_other_cluster;
+    let mut auditor = Auditor::new(segment, survey, &attributions, interpretation, coverage);
     let may_span_runs = |finding: &Finding| {
-        finding.evidence.first().is_some_and(|first| stretch.may_begin_unread(*first, finding.event))
+        finding.evidence.first().is_some_and(|first| segment.may_hide_run_start(*first, finding.event))
     };
     let finding = auditor.first_finding().filter(|finding| !may_span_runs(finding));
-    let has_doubts = auditor.has_doubts;
-    Pass { finding, marks, has_doubts, is_one_run }
+    let has_ambiguous_lines = auditor.has_ambiguous_lines;
+    Pass { finding, attributions, has_ambiguous_lines, is_one_run }
 }

@@ -1,150 +1,193 @@
-//! Decides for each line whether the node's present life has printed it, or perhaps a stopped node of the same name.
+//! Attributes each line of a message log to a *life*: one incarnation of a node, from a start to the next crash.
+//!
+//! Test harnesses often "kill" a node by disconnecting it, so its threads keep printing under the same name as its
+//! successor, even during the next run (test). The successor must not be blamed for those lines. If the lines have no
+//! `life` field, their origin is inferred from which messages were delivered.
 
-use super::Reading;
+use super::Interpretation;
 use super::delivery::{self, Proof};
-use super::stretch::{self, Past, Stretch};
+use super::stretch::{self, EarlierRuns, Segment};
 use super::survey::Survey;
 use crate::class::Class;
 use crate::{Detail, Kind, Line, NONE};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Which node has printed a line.
+/// Which life of a node has printed a line.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(super) enum Origin {
     /// A stopped node. The line says nothing about its successor.
-    Foreign,
-    /// Either of them. The line gives permissions, but no obligations.
-    Open,
+    Stopped,
+    /// A stopped life or the current one. The line can justify the node's later actions, but cannot prove a violation.
+    Uncertain,
     /// The line is a reply, and has the origin of its request.
-    OfRequest,
-    /// The present life.
-    Own,
+    SameAsRequest,
+    /// The current life.
+    Current,
 }
 
 #[derive(Clone, Copy)]
-pub(super) struct Mark {
+pub(super) struct Attribution {
     pub origin: Origin,
-    /// Whether the line certainly precedes the node's next crash, so that its obligations bind the next life.
+    /// Whether the line certainly precedes the node's next crash, so that the state it shows must survive that crash.
     pub is_durable: bool,
     /// A number that changes where the node may have restarted.
     pub life: u32,
 }
 
-/// The marks of all events of a stretch.
-pub(super) struct Marks {
+/// The attribution of each event of a segment (a range of events from one run).
+pub(super) struct Attributions {
     first: usize,
-    all: Vec<Mark>,
+    all: Vec<Attribution>,
 }
 
-impl Marks {
-    pub fn new(stretch: &Stretch<'_>, past: &Past, survey: &Survey, reading: Reading) -> Marks {
-        let all = if stretch.has_lives() { by_life(stretch) } else { by_inference(stretch, past, survey, reading) };
-        Marks { first: stretch.events.start, all }
+impl Attributions {
+    pub fn new(
+        segment: &Segment<'_>,
+        earlier_runs: &EarlierRuns,
+        survey: &Survey,
+        interpretation: Interpretation,
+    ) -> Attributions {
+        let all = if segment.has_life_ids() {
+            by_life(segment)
+        } else {
+            by_inference(segment, earlier_runs, survey, interpretation)
+        };
+        Attributions { first: segment.events.start, all }
     }
 
-    pub fn of(&self, event: usize) -> Mark {
+    pub fn of(&self, event: usize) -> Attribution {
         self.all[event - self.first]
     }
 }
 
-/// Marks lines that name their lives.
-fn by_life(stretch: &Stretch<'_>) -> Vec<Mark> {
-    let (mut started, mut alive_until) = (BTreeSet::new(), BTreeMap::new());
-    for (event, line) in stretch.lines() {
+/// Attributes lines by their `life` field.
+fn by_life(segment: &Segment<'_>) -> Vec<Attribution> {
+    let mut started = BTreeSet::new();
+    let mut alive_until = BTreeMap::new();
+    for (event, line) in segment.lines() {
         if line.kind == Kind::Restart {
             started.insert(line.life);
-        } else if line.kind == Kind::Send && stretch.is_paired(line) && line.has_id {
+        } else if line.kind == Kind::Send && segment.is_paired(line) && line.has_id {
             alive_until.insert(line.life, event);
         }
     }
-    // The present life of each node, and the lives that have crashed or have a successor.
-    let mut present = vec![NONE; stretch.log.nodes.len()];
-    let (mut crashed, mut replaced) = (BTreeSet::new(), BTreeSet::new());
-    let mark = |(event, line): (usize, &Line)| {
-        let present = &mut present[usize::from(line.node)];
-        // A life that has begun before the log shows itself by a message that arrives.
-        let is_real =
-            started.contains(&line.life) || alive_until.contains_key(&line.life) && !started.contains(present);
-        if line.life != *present && line.life != NONE && is_real && !replaced.contains(&line.life) {
-            replaced.insert(std::mem::replace(present, line.life));
+    // The current life of each node, and the lives that have crashed or have a successor.
+    let mut current = vec![NONE; segment.log.nodes.len()];
+    let mut crashed = BTreeSet::new();
+    let mut replaced = BTreeSet::new();
+    let attribution = |(event, line): (usize, &Line)| {
+        let current = &mut current[usize::from(line.node)];
+        // A life that started before the log begins counts only if one of its messages is delivered.
+        let was_running =
+            started.contains(&line.life) || alive_until.contains_key(&line.life) && !started.contains(current);
+        if line.life != *current && line.life != NONE && was_running && !replaced.contains(&line.life) {
+            replaced.insert(std::mem::replace(current, line.life));
         }
         let origin = match line.life {
-            NONE => Origin::Open,
-            life if replaced.contains(&life) => Origin::Foreign,
-            life if life == *present && !crashed.contains(&life) => Origin::Own,
-            _ => Origin::Open,
+            NONE => Origin::Uncertain,
+            life if replaced.contains(&life) => Origin::Stopped,
+            life if life == *current && !crashed.contains(&life) => Origin::Current,
+            _ => Origin::Uncertain,
         };
-        crashed.extend((line.kind == Kind::Crash).then_some(line.life));
-        Mark { origin, is_durable: alive_until.get(&line.life) >= Some(&event), life: *present }
+        if line.kind == Kind::Crash {
+            crashed.insert(line.life);
+        }
+        Attribution { origin, is_durable: alive_until.get(&line.life) >= Some(&event), life: *current }
     };
-    stretch.lines().map(mark).collect()
+    segment.lines().map(attribution).collect()
 }
 
-/// Marks lines that do not name their lives.
-fn by_inference(stretch: &Stretch<'_>, past: &Past, survey: &Survey, reading: Reading) -> Vec<Mark> {
-    let (log, is_strict) = (stretch.log, reading == Reading::Strict);
-    let lives = lives(stretch, is_strict);
-    let deliveries = delivery::count(stretch, past, survey, &lives);
+/// Attributes lines that have no `life` field.
+fn by_inference(
+    segment: &Segment<'_>,
+    earlier_runs: &EarlierRuns,
+    survey: &Survey,
+    interpretation: Interpretation,
+) -> Vec<Attribution> {
+    let log = segment.log;
+    let is_strict = interpretation == Interpretation::Strict;
+    let lives = lives(segment, is_strict);
+    let deliveries = delivery::prove(segment, earlier_runs, survey, &lives);
     let mut alive_until = deliveries.alive_until;
     if !is_strict {
         let arrived =
-            stretch.lines().zip(&lives).filter(|((_, line), _)| line.kind == Kind::Send && stretch.is_paired(line));
+            segment.lines().zip(&lives).filter(|((_, line), _)| line.kind == Kind::Send && segment.is_paired(line));
         alive_until.extend(arrived.map(|((event, line), life)| ((line.node, *life), event)));
     }
-    // The output of tests may be cut out of a longer one, and killed nodes send long after the next test has begun.
-    let is_alone = survey.is_first_run && (!is_strict || survey.has_starts && survey.is_fresh && !log.has_tests);
-    let seems_alone = !is_strict && survey.has_starts && !survey.has_signs.contains(&true);
-    let has_own_commits = survey.is_first_run && survey.shows_lives && (survey.is_fresh || !log.has_tests);
-    let likely_commits = if is_strict { BTreeSet::new() } else { likely_commits(stretch, &lives) };
-    let mut handlers = Handlers::new(stretch, past, survey);
-    let (mut is_down, mut elections) = (vec![false; log.nodes.len()], BTreeSet::new());
+    // Test output may be an excerpt, and killed nodes keep sending long after the next test has begun.
+    let cannot_be_excerpt = survey.has_starts && survey.is_fresh && !log.has_test_output;
+    let is_only_run = survey.is_first_run && (!is_strict || cannot_be_excerpt);
+    let seems_only_run = !is_strict && survey.has_starts && !survey.has_stale_output.contains(&true);
+    let has_own_commits = survey.is_first_run && survey.logs_restarts && (survey.is_fresh || !log.has_test_output);
+    let likely_commits = if is_strict { BTreeSet::new() } else { likely_commits(segment, &lives) };
+    let mut unanswered = UnansweredRequests::new(segment, earlier_runs, survey);
+    let mut is_down = vec![false; log.nodes.len()];
+    let mut elections = BTreeSet::new();
     let knows_elections =
-        survey.is_fresh && stretch.is_chronological && survey.first_gaps.is_empty() && survey.sends(Class::Vote);
+        survey.is_fresh && segment.is_chronological && survey.first_gaps.is_empty() && survey.sends(Class::Vote);
 
-    let mut marks = Vec::with_capacity(lives.len());
-    for (((event, line), life), proof) in stretch.lines().zip(lives).zip(deliveries.proofs) {
+    let mut attributions = Vec::with_capacity(lives.len());
+    for (((event, line), life), proof) in segment.lines().zip(lives).zip(deliveries.proofs) {
         let is_down = &mut is_down[usize::from(line.node)];
-        *is_down = line.kind == Kind::Crash || *is_down && line.kind != Kind::Restart;
-        let has_arrived = proof == Proof::Living || !is_strict && stretch.is_paired(line);
-        let is_only_life = (is_alone || seems_alone) && life == 0 && !*is_down;
-        let own_if = |is_own: bool| if is_own { Origin::Own } else { Origin::Open };
+        match line.kind {
+            Kind::Crash => *is_down = true,
+            Kind::Restart => *is_down = false,
+            _ => {}
+        }
+        let has_arrived = proof == Proof::Alive || !is_strict && segment.is_paired(line);
+        let is_only_life = (is_only_run || seems_only_run) && life == 0 && !*is_down;
+        let current_if = |is_certain: bool| if is_certain { Origin::Current } else { Origin::Uncertain };
         let origin = match (line.kind, log.message(event).filter(|message| message.class.is_raft())) {
             (Kind::Commit, _) => {
-                let is_new = past.highest_index.is_some_and(|index| line.index > index + 1) && survey.has_starts;
-                own_if(has_own_commits || is_new || likely_commits.contains(&event))
+                let exceeds_earlier_runs =
+                    earlier_runs.highest_index.is_some_and(|index| line.index > index + 1) && survey.has_starts;
+                current_if(has_own_commits || exceeds_earlier_runs || likely_commits.contains(&event))
             }
-            (_, None) => Origin::Own,
+            (_, None) => Origin::Current,
             (Kind::Receive, Some(message)) => {
-                handlers.receive(message.class.is_request(), (message.to, message.from));
+                unanswered.receive(message.class.is_request(), (message.to, message.from));
                 let is_logged = survey.is_logged[usize::from(message.from)];
-                let lacks_election = message.class.is_binding() && is_logged && !elections.contains(&message.term);
-                let is_left_over = proof == Proof::LeftOver || lacks_election && !stretch.is_paired(line);
-                match is_only_life || has_arrived || !is_strict && !is_logged {
-                    false if knows_elections && is_left_over => Origin::Foreign,
-                    is_own => own_if(is_own && !*is_down),
+                let lacks_election = message.class.claims_term() && is_logged && !elections.contains(&message.term);
+                let is_left_over = proof == Proof::LeftOver || lacks_election && !segment.is_paired(line);
+                if is_only_life || has_arrived || (!is_strict && !is_logged) {
+                    current_if(!*is_down)
+                } else if knows_elections && is_left_over {
+                    Origin::Stopped
+                } else {
+                    Origin::Uncertain
                 }
             }
             (_, Some(request)) if request.class.is_request() => {
-                elections.extend((request.class == Class::Vote).then_some(request.term));
-                let is_stray = survey.is_mixed && !elections.contains(&request.term);
-                own_if((has_arrived || is_only_life) && !is_stray)
+                if request.class == Class::Vote {
+                    elections.insert(request.term);
+                }
+                let is_stray = survey.has_other_cluster && !elections.contains(&request.term);
+                current_if((has_arrived || is_only_life) && !is_stray)
             }
-            (_, Some(reply)) => match handlers.may_be_earlier((reply.from, reply.to)) && is_strict && !line.has_id {
-                false if proof == Proof::Living => Origin::Own,
-                false if (survey.shows_lives || is_alone || has_arrived) && !*is_down => Origin::OfRequest,
-                _ => Origin::Open,
-            },
+            (_, Some(reply)) => {
+                let may_be_from_earlier_run = unanswered.record_reply((reply.from, reply.to));
+                if may_be_from_earlier_run && is_strict && !line.has_id {
+                    Origin::Uncertain
+                } else if proof == Proof::Alive {
+                    Origin::Current
+                } else if (survey.logs_restarts || is_only_run || has_arrived) && !*is_down {
+                    Origin::SameAsRequest
+                } else {
+                    Origin::Uncertain
+                }
+            }
         };
-        let origin = if is_strict && survey.is_mixed { origin.min(Origin::Open) } else { origin };
+        let origin = if is_strict && survey.has_other_cluster { origin.min(Origin::Uncertain) } else { origin };
         let is_durable = line.kind == Kind::Send && has_arrived || alive_until.get(&(line.node, life)) >= Some(&event);
-        marks.push(Mark { origin, is_durable, life });
+        attributions.push(Attribution { origin, is_durable, life });
     }
-    marks
+    attributions
 }
 
 /// Returns the life of each event's node. It is 0 at first, and grows where the node may have restarted.
-fn lives(stretch: &Stretch<'_>, is_strict: bool) -> Vec<u32> {
-    let (mut restarts, mut gap) = (vec![0; stretch.log.nodes.len()], 0);
+fn lives(segment: &Segment<'_>, is_strict: bool) -> Vec<u32> {
+    let mut restarts = vec![0; segment.log.nodes.len()];
+    let mut gap = 0;
     let life = |(event, line): (usize, &Line)| {
         let restart = &mut restarts[usize::from(line.node)];
         if line.kind == Kind::Restart && line.detail != Detail::FirstStart {
@@ -155,62 +198,70 @@ fn lives(stretch: &Stretch<'_>, is_strict: bool) -> Vec<u32> {
         }
         gap.max(*restart)
     };
-    stretch.lines().map(life).collect()
+    segment.lines().map(life).collect()
 }
 
-/// Returns the commits of an index that the run has reached, after which the node commits no lower one.
-fn likely_commits(stretch: &Stretch<'_>, lives: &[u32]) -> BTreeSet<usize> {
-    let (mut highest, mut commits) = (None, BTreeMap::<(u16, u32), Vec<usize>>::new());
-    for ((event, line), life) in stretch.lines().zip(lives) {
-        let append = stretch.log.message(event).filter(|own| own.class == Class::Append && stretch.is_paired(line));
-        highest = highest.max(append.map(|append| append.end() + stretch.log.conventions.commit_line_offset));
+/// Returns the commit events that probably belong to this run: their index has been replicated, and the same life
+/// commits no lower index afterwards.
+fn likely_commits(segment: &Segment<'_>, lives: &[u32]) -> BTreeSet<usize> {
+    let mut highest = None;
+    let mut commits: BTreeMap<(u16, u32), Vec<usize>> = BTreeMap::new();
+    for ((event, line), life) in segment.lines().zip(lives) {
+        let append =
+            segment.log.message(event).filter(|message| message.class == Class::Append && segment.is_paired(line));
+        highest = highest.max(append.map(|append| append.end_index() + segment.log.conventions.commit_line_offset));
         if line.kind == Kind::Commit && Some(line.index) <= highest {
-            let own = commits.entry((line.node, *life)).or_default();
-            while own.pop_if(|earlier| stretch.log.lines[*earlier].index > line.index).is_some() {}
-            own.push(event);
+            let ascending = commits.entry((line.node, *life)).or_default();
+            while ascending.pop_if(|earlier| segment.log.lines[*earlier].index > line.index).is_some() {}
+            ascending.push(event);
         }
     }
     commits.into_values().flatten().collect()
 }
 
-/// The numbers of requests without a reply, for each receiver and sender.
-struct Handlers {
-    /// Those of earlier runs, whose handlers may still print a reply.
+/// Counts unanswered requests by `(receiver, sender)`.
+struct UnansweredRequests {
+    /// The requests of earlier runs, whose handlers may still print a reply.
     earlier: BTreeMap<(u16, u16), u32>,
-    own: BTreeMap<(u16, u16), u32>,
+    /// The requests of this run, on the links that also have earlier ones.
+    current: BTreeMap<(u16, u16), u32>,
 }
 
-impl Handlers {
-    fn new(stretch: &Stretch<'_>, past: &Past, survey: &Survey) -> Handlers {
-        // If the log lacks the earlier run, its handlers show as replies that outnumber the requests.
-        let (mut earlier, mut open, mut surplus) = (past.unanswered.clone(), BTreeMap::new(), BTreeMap::new());
-        let is_whole = |line: &Line| survey.first_gaps.get(&line.file).is_none_or(|gap| line.number < *gap);
-        let may_follow_run = survey.is_fresh && (!survey.is_first_run || stretch.log.has_tests);
-        for (_, line, message) in stretch.messages().take_while(|(_, line, _)| may_follow_run && is_whole(line)) {
+impl UnansweredRequests {
+    fn new(segment: &Segment<'_>, earlier_runs: &EarlierRuns, survey: &Survey) -> UnansweredRequests {
+        // If the earlier run is not in the log, infer its requests from the replies that have no request.
+        let mut earlier = earlier_runs.unanswered.clone();
+        let mut unanswered = BTreeMap::new();
+        let mut surplus = BTreeMap::new();
+        let precedes_damage = |line: &Line| survey.first_gaps.get(&line.file).is_none_or(|gap| line.number < *gap);
+        let may_follow_run = survey.is_fresh && (!survey.is_first_run || segment.log.has_test_output);
+        for (_, line, message) in segment.messages().take_while(|(_, line, _)| may_follow_run && precedes_damage(line))
+        {
             let link = (message.from, message.to);
             match (line.kind, message.class.is_request()) {
-                (Kind::Receive, true) => stretch::count(&mut open, (message.to, message.from), true),
-                (Kind::Send, false) if open.contains_key(&link) => stretch::count(&mut open, link, false),
-                (Kind::Send, false) => stretch::count(&mut surplus, link, true),
+                (Kind::Receive, true) => stretch::increment(&mut unanswered, (message.to, message.from)),
+                (Kind::Send, false) if unanswered.contains_key(&link) => stretch::decrement(&mut unanswered, link),
+                (Kind::Send, false) => stretch::increment(&mut surplus, link),
                 _ => {}
             }
         }
         for (link, replies) in surplus {
             earlier.entry(link).and_modify(|known| *known = replies.max(*known)).or_insert(replies);
         }
-        Handlers { earlier, own: BTreeMap::new() }
+        UnansweredRequests { earlier, current: BTreeMap::new() }
     }
 
     fn receive(&mut self, is_request: bool, link: (u16, u16)) {
         if is_request && self.earlier.contains_key(&link) {
-            stretch::count(&mut self.own, link, true);
+            stretch::increment(&mut self.current, link);
         }
     }
 
     /// Counts a reply, and returns whether a handler of an earlier run may have printed it.
-    fn may_be_earlier(&mut self, link: (u16, u16)) -> bool {
+    fn record_reply(&mut self, link: (u16, u16)) -> bool {
         let may_be_earlier = self.earlier.contains_key(&link);
-        stretch::count(if self.own.contains_key(&link) { &mut self.own } else { &mut self.earlier }, link, false);
+        let counts = if self.current.contains_key(&link) { &mut self.current } else { &mut self.earlier };
+        stretch::decrement(counts, link);
         may_be_earlier
     }
 }

@@ -1,126 +1,135 @@
-//! The requests that a node may not have answered yet.
+//! Tracks the requests that a node in an audited message log may not have answered yet.
 //!
-//! A reply of Figure 2 does not name its request, and handlers run concurrently. A reply may therefore answer any pending
-//! request from its receiver, and a request stays pending until the replies account for it under every matching.
+//! In Figure 2 of the Raft paper, a reply does not identify its request, and real handlers run concurrently. A reply
+//! may therefore answer any pending request from the node to which it is sent. A request stays pending until it is
+//! answered under every possible assignment of replies to requests.
 
-use super::bounds::{LogBound, TermProof};
+use super::bounds::{LogBound, TermBound};
 use super::origin::Origin;
 use crate::NONE;
 use crate::class::Class;
 use crate::message::Message;
 
-/// With more pending requests, the older half is forgotten.
-const MOST_PENDING: usize = 256;
+/// Above this number of pending requests, the older half is evicted.
+const MAX_PENDING: usize = 256;
 
 /// A request that a node has received.
 #[derive(Clone, Copy)]
 pub(super) struct Request<'a> {
     pub event: usize,
     pub message: &'a Message,
+    /// The RPC's ID, or [`NONE`].
     pub call: u32,
     pub origin: Origin,
-    /// The term that the node had reached before, its log, and the highest commit index that it had been told.
-    pub reached: TermProof,
-    pub held: Option<LogBound>,
-    pub told: i64,
+    /// The term that the node had reached before this request.
+    pub term_bound: TermBound,
+    /// The lower bound on the node's log before this request.
+    pub log_bound: Option<LogBound>,
+    /// The highest `leaderCommit` that the node had received before this request.
+    pub leader_commit: i64,
     /// Whether the node had answered the leader of this term before.
     pub knows_leader: bool,
-    /// Whether a reply that may agree is counted for it. That reply may have answered another one.
-    pub is_counted: bool,
-    /// Whether a reply may answer it that is not certainly the node's own acceptance.
-    pub is_doubtful: bool,
+    /// Whether a possibly successful reply is tentatively assigned to this request.
+    pub is_assigned: bool,
+    /// Whether its reply may be one whose success or origin is uncertain.
+    pub is_ambiguous: bool,
 }
 
 /// The requests that a reply may answer.
-pub(super) struct Candidates<'a> {
+pub(super) struct Matches<'a> {
     pub requests: Vec<Request<'a>>,
-    /// Whether the reply names its call.
-    pub are_named: bool,
+    /// Whether the requests were matched by the reply's RPC ID.
+    pub by_id: bool,
     /// Whether the reply may be that of a pre-vote.
-    pub has_trial: bool,
+    pub has_pre_vote: bool,
 }
 
 #[derive(Clone, Default)]
 pub(super) struct Pending<'a> {
     pub requests: Vec<Request<'a>>,
-    /// For each refusal that is not matched yet: its receiver, and whether it refuses a vote.
-    refusals: Vec<(u16, bool)>,
+    /// For each rejection that is not matched yet: its receiver, and whether it rejects a vote.
+    rejections: Vec<(u16, bool)>,
 }
 
 impl<'a> Pending<'a> {
-    /// Adds a request, and returns those that are forgotten to make room for it.
+    /// Adds a request, and returns those that are evicted to make room for it.
     pub fn push(&mut self, request: Request<'a>) -> Vec<Request<'a>> {
         self.requests.push(request);
-        if self.requests.len() <= MOST_PENDING {
+        if self.requests.len() <= MAX_PENDING {
             return Vec::new();
         }
-        self.refusals.clear();
-        self.requests.drain(..MOST_PENDING / 2).collect()
+        self.rejections.clear();
+        self.requests.drain(..MAX_PENDING / 2).collect()
     }
 
-    pub fn candidates(&self, reply: &Message, call: u32) -> Candidates<'a> {
+    /// Returns the requests that `reply` may answer. `call` is its RPC ID, or [`NONE`].
+    pub fn matches(&self, reply: &Message, call: u32) -> Matches<'a> {
         let fits = |request: &&Request<'_>| {
             request.message.from == reply.to
                 && reply.class.answers(request.message.class)
                 && (call == NONE || request.call == NONE || request.call == call)
         };
         let mut requests: Vec<Request<'a>> = self.requests.iter().filter(fits).copied().collect();
-        let are_named = keep_if_any(&mut requests, |request| call != NONE && request.call == call);
-        let has_trial = requests.iter().any(|request| request.message.class == Class::PreVote);
-        if reply.agrees == Some(true) && !has_trial {
-            // Many programs fill in a reply's term too early, or only when they refuse.
+        let by_id = keep_if_any(&mut requests, |request| call != NONE && request.call == call);
+        let has_pre_vote = requests.iter().any(|request| request.message.class == Class::PreVote);
+        if reply.success == Some(true) && !has_pre_vote {
+            // Many programs fill in a reply's term too early, or only when they reject.
             keep_if_any(&mut requests, |request| request.message.term >= reply.term);
-            let confirmed = |request: &Message| request.class == Class::Append && Some(request.end()) == reply.index;
+            let confirmed =
+                |request: &Message| request.class == Class::Append && Some(request.end_index()) == reply.index;
             keep_if_any(&mut requests, |request| confirmed(request.message));
         }
-        Candidates { requests, are_named, has_trial }
+        Matches { requests, by_id, has_pre_vote }
     }
 
-    /// Counts a reply. Returns the requests that certainly have an agreeing reply now.
+    /// Records a reply, and removes the requests that must be answered by now. Returns those that were not rejected.
     ///
-    /// `may_lack_requests` says that the reply may answer a request that the log lacks.
-    pub fn count(
+    /// `is_ambiguous` says that the reply's success or origin is uncertain, and `may_lack_requests` that it may answer
+    /// an unlogged request.
+    pub fn record_reply(
         &mut self,
         reply: &Message,
-        candidates: &Candidates<'a>,
-        is_doubtful: bool,
+        matches: &Matches<'a>,
+        is_ambiguous: bool,
         may_lack_requests: bool,
     ) -> Vec<Request<'a>> {
-        let Some(first) = candidates.requests.first() else { return Vec::new() };
-        let is_refusal = reply.agrees == Some(false);
-        let are_equal = || candidates.requests.iter().all(|request| std::ptr::eq(request.message, first.message));
-        if candidates.are_named && are_equal() {
+        let Some(first) = matches.requests.first() else { return Vec::new() };
+        let is_rejection = reply.success == Some(false);
+        let are_equal = || matches.requests.iter().all(|request| std::ptr::eq(request.message, first.message));
+        if matches.by_id && are_equal() {
             self.requests.retain(|request| request.event != first.event);
-            return Vec::from_iter((!is_refusal).then_some(Request { is_doubtful, ..*first }));
+            return if is_rejection { Vec::new() } else { vec![Request { is_ambiguous, ..*first }] };
         }
         let link = (reply.to, reply.class.is_election());
-        let is_candidate = |request: &Request<'_>| {
-            candidates.requests.binary_search_by_key(&request.event, |candidate| candidate.event).is_ok()
+        let is_match = |request: &Request<'_>| {
+            matches.requests.binary_search_by_key(&request.event, |matched| matched.event).is_ok()
         };
-        let mut agreed = Vec::new();
-        if is_refusal {
-            if self.refusals.len() < MOST_PENDING {
-                self.refusals.push(link);
+        let mut accepted = Vec::new();
+        if is_rejection {
+            if self.rejections.len() < MAX_PENDING {
+                self.rejections.push(link);
             }
         } else {
-            let mut own = Vec::from_iter(self.requests.iter_mut().filter(|request| is_candidate(request)));
-            own.iter_mut().for_each(|request| request.is_doubtful |= is_doubtful);
-            let uncounted = own.iter_mut().filter(|request| !request.is_counted);
-            uncounted
-                .min_by_key(|request| request.message.term)
-                .into_iter()
-                .for_each(|request| request.is_counted = true);
-            if own.iter().all(|request| request.is_counted) && !may_lack_requests {
-                agreed.extend(self.requests.extract_if(.., |request| is_candidate(request)));
+            let mut matching: Vec<_> = self.requests.iter_mut().filter(|request| is_match(request)).collect();
+            for request in &mut matching {
+                request.is_ambiguous |= is_ambiguous;
+            }
+            let unassigned = matching.iter_mut().filter(|request| !request.is_assigned);
+            if let Some(oldest) = unassigned.min_by_key(|request| request.message.term) {
+                oldest.is_assigned = true;
+            }
+            if matching.iter().all(|request| request.is_assigned) && !may_lack_requests {
+                accepted.extend(self.requests.extract_if(.., |request| is_match(request)));
             }
         }
+        // Once there is a rejection for each unassigned request on this link, all of its requests are answered.
         let is_related = |request: &Request<'_>| (request.message.from, request.message.class.is_election()) == link;
-        let uncounted = self.requests.iter().filter(|request| is_related(request) && !request.is_counted).count();
-        if uncounted <= self.refusals.iter().filter(|refusal| **refusal == link).count() && !may_lack_requests {
+        let unassigned = self.requests.iter().filter(|request| is_related(request) && !request.is_assigned).count();
+        if unassigned <= self.rejections.iter().filter(|rejection| **rejection == link).count() && !may_lack_requests {
             self.requests.retain(|request| !is_related(request));
-            self.refusals.retain(|refusal| *refusal != link);
+            self.rejections.retain(|rejection| *rejection != link);
         }
-        agreed
+        accepted
     }
 }
 

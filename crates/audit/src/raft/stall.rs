@@ -1,23 +1,24 @@
-//! Describes a run whose commits stop: the last commit, and what has repeated since. A partition has the same effect as a
-//! mistake, so these facts blame no node.
+//! Describes a stall in an audited message log: the cluster's last commit, and the elections, rejections and requests
+//! that have repeated since. A partition can have the same effect as a bug, so the description blames no node.
 
 use super::coverage::unlogged_node;
-use super::origin::{Marks, Origin};
-use super::stretch::Stretch;
+use super::origin::{Attributions, Origin};
+use super::stretch::Segment;
 use crate::class::Class;
 use crate::message::Message;
-use crate::{Fact, Kind, Log, NONE, count};
+use crate::{Fact, Kind, Log, NONE, pluralize};
 use std::collections::{BTreeMap, BTreeSet};
 
-/// How often something must repeat to be a fact.
-const LEAST_ELECTIONS: usize = 3;
-const LEAST_MESSAGES: usize = 5;
-/// The maximum number of facts about refusals, and about requests without an effect.
-const MOST_OF_A_KIND: usize = 2;
+/// How often elections or messages must repeat to be reported.
+const MIN_ELECTIONS: usize = 3;
+const MIN_MESSAGES: usize = 5;
+/// The maximum number of facts about rejections, and about requests without an effect.
+const MAX_FACTS_PER_KIND: usize = 2;
 
-/// Returns the first event of the first run whose test has failed, or else of the last run unless its test has passed.
-pub(super) fn run_to_describe(log: &Log, runs: &[Stretch<'_>]) -> Option<usize> {
-    let has_passed = |run: &Stretch<'_>| log.runs[log.lines[run.events.start].run as usize].has_passed;
+/// Picks the run (one execution of a cluster) to describe, and returns its first event. That is the first run whose
+/// test has failed, or else the last run, unless its test has passed.
+pub(super) fn run_to_describe(log: &Log, runs: &[Segment<'_>]) -> Option<usize> {
+    let has_passed = |run: &Segment<'_>| log.runs[log.lines[run.events.start].run as usize].has_passed;
     let last = runs.last().filter(|run| has_passed(run).is_none());
     runs.iter().find(|run| has_passed(run) == Some(false)).or(last).map(|run| run.events.start)
 }
@@ -32,30 +33,45 @@ struct Repeats {
 /// The highest index that is committed, and the event in which that first shows.
 type Commit = Option<(i64, usize)>;
 
-pub(super) fn facts(run: &Stretch<'_>, marks: &Marks) -> Vec<Fact> {
+/// Returns the last commit of the whole cluster, and that of each node.
+fn last_commits(run: &Segment<'_>, attributions: &Attributions) -> (Commit, Vec<Commit>) {
     let log = run.log;
-    let (mut last, mut of_nodes): (Commit, Vec<Commit>) = (None, vec![None; log.nodes.len()]);
-    for (event, line) in run.lines().filter(|(event, _)| marks.of(*event).origin == Origin::Own) {
-        let told = log.message(event).filter(|own| line.kind == Kind::Send && own.class.is_from_leader());
-        let index = if line.kind == Kind::Commit { line.index() } else { told.and_then(|request| request.commit) };
-        for commit in [&mut last, &mut of_nodes[usize::from(line.node)]] {
+    let mut last: Commit = None;
+    let mut by_node: Vec<Commit> = vec![None; log.nodes.len()];
+    for (event, line) in run.lines().filter(|(event, _)| attributions.of(*event).origin == Origin::Current) {
+        let index = match (line.kind, log.message(event)) {
+            (Kind::Commit, _) => line.index(),
+            (Kind::Send, Some(request)) if request.class.is_from_leader() => request.commit,
+            _ => None,
+        };
+        for commit in [&mut last, &mut by_node[usize::from(line.node)]] {
             if let Some(index) = index.filter(|index| *index > commit.map_or(0, |(highest, _)| highest)) {
                 *commit = Some((index, event));
             }
         }
     }
+    (last, by_node)
+}
+
+/// Describes the stall of `run`. Returns nothing if there is none, or if the log is too incomplete to be sure.
+pub(super) fn facts(run: &Segment<'_>, attributions: &Attributions) -> Vec<Fact> {
+    let log = run.log;
+    let (last, by_node) = last_commits(run, attributions);
     let since = last.map_or(run.events.start, |(_, event)| event);
-    let mut repeated = elections(run, marks, since);
+    let mut repeated = elections(run, attributions, since);
     // One follower can be stuck while the others commit.
-    let has_lines = run.lines().any(|(_, line)| line.kind == Kind::Commit);
-    let own_since = |node: u16| match of_nodes[usize::from(node)] {
-        _ if !has_lines => since,
-        commit => commit.map_or(run.events.start, |(_, event)| event),
+    let has_commit_lines = run.lines().any(|(_, line)| line.kind == Kind::Commit);
+    let last_commit_event = |node: u16| {
+        if !has_commit_lines {
+            return since;
+        }
+        by_node[usize::from(node)].map_or(run.events.start, |(_, event)| event)
     };
-    repeated.extend(refusals(run, marks, &own_since));
-    repeated.extend(uncommitted(run, marks, since, last.map_or(0, |(index, _)| index)));
+    repeated.extend(rejections(run, attributions, &last_commit_event));
+    repeated.extend(uncommitted(run, attributions, since, last.map_or(0, |(index, _)| index)));
     let first_cited = repeated.iter().filter_map(|fact| fact.event).fold(since, usize::min);
-    if repeated.is_empty() || !is_fully_read(run, marks, first_cited) || !shows_commits(run, marks, last) {
+    if repeated.is_empty() || !is_fully_read(run, attributions, first_cited) || !shows_commits(run, attributions, last)
+    {
         return Vec::new();
     }
     let sentence = match last {
@@ -68,80 +84,96 @@ pub(super) fn facts(run: &Stretch<'_>, marks: &Marks) -> Vec<Fact> {
 }
 
 /// Returns whether the audit has understood the events and the answers of all nodes from the event `since` on.
-fn is_fully_read(run: &Stretch<'_>, marks: &Marks, since: usize) -> bool {
+fn is_fully_read(run: &Segment<'_>, attributions: &Attributions, since: usize) -> bool {
     let log = run.log;
     let is_ordered = log.files.len() == 1 && run.is_chronological && since > run.events.start;
     let has_all_lines =
         log.accounting.unread().is_none_or(|unread| is_ordered && unread.last.line < log.lines[since].number);
-    let has_all_answers = after(run, marks, since).all(|(.., message)| !message.has_unread_answer);
+    let has_all_answers = messages_since(run, attributions, since).all(|(.., message)| !message.has_unread_answer);
     has_all_lines && has_all_answers && unlogged_node(log).is_none()
 }
 
-/// Returns whether a commit after `last` would show, either in the leader's messages or in a line of its own.
-fn shows_commits(run: &Stretch<'_>, marks: &Marks, last: Commit) -> bool {
+/// Returns whether a commit after `last` would be visible, either in `leaderCommit` or in a `commit` line.
+fn shows_commits(run: &Segment<'_>, attributions: &Attributions, last: Commit) -> bool {
     let (index, since) = last.unwrap_or((0, run.events.start));
-    let mut appends = after(run, marks, since).filter(|(.., message)| message.class == Class::Append);
-    let commits =
-        run.lines().filter(|(event, line)| line.kind == Kind::Commit && marks.of(*event).origin != Origin::Foreign);
+    let mut appends = messages_since(run, attributions, since).filter(|(.., message)| message.class == Class::Append);
+    let commits = run
+        .lines()
+        .filter(|(event, line)| line.kind == Kind::Commit && attributions.of(*event).origin != Origin::Stopped);
     appends.all(|(.., append)| append.commit.is_some()) || commits.map(|(_, line)| line.index).max() == Some(index)
 }
 
-/// Returns the messages after `since` that no stopped node is known to have printed.
-fn after<'a>(run: &Stretch<'a>, marks: &Marks, since: usize) -> impl Iterator<Item = (usize, Kind, &'a Message)> {
-    let own = run.messages().filter(move |(event, ..)| *event >= since && marks.of(*event).origin != Origin::Foreign);
-    own.map(|(event, line, message)| (event, line.kind, message))
+/// Returns the messages from the event `since` on, except those that a stopped node has printed.
+fn messages_since<'a>(
+    run: &Segment<'a>,
+    attributions: &Attributions,
+    since: usize,
+) -> impl Iterator<Item = (usize, Kind, &'a Message)> {
+    run.messages()
+        .filter(move |(event, ..)| *event >= since && attributions.of(*event).origin != Origin::Stopped)
+        .map(|(event, line, message)| (event, line.kind, message))
 }
 
-fn elections(run: &Stretch<'_>, marks: &Marks, since: usize) -> Vec<Fact> {
+/// Describes the repeated elections from the event `since` on: first those without a winner, then those with one.
+fn elections(run: &Segment<'_>, attributions: &Attributions, since: usize) -> Vec<Fact> {
     // For each term: its first request for a vote, and whether it has a leader.
     let mut terms: BTreeMap<i64, (usize, bool)> = BTreeMap::new();
-    let (mut granted, mut refused) = (0, 0);
-    for (event, _, message) in after(run, marks, since).filter(|(_, kind, _)| *kind == Kind::Send) {
+    let mut granted = 0;
+    let mut rejected = 0;
+    for (event, _, message) in messages_since(run, attributions, since).filter(|(_, kind, _)| *kind == Kind::Send) {
         match message.class {
-            Class::Vote if marks.of(event).origin == Origin::Own => {
-                _ = terms.entry(message.term).or_insert((event, false))
+            Class::Vote if attributions.of(event).origin == Origin::Current => {
+                terms.entry(message.term).or_insert((event, false));
             }
-            Class::VoteReply => *(if message.agrees == Some(true) { &mut granted } else { &mut refused }) += 1,
-            class if class.is_from_leader() => terms.get_mut(&message.term).into_iter().for_each(|term| term.1 = true),
+            Class::VoteReply if message.success == Some(true) => granted += 1,
+            Class::VoteReply => rejected += 1,
+            class if class.is_from_leader() => {
+                if let Some((_, has_leader)) = terms.get_mut(&message.term) {
+                    *has_leader = true;
+                }
+            }
             _ => {}
         }
     }
     let fact = |has_winner: bool| {
-        let own = Vec::from_iter(terms.iter().filter(|(_, (_, is_won))| *is_won == has_winner));
-        let [(first, (event, _)), .., (last, _)] = own[..] else { return None };
+        let selected: Vec<_> = terms.iter().filter(|(_, (_, is_won))| *is_won == has_winner).collect();
+        let [(first, (event, _)), .., (last, _)] = selected[..] else { return None };
         let [first, last] = [first, last].map(|term| term - run.log.conventions.term_shift);
-        let elections = format!("After that, {} elections in the terms {first} to {last}", own.len());
-        let mut sentence = match has_winner {
-            true => format!("{elections} have a winner."),
-            false => format!(
-                "{elections} have no winner. The nodes grant {} and refuse {refused}.",
-                count(granted, "vote", "votes")
-            ),
+        let elections = format!("After that, {} elections in the terms {first} to {last}", selected.len());
+        let mut sentence = if has_winner {
+            format!("{elections} have a winner.")
+        } else {
+            format!(
+                "{elections} have no winner. The nodes grant {} and refuse {rejected}.",
+                pluralize(granted, "vote", "votes")
+            )
         };
         if granted > 0 && !run.log.messages.iter().any(|message| message.class.is_from_leader()) {
             sentence += " If the log leaves out AppendEntries, it cannot show a winner or its commits.";
         }
-        (own.len() >= LEAST_ELECTIONS).then_some(Fact { sentence, event: Some(*event) })
+        (selected.len() >= MIN_ELECTIONS).then_some(Fact { sentence, event: Some(*event) })
     };
     [false, true].into_iter().filter_map(fact).collect()
 }
 
-/// Returns the refusals that nodes repeat most, after the event that `since` returns for each.
-fn refusals(run: &Stretch<'_>, marks: &Marks, since: &dyn Fn(u16) -> usize) -> Vec<Fact> {
+/// Describes the most frequent rejections of AppendEntries. `since` returns the event from which to count for a node.
+fn rejections(run: &Segment<'_>, attributions: &Attributions, since: &dyn Fn(u16) -> usize) -> Vec<Fact> {
     let log = run.log;
-    // The latest request on each link or of each call, and the refusals on each link by previous index.
+    // The latest request for each `(follower, leader, RPC ID)`.
     let mut requests: BTreeMap<(u16, u16, u32), &Message> = BTreeMap::new();
+    // The rejections for each `(follower, leader)`, by `prevLogIndex`.
     let mut links: BTreeMap<(u16, u16), BTreeMap<Option<i64>, Repeats>> = BTreeMap::new();
-    for (event, kind, message) in after(run, marks, run.events.start) {
-        let (call, link) = (log.lines[event].call, (message.from, message.to));
+    for (event, kind, message) in messages_since(run, attributions, run.events.start) {
+        let call = log.lines[event].call;
+        let link = (message.from, message.to);
         match (kind, message.class) {
             (Kind::Receive, Class::Append) => _ = requests.insert((message.to, message.from, call), message),
             (Kind::Send, Class::AppendReply) => {
                 let key = (message.from, message.to, call);
                 let request = if call == NONE { requests.get(&key).copied() } else { requests.remove(&key) };
-                match message.agrees {
+                match message.success {
                     Some(false) if event >= since(message.from) => {
-                        let of_index = links.entry(link).or_default().entry(request.and_then(|own| own.index));
+                        let of_index = links.entry(link).or_default().entry(request.and_then(|request| request.index));
                         of_index.or_insert(Repeats { times: 0, first: event }).times += 1;
                     }
                     // The node has caught up.
@@ -154,64 +186,76 @@ fn refusals(run: &Stretch<'_>, marks: &Marks, since: &dyn Fn(u16) -> usize) -> V
     }
     let fact = |((from, to), by_index): ((u16, u16), BTreeMap<Option<i64>, Repeats>)| {
         let all: usize = by_index.values().map(|repeats| repeats.times).sum();
-        let (index, most) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
-        let (follower, leader) = (log.name(from.into()), log.name(to.into()));
-        let indices = Vec::from_iter(by_index.keys().flatten());
+        let (index, commonest) = by_index.iter().max_by_key(|(_, repeats)| repeats.times)?;
+        let follower = log.name(from.into());
+        let leader = log.name(to.into());
+        let indices: Vec<_> = by_index.keys().flatten().collect();
         let steps = indices.windows(2).filter(|pair| pair[1] - pair[0] == 1).count();
+        let backs_up_one_by_one = steps >= MIN_MESSAGES && 2 * steps > indices.len() && 2 * commonest.times < all;
         let detail = match index {
-            _ if steps >= LEAST_MESSAGES && 2 * steps > indices.len() && 2 * most.times < all => {
-                let (number, lowest, highest) = (indices.len(), indices[0], indices[indices.len() - 1]);
+            _ if backs_up_one_by_one => {
+                let number = indices.len();
+                let lowest = indices[0];
+                let highest = indices[indices.len() - 1];
                 format!(", with {number} previous indices from {lowest} to {highest}, mostly one entry apart")
             }
-            Some(index) if most.times == all => format!(", always with the previous index {index}"),
-            Some(index) if most.times > 1 => format!(", {} times with the previous index {index}", most.times),
+            Some(index) if commonest.times == all => format!(", always with the previous index {index}"),
+            Some(index) if commonest.times > 1 => {
+                format!(", {} times with the previous index {index}", commonest.times)
+            }
             _ => String::new(),
         };
         let sentence =
             format!("Since its own last commit, {follower} refuses an AppendEntries of {leader} {all} times{detail}.");
-        (all >= LEAST_MESSAGES).then_some((all, Fact { sentence, event: Some(most.first) }))
+        (all >= MIN_MESSAGES).then_some((all, Fact { sentence, event: Some(commonest.first) }))
     };
     most_frequent(links.into_iter().filter_map(fact).collect())
 }
 
-/// Returns the requests that leaders repeat with entries beyond `committed`.
-fn uncommitted(run: &Stretch<'_>, marks: &Marks, since: usize, committed: i64) -> Vec<Fact> {
+/// Describes the leaders that keep sending entries beyond `committed` without committing them.
+fn uncommitted(run: &Segment<'_>, attributions: &Attributions, since: usize, committed: i64) -> Vec<Fact> {
     /// The requests of one leader, the last index in them, and the replies that it receives.
-    struct Efforts {
+    struct Attempts {
         requests: Repeats,
         last: i64,
         accepted: usize,
-        refused: usize,
+        rejected: usize,
         acceptors: BTreeSet<u16>,
     }
     // A leader that announces a later commit makes progress, even if the log does not prove who printed that line.
-    let announcements = after(run, marks, since).filter(|(.., message)| message.commit > Some(committed));
+    let announcements =
+        messages_since(run, attributions, since).filter(|(.., message)| message.commit > Some(committed));
     let progressing: BTreeSet<(u16, i64)> = announcements.map(|(.., message)| (message.from, message.term)).collect();
-    let mut leaders: BTreeMap<u16, Efforts> = BTreeMap::new();
-    for (event, kind, message) in after(run, marks, since) {
-        let is_ahead = message.last().is_some_and(|last| last.index > committed && last.term > 0);
+    let mut leaders: BTreeMap<u16, Attempts> = BTreeMap::new();
+    for (event, kind, message) in messages_since(run, attributions, since) {
+        let is_ahead = message.last_entry().is_some_and(|last| last.index > committed && last.term > 0);
         if kind == Kind::Send && is_ahead && !progressing.contains(&(message.from, message.term)) {
             let requests = Repeats { times: 0, first: event };
-            let new = Efforts { requests, acceptors: BTreeSet::new(), last: 0, accepted: 0, refused: 0 };
-            let efforts = leaders.entry(message.from).or_insert(new);
-            efforts.requests.times += 1;
-            efforts.last = efforts.last.max(message.last().map_or(0, |last| last.index));
-        } else if let Some(efforts) =
-            leaders.get_mut(&message.to).filter(|_| kind == Kind::Receive && message.class == Class::AppendReply)
+            let new = Attempts { requests, acceptors: BTreeSet::new(), last: 0, accepted: 0, rejected: 0 };
+            let attempts = leaders.entry(message.from).or_insert(new);
+            attempts.requests.times += 1;
+            attempts.last = attempts.last.max(message.last_entry().map_or(0, |last| last.index));
+        } else if kind == Kind::Receive
+            && message.class == Class::AppendReply
+            && let Some(attempts) = leaders.get_mut(&message.to)
         {
-            *(if message.agrees == Some(true) { &mut efforts.accepted } else { &mut efforts.refused }) += 1;
-            efforts.acceptors.extend((message.agrees == Some(true)).then_some(message.from));
+            if message.success == Some(true) {
+                attempts.accepted += 1;
+                attempts.acceptors.insert(message.from);
+            } else {
+                attempts.rejected += 1;
+            }
         }
     }
     let logs_replies =
         run.messages().any(|(_, line, message)| line.kind == Kind::Receive && message.class == Class::AppendReply);
-    let rounds = LEAST_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
-    let fact = |(leader, Efforts { requests, last, accepted, refused, acceptors }): (u16, Efforts)| {
+    let min_requests = MIN_MESSAGES * run.log.nodes.len().saturating_sub(1).max(1);
+    let fact = |(leader, Attempts { requests, last, accepted, rejected, acceptors }): (u16, Attempts)| {
         let replies = if logs_replies {
             format!(
                 "receives {} and {}",
-                count(accepted, "acceptance", "acceptances"),
-                count(refused, "refusal", "refusals")
+                pluralize(accepted, "acceptance", "acceptances"),
+                pluralize(rejected, "refusal", "refusals")
             )
         } else {
             "no receipt of a reply is logged".to_owned()
@@ -222,16 +266,16 @@ fn uncommitted(run: &Stretch<'_>, marks: &Marks, since: usize, committed: i64) -
             requests.times,
         );
         if !acceptors.is_empty() {
-            let names = Vec::from_iter(acceptors.into_iter().map(|node| run.log.name(node.into())));
+            let names: Vec<_> = acceptors.into_iter().map(|node| run.log.name(node.into())).collect();
             let subject = if accepted == 1 { "The acceptance comes" } else { "The acceptances come" };
             sentence += &format!(" {subject} from {}.", names.join(" and "));
         }
-        (requests.times >= rounds).then_some((requests.times, Fact { sentence, event: Some(requests.first) }))
+        (requests.times >= min_requests).then_some((requests.times, Fact { sentence, event: Some(requests.first) }))
     };
     most_frequent(leaders.into_iter().filter_map(fact).collect())
 }
 
 fn most_frequent(mut facts: Vec<(usize, Fact)>) -> Vec<Fact> {
     facts.sort_by_key(|(times, _)| std::cmp::Reverse(*times));
-    facts.into_iter().take(MOST_OF_A_KIND).map(|(_, fact)| fact).collect()
+    facts.into_iter().take(MAX_FACTS_PER_KIND).map(|(_, fact)| fact).collect()
 }
