@@ -13,7 +13,7 @@ use super::bounds::{LogBound, TermBound};
 use super::coverage::Coverage;
 use super::origin::{Attribution, Attributions, Origin};
 use super::pending::Pending;
-use super::stretch::Segment;
+use super::segment::Segment;
 use super::survey::Survey;
 use super::terms::Vote;
 use crate::class::Class;

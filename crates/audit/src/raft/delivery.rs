@@ -5,7 +5,7 @@
 //! and that its earlier writes are on disk. A *life* is one incarnation of a node, and a *segment* is a range of events
 //! from one run of a cluster.
 
-use super::stretch::{EarlierRuns, Segment};
+use super::segment::{EarlierRuns, Segment};
 use super::survey::Survey;
 use crate::class::Class;
 use crate::message::Message;

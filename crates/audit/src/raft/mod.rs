@@ -21,27 +21,27 @@
 //!
 //! | module | question |
 //! |---|---|
-//! | `stretch` | Which events certainly belong to one run? |
+//! | `segment` | Which events certainly belong to one run? |
 //! | `survey` | Which nodes take part, and from which term on does the log have all their events? |
 //! | `origin`, `delivery`, `survey::signs` | Which life of a node has printed a line? |
 //! | `pending` | Which requests may a reply answer? |
 //! | `auditor`, `act`, `bounds`, `follower`, `leader`, `commit`, `entries` | Does a line break a rule? |
-//! | `breach`, `coverage`, `stall` | What does the report say? |
+//! | `finding`, `coverage`, `stall` | What does the report say? |
 
 mod act;
 mod auditor;
 mod bounds;
-mod breach;
 mod commit;
 mod coverage;
 mod delivery;
 mod entries;
+mod finding;
 mod follower;
 mod leader;
 mod origin;
 mod pending;
+mod segment;
 mod stall;
-mod stretch;
 mod survey;
 mod terms;
 
@@ -51,7 +51,7 @@ use auditor::Auditor;
 use consensus_simulation::properties::local_rules::raft::RaftRule;
 use coverage::Coverage;
 use origin::Attributions;
-use stretch::{EarlierRuns, Segment};
+use segment::{EarlierRuns, Segment};
 use survey::{Survey, signs};
 
 /// The maximum number of suspicions in a report.
@@ -110,7 +110,7 @@ pub(super) fn report(log: &Log) -> Report {
     let mut coverage = Coverage::default();
     let mut finding = None;
     let mut earlier_runs = EarlierRuns::default();
-    let runs = stretch::runs(log);
+    let runs = segment::runs(log);
     let stalled = stall::run_to_describe(log, &runs);
     for run in &runs {
         if !log.runs[log.lines[run.events.start].run as usize].follows_run {

@@ -6,7 +6,7 @@
 
 use super::Interpretation;
 use super::delivery::{self, Proof};
-use super::stretch::{self, EarlierRuns, Segment};
+use super::segment::{self, EarlierRuns, Segment};
 use super::survey::Survey;
 use crate::class::Class;
 use crate::{Detail, Kind, Line, NONE};
@@ -239,9 +239,9 @@ impl UnansweredRequests {
         {
             let link = (message.from, message.to);
             match (line.kind, message.class.is_request()) {
-                (Kind::Receive, true) => stretch::increment(&mut unanswered, (message.to, message.from)),
-                (Kind::Send, false) if unanswered.contains_key(&link) => stretch::decrement(&mut unanswered, link),
-                (Kind::Send, false) => stretch::increment(&mut surplus, link),
+                (Kind::Receive, true) => segment::increment(&mut unanswered, (message.to, message.from)),
+                (Kind::Send, false) if unanswered.contains_key(&link) => segment::decrement(&mut unanswered, link),
+                (Kind::Send, false) => segment::increment(&mut surplus, link),
                 _ => {}
             }
         }
@@ -253,7 +253,7 @@ impl UnansweredRequests {
 
     fn receive(&mut self, is_request: bool, link: (u16, u16)) {
         if is_request && self.earlier.contains_key(&link) {
-            stretch::increment(&mut self.current, link);
+            segment::increment(&mut self.current, link);
         }
     }
 
@@ -261,7 +261,7 @@ impl UnansweredRequests {
     fn record_reply(&mut self, link: (u16, u16)) -> bool {
         let may_be_earlier = self.earlier.contains_key(&link);
         let counts = if self.current.contains_key(&link) { &mut self.current } else { &mut self.earlier };
-        stretch::decrement(counts, link);
+        segment::decrement(counts, link);
         may_be_earlier
     }
 }

@@ -3,7 +3,7 @@
 
 use super::coverage::unlogged_node;
 use super::origin::{Attributions, Origin};
-use super::stretch::Segment;
+use super::segment::Segment;
 use crate::class::Class;
 use crate::message::Message;
 use crate::{Fact, Kind, Log, NONE, pluralize};

@@ -5,7 +5,7 @@
 
 pub(super) mod signs;
 
-use super::stretch::{EarlierRuns, Segment};
+use super::segment::{EarlierRuns, Segment};
 use super::terms::{TermRecord, Terms};
 use crate::class::Class;
 use crate::json::UNBOUNDED;

@@ -4,7 +4,7 @@
 use super::Survey;
 use crate::class::Class;
 use crate::message::Message;
-use crate::raft::stretch::Segment;
+use crate::raft::segment::Segment;
 use crate::{Detail, Kind, Line};
 use std::collections::BTreeSet;
 
