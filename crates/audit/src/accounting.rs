@@ -5,6 +5,7 @@
 use super::pluralize;
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fmt;
 
 /// The maximum number of characters in an example.
 const MAX_EXAMPLE_LENGTH: usize = 120;
@@ -130,14 +131,14 @@ impl Accounting {
     /// Returns one notice about the used lines, and one for each reason.
     pub fn notices(&self, files: &[String]) -> Vec<String> {
         let summary = format!("Used {} of {}.", self.used(), pluralize(self.total, "line", "lines"));
-        let groups = self.unused.iter().map(|(reason, group)| group.describe(*reason, files));
+        let groups = self.unused.iter().map(|(reason, group)| group.summarize(*reason, files).to_string());
         std::iter::once(summary).chain(groups).collect()
     }
 
-    /// Describes the unread lines of the first reason that has any.
-    pub fn describe_unread(&self, files: &[String]) -> Option<String> {
+    /// Returns the unread lines of the first reason that has any.
+    pub fn first_unread(&self, files: &[String]) -> Option<UnusedLines> {
         let (reason, group) = self.unused.iter().find(|(reason, _)| reason.is_unread())?;
-        Some(group.describe(*reason, files))
+        Some(group.summarize(*reason, files))
     }
 
     pub fn to_json(&self, files: &[String]) -> Value {
@@ -155,16 +156,41 @@ impl Accounting {
 }
 
 impl Group {
-    fn describe(&self, reason: Reason, files: &[String]) -> String {
-        let lines = pluralize(self.lines, "line", "lines");
-        let (_, label) = reason.id_and_label();
-        let mut example = format!("first at {}, line {}", files[self.first.file as usize], self.first.line);
+    fn summarize(&self, reason: Reason, files: &[String]) -> UnusedLines {
+        UnusedLines {
+            reason,
+            count: self.lines,
+            file: files[self.first.file as usize].clone(),
+            line: self.first.line,
+            example: self.example.clone(),
+        }
+    }
+}
+
+/// A summary of the lines that are unused for one reason. It displays that reason, and any advice.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct UnusedLines {
+    reason: Reason,
+    pub count: usize,
+    /// The file of the first such line.
+    pub file: String,
+    /// The number of that line, counted from 1.
+    pub line: u32,
+    /// The beginning of that line.
+    pub example: String,
+}
+
+impl fmt::Display for UnusedLines {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let lines = pluralize(self.count, "line", "lines");
+        let (_, label) = self.reason.id_and_label();
+        let mut example = format!("first at {}, line {}", self.file, self.line);
         if !self.example.is_empty() {
             example += &format!(": “{}”", self.example);
         }
-        match reason.remedy() {
-            Some(remedy) => format!("Could not read {lines} {label}, {example}. {remedy}"),
-            None => format!("Skipped {lines} {label}, {example}."),
+        match self.reason.remedy() {
+            Some(remedy) => write!(f, "Could not read {lines} {label}, {example}. {remedy}"),
+            None => write!(f, "Skipped {lines} {label}, {example}."),
         }
     }
 }
@@ -182,4 +208,3 @@ fn excerpt(text: &str) -> String {
     excerpt.extend(characters.next().map(|_| '…'));
     excerpt
 }
-

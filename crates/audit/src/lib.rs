@@ -22,6 +22,7 @@ mod accounting;
 mod class;
 mod conventions;
 mod damage;
+mod error;
 mod fields;
 mod json;
 mod message;
@@ -36,8 +37,11 @@ mod runs;
 mod synonyms;
 mod unread;
 
-pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownName};
-pub use reader::{MOST_BYTES, MOST_EVENTS, MOST_NODES, Reader};
+pub use accounting::UnusedLines;
+pub use error::{NoMessagesError, ReadError, ReadErrorKind};
+pub use names::{FIELD_MEANINGS, Names, TYPE_MEANINGS, UnknownMeaningError, UnknownName};
+pub use reader::MAX_BYTES as MOST_BYTES;
+pub use reader::{MAX_BYTES, MAX_EVENTS, MAX_NODES, Reader};
 pub use report::{Fact, Report, Suspicion};
 
 use accounting::Accounting;
@@ -288,4 +292,3 @@ impl Log {
 fn pluralize(number: usize, singular: &str, plural: &str) -> String {
     format!("{number} {}", if number == 1 { singular } else { plural })
 }
-

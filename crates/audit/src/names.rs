@@ -129,10 +129,24 @@ impl UnknownName {
     }
 }
 
+/// The user has mapped `name` to a `meaning` that does not exist.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[error(
+    "{name} cannot mean \"{meaning}\"; a field can mean {fields}; a type {types}; and a kind {kinds}",
+    fields = FIELD_MEANINGS.join(", "),
+    types = TYPE_MEANINGS.join(", "),
+    kinds = KIND_MEANINGS.join(", ")
+)]
+#[non_exhaustive]
+pub struct UnknownMeaningError {
+    pub name: String,
+    pub meaning: String,
+}
+
 impl Names {
     /// Maps `name` to one of the [meanings](UnknownName::meanings) of a field, a type or a kind, ignoring case and
     /// punctuation. Fails if there is no such meaning.
-    pub fn add(&mut self, name: &str, meaning: &str) -> Result<(), String> {
+    pub fn add(&mut self, name: &str, meaning: &str) -> Result<(), UnknownMeaningError> {
         let name = name.trim().to_owned();
         let wanted = normalize(meaning);
         if let Some(index) = FIELD_MEANINGS.iter().position(|known| matches_name(known, &wanted)) {
@@ -142,12 +156,7 @@ impl Names {
         } else if let Some(known) = KIND_MEANINGS.iter().find(|known| **known == wanted) {
             self.kinds.push((name, known));
         } else {
-            let kinds = KIND_MEANINGS.join(", ");
-            let fields = FIELD_MEANINGS.join(", ");
-            let types = TYPE_MEANINGS.join(", ");
-            return Err(format!(
-                "{name} cannot mean \"{meaning}\"; a field can mean {fields}; a type {types}; and a kind {kinds}"
-            ));
+            return Err(UnknownMeaningError { name, meaning: meaning.to_owned() });
         }
         Ok(())
     }

@@ -6,6 +6,7 @@
 use super::accounting::{Location, Reason};
 use super::class::Class;
 use super::damage::{self, Damage, Gap};
+use super::error::{NoMessagesError, ReadError, ReadErrorKind};
 use super::fields::mentions_membership;
 use super::json::{Json, Member, fingerprint_of_members, hash_bytes};
 use super::message::Message;
@@ -20,11 +21,11 @@ use std::collections::BTreeMap;
 use std::io::{BufRead, BufReader, Read};
 
 /// The maximum size in bytes of all files together, once they are unpacked.
-pub const MOST_BYTES: u64 = 1 << 30;
+pub const MAX_BYTES: u64 = 1 << 30;
 /// The maximum number of events in all files together.
-pub const MOST_EVENTS: usize = 5_000_000;
+pub const MAX_EVENTS: usize = 5_000_000;
 /// The maximum number of nodes, including clients.
-pub const MOST_NODES: usize = 1000;
+pub const MAX_NODES: usize = 1000;
 /// How many bytes at the start of a file are inspected to detect compression and the text encoding.
 const SNIFFED_BYTES: u64 = 512;
 
@@ -77,53 +78,48 @@ impl Reader {
     }
 
     /// Reads one whole file, which may be compressed with gzip.
-    pub fn read(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), String> {
-        let named = |sentence: String| format!("{file_name}: {sentence}");
-        if bytes.starts_with(input::GZIP) {
-            let bytes = input::unpacked(bytes.to_vec(), MOST_BYTES as usize).map_err(|error| named(error.into()))?;
-            return self.read_text(file_name, &bytes).map_err(named);
-        }
-        self.read_text(file_name, bytes).map_err(named)
+    pub fn read(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), ReadError> {
+        self.read_bytes(file_name, bytes).map_err(|cause| ReadError { file: file_name.to_owned(), cause })
     }
 
-    /// Reads one file piece by piece, so that it need not fit into memory.
-    pub fn read_from(&mut self, file_name: &str, source: impl Read) -> Result<(), String> {
-        let failed = |error: std::io::Error| format!("{file_name}: {error}");
-        let named = |sentence: String| format!("{file_name}: {sentence}");
-        let mut source = BufReader::new(source.take(MOST_BYTES + 1));
+    /// Reads one file from a stream. Plain text is read line by line, so it need not fit into memory.
+    pub fn read_from(&mut self, file_name: &str, source: impl Read) -> Result<(), ReadError> {
+        self.read_stream(file_name, source).map_err(|cause| ReadError { file: file_name.to_owned(), cause })
+    }
+
+    fn read_bytes(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), ReadErrorKind> {
+        if bytes.starts_with(input::GZIP) {
+            let bytes = input::unpacked(bytes.to_vec(), MAX_BYTES as usize)?;
+            return self.read_text(file_name, &bytes);
+        }
+        self.read_text(file_name, bytes)
+    }
+
+    fn read_stream(&mut self, file_name: &str, source: impl Read) -> Result<(), ReadErrorKind> {
+        let mut source = BufReader::new(source.take(MAX_BYTES + 1));
         let mut buffer = Vec::new();
-        source.by_ref().take(SNIFFED_BYTES).read_to_end(&mut buffer).map_err(failed)?;
+        source.by_ref().take(SNIFFED_BYTES).read_to_end(&mut buffer)?;
         if !input::has_plain_lines(&buffer) {
-            source.read_to_end(&mut buffer).map_err(failed)?;
-            return self.read(file_name, &buffer);
+            source.read_to_end(&mut buffer)?;
+            return self.read_bytes(file_name, &buffer);
         }
         self.begin_file(file_name);
-        while source.read_until(b'\n', &mut buffer).map_err(failed)? > 0 || !buffer.is_empty() {
-            self.read_lines(&buffer).map_err(named)?;
+        while source.read_until(b'\n', &mut buffer)? > 0 || !buffer.is_empty() {
+            self.read_lines(&buffer)?;
             buffer.clear();
         }
-        self.end_file().map_err(named)
+        self.end_file()
     }
 
     /// Sorts the events of all files causally, and returns the log. Fails if no message was read.
-    pub fn finish(mut self) -> Result<Log, String> {
+    pub fn finish(mut self) -> Result<Log, NoMessagesError> {
         self.account_for_unknown_messages();
         let Reader { mut log, messages, copies, calls, runs, .. } = self;
         log.copies = copies.len();
         log.calls = calls.len();
         drop((messages, copies, calls));
         if log.messages.is_empty() {
-            let example = r#"{"kind":"send","from":0,"to":1,"type":"RequestVote","fields":{"term":1}}"#;
-            let name = if let [file] = &log.files[..] { file } else { "the log" };
-            return Err(if log.accounting.has(Reason::MissingKind) {
-                format!(
-                    r#"{name} does not say whether a message is sent or received; add "kind":"send" or "kind":"receive""#
-                )
-            } else if let Some(unread) = log.accounting.describe_unread(&log.files) {
-                format!("{name} has no message that the audit understands. {unread}")
-            } else {
-                format!("{name} has no message; print each one as a line such as {example}")
-            });
+            return Err(no_messages_error(&log));
         }
         if runs.all.len() > 1 {
             let advice = if runs.are_split_at_start && !runs.has_test_output {
@@ -175,12 +171,12 @@ impl Reader {
         }
     }
 
-    fn read_text(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), String> {
+    fn read_text(&mut self, file_name: &str, bytes: &[u8]) -> Result<(), ReadErrorKind> {
         self.begin_file(file_name);
         if input::has_plain_lines(bytes) {
             self.read_lines(bytes)?;
         } else {
-            self.read_lines(input::text(bytes)?.as_bytes())?;
+            self.read_lines(input::try_text(bytes)?.as_bytes())?;
         }
         self.end_file()
     }
@@ -191,7 +187,7 @@ impl Reader {
         self.file = FileState::default();
     }
 
-    fn end_file(&mut self) -> Result<(), String> {
+    fn end_file(&mut self) -> Result<(), ReadErrorKind> {
         self.finish_object()?;
         self.log.accounting.total += self.file.line as usize;
         if self.file.events == 0 {
@@ -203,13 +199,13 @@ impl Reader {
         Ok(())
     }
 
-    fn read_lines(&mut self, bytes: &[u8]) -> Result<(), String> {
+    fn read_lines(&mut self, bytes: &[u8]) -> Result<(), ReadErrorKind> {
         self.bytes += bytes.len() as u64;
-        if self.bytes > MOST_BYTES {
-            return Err(format!("the log has more than {MOST_BYTES} bytes; audit one run at a time"));
+        if self.bytes > MAX_BYTES {
+            return Err(ReadErrorKind::TooManyBytes { limit: MAX_BYTES });
         }
         for line in bytes.split_inclusive(|byte| *byte == b'\n') {
-            let decoded = std::str::from_utf8(line).map(Into::into).or_else(|_| input::text(line));
+            let decoded = std::str::from_utf8(line).map(Into::into).or_else(|_| input::try_text(line));
             let text = decoded.unwrap_or_else(|_| String::from_utf8_lossy(line));
             for line in text.trim_end().split('\r') {
                 self.file.line += 1;
@@ -219,7 +215,7 @@ impl Reader {
         Ok(())
     }
 
-    fn read_line(&mut self, line: &str) -> Result<(), String> {
+    fn read_line(&mut self, line: &str) -> Result<(), ReadErrorKind> {
         let content = line.trim_start();
         let indentation = line.len() - content.len();
         if let Some(object) = &mut self.file.unfinished {
@@ -241,7 +237,7 @@ impl Reader {
     }
 
     /// Reads `text`, which spans the current line to `last_line`, and counts those lines as used or skipped.
-    fn read_and_count(&mut self, text: &str, last_line: u32) -> Result<(), String> {
+    fn read_and_count(&mut self, text: &str, last_line: u32) -> Result<(), ReadErrorKind> {
         let has_events = self.scan(text, 0)?;
         let reason = match self.file.reason.take() {
             Some(reason) if reason.is_unread() || !has_events => Some(reason),
@@ -264,7 +260,7 @@ impl Reader {
         Ok(())
     }
 
-    fn finish_object(&mut self) -> Result<(), String> {
+    fn finish_object(&mut self) -> Result<(), ReadErrorKind> {
         let Some(UnfinishedObject { first_line, text, .. }) = self.file.unfinished.take() else { return Ok(()) };
         let line = std::mem::replace(&mut self.file.line, first_line);
         self.read_and_count(&text, first_line + text.matches('\n').count() as u32)?;
@@ -278,7 +274,7 @@ impl Reader {
     }
 
     /// Reads all objects in `text`, and returns whether one of them is used. `time` is that of an enclosing object.
-    fn scan(&mut self, text: &str, time: u64) -> Result<bool, String> {
+    fn scan(&mut self, text: &str, time: u64) -> Result<bool, ReadErrorKind> {
         self.runs.read_output(text);
         let mut found = false;
         // The offset after the last parsed object.
@@ -334,7 +330,7 @@ impl Reader {
     }
 
     /// Reads the events in `object`, and returns whether it was used. `before` is the text that precedes it.
-    fn read_object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, String> {
+    fn read_object(&mut self, object: &[Member<'_>], before: &str, time: u64) -> Result<bool, ReadErrorKind> {
         let time = record::time(object).unwrap_or(time);
         let Some(mut records) = record::records(object, before, &self.names) else {
             return self.read_unknown_object(object, time);
@@ -357,7 +353,7 @@ impl Reader {
     }
 
     /// Reads an object without a known kind, in which a logging library or a container may have wrapped a line.
-    fn read_unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, String> {
+    fn read_unknown_object(&mut self, object: &[Member<'_>], time: u64) -> Result<bool, ReadErrorKind> {
         let event = unread::event(object);
         let mut found = false;
         if event.is_none_or(|event| event.gap != Gap::Message) {
@@ -373,7 +369,7 @@ impl Reader {
         Ok(found)
     }
 
-    fn read_wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, String> {
+    fn read_wrapped(&mut self, value: &Json<'_>, time: u64) -> Result<bool, ReadErrorKind> {
         match value {
             Json::Object(inner) => self.read_object(inner, "", time),
             Json::Text(text) => self.scan(text, time),
@@ -384,9 +380,9 @@ impl Reader {
         }
     }
 
-    fn add(&mut self, record: Record<'_>, records: &Records<'_>, time: u64) -> Result<(), String> {
-        if self.log.lines.len() == MOST_EVENTS {
-            return Err(format!("the log has more than {MOST_EVENTS} events; audit one run at a time"));
+    fn add(&mut self, record: Record<'_>, records: &Records<'_>, time: u64) -> Result<(), ReadErrorKind> {
+        if self.log.lines.len() == MAX_EVENTS {
+            return Err(ReadErrorKind::TooManyEvents { limit: MAX_EVENTS });
         }
         let Record { kind, detail, index, .. } = record;
         let node = self.intern_node(&record.node)?;
@@ -428,7 +424,7 @@ impl Reader {
         Ok(())
     }
 
-    fn add_message(&mut self, raw: &RawMessage<'_>, line: &mut Line) -> Result<(), String> {
+    fn add_message(&mut self, raw: &RawMessage<'_>, line: &mut Line) -> Result<(), ReadErrorKind> {
         let peer = self.intern_node(&raw.peer)?;
         let (from, to) = if line.kind == Kind::Send { (line.node, peer) } else { (peer, line.node) };
         let hash_link = |first: u16, second: u16| hash_bytes(first.into(), &second.to_le_bytes());
@@ -461,15 +457,27 @@ impl Reader {
         Ok(())
     }
 
-    fn intern_node(&mut self, name: &str) -> Result<u16, String> {
+    fn intern_node(&mut self, name: &str) -> Result<u16, ReadErrorKind> {
         let node = intern(&mut self.nodes, hash_bytes(0, name.as_bytes())) as usize;
-        if node == MOST_NODES {
-            return Err(format!("the log has more than {MOST_NODES} nodes; give each node one name in all lines"));
+        if node == MAX_NODES {
+            return Err(ReadErrorKind::TooManyNodes { limit: MAX_NODES });
         }
         if node == self.log.nodes.len() {
             self.log.nodes.push(name.replace(char::is_control, " "));
         }
         Ok(node as u16)
+    }
+}
+
+/// Finds the most specific reason why `log` has no messages.
+fn no_messages_error(log: &Log) -> NoMessagesError {
+    let file = if let [only] = &log.files[..] { Some(only.clone()) } else { None };
+    if log.accounting.has(Reason::MissingKind) {
+        NoMessagesError::MissingKind { file }
+    } else if let Some(lines) = log.accounting.first_unread(&log.files) {
+        NoMessagesError::Unreadable { file, lines }
+    } else {
+        NoMessagesError::NoneLogged { file }
     }
 }
 

@@ -3,6 +3,7 @@
 
 mod cases;
 mod dialects;
+mod errors;
 mod innocent;
 mod lab;
 mod reading;
@@ -22,9 +23,9 @@ type EntryId = (i64, i64);
 fn read(files: &[&str]) -> Result<Log, String> {
     let mut reader = Reader::default();
     for (number, text) in files.iter().enumerate() {
-        reader.read(&format!("{number}.log"), text.as_bytes())?;
+        reader.read(&format!("{number}.log"), text.as_bytes()).map_err(|error| error.to_string())?;
     }
-    reader.finish()
+    reader.finish().map_err(|error| error.to_string())
 }
 
 /// Returns the rule that the log in these files breaks.

@@ -1,7 +1,7 @@
 //! Logs as they really are.
 
 use super::*;
-use consensus_audit::{Kind, MOST_NODES};
+use consensus_audit::{Kind, MAX_NODES};
 use std::io::Write;
 
 const EXAMPLE: &str = include_str!("../../figures/logs/raft-two-votes.log");
@@ -168,7 +168,7 @@ fn what_is_no_log_gets_one_sentence() {
     assert!(refusal("").starts_with("0.log has no message; print each one as"));
     assert!(refusal("{\"kind\":\"send\"}\n{{{").starts_with("0.log has no message"));
     assert!(refusal("%PDF-1.7").starts_with("0.log: the file is a PDF document"));
-    let crowd: String = (0..=MOST_NODES).map(|node| json!({"kind": "crash", "node": node}).to_string()).collect();
+    let crowd: String = (0..=MAX_NODES).map(|node| json!({"kind": "crash", "node": node}).to_string()).collect();
     assert!(refusal(&crowd).starts_with("0.log: the log has more than 1000 nodes"));
 }
 
