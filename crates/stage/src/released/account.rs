@@ -1,24 +1,25 @@
-//! The released form of a [`Summary`].
+//! [`Account`], the form that a [`Summary`] has in the stable public API. Both hold the headline: the text above the
+//! nodes that describes the current state of a run.
 
 use super::claim::Claim;
 use crate::headline::suggestion::Suggestion;
 use crate::headline::summary::{Fact, Summary};
 
-/// What is going on, as claims, and what to try.
+/// A description of a run as claims (testable statements), with suggested actions.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Account {
     pub title: Vec<Claim>,
-    /// The claim that stands out below the title.
+    /// The claim that is emphasised below the title.
     pub stress: Option<Claim>,
-    /// The further claims.
+    /// The remaining claims, shown as ordinary text.
     pub body: Vec<Claim>,
     pub facts: Vec<Fact>,
-    /// The things to try, the best one first.
+    /// The suggested actions, the best one first.
     pub suggestions: Vec<Suggestion>,
 }
 
 impl Account {
-    /// Returns all claims, in the order in which they are said.
+    /// Returns all claims in reading order.
     pub fn claims(&self) -> impl Iterator<Item = &Claim> {
         self.title.iter().chain(&self.stress).chain(&self.body)
     }

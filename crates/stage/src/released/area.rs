@@ -1,6 +1,6 @@
-//! The rectangle of the released shapes. The core uses [`Rect`](crate::geometry::Rect).
+//! The rectangle type of the stable public API. Internal code uses [`Rect`](crate::geometry::Rect) instead.
 
-/// A rectangle by its edges.
+/// An axis-aligned rectangle, given by the coordinates of its edges.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Area {
     pub left: f64,
@@ -10,12 +10,12 @@ pub struct Area {
 }
 
 impl Area {
-    /// Returns whether the two have more than an edge in common.
+    /// Returns whether the two rectangles overlap. Touching edges do not count.
     pub fn overlaps(&self, other: &Area) -> bool {
         self.left < other.right && other.left < self.right && self.top < other.bottom && other.top < self.bottom
     }
 
-    /// Returns whether `other` lies inside.
+    /// Returns whether `other` lies entirely within this rectangle.
     pub fn contains(&self, other: &Area) -> bool {
         self.left <= other.left && other.right <= self.right && self.top <= other.top && other.bottom <= self.bottom
     }

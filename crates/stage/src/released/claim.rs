@@ -1,23 +1,26 @@
-//! The released form of a [`Statement`]. It lacks some kinds of claim, and holds their sentences instead.
+//! [`Claim`], the form that a [`Statement`] about a run has in the stable public API.
+//!
+//! Adding a variant would break that API, so newer kinds of statement are converted to text and wrapped in
+//! [`Verdict::Because`].
 
 use crate::claims::statement::Statement;
 use crate::claims::{broadcast, decision, log, network, nodes, paxos, rounds, verdict::Verdict};
 use consensus_engine::protocol::ProtocolInfo;
 
-/// Declares [`Claim`] with these cases of a [`Statement`], and the conversions between the two.
+/// Declares [`Claim`] with the given variants of [`Statement`], and the conversions between the two enums.
 macro_rules! claim {
-    ($($case:ident($claim:ty)),*) => {
+    ($($variant:ident($claim:ty)),*) => {
         /// A statement about a run.
         #[derive(Clone, Debug, PartialEq)]
         pub enum Claim {
-            $($case($claim)),*
+            $($variant($claim)),*
         }
 
         impl Claim {
-            /// Returns the claim in the words of the protocol.
+/// Returns the claim as a sentence, in the protocol's terminology.
             pub fn sentence(&self, protocol: &ProtocolInfo) -> String {
                 match self.clone() {
-                    $(Claim::$case(claim) => Statement::$case(claim).sentence(protocol)),*
+                    $(Claim::$variant(claim) => Statement::$variant(claim).sentence(protocol)),*
                 }
             }
         }
@@ -25,7 +28,7 @@ macro_rules! claim {
         impl<T: Into<Statement>> From<T> for Claim {
             fn from(claim: T) -> Claim {
                 match claim.into() {
-                    $(Statement::$case(claim) => Claim::$case(claim),)*
+                    $(Statement::$variant(claim) => Claim::$variant(claim),)*
                     Statement::Duel(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Order(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
                     Statement::Stall(claim) => Claim::Verdict(Verdict::Because(claim.sentence())),
@@ -47,7 +50,7 @@ claim!(
     Verdict(Verdict)
 );
 
-/// Returns the claims as one text.
+/// Joins the sentences of the claims with spaces.
 pub fn sentences(claims: &[Claim], protocol: &ProtocolInfo) -> String {
     claims.iter().map(|claim| claim.sentence(protocol)).collect::<Vec<_>>().join(" ")
 }

@@ -1,5 +1,5 @@
-//! The types of earlier releases that the core has outgrown, with the conversions to them. Each is re-exported at its
-//! released path.
+//! Types and functions that are kept for compatibility with earlier releases, and the conversions from their internal
+//! replacements. Each is re-exported at the path under which it was released.
 
 pub mod account;
 pub mod area;

@@ -1,4 +1,4 @@
-//! The released part of a [`ProtocolView`].
+//! [`Presenter`], the subset of [`ProtocolView`] that belongs to the stable public API.
 
 use crate::claims::log::Election;
 use crate::perspective::Perspective;
@@ -10,7 +10,7 @@ use crate::state::cluster::Cluster;
 use consensus_engine::protocol::Datum;
 use consensus_engine::scenario::Scenario;
 
-/// The words and the picture of one protocol.
+/// How one protocol is described and drawn. Each field is a copy of the [`ProtocolView`] field with the same name.
 #[derive(Clone, Copy)]
 pub struct Presenter {
     pub id: &'static str,
@@ -25,6 +25,7 @@ pub struct Presenter {
 }
 
 impl ProtocolView {
+    /// Copies the fields that belong to the stable API.
     pub(crate) const fn presenter(&self) -> Presenter {
         let ProtocolView { id, message, field, variable, recorded, picture, .. } = *self;
         let ProtocolView { election, election_rule, decides_by_position, .. } = *self;

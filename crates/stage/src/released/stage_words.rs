@@ -1,9 +1,10 @@
-//! The words for a moving message. The stage uses the paper's names instead: see `stage::waves`.
+//! Informal captions for messages in flight, kept for compatibility with earlier releases. The page labels messages
+//! with the names from the protocol's paper instead: see `stage::waves`.
 
 use crate::state::flights::{Flight, News};
 use consensus_engine::protocol::Purpose;
 
-/// What a message says. `name`: the command that it is about.
+/// Paraphrases a message in everyday language. `name` is the name of the command that the message is about.
 pub fn says(flight: &Flight<'_>, name: Option<&str>) -> String {
     let (from, to) = (flight.flight.from, flight.flight.to);
     match (flight.contents.purpose, flight.news, name) {

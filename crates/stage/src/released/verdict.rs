@@ -1,4 +1,5 @@
-//! The released ways to word a verdict, which look for the property in the verdict's text.
+//! Formats the verdict of a checker report as a sentence for the user. These functions search the verdict's text for
+//! the name of the violated property, and are kept for compatibility with earlier releases.
 
 use crate::details::words::guarantee;
 use crate::english::upper;
@@ -13,7 +14,7 @@ pub fn verdict(verdict: &str) -> String {
 
 /// Returns the verdict of a report as a sentence. `violated` is the property that the report names.
 ///
-/// A verdict that begins with that property gets its name from [`guarantee`].
+/// If the verdict begins with that property, the property is replaced by its display name from [`guarantee`].
 pub fn verdict_on(verdict: &str, violated: Option<&str>) -> String {
     match violated.and_then(|name| Some((name, verdict.strip_prefix(name)?))) {
         Some((name, rest)) => format!("{}{rest}.", guarantee(name)),

@@ -1,97 +1,112 @@
-//! The three choices of the page: protocol, network and number of nodes. Each keeps the other two.
+//! Builds the next scenario when the user picks a different protocol, network model or cluster size. Changing one of
+//! the three preserves the other two and, where possible, the scripted faults.
+//!
+//! A scenario's *opening time* (`opens_at_us`) is the simulated time at which playback starts.
 
-use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, set_late_messages};
+use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
 use super::{OPENING_US, Promise, Safety, calm};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::scenario::{Model, Scenario, Scheduler, Step, Verb, default_model, default_scenario};
 
-/// The time from the opening of a run with faults until the first one, µs.
+/// How long before the first fault playback starts, µs.
 pub(super) const BEFORE_FAULT_US: u64 = 100_000;
 
-/// Returns the page's run of a protocol in one of its three networks.
-pub fn run_of(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    with_usual_delays(plain_run(info, model, nodes, seed))
+/// Returns the page's default scenario for a protocol in a network model.
+pub fn run_of(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
+    with_default_delays(base_scenario(protocol, model, nodes, seed))
 }
 
-/// Returns the run of [`run_of`] without the moment at which it opens, which can take a run to find.
-pub(crate) fn in_network(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    let mut scenario = plain_run(info, model, nodes, seed);
+/// Returns the scenario of [`run_of`], but skips the steps that may need a simulation: finding the opening time and
+/// provoking a disagreement.
+pub(crate) fn in_network(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
+    let mut scenario = base_scenario(protocol, model, nodes, seed);
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
     scenario
 }
 
-/// Returns a run of another protocol, in the same network.
-pub fn with_protocol(scenario: &Scenario, info: &'static AnyProtocol) -> Scenario {
-    let mut next = plain_run(info, scenario.network.model, scenario.nodes, scenario.seed);
-    // Another scheduler belongs to the script that it was chosen for.
+/// Returns a scenario for another protocol in the same network.
+pub fn with_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenario {
+    let mut next = base_scenario(protocol, scenario.network.model, scenario.nodes, scenario.seed);
+    // A non-random scheduler only makes sense with the script that it was chosen for.
     if scenario.network.scheduler == Scheduler::Random {
         next.network = scenario.network;
     }
     match with_faults(&next, scenario) {
-        // The same faults are to meet the same network.
+        // Replay the faults under the same conditions: add no late messages if the original had none.
         Some(faulty) if LateMessages::of(scenario).is_none() => faulty,
-        faulty => with_usual_delays(faulty.unwrap_or(next)),
+        faulty => with_default_delays(faulty.unwrap_or(next)),
     }
 }
 
-/// Returns the run with which a newly chosen protocol starts. While no message is late, that is its plain case: a calm network in
-/// which it is safe, and no rival for the lead. A network with late messages stays, as in [`with_protocol`].
-pub fn first_run(scenario: &Scenario, info: &'static AnyProtocol) -> Scenario {
+/// Returns the initial scenario for a newly chosen protocol.
+///
+/// This is the protocol's simplest case: a stable network in which it is safe, and no competing proposer. If the
+/// current network has late messages, it is kept instead, as in [`with_protocol`].
+pub fn first_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Scenario {
     if LateMessages::of(scenario).is_some() || scenario.network.gst_us > 0 {
-        return with_protocol(scenario, info);
+        return with_protocol(scenario, protocol);
     }
-    let own = scenario.network.model;
-    let model = if Promise::of(info, own).safety == Safety::NoAgreement { default_model(info) } else { own };
-    let mut next = plain_run(info, model, scenario.nodes, scenario.seed);
-    if model == own && scenario.network.scheduler == Scheduler::Random {
+    let current_model = scenario.network.model;
+    let model = if Promise::of(protocol, current_model).safety == Safety::NoAgreement {
+        default_model(protocol)
+    } else {
+        current_model
+    };
+    let mut next = base_scenario(protocol, model, scenario.nodes, scenario.seed);
+    if model == current_model && scenario.network.scheduler == Scheduler::Random {
         next.network = scenario.network;
     }
-    match info.problem {
-        Problem::Consensus if info.timing == TimingModel::PartiallySynchronous => next.script.truncate(1),
+    match protocol.problem {
+        Problem::Consensus if protocol.timing == TimingModel::PartiallySynchronous => next.script.truncate(1),
         Problem::Consensus => {}
         Problem::Replication | Problem::Broadcast => next.opens_at_us = Some(OPENING_US),
     }
     with_faults(&next, scenario).unwrap_or(next)
 }
 
-/// Returns a run of the same protocol, with its variant and settings, in another one of the page's networks.
+/// Returns a scenario with the same protocol, variant and settings in another network model.
 pub fn with_model(scenario: &Scenario, model: Model) -> Scenario {
-    let mut next = plain_run(scenario.protocol, model, scenario.nodes, scenario.seed);
-    (next.variant, next.settings) = (scenario.variant, scenario.settings.clone());
-    // Clients that finish early would leave the network nothing to do.
-    let operations = next.clients.map(|usual| usual.operations);
-    next.clients = scenario.clients.filter(|own| Some(own.operations) == operations).or(next.clients);
-    with_usual_delays(with_faults(&next, scenario).unwrap_or(next))
+    let mut next = base_scenario(scenario.protocol, model, scenario.nodes, scenario.seed);
+    next.variant = scenario.variant;
+    next.settings = scenario.settings.clone();
+    // Keep the clients only if they run the default number of operations: finishing early would leave the network idle.
+    let default_operations = next.clients.map(|clients| clients.operations);
+    next.clients = scenario.clients.filter(|clients| Some(clients.operations) == default_operations).or(next.clients);
+    with_default_delays(with_faults(&next, scenario).unwrap_or(next))
 }
 
 /// Returns the scenario with another number of nodes.
 pub fn resized(scenario: &Scenario, nodes: u8) -> Scenario {
-    let mut next = plain_run(scenario.protocol, scenario.network.model, nodes, scenario.seed);
-    (next.network, next.variant, next.settings) = (scenario.network, scenario.variant, scenario.settings.clone());
-    // Their settings name nodes.
+    let mut next = base_scenario(scenario.protocol, scenario.network.model, nodes, scenario.seed);
+    next.network = scenario.network;
+    next.variant = scenario.variant;
+    next.settings = scenario.settings.clone();
+    // Drop the Byzantine settings and the list-valued settings, because they refer to specific nodes.
     super::liars::remove(&mut next);
     next.settings.retain(|(name, _)| !scenario.protocol.model().is_list(name));
     next.clients = scenario.clients.or(next.clients);
-    // A lone proposer stays without a rival.
+    // If the original has a single proposer, do not add a competing one.
     if scenario.nodes > 1 && matches!(scenario.script[..], [Step { verb: Verb::Propose { .. }, .. }]) {
         next.script.truncate(1);
     }
     let next = with_faults(&next, scenario).unwrap_or(next);
-    if LateMessages::of(scenario).is_some() { with_usual_delays(next) } else { next }
+    if LateMessages::of(scenario).is_some() { with_default_delays(next) } else { next }
 }
 
-/// Returns whether a run of a replicated log has steps besides those of its network.
+/// Returns whether the scenario runs a replicated log and has script steps other than changes to the network's
+/// stability or adversary.
 pub fn has_faults(scenario: &Scenario) -> bool {
     scenario.protocol.problem == Problem::Replication && !faults(&scenario.script).is_empty()
 }
 
-/// Returns the page's run of a protocol before any message is late.
-fn plain_run(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    let mut scenario = calm(default_scenario(info, model, nodes, seed));
-    // In the textbook, every node of a synchronous protocol has an input. Only n0 has the least one, so a fault can hide it.
-    if let (TimingModel::Synchronous, [_, last]) = (info.timing, &scenario.script[..])
+/// Returns the default scenario for a protocol, without late messages.
+fn base_scenario(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
+    let mut scenario = calm(default_scenario(protocol, model, nodes, seed));
+    // In the textbook model, every node of a synchronous protocol has an input. Only n0 gets the smallest value, so
+    // that a fault can keep the other nodes from learning it.
+    if let (TimingModel::Synchronous, [_, last]) = (protocol.timing, &scenario.script[..])
         && let Verb::Propose { value, .. } = &last.verb
     {
         let input = |node| Step { verb: Verb::Propose { node: NodeId(node), value: value.clone() }, ..last.clone() };
@@ -101,9 +116,9 @@ fn plain_run(info: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> 
     scenario
 }
 
-/// Adds the steps of the scenario's network, and the moment at which it opens.
-fn with_usual_delays(mut scenario: Scenario) -> Scenario {
-    // A network with a GST of its own is unstable until then.
+/// Adds the network model's default period of late messages, and sets the opening time.
+fn with_default_delays(mut scenario: Scenario) -> Scenario {
+    // A network with an explicit global stabilisation time (GST) is already unstable until then.
     if scenario.network.gst_us > 0 {
         return scenario;
     }
@@ -117,24 +132,29 @@ fn with_usual_delays(mut scenario: Scenario) -> Scenario {
     scenario
 }
 
-/// Returns `next` with the faults of `scenario`, if it has some and they are possible there.
-fn with_faults(next: &Scenario, scenario: &Scenario) -> Option<Scenario> {
-    let comparable = |scenario: &Scenario| {
+/// Returns `target` with the faults of `source`, or `None` if there are none or they cannot be applied to `target`.
+fn with_faults(target: &Scenario, source: &Scenario) -> Option<Scenario> {
+    let can_share_faults = |scenario: &Scenario| {
         scenario.protocol.problem == Problem::Replication && scenario.network.scheduler == Scheduler::Random
     };
-    let mut script = faults(&scenario.script);
-    if (next.protocol, next.network) != (scenario.protocol, scenario.network) {
-        // What was expected of one run says nothing about another, in which there may be no leader to crash.
+    if !can_share_faults(source) || !can_share_faults(target) {
+        return None;
+    }
+    let mut script = faults(&source.script);
+    if (target.protocol, target.network) != (source.protocol, source.network) {
+        // The run will differ, and may have no leader to crash. Make every step optional and drop the expectations.
         let mut at_us = None;
         for step in &mut script {
             at_us = step.at_us.or(at_us);
-            (step.at_us, step.optional) = (at_us, true);
+            step.at_us = at_us;
+            step.optional = true;
         }
         script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
     }
-    let opens_at_us = Some(script.first()?.at_us?.saturating_sub(BEFORE_FAULT_US) / 1000 * 1000);
-    let faulty = Scenario { script, opens_at_us, ..next.clone() };
-    (comparable(scenario) && comparable(next) && faulty.checked().is_ok()).then_some(faulty)
+    let first_fault_us = script.first()?.at_us?;
+    let opens_at_us = Some(round_down_to_ms(first_fault_us.saturating_sub(BEFORE_FAULT_US)));
+    let faulty = Scenario { script, opens_at_us, ..target.clone() };
+    faulty.checked().is_ok().then_some(faulty)
 }
 
 #[cfg(test)]

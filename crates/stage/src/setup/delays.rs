@@ -1,4 +1,4 @@
-//! How long messages take in each network model, from a short run of it.
+//! Samples message delays from a short simulation of each network model, for the plots in the network menu.
 
 use crate::setup::{self, LateMessages};
 use consensus_engine::protocols::registry;
@@ -6,11 +6,15 @@ use consensus_engine::scenario::Model;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::MessageStatus;
 
-/// The length of the run, µs. In the partially synchronous model, messages are on time from its middle on.
+/// The duration of the simulation, µs.
 pub const RUN_US: u64 = 2_000_000;
+/// The time at which the partially synchronous network stabilises (GST), µs.
 pub const ON_TIME_FROM_US: u64 = RUN_US / 2;
+/// The cluster size and the seed of the simulation.
+const NODES: u8 = 3;
+const SEED: u64 = 1;
 
-/// The delays of a model.
+/// The message delays that were measured in one network model.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Delays {
     /// For each message that arrived: when it was sent, and how long it took, µs.
@@ -20,24 +24,28 @@ pub struct Delays {
 }
 
 impl Delays {
-    /// Runs a cluster in this model.
+    /// Simulates a cluster in `model` and measures its delays.
     pub fn of(model: Model) -> Delays {
         // Raft sends messages at all times, whatever the network does.
         let info = registry::find("raft").unwrap_or(registry::ALL[0]);
-        let mut scenario = setup::in_network(info, model, 3, 1);
+        let mut scenario = setup::in_network(info, model, NODES, SEED);
         if model == Model::PartiallySynchronous {
-            let (from_us, for_us) = (0, Some(ON_TIME_FROM_US));
-            let late = LateMessages::of(&scenario).map(|late| LateMessages { from_us, for_us, ..late });
+            let late = LateMessages::of(&scenario).map(|late| LateMessages {
+                from_us: 0,
+                for_us: Some(ON_TIME_FROM_US),
+                ..late
+            });
             setup::set_late_messages(&mut scenario, late);
         }
         let limit = (model != Model::Asynchronous).then_some(scenario.network.delta_us);
         let Ok(mut session) = Session::new(scenario) else { return Delays { messages: Vec::new(), limit } };
-        session.play(RUN_US, 20_000);
+        let max_events = 20_000;
+        session.play(RUN_US, max_events);
         let trace = session.world().trace();
-        let time = |event: u32| trace.events.get(event as usize).map_or(0, |event| event.at);
+        let time_of = |event: u32| trace.events.get(event as usize).map_or(0, |event| event.at);
         let between_nodes = trace.messages.iter().filter(|message| message.from != message.to);
         let arrived = between_nodes.filter(|message| message.status == MessageStatus::Arrived);
-        let messages = arrived.map(|message| (time(message.sent), time(message.ended) - time(message.sent)));
+        let messages = arrived.map(|message| (time_of(message.sent), time_of(message.ended) - time_of(message.sent)));
         Delays { messages: messages.collect(), limit }
     }
 }

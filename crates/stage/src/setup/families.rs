@@ -1,4 +1,5 @@
-//! The groups of the chooser and of the map: protocols that solve the same problem under the same assumption.
+//! Groups the protocols into families, for the protocol menu and the overview map. The protocols of a family solve the
+//! same problem under the same assumptions.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::Name;
@@ -11,13 +12,13 @@ use consensus_engine::protocols::registry;
 pub enum Family {
     /// Total order in the partially synchronous model, with a majority.
     AfterGst,
-    /// Total order in any model, while the nodes that it names stay up.
+    /// Total order in any model, as long as certain required nodes stay up.
     WithoutCrashes,
     /// Total order in the synchronous model.
     KnownBound,
-    /// Total order in any model, with a majority and coins.
+    /// Total order in any model, with a majority and randomisation (coin flips).
     Coins,
-    /// Total order in the partially synchronous model, while fewer than a third of the nodes lie.
+    /// Total order in the partially synchronous model, while fewer than a third of the nodes are Byzantine.
     Liars,
     /// Consensus on one value.
     OneValue,
@@ -41,17 +42,19 @@ impl Family {
         }
     }
 
-    /// Returns the families that have a protocol, in the order in which they are shown.
+    /// Returns the non-empty families in display order.
     pub fn all() -> impl Iterator<Item = Family> {
         use Family::*;
         let all = [AfterGst, WithoutCrashes, KnownBound, Coins, Liars, OneValue, WeakerOrder];
         all.into_iter().filter(|family| family.protocols().next().is_some())
     }
 
+    /// Returns the registered protocols of this family.
     pub fn protocols(self) -> impl Iterator<Item = &'static AnyProtocol> {
         registry::ALL.iter().copied().filter(move |protocol| Family::of(protocol) == self)
     }
 
+    /// Returns the heading under which the family is listed.
     pub fn title(self) -> &'static str {
         match self {
             Family::AfterGst => "One order, with a majority and timely messages",

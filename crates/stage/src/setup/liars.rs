@@ -1,4 +1,8 @@
-//! Making a node lie in the middle of a run. The run stays the same up to that moment.
+//! Makes a node Byzantine in the middle of a run, leaving the run unchanged up to that moment. Also holds the text of
+//! the dialog for this.
+//!
+//! A Byzantine node (*liar*) equivocates by running two copies of the protocol, called twins or *faces*. Each honest
+//! node hears only one twin, and the nodes that hear a twin are its *audience*.
 
 use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE, is_about_liars};
 use consensus_engine::protocol::{NodeId, NodeSet, ProtocolInfo, SettingValue};
@@ -15,75 +19,85 @@ pub const ONE_FACE: &str = "At least one node must hear copy 2.";
 pub const APPLY: &str = "Equivocate like this";
 pub const STOP: &str = "Make it honest";
 
-/// The button that makes the leader lie.
+/// Returns the label of the button that makes the leader Byzantine.
 pub fn make_lie(protocol: &ProtocolInfo) -> String {
     format!("Make the {} lie (Byzantine fault)", protocol.leader_word())
 }
 
-/// The label of a node's choice.
+/// Returns the label of the control that selects which twin `node` hears.
 pub fn hears(node: NodeId) -> String {
     format!("{node} hears")
 }
 
-/// Returns whether a run can have a liar with two audiences.
+/// Returns whether the scenario can have a Byzantine node. Each of its two twins needs an honest node to talk to.
 pub fn are_possible(scenario: &Scenario) -> bool {
     scenario.protocol.allows_liars() && scenario.nodes >= 3
 }
 
-/// Returns the run up to its cursor, with a leader that lies from the next millisecond on. An error is one sentence.
+/// Returns a recording of the run so far, in which the leader turns Byzantine at the next millisecond. Fails with a
+/// message for the user if there is no leader.
 pub fn with_lying_leader(session: &Session) -> Result<Recording, String> {
     let world = session.world();
     let leader = world.node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
     let leader =
         leader.ok_or_else(|| format!("There is no {} at the moment.", world.scenario().protocol.leader_word()))?;
-    let mut recording = up_to(session, world.events());
+    let mut recording = recording_up_to(session, world.events());
     add(&mut recording.scenario, leader, world.now() / 1000 + 1);
-    // An unstable period that is still to come would depose the liar before its lies arrive.
+    // Drop upcoming unstable periods, which would depose the leader before its conflicting messages arrive.
     let is_upcoming = |step: &Step| {
         matches!(step.verb, Verb::Destabilize(_) | Verb::Stabilize) && step.at_us.is_some_and(|at| at > world.now())
     };
-    recording.scenario.script.retain(|step| world.is_unstable() || !is_upcoming(step));
-    Ok(at_first_lie(recording))
+    if !world.is_unstable() {
+        recording.scenario.script.retain(|step| !is_upcoming(step));
+    }
+    Ok(advance_to_byzantine_start(recording))
 }
 
-/// Returns the run up to the moment at which its liars begin. From there on, the nodes of `second` hear their second faces; without
-/// it, no node lies.
-pub fn with_audience(session: &Session, second: Option<NodeSet>) -> Recording {
-    let mut recording = up_to(session, honest_events(session.world()));
-    match second {
-        Some(second) => super::set(&mut recording.scenario, SECOND_FACE.name, SettingValue::Integer(second.0.into())),
+/// Rewinds the run to the moment at which its nodes turn Byzantine, and makes `second_audience` hear their second twins
+/// from then on. `None` makes all nodes honest.
+pub fn with_audience(session: &Session, second_audience: Option<NodeSet>) -> Recording {
+    let mut recording = recording_up_to(session, honest_events(session.world()));
+    match second_audience {
+        Some(nodes) => super::set(&mut recording.scenario, SECOND_FACE.name, SettingValue::Integer(nodes.0.into())),
         None => remove(&mut recording.scenario),
     }
-    at_first_lie(recording)
+    advance_to_byzantine_start(recording)
 }
 
-/// Moves the cursor on to the first moment at which the liars lie, so that a paused page shows them too.
-fn at_first_lie(recording: Recording) -> Recording {
+/// Advances the cursor until all Byzantine nodes are active, so that they are visible even if playback is paused.
+fn advance_to_byzantine_start(recording: Recording) -> Recording {
     let Ok(mut session) = Session::open(recording.clone()) else { return recording };
-    while session.world().lying() != session.world().liars().nodes && session.next_at().is_some() && session.step() {}
+    while session.world().lying() != session.world().liars().nodes {
+        if session.next_at().is_none() || !session.step() {
+            break;
+        }
+    }
     Recording { cursor: Some(session.world().events().into()), ..recording }
 }
 
-/// Makes one node lie from a time on, ms. The upper half of the others hears its second face.
-pub(crate) fn add(scenario: &mut Scenario, liar: NodeId, from_ms: u64) {
+/// Makes `node` the only Byzantine node, starting at `from_ms`. The higher-numbered half of the other nodes hears its
+/// second twin.
+pub(crate) fn add(scenario: &mut Scenario, node: NodeId, from_ms: u64) {
     remove(scenario);
-    for (setting, value) in [(LIARS, 1), (FIRST_LIAR, liar.0.into()), (LIE_FROM_MS, from_ms)] {
+    for (setting, value) in [(LIARS, 1), (FIRST_LIAR, node.0.into()), (LIE_FROM_MS, from_ms)] {
         super::set(scenario, setting.name, SettingValue::Integer(value));
     }
 }
 
+/// Makes all nodes honest.
 pub(crate) fn remove(scenario: &mut Scenario) {
     scenario.settings.retain(|(name, _)| !is_about_liars(name));
 }
 
-/// Returns the number of events so far that came before the liars began.
+/// Returns the number of events so far that happened before any node turned Byzantine.
 pub(crate) fn honest_events(world: &World) -> u32 {
     let later = world.trace().events.iter().rev().take_while(|event| event.at >= world.liars().from_us);
     world.events() - later.count() as u32
 }
 
-/// Returns the run up to an event, without what the visitor did later and without the text that was written about it.
-fn up_to(session: &Session, event: u32) -> Recording {
+/// Returns a recording of the run up to `event`. Drops the user's later interventions, and the scenario's commentary
+/// (`watch`), which describes the original run.
+fn recording_up_to(session: &Session, event: u32) -> Recording {
     let mut recording = session.recording();
     recording.interventions.retain(|intervention| intervention.event < u64::from(event));
     recording.cursor = Some(event.into());

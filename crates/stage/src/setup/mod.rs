@@ -1,4 +1,5 @@
-//! The run that the page opens on, and changes to a scenario from the page.
+//! Builds the scenario that the page shows on load, and applies the user's changes to a scenario: its protocol,
+//! network, size and settings.
 
 mod choices;
 pub mod delays;
@@ -28,37 +29,40 @@ use consensus_engine::scenario::{Links, Model, Scenario, Verb, default_scenario}
 /// The pause of each client between two commands, µs. With three clients, a command comes every 150 ms or so, and is
 /// committed before the next one begins: at most four things move at once.
 const THINK_US: u64 = 500_000;
-/// The time after which a client sends a command again, µs: soon enough that a visitor sees how it returns.
+/// The time after which a client retries a command, µs. It is short enough for the user to see the retry.
 const TIMEOUT_US: u64 = 300_000;
-/// The shortest and the longest delay of a message, µs. All take about as long, so that a round is seen as one.
-const DELAYS_US: (u64, u64) = (12_000, 36_000);
+/// The bounds of a message's delay, µs. They are close together, so that the messages of a round move as a group.
+const MIN_DELAY_US: u64 = 12_000;
+const MAX_DELAY_US: u64 = 36_000;
 
-/// The seed of the opening run. Its commands do not overlap, and whenever its leader crashes, one other node times out first.
+/// The seed of the initial scenario. With this seed, commands do not overlap, and whenever the leader crashes, a single
+/// follower times out first.
 const SEED: u64 = 113;
 
-/// Returns the scenario that the page opens on.
+/// Returns the scenario that the page shows on load: Raft on five nodes.
 pub fn opening() -> Scenario {
     let info = registry::find("raft").unwrap_or(registry::ALL[0]);
     calm(default_scenario(info, Model::PartiallySynchronous, 5, SEED))
 }
 
-/// The time at which the opening run is shown first, µs. By then it has a leader and some entries, and the next
-/// command is about to come.
+/// The simulated time at which playback of the initial scenario starts, µs. By then the cluster has a leader and some
+/// entries, and the next command is about to arrive.
 pub const OPENING_US: u64 = 2_150_000;
 
-/// Returns the scenario with a rhythm that an eye can follow.
+/// Adjusts a scenario's delays, clients and settings so that its animation is easy to follow.
 pub fn calm(mut scenario: Scenario) -> Scenario {
-    scenario.network.min_us = DELAYS_US.0;
+    scenario.network.min_us = MIN_DELAY_US;
     if scenario.network.model != Model::Asynchronous {
-        scenario.network.delta_us = DELAYS_US.1;
+        scenario.network.delta_us = MAX_DELAY_US;
     }
-    // A healthy leader is never refused then.
+    // With in-order delivery, followers never reject the entries of a healthy leader.
     scenario.network.links = Links::InOrder;
     if let Some(clients) = &mut scenario.clients {
-        (clients.think_us, clients.timeout_us) = (THINK_US, TIMEOUT_US);
+        clients.think_us = THINK_US;
+        clients.timeout_us = TIMEOUT_US;
         clients.asks_all = true;
     }
-    // Values that are colours have that colour.
+    // Rename the proposed values, because a value that is named after a colour is drawn in that colour.
     for step in &mut scenario.script {
         if let Verb::Propose { value, .. } = &mut step.verb
             && let Some((_, colour)) = [("x", "red"), ("y", "blue")].iter().find(|(name, _)| name == value)
@@ -67,49 +71,51 @@ pub fn calm(mut scenario: Scenario) -> Scenario {
         }
     }
     if scenario.protocol.problem == Problem::Replication {
-        // An old leader behind a cut goes on taking commands, which shows why they are not committed.
+        // Let a partitioned leader keep accepting commands, so that the user sees why they are not committed.
         switch_off(&mut scenario, &["pre_vote", "check_quorum"]);
     }
     scenario
 }
 
-/// Switches off the settings that the protocol has.
+/// Disables the named flags, except those that the protocol lacks or the scenario sets explicitly.
 fn switch_off(scenario: &mut Scenario, names: &[&str]) {
     for setting in scenario.protocol.settings {
-        let flag = matches!(setting.kind, SettingKind::Flag { .. });
-        if flag && names.contains(&setting.name) && !scenario.settings.iter().any(|(given, _)| *given == setting.name) {
+        let is_flag = matches!(setting.kind, SettingKind::Flag { .. });
+        let is_explicit = scenario.settings.iter().any(|(name, _)| *name == setting.name);
+        if is_flag && names.contains(&setting.name) && !is_explicit {
             scenario.settings.push((setting.name, SettingValue::Flag(false)));
         }
     }
 }
 
-/// Gives a setting another value. A scenario lists its settings in the order in which the protocol declares them.
+/// Sets the value of a setting. Keeps the settings in the protocol's declaration order, with list-valued ones last.
 pub fn set(scenario: &mut Scenario, name: &'static str, value: SettingValue) {
-    let given = |setting: &Setting| {
-        [(name, value)].iter().chain(&scenario.settings).find(|(given, _)| *given == setting.name).copied()
+    let explicit_entry = |setting: &Setting| {
+        [(name, value)].iter().chain(&scenario.settings).find(|(key, _)| *key == setting.name).copied()
     };
     let lists = scenario.settings.iter().copied().filter(|(name, _)| scenario.protocol.model().is_list(name));
-    scenario.settings = scenario.protocol.settings.iter().filter_map(given).chain(lists).collect();
+    scenario.settings = scenario.protocol.settings.iter().filter_map(explicit_entry).chain(lists).collect();
 }
 
-/// Returns the preset whose settings the scenario has.
+/// Returns the preset that matches the scenario's settings, if any.
 pub fn preset(scenario: &Scenario) -> Option<&'static Preset> {
-    let value = |name: &str| {
-        let given = scenario.settings.iter().find(|(own, _)| *own == name).map(|(_, value)| *value);
-        given.or_else(|| {
+    let effective_value = |name: &str| {
+        let explicit = scenario.settings.iter().find(|(key, _)| *key == name).map(|(_, value)| *value);
+        explicit.or_else(|| {
             scenario.protocol.settings.iter().find(|setting| setting.name == name).map(Setting::default_value)
         })
     };
-    Preset::of(scenario.protocol.id).find(|preset| preset.settings.iter().all(|(name, own)| value(name) == Some(*own)))
+    Preset::of(scenario.protocol.id)
+        .find(|preset| preset.settings.iter().all(|(name, expected)| effective_value(name) == Some(*expected)))
 }
 
-/// Gives the scenario the settings of a preset. Without one, the settings that presets decide return to their defaults.
+/// Applies a preset. `None` resets all settings that presets control to their defaults.
 pub fn set_preset(scenario: &mut Scenario, preset: Option<&Preset>) {
     let protocol = scenario.protocol;
-    let decided: Vec<&str> =
+    let preset_settings: Vec<&str> =
         Preset::of(protocol.id).flat_map(|preset| preset.settings).map(|(name, _)| *name).collect();
-    scenario.settings.retain(|(name, _)| !decided.contains(name));
-    for name in decided {
+    scenario.settings.retain(|(name, _)| !preset_settings.contains(name));
+    for name in preset_settings {
         if let Some(value) = preset.and_then(|preset| preset.value(protocol, name)) {
             set(scenario, name, value);
         }

@@ -1,5 +1,7 @@
-//! The three networks of the page. Each is a model and the script steps that make its character show: the partially
-//! synchronous one is unstable for a while, and in the asynchronous one some messages outlast every timeout.
+//! Adds script steps that make the differences between the three network models visible. The partially synchronous
+//! network is unstable for a while, and in the asynchronous network some messages take longer than every timeout.
+//!
+//! Also chooses the time at which playback starts, so that the user soon sees the effect.
 
 use crate::network::promise::{Promise, Safety};
 use crate::network::steps::beyond_timeouts;
@@ -9,21 +11,23 @@ use consensus_engine::scenario::{Lateness, Model, Recording, Scenario, Step, Ver
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EventKind;
 
-/// The models, from the strongest promise to the weakest.
+/// The network models, from the strongest timing guarantee to the weakest.
 pub const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
 
-/// The moment at which a run with clients opens, µs. Its curve has risen by then.
+/// The default start of playback in a run with clients, µs. Some commands are committed by then.
 const OPENS_AT_US: u64 = super::OPENING_US;
-/// The time from there until the network becomes unstable, and for how long it stays so, µs.
-const CALM_US: u64 = 50_000;
+/// The time from the start of playback until the network becomes unstable, µs.
+const STABLE_US: u64 = 50_000;
+/// The default duration of the unstable period, µs.
 const UNSTABLE_US: u64 = 1_000_000;
-/// An asynchronous run opens this long before a follower gives up its live leader, if that happens by the second time, µs.
-const BEFORE_SUSPICION_US: u64 = 150_000;
+/// How long playback starts before a violation, or before a follower wrongly suspects its leader, µs.
+const LEAD_IN_US: u64 = 150_000;
+/// How far a run is simulated in search of such a suspicion, µs.
 const LATEST_SUSPICION_US: u64 = 8_000_000;
-/// The time for which a run is searched for a disagreement, µs.
+/// How far a run is simulated in search of a disagreement, µs.
 const LATEST_DISAGREEMENT_US: u64 = 8_000_000;
 
-/// When messages are late, and how late.
+/// A period in which messages are late, and how late they are.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct LateMessages {
     /// The start, µs.
@@ -34,13 +38,13 @@ pub struct LateMessages {
 }
 
 impl LateMessages {
-    /// Returns those that the page gives to a run in this network. The synchronous one has none.
+    /// Returns the default period for the scenario's network model, or `None` for the synchronous model.
     pub fn usual(scenario: &Scenario) -> Option<LateMessages> {
         let lateness = beyond_timeouts(scenario);
         match scenario.network.model {
             Model::Synchronous => None,
             Model::PartiallySynchronous => {
-                let from_us = if scenario.protocol.problem == Problem::Consensus { 0 } else { OPENS_AT_US + CALM_US };
+                let from_us = if scenario.protocol.problem == Problem::Consensus { 0 } else { OPENS_AT_US + STABLE_US };
                 Some(LateMessages { from_us, for_us: Some(UNSTABLE_US), lateness })
             }
             Model::Asynchronous => {
@@ -50,7 +54,7 @@ impl LateMessages {
         }
     }
 
-    /// Returns the first such period in the script of `scenario`.
+    /// Returns the first period of late messages in the scenario's script.
     pub fn of(scenario: &Scenario) -> Option<LateMessages> {
         let mut steps = timed(&scenario.script);
         let (from_us, lateness) = steps.find_map(|(at, step)| match step.verb {
@@ -62,7 +66,8 @@ impl LateMessages {
     }
 }
 
-/// Replaces the steps of a script that make messages late or involve the adversary. All others stay, at their times.
+/// Replaces the script steps that control stability or the adversary with the period `late`. All other steps keep their
+/// times.
 pub fn set_late_messages(scenario: &mut Scenario, late: Option<LateMessages>) {
     scenario.script = faults(&scenario.script);
     let Some(LateMessages { from_us, for_us, lateness }) = late else { return };
@@ -72,13 +77,13 @@ pub fn set_late_messages(scenario: &mut Scenario, late: Option<LateMessages>) {
     }
 }
 
-/// Adds a step to a script, after the others of its time.
+/// Inserts a step into the script, after any other steps with the same time.
 pub(crate) fn insert(scenario: &mut Scenario, at_us: u64, verb: Verb) {
-    let place = timed(&scenario.script).take_while(|(at, _)| *at <= at_us).count();
-    scenario.script.insert(place, Step { at_us: Some(at_us), verb, optional: false });
+    let index = timed(&scenario.script).take_while(|(at, _)| *at <= at_us).count();
+    scenario.script.insert(index, Step { at_us: Some(at_us), verb, optional: false });
 }
 
-/// Returns each step with its time, µs. A step without one follows the step before it.
+/// Pairs each step with its time, µs. A step without a time inherits that of the previous step.
 pub(crate) fn timed(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
     script.iter().scan(0, |at, step| {
         *at = step.at_us.unwrap_or(*at);
@@ -86,22 +91,24 @@ pub(crate) fn timed(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
     })
 }
 
-/// Returns the steps of a script that do not belong to its network.
+/// Returns the script without the steps that control stability or the adversary.
 pub(super) fn faults(script: &[Step]) -> Vec<Step> {
-    let (mut kept, mut left_out_at) = (Vec::new(), None);
+    let mut kept = Vec::new();
+    // The time of the steps that were just removed. The next step inherits it if it has none.
+    let mut removed_at = None;
     for step in script {
         if step.verb.changes_stability() || step.verb.changes_adversary() {
-            left_out_at = step.at_us.or(left_out_at);
+            removed_at = step.at_us.or(removed_at);
         } else {
-            kept.push(Step { at_us: step.at_us.or(left_out_at), ..step.clone() });
-            left_out_at = None;
+            kept.push(Step { at_us: step.at_us.or(removed_at), ..step.clone() });
+            removed_at = None;
         }
     }
     kept
 }
 
-/// Returns the share of the messages that outlast the timeouts in the asynchronous network, in parts per million. It is large
-/// enough to matter within the few seconds that a visitor watches.
+/// Returns the fraction of messages that exceed the timeouts in the asynchronous network, in parts per million. It is
+/// large enough to have an effect within the few seconds that a user watches.
 fn asynchronous_share(scenario: &Scenario) -> u32 {
     let others = u32::from(scenario.nodes).max(2) - 1;
     match (scenario.protocol.timing, scenario.protocol.problem) {
@@ -114,8 +121,8 @@ fn asynchronous_share(scenario: &Scenario) -> u32 {
     }
 }
 
-/// Makes more messages late until the nodes disagree, if the network takes agreement from the protocol. The seed stays, so
-/// that the next choice of the visitor leads to the same run as ever.
+/// Makes more and more messages late until the nodes disagree, if the protocol is unsafe in the scenario's network.
+/// Leaves the seed unchanged, so that the scenarios that the user picks afterwards are not affected.
 pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
     if Promise::of(scenario.protocol, scenario.network.model).safety != Safety::NoAgreement || scenario.nodes == 1 {
         return;
@@ -126,10 +133,11 @@ pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
         late.lateness.share_ppm = (late.lateness.share_ppm + bounds::MILLION / 10).min(bounds::MILLION);
         set_late_messages(scenario, Some(late));
     }
-    // Logs diverge only if an epoch with late messages has commands at different nodes.
-    let is_log = scenario.protocol.problem == Problem::Replication;
-    while is_log
-        && let Some(late) = LateMessages::of(scenario)
+    if scenario.protocol.problem != Problem::Replication {
+        return;
+    }
+    // Logs diverge only if different nodes have commands in an epoch with late messages, so extend the period too.
+    while let Some(late) = LateMessages::of(scenario)
         && let Some(for_us) = late.for_us.filter(|us| late.from_us + us < LATEST_DISAGREEMENT_US)
         && first_violation(scenario).is_none()
     {
@@ -137,32 +145,39 @@ pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
     }
 }
 
-/// Returns the time at which a run first violates a property, µs, if it does so soon.
+/// Returns the time of the first property violation, µs, simulating up to [`LATEST_DISAGREEMENT_US`].
 fn first_violation(scenario: &Scenario) -> Option<u64> {
     let mut world = Session::start(Recording::new(scenario.clone())).ok()?;
     while world.now() < LATEST_DISAGREEMENT_US && world.monitor().violated().is_none() && world.step() {}
     world.monitor().violated().map(|violation| violation.moment.at)
 }
 
-/// Returns the moment at which a run in one of these networks opens, µs: shortly before its network shows.
+/// Returns the time at which playback should start, µs: shortly before the network has a visible effect. Returns `None`
+/// for single-value consensus, which is shown from the beginning.
 pub(crate) fn opens_at(scenario: &Scenario) -> Option<u64> {
-    let shows_at = match (scenario.protocol.problem, scenario.network.model) {
+    let effect_at = match (scenario.protocol.problem, scenario.network.model) {
         (Problem::Consensus, _) => return None,
         (_, model) if Promise::of(scenario.protocol, model).safety == Safety::NoAgreement => first_violation(scenario),
         (Problem::Replication, Model::Asynchronous) => first_suspicion(scenario),
         _ => None,
     };
-    Some(shows_at.map_or(OPENS_AT_US, |at| at.saturating_sub(BEFORE_SUSPICION_US) / 1000 * 1000))
+    Some(effect_at.map_or(OPENS_AT_US, |at| round_down_to_ms(at.saturating_sub(LEAD_IN_US))))
 }
 
-/// Returns the first time after the usual opening at which a timeout makes a follower give up a leader that is up, µs.
+/// Rounds a time in µs down to a whole number of milliseconds. The result is still in µs.
+pub(super) fn round_down_to_ms(us: u64) -> u64 {
+    us / 1000 * 1000
+}
+
+/// Returns the first time from [`OPENS_AT_US`] on at which a follower times out although its leader is up, µs.
 pub(crate) fn first_suspicion(scenario: &Scenario) -> Option<u64> {
     let mut tracer = Tracer::new(Session::start(Recording::new(scenario.clone())).ok()?);
     while tracer.world().now() < LATEST_SUSPICION_US {
         let TraceEvent { event, before, after, .. } = &*tracer.next()?;
-        let [before, after] = [before, after].map(|node| node.as_ref().and_then(|node| node.summary.leader));
-        let leads = |leader: NodeId| leader != event.node && tracer.world().leadership(leader).is_some();
-        if event.kind == EventKind::Fire && event.at >= OPENS_AT_US && before != after && before.is_some_and(leads) {
+        let [old_leader, new_leader] = [before, after].map(|node| node.as_ref().and_then(|node| node.summary.leader));
+        let still_leads = |leader: NodeId| leader != event.node && tracer.world().leadership(leader).is_some();
+        let is_timeout = event.kind == EventKind::Fire;
+        if is_timeout && event.at >= OPENS_AT_US && old_leader != new_leader && old_leader.is_some_and(still_leads) {
             return Some(event.at);
         }
     }

@@ -1,4 +1,4 @@
-//! The settings of a run.
+//! The user-facing text of the settings dialog, and the translation of validation errors into the dialog's terms.
 
 pub const TITLE: &str = "Settings of the run";
 pub const NOTE: &str = "They apply to a new run.";
@@ -42,8 +42,8 @@ pub const NOT_A_NUMBER: &str = "expected a whole number";
 pub const NOT_A_RANGE: &str = "expected two numbers, as in 150–300";
 pub const NOT_A_SHARE: &str = "expected a number from 0 to 100";
 
-/// The fields of a scenario file that the dialog names in words.
-const FIELDS: [(&str, &str); 7] = [
+/// Maps the field paths of a scenario file to their labels in the dialog.
+const FIELD_LABELS: [(&str, &str); 7] = [
     ("network.delta_ms", DELTA),
     ("delta_ms", DELTA),
     ("network.min_ms", MIN),
@@ -53,31 +53,47 @@ const FIELDS: [(&str, &str); 7] = [
     ("clients.think_ms", THINK),
 ];
 
-/// Returns the name of a protocol's setting in words: "Election timeout (ms)" for "election_timeout_ms".
+/// Returns the label of a protocol's setting: "Election timeout (ms)" for "election_timeout_ms".
 pub fn label(name: &str) -> String {
-    let words = |name: &str| match name {
+    let humanise = |name: &str| match name {
         "f" => name.to_owned(),
         _ => crate::english::upper(&name.replace('_', " ")),
     };
     match name.rsplit_once('_') {
-        Some((name, unit @ ("ms" | "ppm"))) => format!("{} ({unit})", words(name)),
-        _ => words(name),
+        Some((name, unit @ ("ms" | "ppm"))) => format!("{} ({unit})", humanise(name)),
+        _ => humanise(name),
     }
 }
 
-/// Returns the reason why a scenario is refused, with the fields as the dialog names them.
-pub fn refusal(sentence: &str) -> String {
-    let ends = [' ', ':', ')'];
-    let in_words = |part: &str| {
-        let word = part.trim_end_matches(ends);
-        let known = FIELDS.iter().find(|(field, _)| *field == word).map(|(_, label)| (*label).to_owned());
-        let label = known.or_else(|| word.strip_prefix("settings.").map(label));
-        let in_step = |field: &str| word.starts_with("script[") && word.ends_with(field);
-        let late = [(".min_ms", LATE_MIN), (".max_ms", LATE_MAX)].into_iter().find(|(field, _)| in_step(field));
-        let label = label.or_else(|| late.map(|(_, label)| label.to_owned()));
-        label.map_or_else(|| part.to_owned(), |label| part.replace(word, &label))
+/// Rewrites a scenario's validation error for the dialog, by replacing each field path with the field's label.
+pub fn refusal(error: &str) -> String {
+    let delimiters = [' ', ':', ')'];
+    let replace_path = |token: &str| {
+        let word = token.trim_end_matches(delimiters);
+        match field_label(word) {
+            Some(label) => token.replace(word, &label),
+            None => token.to_owned(),
+        }
     };
-    sentence.split_inclusive(ends).map(in_words).collect()
+    error.split_inclusive(delimiters).map(replace_path).collect()
+}
+
+/// Returns the label for a field path such as "network.min_ms", or `None` if the dialog has no such field.
+fn field_label(path: &str) -> Option<String> {
+    if let Some((_, label)) = FIELD_LABELS.iter().find(|(field, _)| *field == path) {
+        return Some((*label).to_owned());
+    }
+    if let Some(setting) = path.strip_prefix("settings.") {
+        return Some(label(setting));
+    }
+    let is_in_script = path.starts_with("script[");
+    if is_in_script && path.ends_with(".min_ms") {
+        Some(LATE_MIN.to_owned())
+    } else if is_in_script && path.ends_with(".max_ms") {
+        Some(LATE_MAX.to_owned())
+    } else {
+        None
+    }
 }
 
 #[cfg(test)]

@@ -1,4 +1,5 @@
-//! The run as a sentence with choices in it.
+//! The user-facing text of the run selector and its menus. The selector reads as a sentence, such as "Raft on 5 nodes
+//! over a synchronous network", in which the protocol, the size and the network each open a menu.
 
 use crate::network::{self, Outlook, Timing};
 use consensus_engine::scenario::{Model, Scenario};
@@ -16,7 +17,7 @@ pub const MODELS: &str = "What does the network promise?";
 pub const MORE: &str = "All settings";
 pub const GROUPS: [&str; 3] = ["Many commands, one order", "One value", "Broadcast"];
 
-/// What a model promises: in a few words, about messages, about clocks, and what follows.
+/// Describes a network model: a short summary, followed by one text for each heading in [`PROMISE_NAMES`].
 pub fn promises(model: Model) -> [&'static str; 4] {
     match model {
         Model::Synchronous => [
@@ -42,8 +43,8 @@ pub fn promises(model: Model) -> [&'static str; 4] {
     }
 }
 
-/// Returns what the model of a scenario does not promise to its protocol. The page asks [`Outlook`](crate::network::Outlook),
-/// which also knows what has happened in the run.
+/// Describes the guarantees that the protocol lacks in the scenario's network model, if any. The page uses
+/// [`Outlook`](crate::network::Outlook) instead, which also considers what has happened in the run.
 #[doc(hidden)]
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
     let world = consensus_engine::session::Session::new(scenario.clone()).ok()?.world().clone();
@@ -51,25 +52,28 @@ pub fn outside_model(scenario: &Scenario) -> Option<String> {
     Some(warning.map_or_else(|| note.clone(), |warning| format!("{note} {warning}")))
 }
 
-/// The choice that tells what a scenario is about.
+/// Returns the label of the button that opens a scenario's description.
 pub fn about(title: &str) -> String {
     format!("About “{title}”")
 }
+
 pub const STORY: &str = "What this scenario shows";
 pub const NO_LIMIT: &str = "no bound";
 pub const DOTS: &str = "Each dot is a message of a real run; its height is the delay.";
 
-/// The longest delay, as in "Δ = 36 ms after GST".
-pub fn limit(us: u64, from_here: bool) -> String {
-    format!("Δ = {} ms{}", us / 1000, if from_here { " after GST" } else { ", always" })
+/// Formats the delay bound, as in "Δ = 36 ms after GST".
+pub fn limit(us: u64, only_after_gst: bool) -> String {
+    format!("Δ = {} ms{}", us / 1000, if only_after_gst { " after GST" } else { ", always" })
 }
+
+/// The headings of the last three texts that [`promises`] returns.
 pub const PROMISE_NAMES: [&str; 3] = ["Messages", "Clocks", "Result"];
 
 pub fn nodes(nodes: u8) -> String {
     if nodes == 1 { "1 node".to_owned() } else { format!("{nodes} nodes") }
 }
 
-/// A broken variant, as in "Raft without one rule".
+/// Returns the title of a deliberately broken protocol variant, as in "Raft without one rule".
 pub fn without_rule(title: &str) -> String {
     format!("{title} without one rule")
 }

@@ -1,4 +1,5 @@
-//! What the style of a log entry means: in the legend, in the key of a figure, and for screen readers.
+//! Explains the visual styles of log entries, for legends and screen readers. An entry's style ([`Look`]) shows whether
+//! it is merely stored, chosen (accepted by a quorum), or known by its node to be committed.
 
 use crate::protocols::logs::Look;
 use crate::state::cluster::Cluster;
@@ -7,7 +8,7 @@ pub const REPLACED: &str = "will be replaced";
 
 const COMMITTED: (&str, &str, &str) = ("confirmed", "committed", "The entry is committed, and this node knows that.");
 
-/// The class of each style, what it means, and its exact condition.
+/// For each style: its CSS class, a short meaning, and the exact condition under which an entry has it.
 pub const KEY: [(&str, &str, &str); 3] = [
     COMMITTED,
     (
@@ -18,6 +19,7 @@ pub const KEY: [(&str, &str, &str); 3] = [
     ("waiting", "stored, not chosen", "The entry is in the log, and is not chosen. Another entry may replace it."),
 ];
 
+/// Replaces [`KEY`] in views that cannot tell whether an entry is chosen.
 const KEY_WITHOUT_CHOSEN: [(&str, &str, &str); 3] = [
     COMMITTED,
     ("unheard", "committed elsewhere", "The entry is committed, and this node’s commit index is lower."),
@@ -31,11 +33,13 @@ pub struct EntryKey {
 }
 
 impl EntryKey {
-    /// Returns the key of a view. Chosen entries cannot be seen from a single node, or in a protocol that states no quorum.
+    /// Returns the key for a view of the cluster. Chosen entries cannot be identified from a single node's perspective,
+    /// or if the protocol reports no quorum size.
     pub fn of(cluster: &Cluster) -> EntryKey {
         EntryKey { shows_chosen: cluster.perspective.is_none() && cluster.need.is_some() && !cluster.has_no_roles() }
     }
 
+    /// Returns the short meaning of a style.
     pub fn meaning(self, look: Look) -> &'static str {
         let key = if self.shows_chosen { KEY } else { KEY_WITHOUT_CHOSEN };
         let [confirmed, unheard, waiting] = key.map(|(_, meaning, _)| meaning);
@@ -47,8 +51,11 @@ impl EntryKey {
         }
     }
 
-    /// Returns the exact condition behind a [meaning](EntryKey::meaning).
+    /// Returns the exact condition that a short [meaning](EntryKey::meaning) summarises.
     pub fn condition(meaning: &str) -> Option<&'static str> {
-        KEY.iter().chain(&KEY_WITHOUT_CHOSEN).find(|(_, own, _)| *own == meaning).map(|(.., condition)| *condition)
+        KEY.iter()
+            .chain(&KEY_WITHOUT_CHOSEN)
+            .find(|(_, candidate, _)| *candidate == meaning)
+            .map(|(.., condition)| *condition)
     }
 }

@@ -1,10 +1,11 @@
-//! The messages that wait, are held or are late, by receiver.
+//! The undelivered messages that are drawn as cards in their receiver's *inbox* instead of moving across the screen:
+//! those that are held back, are late, or wait for a paused node.
 
 use super::signs::{Glyph, Sign};
 use consensus_engine::protocol::{MessageKind, NodeId};
 use std::collections::BTreeSet;
 
-/// A message that stands in the row of its receiver.
+/// A message in its receiver's inbox.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Waiting {
@@ -19,31 +20,33 @@ pub struct Waiting {
     pub matters: bool,
 }
 
-/// All that the rows and the legend need to know about the messages. It changes less often than their positions do.
+/// What the static layout (the rows and the legend) needs to know about the messages. Unlike the coordinates of moving
+/// messages, this does not change in every frame.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Inboxes {
     /// The messages that wait, the oldest first.
     pub waiting: Vec<Waiting>,
-    /// Whether the visitor delivers the messages, each with a click.
+    /// Whether the user delivers each message manually, by clicking it.
     pub by_hand: bool,
-    /// Whether messages often wait in this run. The ways then keep clear of the inboxes, even of empty ones.
+    /// Whether waiting messages are expected in this run. Message paths then leave space even for empty inboxes.
     pub expected: bool,
-    /// Whether a beat is being told.
+    /// Whether a beat (one narrated step of the run) is being shown.
     pub told: bool,
     /// Whether a lesson asks what the moving messages will do.
     pub(crate) asked: bool,
-    /// In a beat of answers: the node that has asked, how many nodes it has on its side, and how many it needs.
+    /// In a beat that shows replies: the requesting node, its number of supporters, and the quorum size.
     pub(crate) tally: Option<(NodeId, usize, usize)>,
     /// The shapes of the moving messages.
     pub glyphs: BTreeSet<Glyph>,
-    /// Whether a lost message is on the stage.
+    /// Whether a lost message is being drawn.
     pub loses: bool,
 }
 
 impl Inboxes {
-    /// Returns whether the cards stand away from their nodes, so that the ways of the messages that matter now reach the nodes.
-    pub(crate) fn stand_back(&self) -> bool {
+    /// Returns whether the inboxes are moved away from their nodes, so that the paths of the messages under discussion
+    /// can reach the nodes.
+    pub(crate) fn are_detached(&self) -> bool {
         (self.told || self.asked) && !self.by_hand
     }
 

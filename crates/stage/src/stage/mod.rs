@@ -1,4 +1,5 @@
-//! The stage: a row for each node, the logs, and the messages between the rows.
+//! The stage is the main picture of a run: a row for each node with its log, and the messages that travel between the
+//! rows. These modules decide what it shows, and [`layout`] computes the coordinates.
 
 #[doc(hidden)]
 pub mod entry_key;

@@ -1,4 +1,8 @@
-//! Chooses the one node whose arrows the stage draws in an all-to-all round. The seats show what the others have heard.
+//! Keeps all-to-all rounds readable. Drawing all n² messages would clutter the picture, so this module picks one
+//! receiver, and only the messages to that node are drawn. The other nodes' quorum tallies show what they have
+//! received.
+//!
+//! The choice differs between normal playback and a *beat*, which is one narrated step of a run.
 
 use super::scene::Scene;
 use crate::beats::{Beat, BeatMessage, Fate};
@@ -8,53 +12,56 @@ use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::World;
 
-/// The most messages of an all-to-all round that a beat draws together. Three nodes exchange six.
-const LEGIBLE: usize = 8;
+/// The maximum size of an all-to-all round that is drawn in full. A round among three nodes has six messages.
+const MAX_DRAWN_MESSAGES: usize = 8;
 /// The largest cluster in which all relays and acknowledgements of a broadcast are drawn.
 const MAX_FULLY_DRAWN_NODES: usize = 5;
-/// The most concurrent broadcasts of one kind that are drawn whole in a larger cluster.
+/// The maximum number of concurrent broadcasts of one kind that are drawn in full in a larger cluster.
 const MAX_BROADCASTS: usize = 2;
+/// How far back the trace is searched for concurrent messages, in rounds of n² messages.
+const SEARCHED_ROUNDS: usize = 3;
 
 /// Returns whether every node sends messages of this kind to all others.
 pub(super) fn is_all_to_all(world: &World, kind: u8) -> bool {
     protocols::view(world.scenario().protocol).all_to_all.contains(&run::message_kind(world, kind).name)
 }
 
-/// Returns the node whose arrows a beat draws, or `None` if it draws all. The visitor's choice comes first, then the node that
-/// the beat is about, and then one that has lost a message.
+/// Returns the receiver whose messages a beat draws, or `None` if it draws all messages. Prefers the node that the user
+/// has `chosen`, then the node that the beat is about, then one that missed a message, then any honest node.
 pub(super) fn of_beat(world: &World, beat: &Beat, chosen: Option<NodeId>) -> Option<NodeId> {
-    let is_of_round = |message: &&BeatMessage| message.from != message.to && is_all_to_all(world, message.kind);
-    let round: Vec<&BeatMessage> = beat.messages.iter().filter(is_of_round).collect();
-    if round.len() <= LEGIBLE || round.iter().all(|message| message.from == round[0].from) {
+    let is_in_round = |message: &&BeatMessage| message.from != message.to && is_all_to_all(world, message.kind);
+    let round: Vec<&BeatMessage> = beat.messages.iter().filter(is_in_round).collect();
+    if round.len() <= MAX_DRAWN_MESSAGES || round.iter().all(|message| message.from == round[0].from) {
         return None;
     }
     let receivers: NodeSet = round.iter().map(|message| message.to).collect();
-    let subject = beat.nodes.iter().next().filter(|_| beat.nodes.len() == 1);
-    let losers = round.iter().filter(|message| message.fate == Fate::Lost).map(|message| message.to);
+    let subject = if beat.nodes.len() == 1 { beat.nodes.iter().next() } else { None };
+    let missed_receivers = round.iter().filter(|message| message.fate == Fate::Lost).map(|message| message.to);
     let honest = world.up().iter().filter(|node| !world.lying().contains(*node));
-    let running = losers.filter(|node| world.up().contains(*node)).chain(honest);
-    chosen.into_iter().chain(subject).chain(running).chain(receivers.iter()).find(|node| receivers.contains(*node))
+    let live_nodes = missed_receivers.filter(|node| world.up().contains(*node)).chain(honest);
+    chosen.into_iter().chain(subject).chain(live_nodes).chain(receivers.iter()).find(|node| receivers.contains(*node))
 }
 
-/// The messages of which only those to one node are drawn.
+/// Restricts the drawn messages of some kinds to those for one receiver.
 #[derive(Clone, Debug)]
-pub(crate) struct Thinned {
+pub(crate) struct ReceiverFilter {
     pub receiver: NodeId,
-    /// The indices of their kinds.
+    /// The indexes of the message kinds that are filtered.
     pub kinds: Vec<u8>,
 }
 
-/// Returns the messages that are thinned out in free play, or `None` if all `moving` messages are drawn. While time passes, the
-/// receiver is the first node that the round can reach, which rarely changes. A `still` picture shows a node that has a message
-/// to wait for.
-pub(super) fn in_play(
+/// Returns the filter for normal playback, or `None` if all `moving` messages are drawn.
+///
+/// Unless the user has `chosen` a receiver, it is the first honest node that the round can reach, which rarely changes.
+/// A `still` (paused) picture uses a node that has a message in flight to it.
+pub(super) fn in_playback(
     scene: &Scene<'_>,
     moving: &[(Flight<'_>, f64)],
     chosen: Option<NodeId>,
     still: bool,
-) -> Option<Thinned> {
+) -> Option<ReceiverFilter> {
     let world = scene.session.world();
-    // A question may be about any message, and a manual network moves only the messages of one step.
+    // A lesson's question may be about any message, and with manual delivery only the messages of one step move.
     if scene.question || world.network().manual() {
         return None;
     }
@@ -72,34 +79,35 @@ pub(super) fn in_play(
     let is_suitable = |node: &NodeId| if still { receivers.contains(*node) } else { is_reachable(*node) };
     let honest = world.up().difference(world.lying());
     let receiver = chosen.or_else(|| honest.iter().find(is_suitable)).unwrap_or(oldest.to);
-    Some(Thinned { receiver, kinds })
+    Some(ReceiverFilter { receiver, kinds })
 }
 
-/// Returns the kinds of message that are too many to draw: those of all-to-all rounds, calls for an election that every node
-/// repeats, and in a large cluster any kind that travels from several nodes to several others.
+/// Returns the kinds of message that are too many to draw: those of all-to-all rounds, calls for an election that every
+/// node repeats, and in a large cluster any kind that travels from several nodes to several others.
 fn many_to_many_kinds(world: &World, moving: &[(Flight<'_>, f64)]) -> Vec<u8> {
     let protocol = world.scenario().protocol;
     let narration = &protocols::view(protocol).narration;
     let nodes = usize::from(world.scenario().nodes);
     let is_many_to_many = |kind: u8| {
         let flights = moving.iter().map(|(message, _)| message.flight).filter(|flight| flight.kind == kind);
-        let (senders, receivers): (NodeSet, NodeSet) =
-            (flights.clone().map(|flight| flight.from).collect(), flights.map(|flight| flight.to).collect());
+        let senders: NodeSet = flights.clone().map(|flight| flight.from).collect();
+        let receivers: NodeSet = flights.map(|flight| flight.to).collect();
         senders.len().min(receivers.len()) > MAX_BROADCASTS
     };
-    let is_thinned = |kind: &u8| {
-        let is_call = narration.part(run::message_kind(world, *kind).name) == Some(Part::Call);
+    let is_filtered = |kind: &u8| {
+        let is_election_call = narration.part(run::message_kind(world, *kind).name) == Some(Part::Call);
         is_all_to_all(world, *kind)
-            || is_call && nodes * (nodes - 1) > LEGIBLE
+            || is_election_call && nodes * (nodes - 1) > MAX_DRAWN_MESSAGES
             || nodes > MAX_FULLY_DRAWN_NODES && is_many_to_many(*kind)
     };
-    (0..protocol.message_kinds().len() as u8).filter(is_thinned).collect()
+    (0..protocol.message_kinds().len() as u8).filter(is_filtered).collect()
 }
 
 /// Returns whether another node's message of these `kinds` has been in flight together with the message `id`.
 fn has_another_sender(world: &World, id: u32, kinds: &[u8]) -> bool {
-    let (messages, nodes) = (&world.trace().messages, usize::from(world.scenario().nodes));
-    let own = messages[id as usize];
-    let mut recent = messages.iter().rev().take(3 * nodes * nodes);
-    recent.any(|other| other.from != own.from && other.ended >= own.sent && kinds.contains(&other.kind))
+    let messages = &world.trace().messages;
+    let nodes = usize::from(world.scenario().nodes);
+    let message = messages[id as usize];
+    let mut recent = messages.iter().rev().take(SEARCHED_ROUNDS * nodes * nodes);
+    recent.any(|other| other.from != message.from && other.ended >= message.sent && kinds.contains(&other.kind))
 }

@@ -1,10 +1,10 @@
-//! What moves at one moment, for the canvases.
+//! The input for drawing one animation frame on the canvases: the run, the displayed time, and the relevant UI state.
 
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Values;
 
-/// The time that a command needs from its client to a node, as the visitor sees it, ms.
+/// The duration of the animation of a command from its client to a node, in ms of real time.
 pub const CLIENT_MS: f64 = 550.0;
 
 /// A command that a client has sent and that has not arrived yet.
@@ -12,27 +12,27 @@ pub const CLIENT_MS: f64 = 550.0;
 pub struct Request {
     pub node: NodeId,
     pub command: Command,
-    /// The name of the command and its colour. The run itself does not know the command yet.
+    /// The command's name. It is stored here with the colour, because the simulation does not know the command yet.
     pub name: String,
     pub colour: Option<u8>,
     /// When it arrives, µs.
     pub at: u64,
 }
 
-/// What the painters show.
+/// Everything that is needed to draw one frame.
 pub struct Scene<'a> {
-    /// The run.
+    /// The run that is shown.
     pub session: &'a Session,
-    /// The moment, µs.
+    /// The simulated time that is displayed, µs.
     pub shown: u64,
-    /// In a run of an adversary: the event from which on the messages were sent that are on their way, and how far they have
-    /// come, from 0 to 1. Earlier ones wait at their receivers.
+    /// Set if an adversary schedules the messages: an event index, and a progress from 0 to 1. Messages that were sent
+    /// at or after that event are drawn with that progress. Earlier messages wait at their receivers.
     pub on_way: Option<(u32, f64)>,
-    /// Virtual seconds per second.
+    /// The playback speed, in simulated seconds per real second.
     pub speed: f64,
     /// The commands on their way from their clients.
     pub requests: &'a [Request],
-    /// Whether the run is being introduced: words follow the first command from its client.
+    /// Whether the introduction is playing, in which a caption accompanies the first client command.
     pub introduction: bool,
     /// The names of all values, those on their way from their clients included.
     pub values: &'a Values,
@@ -40,14 +40,14 @@ pub struct Scene<'a> {
     pub perspective: Option<NodeId>,
     /// The message whose details are open.
     pub message: Option<u32>,
-    /// Whether a lesson asks what happens next, so that each message says where it goes.
+    /// Whether a lesson is asking what happens next, so that each message gets a label.
     pub question: bool,
-    /// Whether the algorithm is open.
+    /// Whether the algorithm panel is open.
     pub named: bool,
 }
 
 impl<'a> Scene<'a> {
-    /// Returns the scene of a run that stands still at the moment `shown`, µs, with nothing open beside it.
+    /// Returns the scene of a run that is paused at the time `shown`, µs, with no panel open.
     pub fn paused(session: &'a Session, shown: u64) -> Scene<'a> {
         Scene {
             session,

@@ -1,4 +1,5 @@
-//! The sign of a message: what it carries, or what it is for.
+//! Chooses a message's *sign*: the icon that represents it in the animation. A sign shows the command that the message
+//! carries, or else the message's purpose, such as a vote or an acknowledgement.
 
 use crate::colour::{self, Names};
 use crate::state::flights::{Flight, News, command_towards};
@@ -10,13 +11,13 @@ use std::rc::Rc;
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Glyph {
-    /// The cell of a command that the receiver is to store.
+    /// A box like a log entry's: a command that the receiver should store.
     Command,
     /// A question mark: the sender wants to lead, or wants another leader.
     Ask,
     /// A check mark on a disc: a vote or a promise.
     Yes,
-    /// A cross on a square: a refusal.
+    /// A cross on a square: a rejection.
     No,
     /// A check mark in a ring: an acknowledgement.
     Stored,
@@ -31,7 +32,7 @@ pub enum Glyph {
 #[non_exhaustive]
 pub struct Sign {
     pub glyph: Glyph,
-    /// The name of the first command that the message carries; `None` for a no-op, and if it carries none.
+    /// The name of the first command that the message carries, ignoring no-ops.
     pub name: Option<Rc<str>>,
     /// The colour of that command.
     pub colour: Option<u8>,
@@ -51,14 +52,15 @@ impl Sign {
 
     /// Returns the sign of a moving message, which shows only what is new to its receiver.
     pub(super) fn in_flight(world: &World, message: &Flight<'_>, names: &Names<'_>) -> Sign {
-        let carried = || Sign::of(&message.contents, names);
+        let full_sign = || Sign::of(&message.contents, names);
         match message.news {
-            News::Yes => carried(),
+            News::Yes => full_sign(),
             News::No => Sign::bare(Glyph::Plain),
             News::Confirms => {
                 let (from, to) = (message.flight.from, message.flight.to);
                 let committed = command_towards(world, from, to, message.contents.confirmed);
-                let colour = committed.map_or_else(|| carried().colour, |own| colour::colour(own, world.values()));
+                let colour =
+                    committed.map_or_else(|| full_sign().colour, |command| colour::colour(command, world.values()));
                 Sign { colour, ..Sign::bare(Glyph::Commit) }
             }
         }
@@ -75,13 +77,13 @@ impl Sign {
             Purpose::Confirm => Glyph::Commit,
             Purpose::Store | Purpose::CatchUp | Purpose::Alive => Glyph::Plain,
         };
-        let first = contents.commands.iter().find(|(_, command)| !command.is_noop());
-        let (name, colour) = first.map(|(_, command)| names.of(*command)).unzip();
+        let first_command = contents.commands.iter().find(|(_, command)| !command.is_noop());
+        let (name, colour) = first_command.map(|(_, command)| names.of(*command)).unzip();
         Sign {
             glyph,
             name,
             colour: colour.flatten(),
-            committed: first.is_some_and(|(position, _)| (1..=contents.confirmed).contains(position)),
+            committed: first_command.is_some_and(|(index, _)| (1..=contents.confirmed).contains(index)),
             more: contents.commands.len().saturating_sub(1),
             vote: None,
         }

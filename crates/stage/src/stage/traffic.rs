@@ -1,7 +1,11 @@
-//! The messages of one frame, before they are laid out: which move, which wait, and what is written beside them.
+//! Decides how each message appears in one animation frame: whether it moves or waits in an inbox, which icon
+//! ([`Sign`]) it has, and which caption. The layout assigns the coordinates afterwards.
+//!
+//! Normal playback shows the messages in flight. During a *beat*, one narrated step of the run, only the messages of
+//! that step move. A message has *news* if it tells its receiver something new, unlike a plain heartbeat.
 
 use super::inboxes::{Inboxes, Waiting};
-use super::receiver::{self, Thinned, is_all_to_all};
+use super::receiver::{self, ReceiverFilter, is_all_to_all};
 use super::scene::{CLIENT_MS, Scene};
 use super::signs::{Glyph, Sign};
 use super::votes::Vote;
@@ -17,31 +21,33 @@ use consensus_engine::protocol::{NodeId, NodeSet, liars};
 use consensus_engine::simulation::{InFlight, MessageRecord, MessageStatus, World};
 use std::collections::BTreeSet;
 
-/// The most moving messages that are drawn with their signs. More are drawn as arrowheads.
+/// The maximum number of moving messages that get full icons. If there are more, all are drawn as arrowheads.
 pub const DETAILED: usize = 80;
-/// The most moving messages that get labels, and the most messages of a beat that get signs.
-const LABELLED: usize = 24;
-/// The most messages with news whose ways are emphasised.
-const TRACED: usize = 9;
-/// How long a message stays visible after a cut link has stopped it, ms, and how far back such messages are searched.
-const STOPPED_MS: f64 = 900.0;
-const STOPPED_AMONG: usize = 60;
+/// The maximum number of moving messages that get labels, and of a beat's messages that get full icons.
+const MAX_LABELLED: usize = 24;
+/// The maximum number of messages with news whose paths are emphasised.
+const MAX_EMPHASISED: usize = 9;
+/// How long a message stays visible after a cut link has blocked it, ms.
+const BLOCKED_VISIBLE_MS: f64 = 900.0;
+/// The number of recent messages that are searched for blocked ones.
+const BLOCKED_SEARCH_LIMIT: usize = 60;
 
-/// How the visitor follows the run at one moment.
+/// The state of playback, narration and the pointer in one frame.
 #[derive(Clone, Copy, Debug, Default)]
 #[non_exhaustive]
 pub struct Telling<'a> {
-    /// The beat that is being told.
+    /// The beat that is being narrated.
     pub beat: Option<&'a Beat>,
-    /// How far its messages have come, from 0 to 1.
+    /// The progress of the beat's messages, from 0 to 1.
     pub progress: f64,
-    /// Whether time passes.
+    /// Whether the run is playing rather than paused.
     pub playing: bool,
     /// The message under the pointer.
     pub pointed: Option<u32>,
-    /// The node whose arrows the visitor wants to see in an all-to-all round.
+    /// The node whose incoming messages the user wants to see in an all-to-all round.
     pub receiver: Option<NodeId>,
-    /// Whether the scene is for the page. A figure lists the messages in words, so it draws all of them, with bare signs.
+    /// Whether the frame is for the live page. An exported figure lists the messages as text, so it draws all of them,
+    /// and puts no votes on their icons.
     is_on_page: bool,
 }
 
@@ -51,7 +57,7 @@ impl<'a> Telling<'a> {
     }
 }
 
-/// A message on its way.
+/// A message that is drawn between its sender and its receiver.
 #[derive(Clone, Debug)]
 #[doc(hidden)]
 pub struct Moving {
@@ -61,39 +67,40 @@ pub struct Moving {
     pub from: NodeId,
     pub to: NodeId,
     pub sign: Sign,
-    /// How far it has come, from 0 to 1.
+    /// The fraction of its path that it has travelled, from 0 to 1.
     pub part: f64,
+    /// Whether it is a reply.
     pub answer: bool,
-    /// Whether nothing will come of it.
+    /// Whether it will have no effect.
     pub idle: bool,
     pub lost: bool,
-    /// Whether its way is emphasised, with its colour and an arrowhead. Otherwise the way is a thin line.
+    /// Whether its path is emphasised with its colour and an arrowhead. Otherwise the path is a thin line.
     pub traced: bool,
 }
 
 impl Moving {
-    /// Returns a message that cannot be selected, and whose way is emphasised.
+    /// Returns a message that cannot be selected, and whose path is emphasised.
     fn new(id: u32, from: NodeId, to: NodeId, sign: Sign, part: f64) -> Moving {
         Moving { id, is_selectable: false, from, to, sign, part, answer: false, idle: false, lost: false, traced: true }
     }
 }
 
-/// Words for one message, or for all messages of one round.
+/// The label of one message, or the shared label of several.
 #[derive(Clone, Debug)]
 pub(crate) struct Caption {
     pub text: String,
     /// The indices of the messages in [`Traffic::moving`].
-    pub of: Vec<usize>,
+    pub messages: Vec<usize>,
 }
 
 impl Caption {
-    /// Returns a caption for each different text among those of the messages at these indices.
-    fn shared<'a>(texts: impl Iterator<Item = (usize, &'a str)>) -> Vec<Caption> {
+    /// Takes pairs of a message's index and its text, and returns one caption for each distinct text.
+    fn grouped_by_text<'a>(texts: impl Iterator<Item = (usize, &'a str)>) -> Vec<Caption> {
         let mut captions: Vec<Caption> = Vec::new();
         for (index, text) in texts {
             match captions.iter_mut().find(|caption| caption.text == text) {
-                Some(caption) => caption.of.push(index),
-                None => captions.push(Caption { text: text.to_owned(), of: vec![index] }),
+                Some(caption) => caption.messages.push(index),
+                None => captions.push(Caption { text: text.to_owned(), messages: vec![index] }),
             }
         }
         captions
@@ -104,9 +111,10 @@ impl Caption {
 #[derive(Clone, Debug)]
 pub(crate) struct Request {
     pub to: NodeId,
-    /// The face that gets it, if the node lies.
+    /// Which of a Byzantine node's two copies receives it: 0 or 1.
     pub face: usize,
     pub sign: Sign,
+    /// The fraction of its path that it has travelled, from 0 to 1.
     pub part: f64,
     pub caption: Option<String>,
 }
@@ -130,9 +138,9 @@ pub struct Traffic {
     pub(crate) selected: Option<u32>,
     /// The message under the pointer.
     pub(crate) pointed: Option<u32>,
-    /// The messages of which only those to one node are drawn.
-    pub(crate) thinned: Option<Thinned>,
-    /// Whether the messages stand still, so that they can make room for each other.
+    /// Set if some kinds of message are only drawn for one receiver.
+    pub(crate) receiver_filter: Option<ReceiverFilter>,
+    /// Whether the messages are at rest, so that the layout may shift them to avoid overlaps.
     pub(crate) still: bool,
 }
 
@@ -152,12 +160,12 @@ impl Traffic {
         let names = Names::new(scene.values);
         let mut moving = traffic.fill_inboxes(scene, telling, &names);
         match telling.beat {
-            Some(beat) => traffic.tell(world, beat, telling, &names),
+            Some(beat) => traffic.add_beat(world, beat, telling, &names),
             None => {
                 traffic.keep_one_receiver(scene, telling, &mut moving);
-                traffic.follow(scene, &moving, telling, &names);
-                traffic.caption(scene, &moving);
-                traffic.add_stopped(scene);
+                traffic.add_in_flight(scene, &moving, telling, &names);
+                traffic.add_captions(scene, &moving);
+                traffic.add_blocked(scene);
                 traffic.add_requests(scene);
                 traffic.links = links(world);
             }
@@ -172,7 +180,7 @@ impl Traffic {
         &self.inboxes
     }
 
-    /// Puts the messages that wait into the inboxes. Returns the others, each with how far it has come.
+    /// Puts the waiting messages into the inboxes. Returns the other messages, each with its progress from 0 to 1.
     fn fill_inboxes<'a>(
         &mut self,
         scene: &Scene<'a>,
@@ -185,26 +193,29 @@ impl Traffic {
         let by_hand = network.manual() && !network.adversarial() && !scripted;
         let expected = network.manual() || network.lateness().is_some() || world.is_held_up();
         self.inboxes = Inboxes { by_hand, expected, told: telling.beat.is_some(), ..Inboxes::default() };
-        let is_told = |id: u32| telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
+        let is_in_beat =
+            |id: u32| telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
+        // With manual delivery, the user must also deliver the messages that a node sends to itself.
         let to_itself = world.oldest_first(|flight| by_hand && flight.held && flight.from == flight.to);
         let to_itself =
             to_itself.map(|(slot, flight)| Flight { flight, contents: world.message_contents(slot), news: News::Yes });
         let mut moving = Vec::new();
         for message in flights(world).chain(to_itself) {
             let flight = message.flight;
-            // A question tells which messages will be late, and leaves the ways to the others.
+            // During a question, messages that will be late go to the inbox at once, so that only timely ones are on
+            // the paths.
             let late = network::overdue(world, flight, scene.shown).is_some()
                 || scene.question && !flight.held && world.is_late(flight);
-            let part = part(scene, flight);
+            let progress = flight_progress(scene, flight);
             let waits = if flight.held {
-                // A script's or an adversary's messages are seen to travel first.
-                by_hand || !network.manual() || self.still || part >= 1.0
+                // A message that a script or an adversary holds back is first animated to its inbox.
+                by_hand || !network.manual() || self.still || progress >= 1.0
             } else {
-                late || part >= 1.0 && world.paused(flight.to)
+                late || progress >= 1.0 && world.paused(flight.to)
             };
             if !waits {
-                moving.push((message, part));
-            } else if by_hand || !is_told(flight.id) {
+                moving.push((message, progress));
+            } else if by_hand || !is_in_beat(flight.id) {
                 self.inboxes.waiting.push(Waiting {
                     id: flight.id,
                     from: flight.from,
@@ -224,36 +235,40 @@ impl Traffic {
     }
 
     /// Adds the messages of a beat, with one label for each broadcast.
-    fn tell(&mut self, world: &World, beat: &Beat, telling: Telling<'_>, names: &Names<'_>) {
+    fn add_beat(&mut self, world: &World, beat: &Beat, telling: Telling<'_>, names: &Names<'_>) {
         let progress = telling.progress;
-        (self.highlighted, self.still) = (beat.nodes, true);
-        let support = beat.support.filter(|_| progress >= 1.0);
+        self.highlighted = beat.nodes;
+        self.still = true;
+        let support = if progress >= 1.0 { beat.support } else { None };
         self.inboxes.tally = support.map(|support| (support.node, support.from.len(), support.need));
-        let mut told: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
+        let mut messages: Vec<_> = beat.messages.iter().filter(|message| message.from != message.to).collect();
         if let Some(receiver) = receiver::of_beat(world, beat, telling.receiver) {
-            told.retain(|message| message.to == receiver || !is_all_to_all(world, message.kind));
+            messages.retain(|message| message.to == receiver || !is_all_to_all(world, message.kind));
         }
-        for message in &told {
+        for message in &messages {
             let BeatMessage { id, from, to, kind, ref contents, .. } = **message;
             let mut sign = Sign::of(contents, names);
-            if told.len() > LABELLED {
+            if messages.len() > MAX_LABELLED {
                 sign.glyph = Glyph::Plain;
             } else if telling.is_on_page {
                 sign = Vote { kind, from, to, contents, fields: &|| message.fields.clone() }.label(world, sign);
             }
             let moving = Moving::new(id, from, to, sign, progress.clamp(0.0, 1.0));
             let is_selectable = message.fate == Fate::InFlight;
-            // The run drops a message at a cut only when it is due.
+            // The simulation drops a message on a cut link only at its arrival time, but it is drawn as lost already.
             let lost = message.fate == Fate::Lost || is_selectable && world.network().blocked(from, to);
             self.moving.push(Moving { is_selectable, lost, answer: run::message_kind(world, kind).reply, ..moving });
         }
-        let mut captions = Caption::shared(told.iter().map(|message| message.label.as_str()).enumerate());
-        let is_crowded = captions.len() > if self.inboxes.waiting.is_empty() { 2 } else { 1 };
-        if is_crowded && let Some(text) = words::each(told.iter().map(|message| (message.from, message.label.as_str())))
+        let mut captions = Caption::grouped_by_text(messages.iter().map(|message| message.label.as_str()).enumerate());
+        let max_captions = if self.inboxes.waiting.is_empty() { 2 } else { 1 };
+        let is_crowded = captions.len() > max_captions;
+        if is_crowded
+            && let Some(text) =
+                words::merge_labels(messages.iter().map(|message| (message.from, message.label.as_str())))
         {
-            captions = vec![Caption { text, of: (0..told.len()).collect() }];
+            captions = vec![Caption { text, messages: (0..messages.len()).collect() }];
         }
-        // A label waits until its message has come to rest.
+        // Show the labels only after the messages have come to rest.
         if progress >= 1.0 {
             self.captions = captions;
         }
@@ -264,8 +279,8 @@ impl Traffic {
         if !telling.is_on_page {
             return;
         }
-        self.thinned = receiver::in_play(scene, moving, telling.receiver, self.still);
-        let Some(Thinned { receiver, kinds }) = &self.thinned else { return };
+        self.receiver_filter = receiver::in_playback(scene, moving, telling.receiver, self.still);
+        let Some(ReceiverFilter { receiver, kinds }) = &self.receiver_filter else { return };
         moving.retain(|(Flight { flight, .. }, _)| {
             flight.to == *receiver || scene.message == Some(flight.id) || !kinds.contains(&flight.kind)
         });
@@ -274,79 +289,91 @@ impl Traffic {
         }
     }
 
-    /// Adds the messages that move in free play.
-    fn follow(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)], telling: Telling<'_>, names: &Names<'_>) {
+    /// Adds the moving messages during normal playback.
+    fn add_in_flight(
+        &mut self,
+        scene: &Scene<'_>,
+        moving: &[(Flight<'_>, f64)],
+        telling: Telling<'_>,
+        names: &Names<'_>,
+    ) {
         let world = scene.session.world();
-        let receiver = self.thinned.as_ref().map(|thinned| thinned.receiver);
-        let has_few_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= TRACED;
-        let mut signed = BTreeSet::new();
-        for (message, part) in moving {
-            let (flight, idle) =
-                (message.flight, !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message));
+        let receiver = self.receiver_filter.as_ref().map(|filter| filter.receiver);
+        let has_little_news = moving.iter().filter(|(message, _)| message.news != News::No).count() <= MAX_EMPHASISED;
+        let mut seen_kinds = BTreeSet::new();
+        for (message, progress) in moving {
+            let flight = message.flight;
+            let idle = !matters(world, message) || moving.len() <= DETAILED && is_delivered(world, message);
             let mut sign = Sign::in_flight(world, message, names);
             // On a crowded stage, only the first message of a kind on each link keeps its sign.
-            let mut is_repeated = || !signed.insert((flight.from, flight.to, flight.kind));
-            if idle || moving.len() > DETAILED || moving.len() > LABELLED && is_repeated() {
+            let mut is_repeated = || !seen_kinds.insert((flight.from, flight.to, flight.kind));
+            if idle || moving.len() > DETAILED || moving.len() > MAX_LABELLED && is_repeated() {
                 sign.glyph = Glyph::Plain;
             }
-            let elects = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
+            let is_for_election = matches!(sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::No);
             let is_news = self.still && message.news != News::No && !idle;
             let is_picked = [scene.message, telling.pointed].contains(&Some(flight.id));
-            let is_emphasised = has_few_news && (elects || is_news) || receiver == Some(flight.to) && !idle;
-            let traced = is_picked || moving.len() <= LABELLED && is_emphasised;
+            let is_emphasised = has_little_news && (is_for_election || is_news) || receiver == Some(flight.to) && !idle;
+            let traced = is_picked || moving.len() <= MAX_LABELLED && is_emphasised;
             let answer = is_answer(message.contents.purpose);
             let moving =
-                Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, telling, sign), *part);
+                Moving::new(flight.id, flight.from, flight.to, with_vote(world, message, telling, sign), *progress);
             self.moving.push(Moving { is_selectable: true, answer, idle, traced, ..moving });
         }
     }
 
-    /// Adds the words beside the messages of a question or of a still picture. Words that move cannot be read.
-    fn caption(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)]) {
+    /// Adds captions during a question or a pause. There are none otherwise, because moving text cannot be read.
+    fn add_captions(&mut self, scene: &Scene<'_>, moving: &[(Flight<'_>, f64)]) {
         let world = scene.session.world();
-        if moving.len() > LABELLED {
+        if moving.len() > MAX_LABELLED {
             return;
         }
         if scene.question {
-            let due = |flight: &InFlight| words::due(&short_seconds(flight.arrives_at.saturating_sub(scene.shown)));
-            let mut all: Vec<_> = moving.iter().map(|(message, _)| message.flight).enumerate().collect();
-            all.sort_by_key(|(_, flight)| flight.arrives_at);
-            self.captions.extend(all.iter().map(|(index, flight)| Caption { text: due(flight), of: vec![*index] }));
+            let due =
+                |flight: &InFlight| words::arrives_in(&short_seconds(flight.arrives_at.saturating_sub(scene.shown)));
+            let mut by_arrival: Vec<_> = moving.iter().map(|(message, _)| message.flight).enumerate().collect();
+            by_arrival.sort_by_key(|(_, flight)| flight.arrives_at);
+            self.captions
+                .extend(by_arrival.iter().map(|(index, flight)| Caption { text: due(flight), messages: vec![*index] }));
         } else if self.still {
-            // The messages of one kind have one sign, and one label explains it.
+            // Messages of the same kind have the same icon, so they share one label.
             let news = moving.iter().enumerate().filter(|(_, (message, _))| message.news != News::No);
             let effective = news.filter(|(index, _)| !self.moving[*index].idle);
             let names =
                 effective.map(|(index, (message, _))| (index, run::message_kind(world, message.flight.kind).name));
-            self.captions.extend(Caption::shared(names));
+            self.captions.extend(Caption::grouped_by_text(names));
         }
     }
 
-    /// Adds one message of each round that was recently sent across a cut.
-    fn add_stopped(&mut self, scene: &Scene<'_>) {
-        let mut round = None;
+    /// Adds the messages that were recently sent over a cut link, but only one for each sending event.
+    fn add_blocked(&mut self, scene: &Scene<'_>) {
+        let mut previous_event = None;
         for (id, message, age) in recently_blocked(scene) {
-            if round.replace(message.sent) != Some(message.sent) {
+            if previous_event.replace(message.sent) != Some(message.sent) {
+                // The message travels during the first half of its visible time, and then rests at the cut.
                 let moving = Moving::new(id, message.from, message.to, Sign::bare(Glyph::Plain), (2.0 * age).min(1.0));
                 self.moving.push(Moving { lost: true, ..moving });
             }
         }
     }
 
+    /// Adds the commands that are travelling from their clients to the nodes.
     fn add_requests(&mut self, scene: &Scene<'_>) {
-        let travel = CLIENT_MS * 1000.0 * scene.speed;
+        let travel_us = CLIENT_MS * 1000.0 * scene.speed;
         for request in scene.requests.iter().filter(|request| request.at > scene.shown) {
             let face = liars::face_for(request.command).into();
-            let part = 1.0 - (request.at - scene.shown) as f64 / travel;
+            let part = 1.0 - (request.at - scene.shown) as f64 / travel_us;
             let name = Some(request.name.as_str().into());
             let sign = Sign { name, colour: request.colour, ..Sign::bare(Glyph::Command) };
             let caption = (scene.introduction && self.captions.is_empty()).then(|| words::writes(&request.name));
-            self.requests.extend((part > 0.0).then_some(Request { to: request.node, face, sign, part, caption }));
+            if part > 0.0 {
+                self.requests.push(Request { to: request.node, face, sign, part, caption });
+            }
         }
     }
 }
 
-/// Returns the sign of a message in flight with what it votes for.
+/// Adds to `sign` what the message votes for, except in an exported figure.
 fn with_vote(world: &World, message: &Flight<'_>, telling: Telling<'_>, sign: Sign) -> Sign {
     if !telling.is_on_page {
         return sign;
@@ -356,15 +383,18 @@ fn with_vote(world: &World, message: &Flight<'_>, telling: Telling<'_>, sign: Si
     Vote { kind, from, to, contents: &message.contents, fields: &fields }.label(world, sign)
 }
 
-/// Returns the messages that were recently sent across a cut, the newest first. Each has its id, and its age from 0 to 1.
+/// Returns the messages that were recently sent over a cut link, the newest first. Each comes with its ID, and with its
+/// age as a fraction of the time for which it stays visible.
 pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u32, &'a MessageRecord, f64)> + use<'a> {
-    let (world, shown) = (scene.session.world(), scene.shown);
-    let (trace, lasts) = (world.trace(), (STOPPED_MS * 1000.0 * scene.speed).max(1.0));
-    let searched = if world.network().whole() { 0 } else { STOPPED_AMONG };
+    let world = scene.session.world();
+    let trace = world.trace();
+    let shown = scene.shown;
+    let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed).max(1.0);
+    let searched = if world.network().whole() { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {
         let message = &trace.messages[id];
         let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
-        (id as u32, message, shown.saturating_sub(sent) as f64 / lasts)
+        (id as u32, message, shown.saturating_sub(sent) as f64 / visible_us)
     };
     let recent = (0..trace.messages.len()).rev().take(searched).map(with_age).take_while(|(.., age)| *age <= 1.0);
     recent.filter(|(_, message, _)| {
@@ -373,41 +403,49 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     })
 }
 
-/// Returns how far a message has come, from 0 to 1. A late one reaches its inbox at the moment at which it is overdue.
-fn part(scene: &Scene<'_>, flight: &InFlight) -> f64 {
+/// Returns the progress of a message, from 0 to 1. A late message reaches its inbox just as it becomes overdue.
+fn flight_progress(scene: &Scene<'_>, flight: &InFlight) -> f64 {
     let world = scene.session.world();
     let age = scene.shown.saturating_sub(flight.sent_at) as f64;
     match scene.on_way {
-        Some((since, part)) if flight.sent >= since => part.clamp(0.0, 1.0),
+        Some((since, progress)) if flight.sent >= since => progress.clamp(0.0, 1.0),
         _ if world.network().adversarial() => 1.0,
         _ if !flight.held && world.is_late(flight) => (age / world.network().late_after().max(1) as f64).min(1.0),
         _ => network::progress(world, flight, scene.shown),
     }
 }
 
-/// Puts each message that will be late behind those that overtake it on its link. A still picture shows no speeds, so the message
-/// in front must be the one that arrives first.
+/// Puts each message that will be late behind those that overtake it on its link. A still picture shows no speeds, so
+/// the message in front must be the one that arrives first.
 fn keep_late_behind(world: &World, moving: &mut [(Flight<'_>, f64)]) {
     for index in 0..moving.len() {
-        let own = moving[index].0.flight;
+        let flight = moving[index].0.flight;
         let overtakes = |other: &InFlight| {
-            (other.from, other.to) == (own.from, own.to) && !world.is_late(other) && other.arrives_at < own.arrives_at
+            (other.from, other.to) == (flight.from, flight.to)
+                && !world.is_late(other)
+                && other.arrives_at < flight.arrives_at
         };
-        if world.is_late(own) {
-            let ahead = moving.iter().filter(|(message, _)| overtakes(message.flight)).map(|(_, part)| part / 3.0);
-            moving[index].1 = ahead.fold(moving[index].1, f64::min);
+        if world.is_late(flight) {
+            let limits =
+                moving.iter().filter(|(message, _)| overtakes(message.flight)).map(|(_, progress)| progress / 3.0);
+            moving[index].1 = limits.fold(moving[index].1, f64::min);
         }
     }
 }
 
-/// Returns the links from each leader. Where single links are cut, it returns all links: they say which nodes reach each other.
+/// Returns the links to draw, as (from, to, is cut). These are normally the working links from each leader. If the cuts
+/// do not form a clean partition, all links are drawn, to show which nodes can reach each other.
 fn links(world: &World) -> Vec<(NodeId, NodeId, bool)> {
-    let (all, network) = (run::nodes(world), world.network());
+    let nodes = run::nodes(world);
+    let network = world.network();
     let leads = |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.leads);
-    let reached = |node: NodeId| network.neighbors(node, all.clone().collect());
-    let torn =
-        !network.whole() && all.clone().any(|node| reached(node).iter().any(|other| reached(other) != reached(node)));
-    let senders = all.clone().filter(|from| torn || leads(*from) && !network.manual());
+    let neighbours = |node: NodeId| network.neighbors(node, nodes.clone().collect());
+    let is_partial_partition = !network.whole()
+        && nodes.clone().any(|node| neighbours(node).iter().any(|other| neighbours(other) != neighbours(node)));
+    let senders = nodes.clone().filter(|from| is_partial_partition || leads(*from) && !network.manual());
     let pairs = senders.flat_map(|from| world.up().iter().filter(move |to| *to != from).map(move |to| (from, to)));
-    pairs.map(|(from, to)| (from, to, network.blocked(from, to))).filter(|(.., cut)| torn || !cut).collect()
+    pairs
+        .map(|(from, to)| (from, to, network.blocked(from, to)))
+        .filter(|(.., cut)| is_partial_partition || !cut)
+        .collect()
 }

@@ -1,4 +1,5 @@
-//! What a vote is for, as its sign shows it.
+//! Adds a short text to the icon ([`Sign`]) of a vote or an acknowledgement that says what it is for, such as "for n2"
+//! or the name of a command.
 
 use super::signs::{Glyph, Sign};
 use crate::protocols::label::Labelled;
@@ -9,25 +10,28 @@ use consensus_engine::simulation::World;
 
 /// A message that may be a vote.
 pub(super) struct Vote<'a> {
+    /// The index of the message's kind in its protocol.
     pub kind: u8,
     pub from: NodeId,
     pub to: NodeId,
     pub contents: &'a Contents,
-    /// Returns its fields. Most protocols do not need them, and reading them takes time.
+    /// Reads the message's fields. This is lazy, because it is slow and most protocols do not need them.
     pub fields: &'a dyn Fn() -> Fields,
 }
 
 impl Vote<'_> {
-    /// Returns `sign` with what the message votes for. The sign of any other message stays as it is.
+    /// Returns `sign` with its `vote` set to what the message votes for, or to `None` if the message is not a vote.
     pub(super) fn label(&self, world: &World, sign: Sign) -> Sign {
         let kind = run::message_kind(world, self.kind);
         let vote = match (sign.glyph, protocols::view(world.scenario().protocol).vote) {
-            // A promise may carry a command, but it supports the node that has asked.
+            // A reply such as a Paxos promise may carry a command, but it is a vote for the node that requested it.
             (Glyph::Yes, _) if kind.reply => Some(format!("for {}", self.to).into()),
-            (Glyph::Ask | Glyph::Yes, Some(read)) => {
-                let names = |own: &[Command]| payload::commands(world, own);
-                let (contents, fields) = (self.contents, &(self.fields)());
-                read(&Labelled { kind: kind.name, from: self.from, contents, fields, names: &names }).map(Into::into)
+            (Glyph::Ask | Glyph::Yes, Some(describe_vote)) => {
+                let names = |commands: &[Command]| payload::commands(world, commands);
+                let contents = self.contents;
+                let fields = &(self.fields)();
+                describe_vote(&Labelled { kind: kind.name, from: self.from, contents, fields, names: &names })
+                    .map(Into::into)
             }
             (Glyph::Yes | Glyph::Stored, _) if sign.more == 0 => sign.name.clone(),
             _ => None,

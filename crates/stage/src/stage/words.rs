@@ -1,4 +1,8 @@
-//! The stage: the nodes, their logs, and what is between them.
+//! The user-facing text of the stage, the main picture of the nodes, their logs and their messages.
+//!
+//! An *epoch* is a term, ballot or view, and `epoch_word` is the protocol's name for it. A *side* is one part of a
+//! partitioned network. A Byzantine node (*liar*) runs two copies of the protocol (*faces*). A *card* shows undelivered
+//! messages in a node's inbox.
 
 use crate::english;
 use crate::perspective::LastSeen;
@@ -14,27 +18,28 @@ pub use super::entry_key::{KEY, REPLACED};
 pub use crate::released::stage_words::says;
 
 pub const LABEL: &str = "The nodes and their logs";
-/// Follows the key of the seats.
+/// Appended to the explanation of the quorum tallies.
 pub const ONE_RECEIVER: &str = "Only the arrows to one node are shown. Point at a node to see its arrows.";
+/// The label of the commit line: its bold part and its regular part.
 pub const CONFIRMED: (&str, &str) = ("Committed", "up to here");
-/// In place of the second part, if no node of this side knows it yet.
+/// Replaces "up to here" if no node of this side knows of the commit yet.
 pub const BY_OTHERS: &str = "by the others up to here";
-/// In place of the second part, if another side has later committed entries.
+/// Replaces "up to here" if another side has committed later entries.
 const MORE_ELSEWHERE: &str = "up to here; more elsewhere";
-/// In place of the second part, if no committed command is shown.
+/// Replaces "up to here" if no committed command is visible.
 pub const FURTHER_LEFT: &str = "further left";
-/// Among many nodes, messages are painted small.
+/// Explains the small messages in a large cluster.
 pub const DOTS: &str = "The moving dots are messages.";
 pub const NO_MESSAGE_PASSES: &str = "no message passes";
 pub const ENOUGH: &str = "a quorum";
 pub const ENOUGH_TO_ELECT: &str = "a quorum, without a leader";
 pub const NEVER_ENOUGH: &str = "no quorum";
 pub const NEEDED: &str = "that a quorum needs";
-/// Names a goal, because a run may be about to miss it.
+/// The caption of a replicated log. It is phrased as a goal, because the run may be about to violate it.
 pub const CAPTION: &str = "Goal: one order everywhere (total order broadcast)";
 pub const CAPTION_BROKEN: &str = CAPTION;
 pub(crate) const CAPTION_WITH_LIARS: &str = "Goal: one order on every honest node (total order broadcast)";
-/// Explains the frames around the rows of a run with liars.
+/// Explains the frames around the rows in a run with a Byzantine node.
 pub(crate) const AUDIENCE: &str = "A frame: one Byzantine copy, and the nodes that hear it";
 pub const CONSENSUS: &str = "Goal: one value on every node (consensus)";
 pub const TOTAL_ORDER: &str =
@@ -50,51 +55,53 @@ pub const NEVER: &str = "never heard from";
 pub const AGAIN: &str = "sent twice, applied once";
 pub const VOTES: [&str; 2] = ["votes for it", "does not"];
 pub const OF_CLIENT: &str = "A2: client A’s second command";
-/// Explains two entries with one name, of which neither is committed.
+/// Explains two uncommitted entries with the same name.
 pub(crate) const RESENT: &str = "repeated name: the client retried";
 pub const LOST: &str = "lost message";
 pub const OLD_LEADER: &str = "old leader";
 pub const NO_COMMAND: &str = "no-op: an entry without a command";
-/// Before the numbers above the columns.
+/// Precedes the log indexes above the columns.
 pub(crate) const INDEX: &str = "index";
 pub(crate) const LATE: &str = "late";
 
-/// What the look of a command means.
-pub fn look(look: &str) -> &'static str {
-    KEY.iter().find(|(own, ..)| *own == look).map_or(REPLACED, |(_, meaning, _)| meaning)
+/// Returns the meaning of a log entry's style, given its CSS class.
+pub fn look(class: &str) -> &'static str {
+    KEY.iter().find(|(candidate, ..)| *candidate == class).map_or(REPLACED, |(_, meaning, _)| meaning)
 }
 
 pub const BROKEN: &str = "Broken";
-/// Before what the broken guarantee says.
+/// Precedes the statement of a violated property.
 pub const SHOULD_HOLD: &str = "This should hold: ";
-/// Takes its place in a run that is outside the protocol's model.
+/// Replaces [`SHOULD_HOLD`] if the run breaks the protocol's assumptions.
 pub const HOLDS_IN_MODEL: &str = "Promised only within the model: ";
 
 /// Returns whether the name of a command says which client it is from, as in "A2".
 pub fn is_of_client(name: &str) -> bool {
-    let number = name.strip_prefix(|letter: char| letter.is_ascii_uppercase());
+    let number = name.strip_prefix(|character: char| character.is_ascii_uppercase());
     number.is_some_and(|number| !number.is_empty() && number.bytes().all(|digit| digit.is_ascii_digit()))
 }
 
-/// What one of two nodes that disagree about a log has committed.
+/// Describes what `node` has committed, as a main text and a detail. Returns `None` unless it is one of two nodes that
+/// disagree.
 pub fn confirmed(broken: &BrokenGuarantee, node: NodeId) -> Option<(String, String)> {
-    let found = broken.disagreement.as_ref()?;
-    let index = found.sides.iter().position(|(side, _)| *side == node)?;
-    let more = match (index, found.told) {
+    let disagreement = broken.disagreement.as_ref()?;
+    let index = disagreement.sides.iter().position(|(side, _)| *side == node)?;
+    let detail = match (index, disagreement.told) {
         (0, true) => "and told the client".to_owned(),
         (0, false) => String::new(),
-        _ => format!("{} later", english::short_seconds(found.later)),
+        _ => format!("{} later", english::short_seconds(disagreement.later)),
     };
-    Some((format!("committed {}", found.sides[index].1), more))
+    Some((format!("committed {}", disagreement.sides[index].1), detail))
 }
 
-/// Returns the words before what a broken guarantee says. Too many liars are outside every protocol's model.
+/// Returns the text that precedes the statement of a violated property. Too many Byzantine nodes break the assumptions
+/// of every protocol.
 #[doc(hidden)]
 pub fn promise(broken: &BrokenGuarantee, has_too_many_liars: bool) -> &'static str {
     if broken.outside.is_some() || has_too_many_liars { HOLDS_IN_MODEL } else { SHOULD_HOLD }
 }
 
-/// Returns the heading of a broken guarantee, what it says, and where that is written.
+/// Returns the heading for a violated property, its statement, and its source.
 pub fn broken(broken: &BrokenGuarantee, faces: Option<&Faces>) -> [String; 3] {
     let promise = promise(broken, faces.is_some_and(|faces| faces.are_too_many));
     [
@@ -104,7 +111,7 @@ pub fn broken(broken: &BrokenGuarantee, faces: Option<&Faces>) -> [String; 3] {
     ]
 }
 
-/// Returns the name of what the picture shows.
+/// Returns the caption of the picture.
 pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
     match problem {
         Problem::Replication => Some(CAPTION),
@@ -113,7 +120,7 @@ pub(crate) fn caption(problem: Problem) -> Option<&'static str> {
     }
 }
 
-/// Returns the words after "Committed" at a commit line.
+/// Returns the text that follows "Committed" at a commit line.
 #[doc(hidden)]
 pub fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
     let is_behind = logs.lines.iter().any(|other| other.after > line.after);
@@ -125,8 +132,14 @@ pub fn committed_extent(line: &Line, logs: &Logs) -> &'static str {
     }
 }
 
-/// Returns what the entries after a commit line wait for, and whether their side can commit none of them.
-pub(crate) fn waits(line: &Line, holders: Option<&Holders>, logs: &Logs, cluster: &Cluster) -> Option<(String, bool)> {
+/// Returns a label for what the entries after a commit line wait for, and whether it is a warning that their side
+/// cannot commit them. `holders` counts the nodes that store the entry which the leader is trying to commit.
+pub(crate) fn uncommitted_label(
+    line: &Line,
+    holders: Option<&Holders>,
+    logs: &Logs,
+    cluster: &Cluster,
+) -> Option<(String, bool)> {
     if line.stands_still && line.waiting > 0 {
         return Some((waiting(line.waiting), true));
     }
@@ -147,11 +160,12 @@ pub(crate) fn waits(line: &Line, holders: Option<&Holders>, logs: &Logs, cluster
     Some((label, false))
 }
 
-/// Returns what a sign means, for the protocol's word for "epoch". A command needs no explanation. Where a log or a
-/// broadcast has open `work`, all nodes vote on commands.
+/// Returns the meaning of a message icon in the protocol's terminology. It is empty for a command, which needs no
+/// explanation. In a log or broadcast protocol with pending `work`, all nodes vote on commands, and `work` names those
+/// votes.
 #[doc(hidden)]
 pub fn sign(glyph: Glyph, problem: Problem, epoch_word: &str, work: Option<&OpenWork>) -> &'static str {
-    let work = work.filter(|_| problem != Problem::Consensus);
+    let work = if problem == Problem::Consensus { None } else { work };
     match (glyph, epoch_word) {
         (Glyph::Stored, _) => work.map_or("acknowledgement", |work| work.votes[0]),
         (Glyph::Yes, _) if let Some(work) = work => work.votes[1],
@@ -182,12 +196,12 @@ pub(crate) fn term_on_entry(epoch_word: &str) -> String {
     format!("small number: the entry’s {epoch_word}")
 }
 
-/// Says where an entry stands and when it was written, for screen readers.
+/// Describes an entry's index and epoch, for screen readers.
 pub fn entry_place(position: u64, epoch_word: &str, written_in: u64) -> String {
     format!("{INDEX} {position}, {}", epoch(epoch_word, written_in))
 }
 
-/// Names the senders of the messages on a card. `short`: there is room for one name only.
+/// Names the senders of the messages on a card. `short` abbreviates a single sender to "n0→".
 pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
     match (senders.iter().next(), senders.len()) {
         (Some(sender), 1) if short => format!("{sender}→"),
@@ -197,9 +211,9 @@ pub(crate) fn sender(senders: NodeSet, short: bool) -> String {
     }
 }
 
-/// Returns the word after the count on a card. `further`: other messages of the inbox have cards of their own.
-pub(crate) fn waiting_state(count: usize, late: bool, further: bool) -> &'static str {
-    match (further, late, count) {
+/// Returns the word after the count on a card. `has_other_cards` is set if other messages have cards of their own.
+pub(crate) fn waiting_state(count: usize, late: bool, has_other_cards: bool) -> &'static str {
+    match (has_other_cards, late, count) {
         (true, ..) => "more",
         (_, true, _) => LATE,
         (.., 1) => "waits",
@@ -207,7 +221,7 @@ pub(crate) fn waiting_state(count: usize, late: bool, further: bool) -> &'static
     }
 }
 
-/// Names the senders and the receiver on a card that stands away from its node.
+/// Names the senders and the receiver, for a card that is drawn away from its node.
 pub(crate) fn route(senders: NodeSet, receiver: NodeId) -> String {
     let names: Vec<String> = senders.iter().map(|sender| sender.to_string()).collect();
     match names.len() {
@@ -216,7 +230,7 @@ pub(crate) fn route(senders: NodeSet, receiver: NodeId) -> String {
     }
 }
 
-/// Explains the empty list of a crashed node.
+/// Explains the empty log of a crashed node.
 pub(crate) const NO_LOG_ON_DISK: &str = "no log on disk";
 
 /// Explains the button that opens an inbox.
@@ -232,24 +246,25 @@ pub fn open_inbox(node: NodeId) -> String {
     format!("Show all messages that wait for {node}, with their actions")
 }
 
-/// Names the card of one message. `delivers`: a click delivers it.
+/// Returns the accessible name of a message's card. `delivers` is set if a click delivers the message.
 pub fn card(message: &crate::stage::inboxes::Waiting, delivers: bool) -> String {
     let name = message.sign.name.as_ref().map(|name| format!(" “{name}”")).unwrap_or_default();
-    let (verb, late) = (if delivers { "Deliver" } else { "Show" }, if message.late { ", late" } else { "" });
+    let verb = if delivers { "Deliver" } else { "Show" };
+    let late = if message.late { ", late" } else { "" };
     format!("{verb} {}{name} from {} to {}{late}", message.kind.name, message.from, message.to)
 }
 
-/// Returns one label for a round of answers, if all their labels say the same of their senders: "each acknowledges A2".
-pub(crate) fn each<'a>(labels: impl Iterator<Item = (NodeId, &'a str)>) -> Option<String> {
-    let mut said = labels.map(|(sender, label)| label.strip_prefix(&format!("{sender} ")));
-    let first = said.next()??;
-    said.all(|other| other == Some(first)).then(|| format!("each {first}"))
+/// Merges labels such as "n1 acknowledges A2" into "each acknowledges A2", if they differ only in their senders.
+pub(crate) fn merge_labels<'a>(labels: impl Iterator<Item = (NodeId, &'a str)>) -> Option<String> {
+    let mut predicates = labels.map(|(sender, label)| label.strip_prefix(&format!("{sender} ")));
+    let first = predicates.next()??;
+    predicates.all(|other| other == Some(first)).then(|| format!("each {first}"))
 }
 
 /// Explains a [`tally`].
 pub(crate) const TALLY: &str = "●●○: answers towards a quorum";
 
-/// Says how near a node is to a quorum: "●●○ 2 of 3". Larger quorums have no room for dots.
+/// Formats the progress towards a quorum, as in "●●○ 2 of 3". The dots are omitted for larger quorums, to save space.
 pub(crate) fn tally(have: usize, need: usize) -> String {
     let dots: String = (0..need).map(|dot| if dot < have { '●' } else { '○' }).collect();
     let count = if have < need { format!("{have} of {need}") } else { "quorum".to_owned() };
@@ -257,10 +272,11 @@ pub(crate) fn tally(have: usize, need: usize) -> String {
 }
 
 /// Says when a message arrives.
-pub(crate) fn due(time: &str) -> String {
+pub(crate) fn arrives_in(time: &str) -> String {
     format!("in {time}")
 }
 
+/// Returns a sentence that counts the other violated properties, or an empty string if there are none.
 pub fn more_broken(more: usize) -> String {
     match more {
         0 => String::new(),
@@ -269,21 +285,22 @@ pub fn more_broken(more: usize) -> String {
     }
 }
 
+/// Names a node's log, for screen readers.
 pub fn list(node: NodeId) -> String {
     format!("The log of {node}")
 }
 
-/// Names a face of a liar, 0 or 1.
+/// Names copy 0 or 1 of a Byzantine node.
 pub fn face(face: usize) -> String {
     format!("copy {}", face + 1)
 }
 
-/// Names the log of a liar's second face, for screen readers.
+/// Names the log of a Byzantine node's second copy, for screen readers.
 pub fn second_list(node: NodeId) -> String {
     format!("The log of {node}’s second copy")
 }
 
-/// Says which face a node hears, or that it lies. `short`: there is room for two words.
+/// Says which Byzantine copy a node hears. `None` means that the node itself is Byzantine. `short` omits the verb.
 pub fn hears(heard: Option<usize>, short: bool) -> String {
     match heard {
         None => "Byzantine".to_owned(),
@@ -292,7 +309,7 @@ pub fn hears(heard: Option<usize>, short: bool) -> String {
     }
 }
 
-/// What a node has whose log ends before the commands that are shown. The count includes commands that are not committed.
+/// Describes a lagging log that ends before the visible columns. `count` includes uncommitted commands.
 pub fn behind(count: u64) -> String {
     match count {
         0 => "has no command yet".to_owned(),
@@ -301,10 +318,10 @@ pub fn behind(count: u64) -> String {
     }
 }
 
-/// The entries are not committed, but other entries with their commands are.
+/// Labels uncommitted entries whose commands have been committed in other entries.
 pub const CONFIRMED_ELSEWHERE: &str = "stale duplicates";
 
-/// What follows the number of waiting commands if a log has more entries than that.
+/// Follows the number of waiting commands if retries have added more entries than that.
 pub(crate) const WITH_RETRIES: &str = ", with a copy for each retry";
 
 pub fn waiting(count: usize) -> String {
@@ -314,17 +331,18 @@ pub fn waiting(count: usize) -> String {
 /// A leader commits the commands of earlier terms only together with one of its own.
 pub const NEEDS_NEWER: &str = "waits for a new command";
 
+/// Says how many more acknowledgements an entry needs.
 pub fn needs(more: usize) -> String {
     format!("needs {} more {}", english::number(more), if more == 1 { "answer" } else { "answers" })
 }
 
-/// What the number of an epoch means, for the paper's word for it.
+/// Explains epoch numbers. `word` is the protocol's name for an epoch, and `numbered` is set if entries show theirs.
 pub fn epochs(word: &str, numbered: bool) -> String {
     let commands = if numbered { "; on a command: when it was written" } else { "" };
     format!("{word}: higher is newer{commands}")
 }
 
-/// The size of a side of the network, as in "Three of five".
+/// Formats the size of a side of the network, as in "Three of five".
 pub fn side(nodes: usize, all: usize) -> String {
     format!("{} of {}", english::upper(&english::number(nodes)), english::number(all))
 }
@@ -333,6 +351,7 @@ pub fn cut_between(above: NodeId, below: NodeId) -> String {
     format!("Partition the network between {above} and {below}")
 }
 
+/// Returns the label of an election timer.
 pub fn asks_in(ms: u64) -> String {
     format!("times out in {ms} ms")
 }
@@ -341,7 +360,7 @@ pub fn ago(ms: u64) -> String {
     format!("{} ago", english::short_seconds(ms * 1000))
 }
 
-/// The nodes that a node reaches after some of its links were cut.
+/// Lists the nodes that a node can still reach after some of its links were cut.
 pub fn reaches(nodes: NodeSet) -> String {
     if nodes.is_empty() {
         "reaches no other node".to_owned()
@@ -350,15 +369,15 @@ pub fn reaches(nodes: NodeSet) -> String {
     }
 }
 
-/// A command on its way from its client, as in "client B writes B4".
+/// Returns the caption of a client's request, as in "client B writes B4".
 pub fn writes(name: &str) -> String {
     format!("client {} writes {name}", name.chars().next().unwrap_or_default())
 }
 
-/// Says that a cut link has stopped the messages of a wave.
+/// Marks a group of messages that a cut link has blocked.
 pub(crate) const BLOCKED: &str = "blocked";
 
-/// Says that the messages of a wave are no longer in flight.
+/// Marks a group of messages that are no longer in flight.
 pub(crate) const EARLIER_WAVE: &str = "earlier";
 
 /// Says what a heartbeat reports about the log.
@@ -366,11 +385,12 @@ pub(crate) fn committed_up_to(position: u64) -> String {
     format!("committed up to {position}")
 }
 
-/// Says that the stage leaves out the other messages of a wave.
+/// Says that only the messages to `receiver` are drawn.
 pub(crate) fn only_arrows_to(receiver: NodeId) -> String {
     format!("only those to {receiver} are drawn")
 }
 
+/// Formats the extra delay of a slow node.
 pub fn slow(ms: u64) -> String {
     format!("+{ms} ms")
 }
@@ -379,20 +399,20 @@ pub fn epoch(word: &str, epoch: u64) -> String {
     format!("{word} {epoch}")
 }
 
-/// A node in words, for screen readers.
+/// Describes a node for screen readers.
 pub fn node(node: &Node, epoch_word: &str) -> String {
-    let mut words = vec![node.id.to_string(), status(node)];
+    let mut parts = vec![node.id.to_string(), status(node)];
     if node.up() && !epoch_word.is_empty() {
-        words.push(epoch(epoch_word, node.epoch));
+        parts.push(epoch(epoch_word, node.epoch));
     }
     if node.slow_ms > 0 {
-        words.push(slow(node.slow_ms));
+        parts.push(slow(node.slow_ms));
     }
-    words.retain(|word| !word.is_empty());
-    words.join(", ")
+    parts.retain(|part| !part.is_empty());
+    parts.join(", ")
 }
 
-/// What a node does, in a word or two; empty if it follows a leader.
+/// Returns a node's role or status in a word or two. It is empty for an ordinary follower.
 pub fn status(node: &Node) -> String {
     match node.last_seen {
         LastSeen::Ago(ms) => return ago(ms),
@@ -411,13 +431,14 @@ pub fn status(node: &Node) -> String {
     }
 }
 
-/// The status of a node that leads an older epoch than another one. Where nodes decide one value, there is no leader.
+/// Returns the status of a leader whose epoch is older than another leader's. Single-value consensus has proposers
+/// rather than leaders, so it uses a different word.
 #[doc(hidden)]
 pub fn outdated(problem: Problem) -> String {
     if problem == Problem::Consensus { "overtaken" } else { OLD_LEADER }.to_owned()
 }
 
-/// The mark of a node that the learner bets on, as the first one, the second one, and so on.
+/// Returns the label of a node that the learner has picked as a prediction. `index` counts the picks from 0.
 pub fn your_bet(index: usize) -> String {
     if index == 0 { "your bet".to_owned() } else { format!("your bet number {}", index + 1) }
 }

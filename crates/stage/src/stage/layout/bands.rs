@@ -1,39 +1,55 @@
-//! The words between the rows. Above each side of the network is a band with its wall, its note and the label of its commit
-//! line. A band keeps its height while the commit line moves.
+//! Lays out the annotations around the nodes' rows: partition walls, commit lines and text notes.
+//!
+//! The rows are grouped by *side*, a set of nodes that a partition leaves connected. Above each group is a horizontal
+//! *band*. It holds the wall that separates the group from the previous one, a note on whether the side has a quorum,
+//! the label of its commit line and the column headings. A band keeps its height while the commit line moves.
 
 use super::content::{Content, NAMED};
 use super::faces;
 use super::row::Row;
-use super::sizes::{Room, Sizes, WorkPlace};
+use super::sizes::{Room, Sizes, WorkLocation};
 use crate::geometry::{Point, Rect};
 use crate::protocols::logs::{Holders, Line, Look};
 use crate::protocols::picture::Picture;
 use crate::stage::evidence::Fact;
 use crate::stage::words;
 use crate::state::sides::SideNote;
+use crate::state::violation::BrokenGuarantee;
 use crate::text::{self, LINE};
 use consensus_engine::protocol::Problem;
 
-/// The width of one dot of a tally with its gap, as a multiple of the font's size.
-const DOT: f64 = 1.3;
-/// The most dots of a tally.
-const DOTS: usize = 5;
-/// The gap between the commit line and its words, px.
-const BESIDE: f64 = 10.0;
+/// The width of one dot of a quorum tally ("●●○") including its gap, as a multiple of the font size.
+const DOT_WIDTH: f64 = 1.3;
+const MAX_DOTS: usize = 5;
+/// The gap between a label and the thing that it describes, px.
+const LABEL_GAP: f64 = 10.0;
+/// The minimum horizontal gap between two notes, px.
+const NOTE_GAP: f64 = 4.0;
+/// The thickness of a commit line, normally and on a side that cannot commit, px.
+const COMMIT_LINE_WIDTH: f64 = 3.0;
+const STALLED_COMMIT_LINE_WIDTH: f64 = 5.0;
+/// The maximum width of the note on which nodes a node can reach, as a multiple of the font size.
+const MAX_REACH_NOTE_WIDTH: f64 = 11.0;
+/// The minimum width, the main font size and the line height of a violation's description, as multiples of the font
+/// size.
+const MIN_VIOLATION_WIDTH: f64 = 18.0;
+const VIOLATION_FONT: f64 = 1.35;
+const VIOLATION_LINE_HEIGHT: f64 = 1.9;
 
-/// What a note tells.
+/// The subject of a note.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum NoteKind {
-    /// How many nodes of a side take part. Where they are too few, dots count them: how many it has, and how many it needs.
+    /// How many nodes of a side are active. If they are too few, this holds their number and the quorum size, which are
+    /// drawn as dots.
     Side(Option<(usize, usize)>),
-    /// The words on a wall.
+    /// The label of a partition wall.
     Wall,
-    /// What is to the left of the commit line.
+    /// The label to the left of the commit line.
     Committed,
-    /// What the entries to the right of it wait for, and whether their side cannot commit them.
+    /// What the entries to the right of the commit line wait for. Holds `true` if their side cannot commit them.
     Waits(bool),
-    /// The index of a column, or the word for it.
+    /// A column heading, such as a log index.
     Index,
     /// The nodes that a node still reaches.
     Reaches,
@@ -41,7 +57,7 @@ pub enum NoteKind {
     Said,
 }
 
-/// Words with their place. Each line has a bold part and a regular one.
+/// A positioned piece of text. Each line is a bold part followed by a regular part.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Note {
@@ -50,22 +66,31 @@ pub struct Note {
     pub kind: NoteKind,
 }
 
-/// The line after the last committed entry of a side.
+/// The vertical line after the last committed entry of a side.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct CommitLine {
     pub area: Rect,
-    /// Whether the side can commit nothing.
+    /// Whether the side is stalled, so that it cannot commit anything.
     pub stands_still: bool,
     /// The number of columns before it.
     #[doc(hidden)]
     pub after: usize,
-    /// The side whose label stands at its upper end. A side has further lines below if the faces of a liar commit by themselves.
+    /// The index of the side whose label is at the top of this line. A side has additional, unlabelled lines if the two
+    /// copies (twins) of a Byzantine node commit independently.
     #[doc(hidden)]
     pub labelled: Option<usize>,
 }
 
-/// The bands of one board.
+/// The heights of a band's parts, from top to bottom. An absent part has the height 0.
+struct BandHeights {
+    wall: f64,
+    side_note: f64,
+    commit_label: f64,
+    headings: f64,
+}
+
+/// Collects the walls, commit lines and notes of all bands.
 pub(super) struct Bands<'a> {
     content: &'a Content<'a>,
     room: Room,
@@ -79,152 +104,188 @@ impl<'a> Bands<'a> {
         Bands { content, room, walls: Vec::new(), commit_lines: Vec::new(), notes: Vec::new() }
     }
 
-    /// Returns the height of a line of words.
-    fn line(&self) -> f64 {
-        (self.room.font * if self.room.unit() > 1.0 { LINE } else { 1.5 }).ceil()
+    fn line_height(&self) -> f64 {
+        (self.room.font * if self.room.scale() > 1.0 { LINE } else { 1.5 }).ceil()
     }
 
     fn has_commit_lines(&self) -> bool {
         let content = self.content;
         content.problem == Problem::Replication
             && *content.picture == Picture::Lists
-            // Without a leader, a log holds only committed commands, and the open work has the line.
+// In a leaderless protocol the log holds only committed commands, and the pending work beside it draws the line.
             && !(content.work.is_some() && content.cluster.has_no_roles())
             && content.disagreement().is_none()
     }
 
-    /// Returns the note of a side. Notes on what single nodes reach take its place. Below a wall, it keeps out of the gutter
-    /// where it can, because the ways of lost messages lead to the wall.
-    fn side_note(&self, side: usize, y: f64) -> Option<Note> {
-        let (content, font) = (self.content, self.room.font);
-        let left = if side > 0 { Sizes::of(content, self.room, 0.0).gutter } else { 0.0 };
-        let (cluster, side) = (content.cluster, &content.cluster.sides[side]);
-        let torn = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
-        let is_shown = !torn && !content.unrolled && content.disagreement().is_none();
-        let note = if is_shown { SideNote::of(cluster, side, content.problem)? } else { return None };
+    /// Returns the note on a side's size and quorum, or `None` if it is not needed or does not fit.
+    fn side_note(&self, side_index: usize, y: f64) -> Option<Note> {
+        let content = self.content;
+        let cluster = content.cluster;
+        let side = &cluster.sides[side_index];
+        // If individual links are cut, each node gets a note on what it can reach instead.
+        let has_cut_links = side.nodes.iter().any(|node| cluster.nodes[node.index()].reaches.is_some());
+        if has_cut_links || content.unrolled || content.disagreement().is_some() {
+            return None;
+        }
+        let note = SideNote::of(cluster, side, content.problem)?;
         let (title, rest) = note.label(cluster);
-        let line = (if cluster.divided() { format!("{title}:") } else { title }, format!(" {rest}"));
-        let words = self.width(&line);
-        let tally = note.need.filter(|need| note.have < *need && *need <= DOTS);
-        let tally = tally.filter(|need| words + *need as f64 * DOT * font <= self.room.width);
-        let width = words + tally.unwrap_or(0) as f64 * DOT * font;
-        let kind = NoteKind::Side(tally.map(|need| (note.have, need)));
-        let area = Rect::new(left.min(self.room.width - width), y, width, self.line());
-        (width <= self.room.width).then(|| Note { area, lines: vec![line], kind })
+        let title = if cluster.divided() { format!("{title}:") } else { title };
+        let line = (title, format!(" {rest}"));
+        let text_width = self.width(&line);
+        let width_with = |dots: usize| text_width + dots as f64 * DOT_WIDTH * self.room.font;
+        let dots =
+            note.need.filter(|&need| note.have < need && need <= MAX_DOTS && width_with(need) <= self.room.width);
+        let width = width_with(dots.unwrap_or(0));
+        let kind = NoteKind::Side(dots.map(|need| (note.have, need)));
+        // The paths of lost messages end at the wall, so a note below a wall avoids the message gutter if it can.
+        let left = if side_index > 0 { Sizes::of(content, self.room, 0.0).gutter } else { 0.0 };
+        let area = Rect::new(left.min(self.room.width - width), y, width, self.line_height());
+        if width <= self.room.width { Some(Note { area, lines: vec![line], kind }) } else { None }
     }
 
     fn width(&self, (bold, regular): &(String, String)) -> f64 {
         text::width(bold, self.room.font, true) + text::width(regular, self.room.font, false)
     }
 
-    /// Returns the heights of the parts of a band: the wall, the side's note, the commit line's label, and the columns' heads.
-    fn parts(&self, side: usize) -> [f64; 4] {
-        let (content, line) = (self.content, self.line());
-        let labelled = self.has_commit_lines() && !content.unrolled;
-        // The note shares a line with the label if it ends before the label can begin.
-        let leftmost =
+    fn part_heights(&self, side: usize) -> BandHeights {
+        let content = self.content;
+        let has_label = self.has_commit_lines() && !content.unrolled;
+        // The side's note shares a line with the commit label if it ends before the label's leftmost possible start.
+        let min_label_x =
             Sizes::of(content, self.room, 0.0).list() - text::width(words::CONFIRMED.0, self.room.font, true);
-        let own_line =
-            self.side_note(side, 0.0).is_some_and(|note| !labelled || note.area.right() + 3.0 * BESIDE > leftmost);
-        let named =
+        let note_needs_line = self
+            .side_note(side, 0.0)
+            .is_some_and(|note| !has_label || note.area.right() + 3.0 * LABEL_GAP > min_label_x);
+        // In a large cluster, the commands are named above their columns instead of in their cells.
+        let has_names =
             content.cluster.nodes.len() > NAMED && matches!(content.picture, Picture::Lists | Picture::Orders(_));
-        let headed =
-            side == 0 && !content.unrolled && (named || content.shows_indexes() || self.work_title().is_some());
-        [side > 0, own_line, labelled, headed].map(|shown| if shown { line } else { 0.0 })
+        let has_headings =
+            side == 0 && !content.unrolled && (has_names || content.shows_indexes() || self.work_title().is_some());
+        let line_if = |is_shown: bool| if is_shown { self.line_height() } else { 0.0 };
+        BandHeights {
+            wall: line_if(side > 0),
+            side_note: line_if(note_needs_line),
+            commit_label: line_if(has_label),
+            headings: line_if(has_headings),
+        }
     }
 
-    /// Returns the title of the open work, if that has a column of its own.
+    /// Returns the heading for the nodes' pending work, if that has a column of its own.
     fn work_title(&self) -> Option<&'static str> {
-        let has_column = WorkPlace::of(self.content, self.room) == Some(WorkPlace::End);
-        self.content.open_work().filter(|_| has_column).map(|work| work.title)
+        if WorkLocation::of(self.content, self.room) != Some(WorkLocation::End) {
+            return None;
+        }
+        self.content.open_work().map(|work| work.title)
     }
 
+    /// Returns the height of the band above a side.
     pub fn height(&self, side: usize) -> f64 {
-        self.parts(side).iter().sum()
+        let BandHeights { wall, side_note, commit_label, headings } = self.part_heights(side);
+        wall + side_note + commit_label + headings
     }
 
-    /// Adds a note of one line if it lies on the stage and keeps off the other notes. Returns whether it does.
-    fn add(&mut self, x: f64, y: f64, line: (String, String), kind: NoteKind) -> bool {
-        let area = Rect::new(x, y, self.width(&line), self.line());
-        let spaced = Rect::new(x - 4.0, y, area.width + 8.0, area.height);
-        let free =
-            x >= 0.0 && area.right() <= self.room.width && !self.notes.iter().any(|note| note.area.meets(spaced));
-        self.notes.extend(free.then(|| Note { area, lines: vec![line], kind }));
-        free
+    /// Adds a one-line note if it is within bounds and overlaps no other note. Returns whether it was added.
+    fn try_add(&mut self, x: f64, y: f64, line: (String, String), kind: NoteKind) -> bool {
+        let area = Rect::new(x, y, self.width(&line), self.line_height());
+        let padded = area.widened(NOTE_GAP);
+        let fits =
+            x >= 0.0 && area.right() <= self.room.width && !self.notes.iter().any(|note| note.area.meets(padded));
+        if fits {
+            self.notes.push(Note { area, lines: vec![line], kind });
+        }
+        fits
     }
 
-    /// Places the band that begins at the height `top`, above these rows.
+    /// Lays out the band of a side, starting at the y coordinate `top`. `rows` are the rows of that side.
     pub fn place(&mut self, side: usize, top: f64, rows: &mut [Row], sizes: &Sizes) {
-        let ([wall, note, label, _], font) = (self.parts(side), self.room.font);
+        let heights = self.part_heights(side);
         if side > 0 {
-            self.walls.push(Rect::new(0.0, top, self.room.width, wall));
-            let x = self.room.width - text::width(words::NO_MESSAGE_PASSES, font, true);
-            self.add(x, top, (words::NO_MESSAGE_PASSES.to_owned(), String::new()), NoteKind::Wall);
+            self.walls.push(Rect::new(0.0, top, self.room.width, heights.wall));
+            let x = self.room.width - text::width(words::NO_MESSAGE_PASSES, self.room.font, true);
+            self.try_add(x, top, (words::NO_MESSAGE_PASSES.to_owned(), String::new()), NoteKind::Wall);
         }
-        self.notes.extend(self.side_note(side, top + wall));
-        let y = top + wall + note;
-        if self.has_commit_lines()
-            && let Some(line) = self.content.logs.lines.get(side)
+        self.notes.extend(self.side_note(side, top + heights.wall));
+        let label_y = top + heights.wall + heights.side_note;
+        if self.has_commit_lines() {
+            self.place_commit_lines(side, label_y, heights.commit_label > 0.0, rows, sizes);
+        }
+        let headings_y = label_y + heights.commit_label;
+        if side == 0
+            && let Some(title) = self.work_title()
         {
-            for (index, (own, after)) in faces::commit_lines(self.content, rows, line.after).into_iter().enumerate() {
-                let x = match after {
-                    0 => sizes.list() - sizes.gap / 2.0,
-                    after => self.column(after - 1, sizes) + sizes.column + sizes.gap / 2.0,
-                };
-                let (x, width) = (x.min(self.room.width - 3.0), if line.stands_still { 5.0 } else { 3.0 });
-                let top = if index == 0 { y } else { own[0].area.y };
-                let area = Rect::new(x - width / 2.0, top, width, own[own.len() - 1].area.bottom() - top);
-                let labelled = (index == 0).then_some(side);
-                self.commit_lines.push(CommitLine { area, stands_still: line.stands_still, after, labelled });
-                if label > 0.0 && index == 0 {
-                    let leads = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
-                    let holders = self.content.logs.holders.iter().find(leads);
-                    self.label_line(&Line { after, ..line.clone() }, holders, Point { x, y }, sizes);
-                }
-            }
-        }
-        if let (0, Some(title)) = (side, self.work_title()) {
-            let x = self.room.width - sizes.work + BESIDE;
-            self.add(x, y + label, (title.to_owned(), String::new()), NoteKind::Index);
+            let x = self.room.width - sizes.work + LABEL_GAP;
+            self.try_add(x, headings_y, (title.to_owned(), String::new()), NoteKind::Index);
         }
         if side == 0 && self.content.shows_indexes() {
-            self.number_columns(y + label, sizes);
+            self.number_columns(headings_y, sizes);
         }
-        for row in rows.iter_mut().filter(|row| row.face == 0 && !self.content.unrolled) {
-            self.note_reach(row, sizes);
+        if !self.content.unrolled {
+            for row in rows.iter_mut().filter(|row| row.face == 0) {
+                self.place_reach_note(row, sizes);
+            }
+        }
+    }
+
+    /// Adds the commit lines of a side. The first one extends up to `label_y`, and carries the label.
+    fn place_commit_lines(&mut self, side: usize, label_y: f64, has_label: bool, rows: &[Row], sizes: &Sizes) {
+        let content = self.content;
+        let Some(line) = content.logs.lines.get(side) else { return };
+        let width = if line.stands_still { STALLED_COMMIT_LINE_WIDTH } else { COMMIT_LINE_WIDTH };
+        for (index, (group, after)) in faces::commit_lines(content, rows, line.after).into_iter().enumerate() {
+            let is_first = index == 0;
+            let x = match after {
+                0 => sizes.list() - sizes.gap / 2.0,
+                after => self.column_x(after - 1, sizes) + sizes.column + sizes.gap / 2.0,
+            };
+            let x = x.min(self.room.width - COMMIT_LINE_WIDTH);
+            let top = if is_first { label_y } else { group[0].area.y };
+            let area = Rect::new(x - width / 2.0, top, width, group[group.len() - 1].area.bottom() - top);
+            let labelled = is_first.then_some(side);
+            self.commit_lines.push(CommitLine { area, stands_still: line.stands_still, after, labelled });
+            if has_label && is_first {
+                let is_led_from_side = |holders: &&Holders| rows.iter().any(|row| row.node == holders.leader);
+                let holders = content.logs.holders.iter().find(is_led_from_side);
+                self.label_line(&Line { after, ..line.clone() }, holders, Point { x, y: label_y }, sizes);
+            }
         }
     }
 
     /// Returns the left edge of a column.
-    fn column(&self, column: usize, sizes: &Sizes) -> f64 {
-        let skips = (0..=column).filter(|own| self.content.logs.skips_before(*own)).count();
+    fn column_x(&self, column: usize, sizes: &Sizes) -> f64 {
+        let skips = (0..=column).filter(|index| self.content.logs.skips_before(*index)).count();
         sizes.list() + column as f64 * (sizes.column + sizes.gap) + skips as f64 * sizes.skip
     }
 
-    /// Places the words on both sides of a commit line, whose upper end is `at`.
+    /// Adds the labels to the left and right of a commit line whose upper end is `at`.
     fn label_line(&mut self, line: &Line, holders: Option<&Holders>, at: Point, sizes: &Sizes) {
-        let (committed, extent) = (words::CONFIRMED.0, words::committed_extent(line, self.content.logs));
-        let mut left = at.x;
+        let extent = words::committed_extent(line, self.content.logs);
+        let mut committed_x = at.x;
+        // Try the full label first, then its first word alone.
         for rest in [format!(" {extent}"), String::new()] {
-            let label = (committed.to_owned(), rest);
-            let x = at.x - BESIDE - self.width(&label);
-            // The ways of the messages need the gutter.
+            let label = (words::CONFIRMED.0.to_owned(), rest);
+            let x = at.x - LABEL_GAP - self.width(&label);
+            // Only the short label may extend into the gutter, which the message paths need.
             let is_clear = x >= sizes.gutter || label.1.is_empty();
-            if is_clear && self.add(x, at.y, label, NoteKind::Committed) {
-                left = x;
+            if is_clear && self.try_add(x, at.y, label, NoteKind::Committed) {
+                committed_x = x;
                 break;
             }
         }
-        let Some((waits, alarm)) = words::waits(line, holders, self.content.logs, self.content.cluster) else { return };
-        let (label, kind) = ((waits, String::new()), NoteKind::Waits(alarm));
+        let Some((waits, is_stalled)) =
+            words::uncommitted_label(line, holders, self.content.logs, self.content.cluster)
+        else {
+            return;
+        };
+        let label = (waits, String::new());
+        let kind = NoteKind::Waits(is_stalled);
         let with_retries = (label.0.clone(), words::WITH_RETRIES.to_owned());
-        if alarm && self.shows_retries() && self.add(at.x + BESIDE, at.y, with_retries, kind) {
+        if is_stalled && self.shows_retries() && self.try_add(at.x + LABEL_GAP, at.y, with_retries, kind) {
             return;
         }
-        if !self.add(at.x + BESIDE, at.y, label.clone(), kind) && alarm {
-            // This matters more than the place of the line.
-            self.notes.retain(|note| note.area.x != left || note.area.y != at.y);
-            self.add(at.x - BESIDE - self.width(&label), at.y, label, kind);
+        if !self.try_add(at.x + LABEL_GAP, at.y, label.clone(), kind) && is_stalled {
+            // The warning does not fit on the right. It matters more than the "Committed" label, so it replaces that.
+            self.notes.retain(|note| note.area.x != committed_x || note.area.y != at.y);
+            self.try_add(at.x - LABEL_GAP - self.width(&label), at.y, label, kind);
         }
     }
 
@@ -241,21 +302,27 @@ impl<'a> Bands<'a> {
     fn number_columns(&mut self, y: f64, sizes: &Sizes) {
         for (column, position) in self.content.logs.columns.iter().enumerate() {
             let label = (String::new(), position.to_string());
-            self.add(self.column(column, sizes) + (sizes.column - self.width(&label)) / 2.0, y, label, NoteKind::Index);
+            self.try_add(
+                self.column_x(column, sizes) + (sizes.column - self.width(&label)) / 2.0,
+                y,
+                label,
+                NoteKind::Index,
+            );
         }
         let label = (String::new(), words::INDEX.to_owned());
         if !self.content.logs.columns.is_empty() {
-            self.add(sizes.list() - BESIDE - self.width(&label), y, label, NoteKind::Index);
+            self.try_add(sizes.list() - LABEL_GAP - self.width(&label), y, label, NoteKind::Index);
         }
     }
 
-    /// Places the note on the nodes that a node reaches, at the left edge, if its inbox and its timer leave room.
-    fn note_reach(&mut self, row: &mut Row, sizes: &Sizes) {
-        let (content, font) = (self.content, self.room.font);
-        let Some(reached) = content.cluster.nodes[row.node.index()].reaches else { return };
-        let taken = row.inbox.area().into_iter().chain(row.countdown.as_ref().map(|countdown| countdown.area));
-        let room = (taken.map(|area| area.x).fold(sizes.gutter, f64::min) - BESIDE).min(11.0 * font);
-        let Some(lines) = text::wrap(&words::reaches(reached), font, false, room) else { return };
+    /// Adds the note on which nodes a node can reach, at the left edge, if its inbox and its timer leave enough space.
+    fn place_reach_note(&mut self, row: &mut Row, sizes: &Sizes) {
+        let font = self.room.font;
+        let Some(reached) = self.content.cluster.nodes[row.node.index()].reaches else { return };
+        let occupied = row.inbox.area().into_iter().chain(row.countdown.as_ref().map(|countdown| countdown.area));
+        let free_width = occupied.map(|area| area.x).fold(sizes.gutter, f64::min);
+        let max_width = (free_width - LABEL_GAP).min(MAX_REACH_NOTE_WIDTH * font);
+        let Some(lines) = text::wrap(&words::reaches(reached), font, false, max_width) else { return };
         let (width, height) = (text::widest(&lines, font, false), lines.len() as f64 * LINE * font);
         if height <= row.area.height {
             let area = Rect::new(0.0, row.area.middle().y - height / 2.0, width, height);
@@ -265,41 +332,48 @@ impl<'a> Bands<'a> {
         }
     }
 
-    /// Places what two nodes that disagree have committed. Returns the places of the sign between them and of the broken
-    /// guarantee, which stands beside the rows only where `beside` allows it and all its words fit.
-    pub fn place_violation(&mut self, rows: &[Row], sizes: &Sizes, beside: bool) -> (Option<Rect>, Option<Rect>) {
+    /// Adds notes on what two disagreeing nodes have committed. Returns the areas of the "≠" sign between them and of
+    /// the violation's description. Each is `None` unless `allow_beside` is set and it fits beside the rows.
+    pub fn place_violation(&mut self, rows: &[Row], sizes: &Sizes, allow_beside: bool) -> (Option<Rect>, Option<Rect>) {
         let (Some(broken), Some(_)) = (self.content.broken, self.content.disagreement()) else { return (None, None) };
         let Room { width, font, .. } = self.room;
-        let size = (2.6 * font).min(0.8 * sizes.row);
-        let x = sizes.list() + sizes.column + BESIDE;
-        let above = rows.iter().find(|row| Some(row.node) == self.content.forking_liar()).unwrap_or(&rows[0]);
-        let between = Point { x: x + size / 2.0, y: above.area.bottom() };
-        let unequal = Some(Rect::around(between, size, size));
-        let unequal = unequal.filter(|area| beside && area.right() <= width && rows.len() > 1 && !sizes.compact);
-        let mut right = x + size + BESIDE;
+        let sign_size = (2.6 * font).min(0.8 * sizes.row);
+        let x = sizes.list() + sizes.column + LABEL_GAP;
+        let above = rows.iter().find(|row| Some(row.node) == self.content.forking_node()).unwrap_or(&rows[0]);
+        let between = Point { x: x + sign_size / 2.0, y: above.area.bottom() };
+        let sign_area = Rect::around(between, sign_size, sign_size);
+        let sign_fits = allow_beside && sign_area.right() <= width && rows.len() > 1 && !sizes.compact;
+        let mut right = x + sign_size + LABEL_GAP;
         for row in rows {
-            let Some((what, more)) = words::confirmed(broken, row.node) else { continue };
-            let mut lines = vec![(what, String::new()), (String::new(), more)];
+            let Some((committed, detail)) = words::confirmed(broken, row.node) else { continue };
+            let mut lines = vec![(committed, String::new()), (String::new(), detail)];
             lines.retain(|line| self.width(line) > 0.0);
             lines.truncate((sizes.row / (LINE * font)) as usize);
             let height = lines.len() as f64 * LINE * font;
             let widest = lines.iter().map(|line| self.width(line)).fold(0.0, f64::max);
-            let area = Rect::new(x + size + BESIDE, row.area.middle().y - height / 2.0, widest, height);
+            let area = Rect::new(x + sign_size + LABEL_GAP, row.area.middle().y - height / 2.0, widest, height);
             if area.right() <= width && !self.room.is_compact() {
                 right = right.max(area.right());
                 self.notes.push(Note { area, lines, kind: NoteKind::Said });
             }
         }
-        let (left, height) = (right + 3.0 * BESIDE, rows.len() as f64 * sizes.row);
-        let lines =
-            |words: &str, size: f64, bold: bool| Some(text::wrap(words, size, bold, width - left)?.len() as f64);
-        let needed = || {
-            let [title, says, source] = words::broken(broken, self.content.faces);
-            let large = 1.35 * font;
-            let count = lines(&title, large, true)? + lines(&says, large, false)? + lines(&source, font, false)?;
-            Some(count * 1.9 * font)
-        };
-        let fits = beside && width - left >= 18.0 * font && needed().is_some_and(|needed| needed + font <= height);
-        (unequal, fits.then(|| Rect::new(left, rows[0].area.y, width - left, height)))
+        let left = right + 3.0 * LABEL_GAP;
+        let height = rows.len() as f64 * sizes.row;
+        let description_fits = allow_beside
+            && width - left >= MIN_VIOLATION_WIDTH * font
+            && self.violation_height(broken, width - left).is_some_and(|needed| needed + font <= height);
+        let description_area = description_fits.then(|| Rect::new(left, rows[0].area.y, width - left, height));
+        (sign_fits.then_some(sign_area), description_area)
+    }
+
+    /// Returns the height of a violation's description when wrapped to `width`, or `None` if a word is too wide.
+    fn violation_height(&self, broken: &BrokenGuarantee, width: f64) -> Option<f64> {
+        let font = self.room.font;
+        let large_font = VIOLATION_FONT * font;
+        let [title, statement, source] = words::broken(broken, self.content.faces);
+        let line_count = text::wrap(&title, large_font, true, width)?.len()
+            + text::wrap(&statement, large_font, false, width)?.len()
+            + text::wrap(&source, font, false, width)?.len();
+        Some(line_count as f64 * VIOLATION_LINE_HEIGHT * font)
     }
 }

@@ -1,4 +1,8 @@
-//! What stands still on the stage: the rows with their inboxes, the bands between them, and the legend.
+//! Lays out the static part of the stage (the main picture): a row for each node, the bands of labels between the rows,
+//! and the legend.
+//!
+//! Rows are grouped by their *side* of a network partition. The *gutter* is the area to their left, in which messages
+//! move. A Byzantine node runs two copies of the protocol, called twins or *faces*, and has a row for each.
 
 use super::bands::{Bands, CommitLine, Note};
 use super::commands::{self, ClientBox, StateBox};
@@ -12,108 +16,122 @@ use super::work::WorkArea;
 use crate::geometry::Rect;
 use consensus_engine::protocol::NodeId;
 
-/// The height of a message in an open inbox, on a wide and on a compact stage, and how many are seen without scrolling.
-const TRAY_LINE: [f64; 2] = [54.0, 92.0];
-const TRAY_LINES: f64 = 3.5;
+/// The height of one message in the tray (the list of an opened inbox), on a wide and on a compact stage, px.
+const TRAY_ITEM_HEIGHT: f64 = 54.0;
+const COMPACT_TRAY_ITEM_HEIGHT: f64 = 92.0;
+/// The number of messages that the tray shows without scrolling.
+const VISIBLE_TRAY_ITEMS: f64 = 3.5;
+/// The height that the tray needs in addition to its messages, and the part of it that is a gap below the tray, px.
+const TRAY_SPACING: f64 = 18.0;
+const TRAY_GAP: f64 = 6.0;
+const MAX_TRAY_WIDTH: f64 = 900.0;
+/// The width that message paths leave free for inboxes, px, and its limit as a fraction of the gutter.
+const INBOX_RESERVE: f64 = 100.0;
+const MAX_INBOX_RESERVE_SHARE: f64 = 0.35;
 
-/// The places of all that stands still.
+/// The layout of everything on the stage except the moving messages.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Board {
     pub sizes: Sizes,
-    /// The height that the rows take. It exceeds their room if they cannot be lower, and the page then scrolls.
+    /// The total height. It exceeds the available height if the rows cannot shrink further, and the page then scrolls.
     pub height: f64,
-    /// The heights that the rows can take: the least one, one that looks good where the height is free, and the greatest one.
+    /// The minimum, preferred and maximum total height.
     pub heights: [f64; 3],
     /// From top to bottom.
     pub rows: Vec<Row>,
-    /// The rows of the liars' second faces, each below the row of its first face.
+    /// The row of each Byzantine node's second twin, which is below that of its first twin.
     pub second_faces: Vec<Row>,
-    /// The frames around a face and the nodes that hear it.
+    /// The frames that each enclose a twin and the nodes that hear it.
     pub audiences: Vec<Rect>,
     /// The walls between the sides of the network.
     pub walls: Vec<Rect>,
     pub commit_lines: Vec<CommitLine>,
     pub notes: Vec<Note>,
-    /// The open work of each node, if the protocol shows any.
+    /// The pending work of each node, if the protocol shows any.
     pub work: Vec<WorkArea>,
-    /// The state of each node that shows one, and the client that is drawn.
+    /// The contents of each node's state machine, where shown.
     pub states: Vec<StateBox>,
     pub client: Option<ClientBox>,
-    /// The list of the open inbox, below its row.
+    /// The node whose inbox is opened, and the area of its message list below its row.
     pub tray: Option<(NodeId, Rect)>,
-    /// The sign between two entries that disagree.
+    /// The "≠" sign between two conflicting entries.
     pub unequal: Option<Rect>,
-    /// The place of the broken guarantee; `None` puts it below the rows.
+    /// The area beside the rows for the description of a violated property; `None` puts it below the rows.
     pub aside: Option<Rect>,
-    /// The facts that have no room beside their nodes, as sentences below the rows.
+    /// The facts that do not fit beside their nodes, as sentences below the rows.
     pub footnotes: Vec<String>,
     pub legend: Legend,
     pub gutter: Gutter,
 }
 
 impl Board {
-    /// Places the rows in their room.
-    pub fn of(content: &Content<'_>, whole: Room) -> Board {
-        let (state_column, _) = commands::state_column(content, whole);
-        let room = Room { width: whole.width - state_column, ..whole };
+    /// Lays out `content` in the available space.
+    pub fn of(content: &Content<'_>, available: Room) -> Board {
+        let (state_column, _) = commands::state_column(content, available);
+        let room = Room { width: available.width - state_column, ..available };
         let groups = content.groups();
-        let count = groups.iter().flatten().map(|node| content.faces_of(*node)).sum::<usize>() as f64;
+        let row_count = groups.iter().flatten().map(|node| content.row_count(*node)).sum::<usize>() as f64;
         let mut bands = Bands::new(content, room);
         let opened = content.opened.filter(|node| content.inboxes.of(*node).next().is_some());
         let tray_height = opened.map_or(0.0, |node| tray_height(content.inboxes.of(node).count(), room));
-        let below = sizes::work_below(content, room);
-        // The title of the states needs a line above the first row.
-        let lead = if state_column > 0.0 { (room.line() - bands.height(0)).max(0.0) } else { 0.0 };
-        let fixed = lead + (0..groups.len()).map(|side| bands.height(side)).sum::<f64>() + tray_height + count * below;
-        let limits = sizes::row_heights(content, room);
-        let sizes = Sizes::of(content, room, ((room.height - fixed) / count).clamp(limits[0], limits[2]).floor());
-        let (mut rows, mut work, mut tray, mut y) = (Vec::new(), Vec::new(), None, lead);
+        let work_below = sizes::work_below(content, room);
+        // The heading of the state column needs one line above the first row.
+        let top_margin = if state_column > 0.0 { (room.line_height() - bands.height(0)).max(0.0) } else { 0.0 };
+        let fixed_height = top_margin
+            + (0..groups.len()).map(|side| bands.height(side)).sum::<f64>()
+            + tray_height
+            + row_count * work_below;
+        let row_heights = sizes::row_heights(content, room);
+        let [min_row, _, max_row] = row_heights;
+        let row_height = ((room.height - fixed_height) / row_count).clamp(min_row, max_row).floor();
+        let sizes = Sizes::of(content, room, row_height);
+
+        // Stack the sides from top to bottom: first a side's band, then its rows.
+        let mut rows = Vec::new();
+        let mut work = Vec::new();
+        let mut tray = None;
+        let mut y = top_margin;
         for (side, group) in groups.iter().enumerate() {
-            let (top, first) = (y, rows.len());
+            let band_top = y;
+            let first_row = rows.len();
             y += bands.height(side);
             for node in group {
-                for face in 0..content.faces_of(*node) {
+                for face in 0..content.row_count(*node) {
                     let row = Row::new(content, room, &sizes, *node, face, y);
                     work.extend(WorkArea::of(content, &row, &sizes, room));
                     rows.push(row);
-                    y += sizes.row + below;
+                    y += sizes.row + work_below;
                 }
                 if opened == Some(*node) {
-                    tray = Some((*node, Rect::new(0.0, y, room.width.min(900.0 * room.unit()), tray_height - 6.0)));
+                    let width = room.width.min(MAX_TRAY_WIDTH * room.scale());
+                    tray = Some((*node, Rect::new(0.0, y, width, tray_height - TRAY_GAP)));
                     y += tray_height;
                 }
             }
-            bands.place(side, top, &mut rows[first..], &sizes);
+            bands.place(side, band_top, &mut rows[first_row..], &sizes);
         }
         let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
         let audiences = faces::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
-        let mut by_node: Vec<&Row> = rows.iter().collect();
-        by_node.sort_by_key(|row| row.node);
-        let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
-        let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, y), room.font, discs, &inboxes);
-        if let Some(faces) = content.faces {
-            gutter.split(second_faces.iter().map(|row| (row.node, row.disc)), faces.audiences);
-        }
-        let inboxes = content.inboxes;
-        if inboxes.expected && !inboxes.told && !inboxes.asked && !sizes.compact && !sizes.many {
-            gutter.clear = gutter.clear.min(sizes.gutter - (100.0 * room.unit()).min(0.35 * sizes.gutter));
-        }
-        gutter.taken.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
+
+        // Record what the moving messages must avoid.
+        let mut gutter = gutter_beside(content, &rows, &second_faces, &sizes, room, y);
+        gutter.occupied.extend(bands.notes.iter().map(|note| note.area).chain(tray.map(|(_, area)| area)));
         gutter.countdowns = rows.iter().filter_map(|row| row.countdown.clone()).collect();
-        gutter.taken.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
+        gutter.occupied.extend(gutter.countdowns.iter().map(|countdown| countdown.area));
         let client = ClientBox::of(content, &rows, &bands.notes, &sizes, room);
-        gutter.taken.extend(client.iter().flat_map(ClientBox::taken));
-        let (states, title) = commands::states(content, &rows, &sizes, whole);
+        gutter.occupied.extend(client.iter().flat_map(ClientBox::occupied));
+        let (states, title) = commands::states(content, &rows, &sizes, available);
         bands.notes.extend(title);
         gutter.walls = bands.walls.iter().map(|wall| wall.middle().y).collect();
-        let legend = Legend::of(content, &rows, whole);
+
+        let legend = Legend::of(content, &rows, available);
         let footnotes = rows.iter().filter_map(|row| content.evidence?.footnote(row.node, &row.unplaced)).collect();
         Board {
             sizes,
             height: y,
-            heights: limits.map(|row| (fixed + count * row).ceil()),
+            heights: row_heights.map(|row| (fixed_height + row_count * row).ceil()),
             rows,
             second_faces,
             audiences,
@@ -133,7 +151,32 @@ impl Board {
     }
 }
 
+/// Returns the gutter to the left of the rows, whose total height is `height`.
+fn gutter_beside(
+    content: &Content<'_>,
+    rows: &[Row],
+    twin_rows: &[Row],
+    sizes: &Sizes,
+    room: Room,
+    height: f64,
+) -> Gutter {
+    let mut by_node: Vec<&Row> = rows.iter().collect();
+    by_node.sort_by_key(|row| row.node);
+    let (discs, inboxes): (_, Vec<_>) = by_node.iter().map(|row| (row.disc, &row.inbox)).unzip();
+    let mut gutter = Gutter::new(Rect::new(0.0, 0.0, sizes.gutter, height), room.font, discs, &inboxes);
+    if let Some(faces) = content.faces {
+        gutter.add_twins(twin_rows.iter().map(|row| (row.node, row.disc)), faces.audiences);
+    }
+    // If messages often wait in this run, reserve space even for empty inboxes, except during narration or a question.
+    let is_free_play = !content.inboxes.told && !content.inboxes.asked;
+    if content.inboxes.expected && is_free_play && !sizes.compact && !sizes.many {
+        let reserved = (INBOX_RESERVE * room.scale()).min(MAX_INBOX_RESERVE_SHARE * sizes.gutter);
+        gutter.turn_limit = gutter.turn_limit.min(sizes.gutter - reserved);
+    }
+    gutter
+}
+
 fn tray_height(messages: usize, room: Room) -> f64 {
-    let form = usize::from(room.is_compact());
-    ((messages as f64).min(TRAY_LINES) * TRAY_LINE[form] * room.unit() + 18.0).round()
+    let item_height = if room.is_compact() { COMPACT_TRAY_ITEM_HEIGHT } else { TRAY_ITEM_HEIGHT };
+    ((messages as f64).min(VISIBLE_TRAY_ITEMS) * item_height * room.scale() + TRAY_SPACING).round()
 }

@@ -1,6 +1,9 @@
-//! The inbox of a row: a queue of cards that points at its node. Messages that have no room become one card with a count.
+//! Lays out a node's inbox: its undelivered messages, drawn as a queue of cards with an arrow that points at the node.
+//!
+//! A card shows one message's *sign* (its icon), kind and sender. If space is short, the cards show less detail, and
+//! the messages that still do not fit are merged into a summary card with a count.
 
-use super::sizes::FINGER;
+use super::sizes::MIN_TOUCH_TARGET;
 use crate::english;
 use crate::geometry::Rect;
 use crate::stage::inboxes::{Inboxes, Waiting};
@@ -10,24 +13,26 @@ use crate::text;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use indexmap::IndexMap;
 
-/// The least heights of cards with two and with three lines, and the greatest one of any card, as multiples of the font's size.
-const TWO_LINES: f64 = 3.2;
-const THREE_LINES: f64 = 3.9;
-const HIGHEST: f64 = 4.6;
-/// The width of a sign without a name, and the greatest width of a name, as multiples of the font's size.
-const SIGN: f64 = 1.5;
-const LONGEST_NAME: f64 = 8.0;
-/// The width up to which a count grows to name the kinds of its messages, as a multiple of the font's size.
-const KINDS: f64 = 13.0;
+/// The heights that a card needs for two and for three lines, and its maximum height, as multiples of the font size.
+const TWO_LINE_HEIGHT: f64 = 3.2;
+const THREE_LINE_HEIGHT: f64 = 3.9;
+const MAX_CARD_HEIGHT: f64 = 4.6;
+/// The size of a sign without text, and the maximum widths of a command's name and of a message kind, as multiples of
+/// the font size.
+const SIGN_SIZE: f64 = 1.5;
+const MAX_NAME_WIDTH: f64 = 8.0;
+const MAX_KIND_WIDTH: f64 = 14.0;
+/// The width to which a summary card may grow to list the kinds of its messages, as a multiple of the font size.
+const MAX_SUMMARY_WIDTH: f64 = 13.0;
 /// The gap between the parts of a card, px.
 const GAP: f64 = 4.0;
-/// The width of the arrow, and its width where it is the button that opens the inbox, px.
-const ARROW: f64 = 14.0;
-const OPENER: f64 = 24.0;
-/// The least width and height of a card for one message, px.
-const SMALLEST: f64 = 24.0;
-/// The most cards of an inbox, unless they are buttons.
-const MOST_CARDS: usize = 3;
+/// The width of the arrow, normally and when it doubles as the button that opens the inbox, px.
+const ARROW_WIDTH: f64 = 14.0;
+const OPEN_BUTTON_WIDTH: f64 = 24.0;
+/// The minimum width and height of a card for one message, px.
+const MIN_CARD_SIZE: f64 = 24.0;
+/// The maximum number of cards in an inbox, unless the cards are buttons.
+const MAX_CARDS: usize = 3;
 
 /// What is written on a card.
 #[derive(Clone, Debug, PartialEq)]
@@ -35,29 +40,29 @@ const MOST_CARDS: usize = 3;
 pub struct Face {
     /// The sign of a single message.
     pub sign: Option<Sign>,
-    /// The words beside the sign, or the count.
+    /// The text beside the sign, or the count on a summary card.
     pub title: String,
-    /// Below a count, where there is room: the kinds of its messages.
+    /// The kinds of a summary card's messages, shown below the count if they fit.
     pub kinds: String,
-    /// The words that name the sender.
+    /// The text that names the sender, such as "from n0".
     pub sender: String,
 }
 
-/// A message that waits, or several.
+/// A card for one waiting message, or a summary card for several.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Card {
     pub area: Rect,
     pub face: Face,
-    /// The places of its sign, its title, its kinds and its sender.
+    /// The areas of its sign, title, kinds and sender.
     #[doc(hidden)]
     pub parts: [Rect; 4],
-    /// The messages for which it stands. A card with a sign stands for one.
+    /// The IDs of the messages that it represents. A card with a sign represents exactly one.
     pub messages: Vec<u32>,
     pub late: bool,
-    /// Whether nothing will come of its messages.
+    /// Whether none of its messages can have an effect.
     pub idle: bool,
-    /// Whether the sender stands below the title, and not beside it.
+    /// Whether the sender is below the title rather than beside it.
     pub two_lines: bool,
 }
 
@@ -71,64 +76,82 @@ pub struct Inbox {
     pub arrow: Option<Rect>,
 }
 
-/// How much a card says.
+/// The level of detail on a card, from highest to lowest.
 #[derive(Clone, Copy, PartialEq)]
 enum Detail {
     /// The kind of message, and "from n0".
-    Named,
+    Full,
     /// The sign, and "from n0".
-    Signed,
+    WithoutKind,
     /// The sign, and "n0→".
     Short,
     /// A count, and whether the messages are late.
-    Counted,
-    /// As little as tells that messages wait.
-    Least,
+    CountOnly,
+    /// Only a count.
+    Minimal,
 }
 
-/// Makes the cards of one row.
-struct Maker {
+/// Builds the cards of one inbox.
+struct CardBuilder {
     font: f64,
     height: f64,
-    least_width: f64,
-    /// The width that a count may take to name the kinds of its messages.
+    min_width: f64,
+    /// The width that a summary card may take to list the kinds of its messages.
     kinds_width: f64,
-    /// The receiver, if the cards stand away from it and must name it.
-    away_from: Option<NodeId>,
+    /// The receiver, if the cards are drawn away from it and must therefore name it.
+    named_receiver: Option<NodeId>,
 }
 
 impl Inbox {
-    /// Places the messages that wait for `node` in `room`, whose right edge is at the node. `aside`: the stage is about
-    /// something else, so one card stands for all of them.
-    pub(crate) fn of(inboxes: &Inboxes, node: NodeId, room: Rect, font: f64, aside: bool) -> Inbox {
+    /// Lays out the messages that wait for `node` within `room`, whose right edge is nearest to the node. `collapse`
+    /// merges them into one card, for when the picture is about something else.
+    pub(crate) fn of(inboxes: &Inboxes, node: NodeId, room: Rect, font: f64, collapse: bool) -> Inbox {
         let waiting: Vec<&Waiting> = inboxes.of(node).collect();
         if waiting.is_empty() {
             return Inbox::default();
         }
-        let height = (room.height - if room.height > 30.0 { 4.0 } else { 1.0 }).min(HIGHEST * font).floor();
-        let touched = inboxes.by_hand && height >= FINGER;
-        let away_from = inboxes.stand_back().then_some(node);
-        let arrow = if touched { OPENER } else { ARROW }.max(font);
-        let arrow = Rect::new(room.right() - arrow, room.middle().y - height / 2.0, arrow, height);
-        let kinds_width = if height >= THREE_LINES * font { (arrow.x - room.x).min(KINDS * font).floor() } else { 0.0 };
-        let maker =
-            Maker { font, height, away_from, kinds_width, least_width: if touched { FINGER } else { SMALLEST } };
-        let is_terse = aside || inboxes.told || !inboxes.asked && waiting.iter().any(|message| message.late);
-        let usual = if is_terse { 1 } else { MOST_CARDS };
-        let untouched = if height < SMALLEST { 0 } else { usual };
-        let most = if touched && !aside { usize::MAX } else { untouched };
-        let fit = |maker: &Maker| maker.fit(&waiting, most, arrow.x - room.x, touched || inboxes.asked);
-        let mut cards = fit(&maker);
-        // Where a count would hide all messages but one, narrower buttons are better.
-        if touched && cards.len() < waiting.len() && cards.len() <= 2 {
-            let narrow = fit(&Maker { least_width: SMALLEST, ..maker });
-            cards = if narrow.len() == waiting.len() { narrow } else { cards };
+        let row_gap = if room.height > 30.0 { GAP } else { 1.0 };
+        let height = (room.height - row_gap).min(MAX_CARD_HEIGHT * font).floor();
+        let are_buttons = inboxes.by_hand && height >= MIN_TOUCH_TARGET;
+        let arrow_width = if are_buttons { OPEN_BUTTON_WIDTH } else { ARROW_WIDTH }.max(font);
+        let arrow = Rect::new(room.right() - arrow_width, room.middle().y - height / 2.0, arrow_width, height);
+        let max_width = arrow.x - room.x;
+        let has_three_lines = height >= THREE_LINE_HEIGHT * font;
+        let builder = CardBuilder {
+            font,
+            height,
+            min_width: if are_buttons { MIN_TOUCH_TARGET } else { MIN_CARD_SIZE },
+            kinds_width: if has_three_lines { max_width.min(MAX_SUMMARY_WIDTH * font).floor() } else { 0.0 },
+            named_receiver: inboxes.are_detached().then_some(node),
+        };
+
+        let is_terse = collapse || inboxes.told || !inboxes.asked && waiting.iter().any(|message| message.late);
+        let max_cards = if are_buttons && !collapse {
+            usize::MAX
+        } else if height < MIN_CARD_SIZE {
+            0
+        } else if is_terse {
+            1
+        } else {
+            MAX_CARDS
+        };
+        let fit = |builder: &CardBuilder| builder.fit(&waiting, max_cards, max_width, are_buttons || inboxes.asked);
+        let mut cards = fit(&builder);
+        // If at most one message got its own button, check whether narrower buttons would show them all.
+        if are_buttons && cards.len() < waiting.len() && cards.len() <= 2 {
+            let narrow = fit(&CardBuilder { min_width: MIN_CARD_SIZE, ..builder });
+            if narrow.len() == waiting.len() {
+                cards = narrow;
+            }
         }
+
+        // Line up the cards leftwards from the arrow.
         let mut right = arrow.x;
         for card in &mut cards {
             let x = right - card.area.width;
             for area in card.parts.iter_mut().chain([&mut card.area]) {
-                (area.x, area.y) = (area.x + x, area.y + arrow.y);
+                area.x += x;
+                area.y += arrow.y;
             }
             right = card.area.x - GAP;
         }
@@ -137,7 +160,7 @@ impl Inbox {
 
     /// Returns whether the arrow is wide enough to be the button that opens the inbox.
     pub fn has_opener(&self) -> bool {
-        self.arrow.is_some_and(|arrow| arrow.width >= OPENER)
+        self.arrow.is_some_and(|arrow| arrow.width >= OPEN_BUTTON_WIDTH)
     }
 
     /// Returns the box around the cards and the arrow.
@@ -147,133 +170,152 @@ impl Inbox {
     }
 }
 
-impl Maker {
-    /// Returns at most `most` cards, which say as much as `room` allows. One card with a count is always possible.
-    /// With `each`, it prefers a card for each message to fewer cards with more words.
-    fn fit(&self, waiting: &[&Waiting], most: usize, room: f64, each: bool) -> Vec<Card> {
-        let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= room;
-        let details = [Detail::Named, Detail::Signed, Detail::Short];
-        let most = most.min((room / self.least_width) as usize);
-        // The messages that can change something keep their own cards longest.
+impl CardBuilder {
+    /// Returns at most `max_cards` cards with as much detail as fits into `max_width`, or else a single summary card.
+    /// With `prefer_separate`, it gives up detail before it merges messages.
+    fn fit(&self, waiting: &[&Waiting], max_cards: usize, max_width: f64, prefer_separate: bool) -> Vec<Card> {
+        let fits = |cards: &Vec<Card>| cards.iter().map(|card| card.area.width + GAP).sum::<f64>() - GAP <= max_width;
+        let details = [Detail::Full, Detail::WithoutKind, Detail::Short];
+        let max_cards = max_cards.min((max_width / self.min_width) as usize);
+        // Messages that can have an effect are the last to be merged into the summary card.
         let mut ranked = waiting.to_vec();
         ranked.sort_by_key(|message| (!message.matters, message.sign.glyph == Glyph::Plain));
-        let cards = |singles: usize, detail: Detail| {
-            let (singles, rest) = ranked.split_at(singles);
+        let build = |single_count: usize, detail: Detail| {
+            let (singles, rest) = ranked.split_at(single_count);
             let mut singles = singles.to_vec();
             singles.sort_by_key(|message| message.id);
-            let mut cards: Vec<Card> = singles.iter().map(|message| self.single(message, detail)).collect();
-            cards.extend((!rest.is_empty()).then(|| self.stack(rest, !singles.is_empty(), detail)));
+            let mut cards: Vec<Card> = singles.iter().map(|message| self.message_card(message, detail)).collect();
+            if !rest.is_empty() {
+                cards.push(self.summary_card(rest, !singles.is_empty(), detail));
+            }
             cards
         };
-        let all = (waiting.len() <= most).then_some(waiting.len());
-        let counts = all.into_iter().chain((1..most.min(waiting.len())).rev());
-        let preferred: Vec<_> = if each {
+        // Each choice is a number of single-message cards and a level of detail. The first choice that fits wins.
+        let all = (waiting.len() <= max_cards).then_some(waiting.len());
+        let counts = all.into_iter().chain((1..max_cards.min(waiting.len())).rev());
+        let preferred: Vec<_> = if prefer_separate {
             counts.flat_map(|singles| details.map(|detail| (singles, detail))).collect()
         } else {
             details.into_iter().flat_map(|detail| counts.clone().map(move |singles| (singles, detail))).collect()
         };
-        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail))).chain([(0, Detail::Counted)]);
-        let found = choices.map(|(singles, detail)| cards(singles, detail)).find(fits);
-        found.unwrap_or_else(|| cards(0, Detail::Least))
+        let choices = preferred.into_iter().chain(details.map(|detail| (0, detail))).chain([(0, Detail::CountOnly)]);
+        let found = choices.map(|(singles, detail)| build(singles, detail)).find(fits);
+        found.unwrap_or_else(|| build(0, Detail::Minimal))
     }
 
-    fn single(&self, message: &Waiting, detail: Detail) -> Card {
-        let short = |text: &str, bold: bool| text::truncated(text, self.font, bold, LONGEST_NAME * self.font);
-        let (glyph, value) = (message.sign.glyph, message.sign.name.as_deref().map(|name| short(name, true)));
+    /// Returns the card for a single message.
+    fn message_card(&self, message: &Waiting, detail: Detail) -> Card {
+        let truncate = |text: &str, bold: bool| text::truncated(text, self.font, bold, MAX_NAME_WIDTH * self.font);
+        let glyph = message.sign.glyph;
+        let value = message.sign.name.as_deref().map(|name| truncate(name, true));
         let mut title = Vec::new();
         match detail {
-            Detail::Named if message.late => title.push(words::LATE.to_owned()),
-            // A broadcast message is known by its contents.
-            Detail::Named if glyph == Glyph::Command && message.kind.name == "Data" => {}
-            Detail::Named => title.push(text::truncated(message.kind.name, self.font, false, 14.0 * self.font)),
-            _ if glyph == Glyph::Plain => title.push(short(message.kind.short, false)),
+            Detail::Full if message.late => title.push(words::LATE.to_owned()),
+            // The payload identifies a broadcast message, so its kind is omitted.
+            Detail::Full if glyph == Glyph::Command && message.kind.name == "Data" => {}
+            Detail::Full => {
+                title.push(text::truncated(message.kind.name, self.font, false, MAX_KIND_WIDTH * self.font))
+            }
+            _ if glyph == Glyph::Plain => title.push(truncate(message.kind.short, false)),
             _ => {}
         }
         match glyph {
             Glyph::Command if message.sign.more > 0 => title.push(format!("+{}", message.sign.more)),
             Glyph::Yes if value.is_some() || message.kind.reply => title.extend(value.clone()),
-            // "late 5 in" would read as five late messages.
+            // Omit the vote on a late message: "late 5 in" would read as five late messages.
             Glyph::Ask | Glyph::Yes if !message.late => {
-                title.extend(message.sign.vote.as_deref().map(|vote| short(vote, false)))
+                title.extend(message.sign.vote.as_deref().map(|vote| truncate(vote, false)))
             }
             _ => {}
         }
         let sign = Sign { name: value.map(Into::into), ..message.sign.clone() };
         let from = NodeSet::of(message.from);
-        let sender = match self.away_from {
+        let sender = match self.named_receiver {
             Some(node) if detail != Detail::Short => words::route(from, node),
             _ => words::sender(from, detail == Detail::Short),
         };
         self.card(Face { sign: Some(sign), title: title.join(" "), kinds: String::new(), sender }, &[message], detail)
     }
 
-    /// Returns the card with a count. `further`: other messages of the inbox have cards of their own.
-    fn stack(&self, messages: &[&Waiting], further: bool, detail: Detail) -> Card {
-        let (count, late) = (messages.len(), messages.iter().all(|message| message.late));
+    /// Returns a card that counts `messages`. `has_other_cards` is set if other messages have cards of their own.
+    fn summary_card(&self, messages: &[&Waiting], has_other_cards: bool, detail: Detail) -> Card {
+        let count = messages.len();
+        let late = messages.iter().all(|message| message.late);
         let senders: NodeSet = messages.iter().map(|message| message.from).collect();
-        let state = words::waiting_state(count, late, further);
+        let state = words::waiting_state(count, late, has_other_cards);
         // A narrow card with three lines has room for one sender.
-        let arrow = words::sender(senders, true);
-        let widest = text::width(&arrow, self.font, false).max(text::width(state, self.font, false));
-        if detail == Detail::Counted && senders.len() == 1 && widest + self.margins(detail) <= self.kinds_width {
-            let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: arrow };
+        let short_sender = words::sender(senders, true);
+        let widest = text::width(&short_sender, self.font, false).max(text::width(state, self.font, false));
+        if detail == Detail::CountOnly && senders.len() == 1 && widest + self.padding(detail) <= self.kinds_width {
+            let face = Face { sign: None, title: count.to_string(), kinds: state.to_owned(), sender: short_sender };
             return self.card(face, messages, detail);
         }
-        let (title, sender) = match (detail, self.away_from) {
-            (Detail::Signed, Some(node)) if senders.len() > 1 => (format!("{count} {state}"), format!("for {node}")),
-            (Detail::Named | Detail::Signed, Some(node)) => (format!("{count} {state}"), words::route(senders, node)),
-            (Detail::Named | Detail::Signed, None) => (format!("{count} {state}"), words::sender(senders, false)),
-            (Detail::Short, away) if (late || away.is_some()) && senders.len() == 1 => {
+        let (title, sender) = match (detail, self.named_receiver) {
+            (Detail::WithoutKind, Some(node)) if senders.len() > 1 => {
+                (format!("{count} {state}"), format!("for {node}"))
+            }
+            (Detail::Full | Detail::WithoutKind, Some(node)) => {
+                (format!("{count} {state}"), words::route(senders, node))
+            }
+            (Detail::Full | Detail::WithoutKind, None) => (format!("{count} {state}"), words::sender(senders, false)),
+            (Detail::Short, receiver) if (late || receiver.is_some()) && senders.len() == 1 => {
                 (format!("{count} {state}"), words::sender(senders, true))
             }
-            (Detail::Short | Detail::Counted, _) => (count.to_string(), state.to_owned()),
-            (Detail::Least, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
+            (Detail::Short | Detail::CountOnly, _) => (count.to_string(), state.to_owned()),
+            (Detail::Minimal, _) => (if count > 99 { "99+".to_owned() } else { count.to_string() }, String::new()),
         };
-        // Beside other cards, the room goes to them.
+        // List the kinds only if no other card needs the space.
         let fits = |kinds: &String| {
-            !further && text::width(kinds, self.font, false) + self.margins(detail) <= self.kinds_width
+            !has_other_cards && text::width(kinds, self.font, false) + self.padding(detail) <= self.kinds_width
         };
         let kinds = english::shortened_lists(&most_frequent_first(messages)).into_iter().find(fits).unwrap_or_default();
         self.card(Face { sign: None, title, kinds, sender }, messages, detail)
     }
 
-    /// Returns the room that a card leaves on both sides of its words.
-    fn margins(&self, detail: Detail) -> f64 {
-        if matches!(detail, Detail::Named | Detail::Signed) { 1.1 * self.font } else { 0.5 * self.font - 2.5 }.max(4.0)
+    /// Returns the sum of a card's left and right padding.
+    fn padding(&self, detail: Detail) -> f64 {
+        let is_spacious = matches!(detail, Detail::Full | Detail::WithoutKind);
+        let padding = if is_spacious { 1.1 * self.font } else { 0.5 * self.font - 2.5 };
+        padding.max(GAP)
     }
 
-    /// Returns a card that is as wide as its face.
+    /// Returns a card at the origin that is just wide enough for its contents.
     fn card(&self, face: Face, messages: &[&Waiting], detail: Detail) -> Card {
-        let (font, two_lines) = (self.font, self.height >= TWO_LINES * self.font);
-        let sign = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
-            (Glyph::Command, Some(name)) => (text::width(name, font, true) + 4.0).max(SIGN * font),
-            _ => SIGN * font,
+        let font = self.font;
+        let two_lines = self.height >= TWO_LINE_HEIGHT * font;
+        let sign_width = face.sign.as_ref().map_or(0.0, |sign| match (sign.glyph, &sign.name) {
+            (Glyph::Command, Some(name)) => (text::width(name, font, true) + 4.0).max(SIGN_SIZE * font),
+            _ => SIGN_SIZE * font,
         });
-        let beside = |one: f64, other: f64| one + other + if one > 0.0 && other > 0.0 { GAP } else { 0.0 };
-        let title = text::width(&face.title, font, face.sign.is_none());
-        let top = beside(sign, title);
-        let sender = text::width(&face.sender, font, false);
-        let kinds = text::width(&face.kinds, font, false);
-        let width = if two_lines { top.max(kinds).max(sender) } else { beside(top, sender) };
-        let width = (width + self.margins(detail)).max(self.least_width);
-        let part = |x: f64, middle: f64, width: f64| {
-            Rect::new(x, middle * self.height - SIGN * font / 2.0, width, SIGN * font)
+        let side_by_side = |one: f64, other: f64| one + other + if one > 0.0 && other > 0.0 { GAP } else { 0.0 };
+        let title_width = text::width(&face.title, font, face.sign.is_none());
+        let heading_width = side_by_side(sign_width, title_width);
+        let sender_width = text::width(&face.sender, font, false);
+        let kinds_width = text::width(&face.kinds, font, false);
+        let width = if two_lines {
+            heading_width.max(kinds_width).max(sender_width)
+        } else {
+            side_by_side(heading_width, sender_width)
         };
-        let left = (width - if two_lines { top } else { beside(top, sender) }) / 2.0;
-        // The middles of the first and of the last line, as parts of the height.
-        let (first, last) = match (two_lines, kinds > 0.0) {
+        let width = (width + self.padding(detail)).max(self.min_width);
+        let part = |x: f64, middle: f64, width: f64| {
+            Rect::new(x, middle * self.height - SIGN_SIZE * font / 2.0, width, SIGN_SIZE * font)
+        };
+        let left = (width - if two_lines { heading_width } else { side_by_side(heading_width, sender_width) }) / 2.0;
+        // The vertical centres of the first and the last line, as fractions of the card's height.
+        let (first_line, last_line) = match (two_lines, kinds_width > 0.0) {
             (true, true) => (0.21, 0.79),
             (true, false) => (0.32, 0.74),
             (false, _) => (0.5, 0.5),
         };
-        let sender_x = if two_lines { (width - sender) / 2.0 } else { width - left - sender };
+        let sender_x = if two_lines { (width - sender_width) / 2.0 } else { width - left - sender_width };
         Card {
             area: Rect::new(0.0, 0.0, width.ceil(), self.height),
             parts: [
-                part(left, first, sign),
-                part(left + top - title, first, title),
-                part((width - kinds) / 2.0, 0.5, kinds),
-                part(sender_x, last, sender),
+                part(left, first_line, sign_width),
+                part(left + heading_width - title_width, first_line, title_width),
+                part((width - kinds_width) / 2.0, 0.5, kinds_width),
+                part(sender_x, last_line, sender_width),
             ],
             face,
             messages: messages.iter().map(|message| message.id).collect(),
@@ -284,7 +326,7 @@ impl Maker {
     }
 }
 
-/// Returns the names of the kinds of some messages.
+/// Returns the distinct kinds of the messages, the most frequent one first.
 fn most_frequent_first(messages: &[&Waiting]) -> Vec<&'static str> {
     let mut counts: IndexMap<&str, usize> = IndexMap::new();
     messages.iter().for_each(|message| *counts.entry(message.kind.name).or_default() += 1);

@@ -1,4 +1,7 @@
-//! What the stage shows, before it is laid out.
+//! The input of the layout: everything that the stage (the main picture of the nodes) shows, without coordinates. Its
+//! methods decide which optional parts appear.
+//!
+//! A Byzantine node runs two copies of the protocol, called twins or *faces*. Each honest node hears one of them.
 
 use super::entry::Entry;
 use crate::command::CommandView;
@@ -13,12 +16,12 @@ use crate::state::violation::{BrokenGuarantee, Disagreement};
 use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
-/// The most nodes for which rows are high enough for words.
+/// The maximum number of nodes for which the rows are tall enough to show text.
 #[doc(hidden)]
 pub const NAMED: usize = 9;
 
-/// The greatest width of a name, as a multiple of its font's size. Longer ones are cut off.
-const LONGEST_NAME: f64 = 12.0;
+/// The maximum width of a command's name, as a multiple of the font size. Longer names are truncated.
+const MAX_NAME_WIDTH: f64 = 12.0;
 
 /// What the stage shows.
 #[derive(Clone, Copy)]
@@ -29,31 +32,32 @@ pub struct Content<'a> {
     pub picture: &'a Picture,
     pub problem: Problem,
     pub inboxes: &'a Inboxes,
-    /// The facts that stand beside the nodes.
+    /// The facts that are shown beside the nodes, such as terms and timers.
     pub evidence: Option<&'a Evidence>,
-    /// The broken guarantee that is shown with the lists.
+    /// The violated property that is shown with the logs.
     pub broken: Option<&'a BrokenGuarantee>,
     /// What the nodes have not delivered yet, if the protocol shows that.
     pub work: Option<&'a OpenWork>,
-    /// The second faces of the liars, and who hears them.
+    /// The twins of the Byzantine nodes, and which nodes hear them.
     pub faces: Option<&'a Faces>,
     /// The nodes' states, and the client that is drawn.
     pub commands: Option<&'a CommandView>,
     /// The node whose inbox is open.
     pub opened: Option<NodeId>,
-    /// The nodes that the learner bets on, in this order.
+    /// The nodes that the learner has picked as a prediction, in the order of picking.
     pub bets: &'a [NodeId],
-    /// Whether the algorithm is open, so that entries show their index and term.
+    /// Whether the algorithm panel is open, so that entries show their index and term.
     pub numbered: bool,
-    /// Whether the space–time diagram takes the place of the messages.
+    /// Whether the space–time diagram replaces the moving messages.
     pub unrolled: bool,
-    /// The width of a name that was shown a moment ago; see [`Content::name_width`].
+    /// A recent result of [`Content::name_width`]. It is a lower bound, which keeps the column width steady.
     pub earlier_name: f64,
-    /// The entries of the legend that were shown a moment ago, and stay.
+    /// Recently shown legend entries, which are kept so that the legend does not flicker.
     pub earlier_entries: &'a [Entry],
 }
 
 impl<'a> Content<'a> {
+    /// Returns content without any of the optional parts.
     pub fn new(
         cluster: &'a Cluster,
         logs: &'a Logs,
@@ -81,48 +85,57 @@ impl<'a> Content<'a> {
         }
     }
 
+    /// Returns the visible log cells of all nodes, including those of second twins.
     pub(super) fn cells(&self) -> impl Iterator<Item = &'a Cell> + use<'a> {
         let lists = if *self.picture == Picture::Lists { &self.logs.lists[..] } else { &[] };
-        let second = self.split_faces().into_iter().flat_map(|faces| &faces.second).map(|face| &face.list);
+        let second = self.twins_with_rows().into_iter().flat_map(|faces| &faces.second).map(|face| &face.list);
         lists.iter().chain(second).flat_map(|list| list.cells.iter().flatten())
     }
 
-    /// Returns the faces, if they have rows of their own. The space–time diagram has one line for each node.
-    pub(super) fn split_faces(&self) -> Option<&'a Faces> {
+    /// Returns the twins if they get separate rows. They do not in the space–time diagram, which has one line per node.
+    pub(super) fn twins_with_rows(&self) -> Option<&'a Faces> {
         if self.unrolled { None } else { self.faces }
     }
 
-    /// Returns the faces, if each has a frame around it and its audience. The rows of several liars alternate between the faces.
-    pub(super) fn framed_faces(&self) -> Option<&'a Faces> {
-        self.split_faces().filter(|faces| faces.second.len() == 1)
+    /// Returns the twins if each is drawn in a frame with the nodes that hear it. This needs a single Byzantine node,
+    /// because the rows of several would alternate between first and second twins.
+    pub(super) fn framed_twins(&self) -> Option<&'a Faces> {
+        self.twins_with_rows().filter(|faces| faces.second.len() == 1)
     }
 
-    /// Returns the number of rows of a node: one for each of its faces.
-    pub(super) fn faces_of(&self, node: NodeId) -> usize {
-        1 + usize::from(self.split_faces().is_some_and(|faces| faces.second_of(node).is_some()))
+    /// Returns the number of rows of a node: 2 if its twins are shown separately, otherwise 1.
+    pub(super) fn row_count(&self, node: NodeId) -> usize {
+        1 + usize::from(self.twins_with_rows().is_some_and(|faces| faces.second_of(node).is_some()))
     }
 
-    /// Returns the liar between whose faces the logs have forked: the two nodes that disagree hear different faces.
-    pub(super) fn forking_liar(&self) -> Option<NodeId> {
-        let (faces, [(one, _), (other, _)]) = (self.faces?, &self.disagreement()?.sides);
-        (faces.heard_by(*one) != faces.heard_by(*other)).then_some(faces.second.first()?.node.id)
+    /// Returns the Byzantine node that has forked the log, if the two disagreeing nodes hear different twins.
+    pub(super) fn forking_node(&self) -> Option<NodeId> {
+        let faces = self.faces?;
+        let [(one, _), (other, _)] = &self.disagreement()?.sides;
+        if faces.heard_by(*one) == faces.heard_by(*other) {
+            return None;
+        }
+        Some(faces.second.first()?.node.id)
     }
 
+    /// Returns the conflict between two nodes' committed entries, if there is one and the stage shows logs.
     pub(super) fn disagreement(&self) -> Option<&'a Disagreement> {
         if *self.picture == Picture::Lists { self.broken?.disagreement.as_ref() } else { None }
     }
 
-    /// Returns the open work, unless the space–time diagram or a disagreement needs its room.
+    /// Returns the nodes' pending work, unless the space–time diagram or a disagreement needs the space.
     pub fn open_work(&self) -> Option<&'a OpenWork> {
         if self.unrolled || self.disagreement().is_some() { None } else { self.work }
     }
 
     /// Returns whether each entry shows the term in which it was written.
     pub fn shows_terms(&self) -> bool {
-        self.shows_indexes() || self.has_room_for_terms() && self.evidence.is_some_and(|own| own.shows_entry_epochs)
+        self.shows_indexes()
+            || self.has_room_for_terms() && self.evidence.is_some_and(|evidence| evidence.shows_entry_epochs)
     }
 
-    /// Returns whether each column shows its index. Each entry then shows its term, in a row that is high enough for both.
+    /// Returns whether each column shows its index. Each entry then shows its term, in a row that is high enough for
+    /// both.
     pub(super) fn shows_indexes(&self) -> bool {
         self.has_room_for_terms() && (self.numbered || self.cluster.manual || self.cells().any(|cell| cell.numbered))
     }
@@ -137,23 +150,25 @@ impl<'a> Content<'a> {
         has_terms && self.cluster.nodes.len() <= NAMED && self.disagreement().is_none() && !self.unrolled
     }
 
-    /// Returns the facts about a node that the stage owes in words. A wall shows a partition, and the ways of a beat take the
-    /// place of the timers. The rows of many nodes have no room for facts.
+    /// Returns the facts about a node that must appear as text. The rows of a large cluster have no space for any.
     pub fn facts(&self, node: NodeId) -> Vec<Fact> {
-        let Some(evidence) = self.evidence.filter(|_| self.cluster.nodes.len() <= NAMED && !self.unrolled) else {
+        let Some(evidence) = self.evidence else { return Vec::new() };
+        if self.cluster.nodes.len() > NAMED || self.unrolled {
             return Vec::new();
-        };
-        let is_owed = |fact: &Fact| match fact {
+        }
+        let is_shown = |fact: &Fact| match fact {
             Fact::Epoch(_) => evidence.shows_node_epochs || self.cluster.shows_epoch(&self.cluster.nodes[node.index()]),
             Fact::Vote(_) => evidence.shows_node_epochs,
+            // During narration, the message paths use the space of the timers.
             Fact::Timeout { .. } => !self.inboxes.told || self.inboxes.glyphs.is_empty(),
+            // A partition is already drawn as a wall.
             Fact::CutOff(_) => false,
             _ => true,
         };
-        evidence.facts(node).iter().copied().filter(is_owed).collect()
+        evidence.facts(node).iter().copied().filter(is_shown).collect()
     }
 
-    /// Returns the names in the columns.
+    /// Returns the distinct names of the visible commands, sorted.
     pub fn names(&self) -> Vec<&'a str> {
         let mut names: Vec<&str> = match self.picture {
             Picture::Orders(orders) => {
@@ -167,30 +182,36 @@ impl<'a> Content<'a> {
         names
     }
 
-    /// Returns the width of the widest name, as a multiple of its font's size. A name of several words has two lines, unless
-    /// a term takes one of them.
+    /// Returns the width of the widest command name, as a multiple of the font size. A name of several words may wrap
+    /// onto two lines, unless the entry's term needs one of them.
     pub fn name_width(&self) -> f64 {
         let one_line = self.shows_indexes();
+        // Measure in a large font, because widths are rounded up to whole pixels.
         let width = |line: &str| text::width(line, 100.0, true) / 100.0;
-        let needed = |name: &str| {
-            let broken = name.match_indices(' ').map(|(at, _)| width(&name[..at]).max(width(&name[at + 1..])));
-            if one_line { width(name) } else { broken.fold(width(name), f64::min) }
+        let min_width = |name: &str| {
+            let wrapped_widths = name.match_indices(' ').map(|(at, _)| width(&name[..at]).max(width(&name[at + 1..])));
+            if one_line { width(name) } else { wrapped_widths.fold(width(name), f64::min) }
         };
-        self.names().into_iter().map(needed).fold(self.earlier_name, f64::max).min(LONGEST_NAME)
+        self.names().into_iter().map(min_width).fold(self.earlier_name, f64::max).min(MAX_NAME_WIDTH)
     }
 
-    /// Returns the nodes of each group of rows. Liars stand between their two audiences. Two nodes that disagree stand
-    /// together, above all others, unless a liar is what parts them.
+    /// Returns the nodes in row order, grouped by their side of the partition. A disagreement is shown as a single
+    /// group.
+    ///
+    /// Two disagreeing nodes come first, unless a Byzantine node has caused their disagreement.
     pub(super) fn groups(&self) -> Vec<Vec<NodeId>> {
         let mut groups: Vec<Vec<NodeId>> = match self.disagreement() {
             None => self.cluster.sides.iter().map(|side| side.nodes.iter().collect()).collect(),
             Some(_) => vec![self.cluster.rows().collect()],
         };
-        let pair = if self.forking_liar().is_none() { self.disagreement() } else { None };
-        let is_other = |node: NodeId| pair.is_none_or(|found| found.sides.iter().all(|(own, _)| *own != node));
-        let rank = |node: NodeId| self.split_faces().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
+        let conflict = if self.forking_node().is_none() { self.disagreement() } else { None };
+        let is_uninvolved =
+            |node: NodeId| conflict.is_none_or(|conflict| conflict.sides.iter().all(|(party, _)| *party != node));
+        // Byzantine nodes (1) go between the nodes that hear their first twins (0) and their second twins (2).
+        let twin_rank =
+            |node: NodeId| self.twins_with_rows().map(|faces| faces.heard_by(node).map_or(1, |face| 2 * face));
         for nodes in &mut groups {
-            nodes.sort_by_key(|node| (is_other(*node), rank(*node)));
+            nodes.sort_by_key(|node| (is_uninvolved(*node), twin_rank(*node)));
         }
         groups
     }

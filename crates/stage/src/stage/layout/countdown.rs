@@ -1,33 +1,44 @@
-//! The bar that shows how long a node still waits before it times out.
+//! Lays out a node's election timer: a label such as "times out in 144 ms" above a bar that shrinks as time passes.
 
 use crate::geometry::Rect;
 use crate::stage::words;
 use crate::text;
 
-/// The time for which a countdown has its full length, µs.
-const FULL_US: f64 = 300_000.0;
+/// The remaining time at which the bar has its full length, µs.
+const FULL_BAR_US: u64 = 300_000;
+/// The dimensions of the bar, px.
+const BAR_HEIGHT: f64 = 6.0;
+const MIN_BAR_LENGTH: f64 = 3.0;
+/// The height that the bar and its gap add below the label, px.
+const BAR_SPACE: f64 = 8.0;
 /// The gap between a countdown and its node or its inbox, px.
 const GAP: f64 = 12.0;
 
-/// The time that a node still waits before it times out.
+/// The display of the time that remains until a node times out.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Countdown {
     pub bar: Rect,
+    /// The label above the bar.
     pub words: String,
+    /// The bounding box of the label and the bar.
     pub area: Rect,
 }
 
 impl Countdown {
-    /// Returns the countdown to the left of a node, or else of its inbox, if the row has room for the words.
-    pub(super) fn new(disc: Rect, inbox: Option<Rect>, font: f64, left_us: u64) -> Option<Countdown> {
-        let (words, full) = (words::asks_in(left_us / 1000), text::width(&words::asks_in(300), font, false));
-        let (width, height) = (full.max(text::width(&words, font, false)), text::LINE * font + 8.0);
-        let before = |next: Rect| Rect::new(next.x - GAP - width, disc.middle().y - height / 2.0, width, height);
+    /// Places the countdown to the left of the node's circle (`disc`), or else to the left of its inbox. Returns `None`
+    /// if it does not fit.
+    pub(super) fn new(disc: Rect, inbox: Option<Rect>, font: f64, remaining_us: u64) -> Option<Countdown> {
+        let label = words::asks_in(remaining_us / 1000);
+        // A full bar is as long as its label.
+        let full_length = text::width(&words::asks_in(FULL_BAR_US / 1000), font, false);
+        let width = full_length.max(text::width(&label, font, false));
+        let height = text::LINE * font + BAR_SPACE;
+        let left_of = |anchor: Rect| Rect::new(anchor.x - GAP - width, disc.middle().y - height / 2.0, width, height);
         let is_free = |area: &Rect| area.x >= 0.0 && inbox.is_none_or(|inbox| !inbox.meets(*area));
-        let area = [disc].into_iter().chain(inbox).map(before).find(is_free)?;
-        let length = (left_us as f64 / FULL_US * full).clamp(3.0, full);
-        let bar = Rect::new(area.right() - length, area.bottom() - 6.0, length, 6.0);
-        (height <= disc.height).then_some(Countdown { bar, words, area })
+        let area = [disc].into_iter().chain(inbox).map(left_of).find(is_free)?;
+        let length = (remaining_us as f64 / FULL_BAR_US as f64 * full_length).clamp(MIN_BAR_LENGTH, full_length);
+        let bar = Rect::new(area.right() - length, area.bottom() - BAR_HEIGHT, length, BAR_HEIGHT);
+        (height <= disc.height).then_some(Countdown { bar, words: label, area })
     }
 }

@@ -1,22 +1,30 @@
-//! The entries of the legend.
+//! The entries of the legend below the nodes. Each pairs a sample of a symbol with the text that explains it.
 
 use crate::stage::signs::Glyph;
 
-/// What an entry shows before its words. The order is that of the legend.
+/// The symbol that a legend entry explains. The legend lists entries in the order of these variants.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Sample {
-    /// The name of what the picture shows.
+    /// No symbol: the entry is the caption of the whole picture.
     Caption,
+    /// A log entry that its node knows to be committed.
     Committed,
+    /// A log entry that is chosen or committed, although its node does not know that yet.
     Unheard,
+    /// A log entry that is only stored.
     Uncommitted,
+    /// A log entry that will be overwritten.
     Replaced,
+    /// A log entry without a command.
     NoOp,
+    /// A command that its client sent twice, and that is applied only once.
     Again,
+    /// The icon of a message.
     Sign(Glyph),
+    /// A lost message.
     Lost,
-    /// Words without a sample. They are left out where they would need a further line.
+    /// No symbol: the entry is a hint, which is omitted if it would need an extra line.
     Hint,
 }
 
@@ -25,5 +33,6 @@ pub enum Sample {
 #[non_exhaustive]
 pub struct Entry {
     pub sample: Sample,
+    /// The explanation beside the sample.
     pub words: String,
 }

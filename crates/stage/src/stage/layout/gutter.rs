@@ -1,85 +1,94 @@
-//! The room in which messages move.
+//! The gutter: the area to the left of the nodes, in which messages move. It records where message paths start and end,
+//! and which obstacles they must avoid.
+//!
+//! A node is drawn as a circle (*disc*). A Byzantine node runs two copies of the protocol (*twins*), and has a disc for
+//! each.
 
 use super::cards::Inbox;
 use super::countdown::Countdown;
 use crate::geometry::{Point, Rect};
 use consensus_engine::protocol::{NodeId, NodeSet};
 
-/// The part of the gutter that the ways of a beat leave to labels and inboxes.
+/// The fraction of the gutter that message paths leave free for labels and inboxes during a beat (a narrated step).
 pub(super) const BEAT_MARGIN: f64 = 0.42;
+/// An inbox that ends within this distance of the gutter's right edge counts as attached to its node, px.
+const ATTACHED_TOLERANCE: f64 = 1.0;
 
-/// The room to the left of the nodes, as far as moving messages need to know it.
+/// The geometry that is needed to lay out the moving messages.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Gutter {
-    /// All that a sign or a label may use.
+    /// The bounds for message icons and labels.
     pub area: Rect,
     pub font: f64,
-    /// The place of each node, by its number. That of a liar is between its faces.
+    /// The disc of each node, indexed by node. For a Byzantine node, this is midway between its twins.
     pub(crate) discs: Vec<Rect>,
-    /// The places of each liar's faces, and the nodes that hear them.
-    faces: Vec<(NodeId, [Rect; 2])>,
+    /// The two discs of each Byzantine node.
+    twin_discs: Vec<(NodeId, [Rect; 2])>,
+    /// The nodes that hear the first twins, and those that hear the second twins.
     audiences: [NodeSet; 2],
-    /// By node: where a way to it ends: at the node, or at the inbox in front of it.
-    pub(crate) tails: Vec<f64>,
-    /// The edge to the left of which the ways turn.
-    pub(crate) clear: f64,
-    /// The right edge of the inboxes that stand away from their nodes.
-    pub(crate) stepped_back: f64,
-    /// The cards and notes that signs and labels keep off.
-    pub(crate) taken: Vec<Rect>,
+    /// For each node, the x coordinate at which paths to it end: the left edge of its disc or of its attached inbox.
+    pub(crate) path_ends: Vec<f64>,
+    /// The x coordinate to the left of which paths turn, so that they clear all attached inboxes.
+    pub(crate) turn_limit: f64,
+    /// The right edge of the inboxes that are drawn away from their nodes, or 0 if there are none.
+    pub(crate) detached_right: f64,
+    /// The areas of the cards and notes, which icons and labels must avoid.
+    pub(crate) occupied: Vec<Rect>,
     /// The timers of the nodes that are about to time out.
     pub(crate) countdowns: Vec<Countdown>,
-    /// The heights of the walls between the sides of the network.
+    /// The y coordinates of the walls that show a network partition.
     pub(crate) walls: Vec<f64>,
 }
 
 impl Gutter {
-    /// Returns the gutter beside nodes with these inboxes, both by node.
+    /// Creates the gutter. `discs` and `inboxes` are both indexed by node.
     pub(crate) fn new(area: Rect, font: f64, discs: Vec<Rect>, inboxes: &[&Inbox]) -> Gutter {
-        let tail = |(disc, inbox): (&Rect, &&Inbox)| {
-            inbox.area().filter(|own| own.right() + 1.0 >= area.right()).map_or(disc.x, |own| own.x)
-        };
-        let tails: Vec<f64> = discs.iter().zip(inboxes).map(tail).collect();
-        let clear = tails.iter().copied().fold(area.right(), f64::min);
-        let taken: Vec<Rect> = inboxes.iter().filter_map(|inbox| inbox.area()).collect();
-        let stepped_back = taken.iter().map(|own| own.right()).filter(|x| x + 1.0 < area.right()).fold(0.0, f64::max);
-        Gutter { area, font, discs, tails, clear, stepped_back, taken, ..Gutter::default() }
+        let is_attached = |inbox: &Rect| inbox.right() + ATTACHED_TOLERANCE >= area.right();
+        let path_end =
+            |(disc, inbox): (&Rect, &&Inbox)| inbox.area().filter(is_attached).map_or(disc.x, |inbox| inbox.x);
+        let path_ends: Vec<f64> = discs.iter().zip(inboxes).map(path_end).collect();
+        let turn_limit = path_ends.iter().copied().fold(area.right(), f64::min);
+        let occupied: Vec<Rect> = inboxes.iter().filter_map(|inbox| inbox.area()).collect();
+        let detached = occupied.iter().copied().filter(|inbox| !is_attached(inbox));
+        let detached_right = detached.map(Rect::right).fold(0.0, f64::max);
+        Gutter { area, font, discs, path_ends, turn_limit, detached_right, occupied, ..Gutter::default() }
     }
 
-    /// Returns the node in whose row a point lies. A point among the messages belongs to no row.
+    /// Returns the node whose row contains a point. A point inside the gutter belongs to no row.
     pub fn node_at(&self, at: Point) -> Option<NodeId> {
-        let places =
-            NodeId::all(self.discs.len()).flat_map(|node| self.places(node).iter().map(move |own| (node, own)));
-        let away = |disc: &Rect| (disc.middle().y - at.y).abs();
-        let (node, disc) = places.min_by(|(_, one), (_, other)| away(one).total_cmp(&away(other)))?;
-        (at.x >= self.area.right() && away(disc) <= disc.height).then_some(node)
+        let discs =
+            NodeId::all(self.discs.len()).flat_map(|node| self.discs_of(node).iter().map(move |disc| (node, disc)));
+        let y_distance = |disc: &Rect| (disc.middle().y - at.y).abs();
+        let (node, disc) = discs.min_by(|(_, one), (_, other)| y_distance(one).total_cmp(&y_distance(other)))?;
+        (at.x >= self.area.right() && y_distance(disc) <= disc.height).then_some(node)
     }
 
     /// Returns the width of the inbox in front of a node, or 0 if no message waits there.
     pub(super) fn inbox_width(&self, node: NodeId) -> f64 {
-        self.discs[node.index()].x - self.tails[node.index()]
+        self.discs[node.index()].x - self.path_ends[node.index()]
     }
 
-    /// Gives liars their second faces, at these places.
-    pub(super) fn split(&mut self, second: impl Iterator<Item = (NodeId, Rect)>, audiences: [NodeSet; 2]) {
+    /// Adds the disc of each Byzantine node's second twin.
+    pub(super) fn add_twins(&mut self, second_discs: impl Iterator<Item = (NodeId, Rect)>, audiences: [NodeSet; 2]) {
         self.audiences = audiences;
-        for (liar, second) in second {
-            let first = self.discs[liar.index()];
-            self.faces.push((liar, [first, second]));
-            self.discs[liar.index()].y = (first.y + second.y) / 2.0;
+        for (node, second) in second_discs {
+            let first = self.discs[node.index()];
+            self.twin_discs.push((node, [first, second]));
+            self.discs[node.index()].y = (first.y + second.y) / 2.0;
         }
     }
 
-    /// Returns the places of a node: two for a liar.
-    pub(super) fn places(&self, node: NodeId) -> &[Rect] {
-        let faces = self.faces.iter().find(|(liar, _)| *liar == node);
-        faces.map_or(&self.discs[node.index()..=node.index()], |(_, places)| places)
+    /// Returns the discs of a node: two if it is Byzantine, otherwise one.
+    pub(super) fn discs_of(&self, node: NodeId) -> &[Rect] {
+        let twins = self.twin_discs.iter().find(|(byzantine, _)| *byzantine == node);
+        twins.map_or(&self.discs[node.index()..=node.index()], |(_, discs)| discs)
     }
 
-    /// Returns the place at which `node` exchanges messages with `other`: for a liar, the face that `other` hears.
-    pub(super) fn end(&self, node: NodeId, other: NodeId) -> Rect {
-        let face = self.audiences.iter().position(|audience| audience.contains(other));
-        *face.and_then(|face| self.places(node).get(face)).unwrap_or(&self.discs[node.index()])
+    /// Returns the disc at which `node` exchanges messages with `other`. For a Byzantine node, this is the twin that
+    /// `other` hears.
+    pub(super) fn endpoint(&self, node: NodeId, other: NodeId) -> Rect {
+        let twin = self.audiences.iter().position(|audience| audience.contains(other));
+        *twin.and_then(|twin| self.discs_of(node).get(twin)).unwrap_or(&self.discs[node.index()])
     }
 }

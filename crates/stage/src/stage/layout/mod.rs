@@ -1,5 +1,5 @@
-//! Where everything on the stage stands: a pure function from a view and a size to shapes with boxes. The page's elements, its
-//! canvas and the figure of the rows only paint the result.
+//! Lays out the stage, the main picture of the nodes, their logs and their messages. The layout is a pure function from
+//! the content and the available size to positioned shapes. The page and the exported figures only paint the result.
 //!
 //! ```text
 //!  gutter                     slot   role      list
@@ -8,8 +8,11 @@
 //!    ╰──▶ [ b ] [ a ]  →     ( n1 )             [A1] [B1]   │        a row
 //! ```
 //!
-//! The [`Board`] holds what stands still, and changes with the view. The [`Flow`] holds what moves, and is computed for each
-//! frame. Lengths are CSS pixels from the upper left corner of the rows.
+//! Each node has a row. Messages move in the *gutter*, and the *list* is the node's log. Rows are grouped by their
+//! *side* of a network partition, with a *band* of labels above each group.
+//!
+//! The [`Board`] holds the static parts, and changes only with the content. The [`Flow`] holds the moving parts, and is
+//! computed for each frame. Coordinates are CSS pixels from the top left corner of the rows.
 
 mod arc;
 mod bands;
@@ -62,7 +65,7 @@ pub struct Layout {
     pub flow: Flow,
 }
 
-/// Returns the places of the rows, the messages, the labels and the legend. The inboxes of `content` are those of `traffic`.
+/// Lays out the rows, the messages, the labels and the legend. `content.inboxes` must be the inboxes of `traffic`.
 pub fn layout(content: &Content<'_>, traffic: &Traffic, room: Room) -> Layout {
     let board = Board::of(content, room);
     let flow = Flow::of(&board.gutter, traffic);

@@ -1,4 +1,7 @@
-//! The words beside a node: what it does, and as many further facts as its row has room for.
+//! Chooses and wraps the text beside a node: its role or status, such as "leader" or "crashed", followed by as many
+//! other facts as fit into its row.
+//!
+//! A Byzantine node runs two copies of the protocol, called twins or *faces*, and has a row for each.
 
 use super::content::Content;
 use super::sizes::Sizes;
@@ -8,21 +11,24 @@ use crate::protocols::paxos;
 use crate::protocols::picture::Picture;
 use crate::stage::evidence::Fact;
 use crate::stage::words;
-use crate::state::cluster::Status;
+use crate::state::cluster::{Node, Status};
 use crate::text;
 use consensus_engine::protocol::{NodeId, Problem};
 
 /// The gap between two facts in one line, px.
 const GAP: f64 = 8.0;
+/// The height of a line, as a multiple of the font size.
+const LINE_HEIGHT: f64 = 1.15;
 
-/// What a line beside a node tells.
+/// The kind of a line of text beside a node, which determines its style.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum RoleKind {
-    /// What the node does, in bold.
+    /// The node's role or status, in bold.
     Status,
-    /// The learner's bet.
+    /// Marks a node that the learner has picked as a prediction.
     Bet,
+    /// Any other information, such as the node's term.
     Fact,
 }
 
@@ -34,108 +40,144 @@ pub struct RoleLine {
     pub kind: RoleKind,
 }
 
-/// Returns the words that fit into `area`: one below the other, or side by side in a low area. It takes the facts that
-/// they tell out of `unplaced`.
+/// Returns the lines of text that fit into `area`, the most important one first. Removes the facts that they include
+/// from `unplaced`.
 pub(super) fn lines(
     content: &Content<'_>,
-    (id, face): (NodeId, usize),
+    (id, twin): (NodeId, usize),
     unplaced: &mut Vec<Fact>,
     area: Rect,
     font: f64,
     sizes: &Sizes,
 ) -> Vec<RoleLine> {
-    let second = content.split_faces().and_then(|faces| faces.second_of(id));
     let cluster = content.cluster;
-    let node = if face > 0
-        && let Some(second) = second
-    {
-        &second.node
-    } else {
-        &cluster.nodes[id.index()]
+    let second_twin = content.twins_with_rows().and_then(|faces| faces.second_of(id));
+    let node = match second_twin {
+        Some(second) if twin > 0 => &second.node,
+        _ => &cluster.nodes[id.index()],
     };
-    let status = if cluster.is_outdated(node) { words::outdated(content.problem) } else { words::status(node) };
-    let mut facts = Vec::new();
-    facts.extend(sizes.many.then(|| (id.to_string(), RoleKind::Fact)));
-    facts.extend(second.map(|_| (words::face(face), RoleKind::Status)));
-    facts.push((status, RoleKind::Status));
-    let tally = content.inboxes.tally.filter(|(asker, ..)| *asker == id);
-    facts.extend(tally.map(|(_, have, need)| (words::tally(have, need), RoleKind::Fact)));
-    if let (Some(faces), None) = (content.faces, second) {
-        facts.push((words::hears(faces.heard_by(id), sizes.many), RoleKind::Fact));
+    let mut text_box = TextBox { area, font, is_one_line: sizes.compact || sizes.many, lines: Vec::new() };
+
+    if sizes.many {
+        text_box.add(&id.to_string(), RoleKind::Fact);
     }
-    let bet = content.bets.iter().position(|bet| *bet == id);
-    facts.extend(bet.map(|index| (words::your_bet(index), RoleKind::Bet)));
-    // The list of a crashed node shows its disk.
-    let is_empty = |list: &List| !list.earlier && list.before.is_none() && list.cells.iter().all(Option::is_none);
-    let has_no_log = node.status == Status::Crashed
-        && content.problem == Problem::Replication
-        && cluster.perspective.is_none()
-        && content.cells().next().is_some()
-        && content.disagreement().is_none()
-        && content.logs.lists.get(id.index()).is_some_and(|list| is_empty(list));
-    // A second face has no facts, and neither has a row beside the space–time diagram.
+    if second_twin.is_some() {
+        text_box.add(&words::face(twin), RoleKind::Status);
+    }
+    let status = if cluster.is_outdated(node) { words::outdated(content.problem) } else { words::status(node) };
+    text_box.add(&status, RoleKind::Status);
+    if let Some((requester, have, need)) = content.inboxes.tally
+        && requester == id
+    {
+        text_box.add(&words::tally(have, need), RoleKind::Fact);
+    }
+    if let Some(faces) = content.faces
+        && second_twin.is_none()
+    {
+        text_box.add(&words::hears(faces.heard_by(id), sizes.many), RoleKind::Fact);
+    }
+    if let Some(index) = content.bets.iter().position(|bet| *bet == id) {
+        text_box.add(&words::your_bet(index), RoleKind::Bet);
+    }
+
+    // `unplaced` is empty for a second twin and beside the space–time diagram, so such rows get their epoch here.
     let lacks_epoch = !unplaced.iter().any(|fact| matches!(fact, Fact::Epoch(_)));
-    let shows_all = face > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
-    let mut last = Vec::new();
+    let twin_needs_epoch = twin > 0 && content.evidence.is_some_and(|evidence| evidence.shows_node_epochs);
+    let mut explains_empty_log = false;
     match content.picture {
-        // The other pictures number the epochs themselves.
-        Picture::Lists if lacks_epoch && (shows_all || cluster.shows_epoch(node)) && !sizes.many => {
-            facts.push((words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact));
+        // Pictures other than logs already show the epochs.
+        Picture::Lists if lacks_epoch && (twin_needs_epoch || cluster.shows_epoch(node)) && !sizes.many => {
+            text_box.add(&words::epoch(cluster.epoch_word, node.epoch), RoleKind::Fact);
         }
-        Picture::Lists if has_no_log => last.push(words::NO_LOG_ON_DISK.to_owned()),
+        Picture::Lists => explains_empty_log = is_crashed_without_log(content, node),
         Picture::Attempts(attempts) if !attempts.detailed => {
-            let wants = attempts.wants[id.index()].iter();
-            facts.extend(wants.map(|value| (format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact)));
+            if let Some(value) = &attempts.wants[id.index()] {
+                text_box.add(&format!("{} {}", paxos::words::WANTS, value.text), RoleKind::Fact);
+            }
         }
         _ => {}
     }
-    facts.extend((node.slow_ms > 0).then(|| (words::slow(node.slow_ms), RoleKind::Fact)));
+    if node.slow_ms > 0 {
+        text_box.add(&words::slow(node.slow_ms), RoleKind::Fact);
+    }
 
-    let mut column = Column { area, font, is_one_line: sizes.compact || sizes.many, lines: Vec::new() };
-    for (words, kind) in facts {
-        column.add(&words, kind, true);
+    if let Some(evidence) = content.evidence {
+        unplaced.retain(|fact| match fact {
+            // This fact gets a separate note at the left edge of the row.
+            Fact::Reaches(_) => true,
+            _ => !text_box.try_add(&evidence.brief(*fact), RoleKind::Fact, false),
+        });
     }
-    // The nodes that it reaches have a note of their own.
-    let brief = |fact: Fact| content.evidence.filter(|_| !matches!(fact, Fact::Reaches(_))).map(|own| own.brief(fact));
-    unplaced.retain(|fact| !brief(*fact).is_some_and(|words| column.add(&words, RoleKind::Fact, false)));
-    for words in last {
-        column.add(&words, RoleKind::Fact, true);
+    if explains_empty_log {
+        text_box.add(words::NO_LOG_ON_DISK, RoleKind::Fact);
     }
-    column.lines
+    text_box.lines
 }
 
-/// The room beside a node, and the lines that fill it so far.
-struct Column {
+/// Returns whether a crashed node, whose row shows what is on its disk, has an empty log while other nodes have
+/// entries.
+fn is_crashed_without_log(content: &Content<'_>, node: &Node) -> bool {
+    let is_empty = |log: &List| !log.earlier && log.before.is_none() && log.cells.iter().all(Option::is_none);
+    node.status == Status::Crashed
+        && content.problem == Problem::Replication
+        && content.cluster.perspective.is_none()
+        && content.cells().next().is_some()
+        && content.disagreement().is_none()
+        && content.logs.lists.get(node.id.index()).is_some_and(|log| is_empty(log))
+}
+
+/// The area beside a node, and the text that it holds so far.
+struct TextBox {
     area: Rect,
     font: f64,
-    /// Whether the words stand side by side.
+    /// Whether the labels are side by side rather than stacked.
     is_one_line: bool,
     lines: Vec<RoleLine>,
 }
 
-impl Column {
-    /// Adds words if there is room for them, and returns whether there is. `may_cut`: their beginning is better than nothing.
-    fn add(&mut self, words: &str, kind: RoleKind, may_cut: bool) -> bool {
-        let (area, font, bold) = (self.area, self.font, kind != RoleKind::Fact);
-        if words.is_empty() || area.height <= 0.0 {
+impl TextBox {
+    /// Adds a label, which may be truncated or omitted if space is short.
+    fn add(&mut self, label: &str, kind: RoleKind) {
+        self.try_add(label, kind, true);
+    }
+
+    /// Adds a label if there is space, and returns whether it was added. `may_truncate` applies to stacked labels.
+    fn try_add(&mut self, label: &str, kind: RoleKind, may_truncate: bool) -> bool {
+        if label.is_empty() || self.area.height <= 0.0 {
             return false;
         }
-        let added = if self.is_one_line {
-            let taken = |line: &RoleLine| text::width(&line.text, font, line.kind != RoleKind::Fact) + GAP;
-            let left = area.width - self.lines.iter().map(taken).sum::<f64>();
-            let is_first_status = kind == RoleKind::Status && self.lines.iter().all(|line| line.kind != kind);
-            let fits = is_first_status || text::width(words, font, bold) <= left;
-            Vec::from_iter(fits.then(|| text::truncated(words, font, bold, left)))
-        } else {
-            let free = (area.height / (1.15 * font)).floor().max(1.0) as usize - self.lines.len();
-            // A word that is too long breaks after its hyphen.
-            let wrap = |words: &str| text::wrap(words, font, bold, area.width);
-            let wrapped = wrap(words).or_else(|| wrap(&words.replace('-', "- "))).filter(|lines| lines.len() <= free);
-            let cut = || Vec::from_iter((may_cut && free > 0).then(|| text::truncated(words, font, bold, area.width)));
-            wrapped.unwrap_or_else(cut)
-        };
+        let added =
+            if self.is_one_line { self.fit_beside(label, kind) } else { self.fit_below(label, kind, may_truncate) };
         let is_added = !added.is_empty();
         self.lines.extend(added.into_iter().map(|text| RoleLine { text, kind }));
         is_added
+    }
+
+    /// Returns the label if it fits into the rest of the line. The first status is truncated rather than omitted.
+    fn fit_beside(&self, label: &str, kind: RoleKind) -> Vec<String> {
+        let bold = kind != RoleKind::Fact;
+        let used_width = |line: &RoleLine| text::width(&line.text, self.font, line.kind != RoleKind::Fact) + GAP;
+        let free_width = self.area.width - self.lines.iter().map(used_width).sum::<f64>();
+        let is_first_status = kind == RoleKind::Status && self.lines.iter().all(|line| line.kind != kind);
+        if is_first_status || text::width(label, self.font, bold) <= free_width {
+            vec![text::truncated(label, self.font, bold, free_width)]
+        } else {
+            Vec::new()
+        }
+    }
+
+    /// Wraps the label into the remaining lines. Returns no lines if it does not fit and cannot be truncated.
+    fn fit_below(&self, label: &str, kind: RoleKind, may_truncate: bool) -> Vec<String> {
+        let bold = kind != RoleKind::Fact;
+        let max_lines = (self.area.height / (LINE_HEIGHT * self.font)).floor().max(1.0) as usize;
+        let free_lines = max_lines - self.lines.len();
+        let wrap = |label: &str| text::wrap(label, self.font, bold, self.area.width);
+        // If a word is too long, allow breaks after hyphens.
+        let wrapped = wrap(label).or_else(|| wrap(&label.replace('-', "- ")));
+        match wrapped {
+            Some(lines) if lines.len() <= free_lines => lines,
+            _ if may_truncate && free_lines > 0 => vec![text::truncated(label, self.font, bold, self.area.width)],
+            _ => Vec::new(),
+        }
     }
 }

@@ -1,39 +1,50 @@
-//! The row of a node: its inbox, its disc and its role.
+//! Lays out the row of one node. From left to right, it has the gutter (the area for messages) with the node's timer
+//! and inbox, the circle that represents the node, and the text that gives its role.
 
 use super::cards::Inbox;
 use super::content::Content;
 use super::countdown::Countdown;
 use super::gutter::BEAT_MARGIN;
 use super::roles::{self, RoleLine};
-use super::sizes::{LEAST_GUTTER, Room, Sizes};
+use super::sizes::{MIN_GUTTER, Room, Sizes};
 use crate::geometry::{Point, Rect};
 use crate::stage::evidence::Fact;
 use consensus_engine::protocol::NodeId;
 
-/// The indent of a role above its list, px. It keeps the role clear of a commit line before the first column.
+/// The indent of the role when it is above the log, px. It keeps the text clear of a commit line before the first
+/// column.
 const ROLE_INDENT: f64 = 5.0;
+/// The padding of the role when it has its own column: on the left, and on both sides together, px.
+const ROLE_LEFT_PADDING: f64 = 10.0;
+const ROLE_PADDING: f64 = 12.0;
+/// The fraction of the gutter that an inbox of buttons gets during narration, and its minimum width then, px.
+const BUTTONS_SHARE: f64 = 0.6;
+const MIN_BUTTONS_WIDTH: f64 = 180.0;
+/// The fraction of the gutter that an inbox gets during a lesson's question.
+const QUESTION_SHARE: f64 = 0.68;
 
-/// The row of a node, or of one face of a liar.
+/// The row of a node. A Byzantine node runs two copies of the protocol (twins), and has a row for each.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Row {
     pub node: NodeId,
-    /// 1 for the second face of a liar, otherwise 0.
+    /// 1 for the second twin of a Byzantine node, otherwise 0.
     pub face: usize,
     pub area: Rect,
-    /// The place of the node itself.
+    /// The bounding box of the node's circle.
     pub disc: Rect,
-    /// What the node does, and the room for these words.
+    /// The text beside the node: its role and other facts.
     pub role: Vec<RoleLine>,
     pub role_area: Rect,
     pub inbox: Inbox,
     #[doc(hidden)]
     pub countdown: Option<Countdown>,
-    /// The facts about the node that have no room in the row.
+    /// The facts about the node that do not fit into the row.
     pub(crate) unplaced: Vec<Fact>,
 }
 
 impl Row {
+    /// Lays out a row whose top edge is at `y`.
     pub(super) fn new(content: &Content<'_>, room: Room, sizes: &Sizes, node: NodeId, face: usize, y: f64) -> Row {
         let area = Rect::new(0.0, y, room.width, sizes.row);
         let disc =
@@ -43,44 +54,49 @@ impl Row {
             let left = sizes.list() + ROLE_INDENT;
             Rect::new(left, top, room.width - left, sizes.head)
         } else {
-            Rect::new(sizes.gutter + sizes.slot + 10.0, y, sizes.role - 12.0, sizes.row)
+            Rect::new(sizes.gutter + sizes.slot + ROLE_LEFT_PADDING, y, sizes.role - ROLE_PADDING, sizes.row)
         };
-        let (gutter, unit) = (sizes.gutter, room.unit());
-        let (x, width) = match (content.inboxes.told, content.inboxes.stand_back()) {
-            // The cards leave half of a narrow gutter to the moving messages.
-            (false, false) if sizes.compact && content.has_late_messages() => {
-                let width = (0.5 * gutter).max(LEAST_GUTTER * unit).min(gutter);
-                (gutter - width, width)
-            }
-            (false, false) => (0.0, gutter),
-            // The buttons stay at their node, and leave a part of the gutter to the beat.
-            (true, false) => {
-                let width = (0.6 * gutter).max(gutter.min(180.0 * unit));
-                (gutter - width, width)
-            }
-            (true, true) => (0.0, (BEAT_MARGIN * gutter).max(LEAST_GUTTER * unit).min(gutter)),
-            // A question may be about the messages that wait.
-            (false, true) => (0.0, 0.68 * gutter),
-        };
-        // The faces of a liar share one inbox, which stands between their rows.
-        let top = y + (content.faces_of(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
-        let inbox = match face {
-            0 => Inbox::of(
-                content.inboxes,
-                node,
-                Rect::new(x, top, width, sizes.row),
-                sizes.card,
-                content.disagreement().is_some(),
-            ),
-            _ => Inbox::default(),
+        let inbox = if face == 0 {
+            let (x, width) = inbox_span(content, room, sizes);
+            // Twins share one inbox, which is centred between their rows.
+            let top = y + (content.row_count(node) - 1) as f64 * (sizes.row + sizes.below) / 2.0;
+            let collapse = content.disagreement().is_some();
+            Inbox::of(content.inboxes, node, Rect::new(x, top, width, sizes.row), sizes.card, collapse)
+        } else {
+            Inbox::default()
         };
         let mut unplaced = if face == 0 { content.facts(node) } else { Vec::new() };
         let countdown = unplaced.iter().find_map(|fact| match fact {
             Fact::Timeout { left, .. } if !sizes.compact => Countdown::new(disc, inbox.area(), room.font, *left),
             _ => None,
         });
-        unplaced.retain(|fact| countdown.is_none() || !matches!(fact, Fact::Timeout { .. }));
+        if countdown.is_some() {
+            unplaced.retain(|fact| !matches!(fact, Fact::Timeout { .. }));
+        }
         let role = roles::lines(content, (node, face), &mut unplaced, role_area, room.font, sizes);
         Row { node, face, area, disc, role, role_area, inbox, countdown, unplaced }
+    }
+}
+
+/// Returns the left edge and the width of the part of the gutter that an inbox may use.
+fn inbox_span(content: &Content<'_>, room: Room, sizes: &Sizes) -> (f64, f64) {
+    let gutter = sizes.gutter;
+    let min_width = MIN_GUTTER * room.scale();
+    let is_narrated = content.inboxes.told;
+    if content.inboxes.are_detached() {
+        // The inbox moves to the left edge. It is wider during a question, which may be about the waiting messages.
+        let width =
+            if is_narrated { (BEAT_MARGIN * gutter).max(min_width).min(gutter) } else { QUESTION_SHARE * gutter };
+        (0.0, width)
+    } else if is_narrated {
+        // Buttons for manual delivery stay next to their node, and leave some space to the narrated messages.
+        let width = (BUTTONS_SHARE * gutter).max(gutter.min(MIN_BUTTONS_WIDTH * room.scale()));
+        (gutter - width, width)
+    } else if sizes.compact && content.has_late_messages() {
+        // Leave half of a narrow gutter to the moving messages.
+        let width = (0.5 * gutter).max(min_width).min(gutter);
+        (gutter - width, width)
+    } else {
+        (0.0, gutter)
     }
 }

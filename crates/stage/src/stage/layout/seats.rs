@@ -1,29 +1,37 @@
-//! The places of a node's tallies: a seat for each node, and a label after the seats.
+//! Lays out a node's tallies, which show its progress towards a quorum.
+//!
+//! A *tally* counts the nodes from which one kind of message has arrived. It is drawn as a line of *seats*, one small
+//! marker per node that is filled once that node has been heard, followed by a label. If space is short, the label is
+//! shortened first. Then the seats get narrower, and finally a count such as "2 of 3" replaces them.
 
 use crate::geometry::Rect;
 use crate::protocols::work::{Tally, Work};
 use crate::text;
 use consensus_engine::protocol::NodeId;
 
-/// The width of a seat with its gap, as a multiple of the font's size: the usual one, and that of a tight tally.
-const SEAT: [f64; 2] = [1.4, 0.86];
-/// The gap before a label and the gap between two tallies, as multiples of the font's size.
-const BEFORE_LABEL: f64 = 0.3;
-const BETWEEN: f64 = 1.0;
-/// The most nodes that get seats. A seat has room for one digit.
-const SEATED: usize = 9;
+/// The width of a normal and of a narrow seat, including the gap, as multiples of the font size.
+const SEAT_WIDTH: f64 = 1.4;
+const NARROW_SEAT_WIDTH: f64 = 0.86;
+/// The gap before a label and the gap between two tallies, as multiples of the font size.
+const LABEL_GAP: f64 = 0.3;
+const TALLY_GAP: f64 = 1.0;
+/// The largest cluster that is drawn with seats. A seat only has space for a one-digit node number.
+const MAX_SEATS: usize = 9;
 
-/// A tally in its place.
+/// A positioned tally.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct PlacedTally {
     pub area: Rect,
+    /// The kind of message that is counted.
     pub name: &'static str,
+    /// The number of nodes that have been heard.
     pub have: usize,
+    /// The number of nodes that are required.
     pub need: usize,
-    /// The count in words, where the seats have no room.
+    /// A text such as "2 of 3", if the seats do not fit.
     pub count: Option<String>,
-    /// For each node, whether it has been heard. It is empty if `count` takes the place of the seats.
+    /// For each node, whether it has been heard. Empty if `count` replaces the seats.
     pub seats: Vec<bool>,
     /// Whether the seats are narrower than usual.
     pub tight: bool,
@@ -35,25 +43,26 @@ pub struct PlacedTally {
 #[derive(Clone, Copy, PartialEq)]
 enum Form {
     Seats,
-    Tight,
+    NarrowSeats,
     Count,
 }
 
-/// The tallies of one node, among this number of nodes and in a font of this size.
-pub(super) struct Seating<'a> {
+/// The input for laying out one node's tallies: its pending work, the cluster size and the font size.
+pub(super) struct TallyLayout<'a> {
     pub work: &'a Work,
     pub nodes: usize,
     pub font: f64,
 }
 
-impl Seating<'_> {
-    /// Places all tallies, or none of them. Each has a line of its own if `lines` are enough, and otherwise they share the first.
+impl TallyLayout<'_> {
+    /// Lays out all tallies with the longest labels that fit. Returns none unless all of them fit.
     pub fn labelled(&self, lines: &[Rect]) -> Vec<PlacedTally> {
         let labels: Vec<_> = self.work.tallies.iter().map(|tally| self.labels(tally)).collect();
-        let lengths = 0..labels.first().map_or(0, |labels| labels.len());
-        let mut choices = self.forms().flat_map(|form| lengths.clone().map(move |length| (form, length)));
-        let placed = |(form, length): (Form, usize)| self.place(lines, form, &|index| labels[index][length].clone());
-        choices.find_map(placed).unwrap_or_default()
+        let variants = 0..labels.first().map_or(0, |labels| labels.len());
+        let mut choices = self.forms().flat_map(|form| variants.clone().map(move |variant| (form, variant)));
+        let try_choice =
+            |(form, variant): (Form, usize)| self.place(lines, form, &|index| labels[index][variant].clone());
+        choices.find_map(try_choice).unwrap_or_default()
     }
 
     /// Places the tallies in one line without labels.
@@ -61,43 +70,60 @@ impl Seating<'_> {
         self.forms().find_map(|form| self.place(&[line], form, &|_| String::new())).unwrap_or_default()
     }
 
+    /// Returns the forms to try, the preferred one first.
     fn forms(&self) -> impl Iterator<Item = Form> {
-        [Form::Seats, Form::Tight, Form::Count].into_iter().skip(if self.nodes > SEATED { 2 } else { 0 })
+        let allows_seats = self.nodes <= MAX_SEATS;
+        [Form::Seats, Form::NarrowSeats, Form::Count]
+            .into_iter()
+            .filter(move |form| allows_seats || *form == Form::Count)
     }
 
-    /// Returns the labels of a tally, the longest first.
+    /// Returns the variants of a tally's label, the longest first.
     fn labels(&self, tally: &Tally) -> [String; 4] {
-        let [name, letter] = tally.names;
+        let [name, initial] = tally.names;
         let subject = self.work.subject.as_deref();
-        let named = subject.map_or(name.to_owned(), |subject| format!("{name} ({subject})"));
-        let verdict = match (tally.have >= tally.need, tally.need == self.nodes) {
+        let with_subject = subject.map_or(name.to_owned(), |subject| format!("{name} ({subject})"));
+        let status = match (tally.have >= tally.need, tally.need == self.nodes) {
             _ if !tally.waits => String::new(),
             (true, _) => ": quorum".to_owned(),
             (false, true) => ": needs all".to_owned(),
             (false, false) => format!(": needs {}", tally.need),
         };
-        // A round that ends by the clock is known by its number.
-        let brief = subject.filter(|_| !tally.waits).unwrap_or(name);
-        [format!("{named}{verdict}"), named, brief.to_owned(), letter.to_owned()]
+        // A round that ends on a timer instead of a quorum is identified by its subject, the round number.
+        let brief = if tally.waits { name } else { subject.unwrap_or(name) };
+        [format!("{with_subject}{status}"), with_subject, brief.to_owned(), initial.to_owned()]
     }
 
-    fn place(&self, lines: &[Rect], form: Form, label: &dyn Fn(usize) -> String) -> Option<Vec<PlacedTally>> {
-        let (font, is_stacked) = (self.font, lines.len() >= self.work.tallies.len());
-        let mut taken = 0.0;
-        let place = |(index, &Tally { names: [name, _], have, need, heard, .. }): (usize, &Tally)| {
-            let (line, label, tight) = (lines[if is_stacked { index } else { 0 }], label(index), form == Form::Tight);
-            let of = |have: usize| format!("{} of {need}", have.min(need));
+    /// Lays out the tallies in one form, or returns `None` if they do not fit. Each gets its own line if there are
+    /// enough `lines`; otherwise they share the first. `label_of` returns the label for a tally's index.
+    fn place(&self, lines: &[Rect], form: Form, label_of: &dyn Fn(usize) -> String) -> Option<Vec<PlacedTally>> {
+        let font = self.font;
+        let is_stacked = lines.len() >= self.work.tallies.len();
+        let tight = form == Form::NarrowSeats;
+        let seat_width = if tight { NARROW_SEAT_WIDTH } else { SEAT_WIDTH };
+        let mut placed = Vec::new();
+        let mut x_offset = 0.0;
+        for (index, tally) in self.work.tallies.iter().enumerate() {
+            let Tally { names: [name, _], have, need, heard, .. } = *tally;
+            let count_text = |have: usize| format!("{} of {need}", have.min(need));
             let (seats, count, width) = if form == Form::Count {
-                (Vec::new(), Some(of(have)), text::width(&of(need), font, true))
+                (Vec::new(), Some(count_text(have)), text::width(&count_text(need), font, true))
             } else {
                 let seats = NodeId::all(self.nodes).map(|node| heard.contains(node)).collect();
-                (seats, None, self.nodes as f64 * SEAT[usize::from(tight)] * font)
+                (seats, None, self.nodes as f64 * seat_width * font)
             };
-            let after = if label.is_empty() { 0.0 } else { BEFORE_LABEL * font + text::width(&label, font, false) };
-            let area = Rect { x: line.x + taken, width: (width + after).ceil(), ..line };
-            taken += if is_stacked { 0.0 } else { area.width + BETWEEN * font };
-            (area.right() <= line.right()).then_some(PlacedTally { area, name, have, need, count, seats, tight, label })
-        };
-        self.work.tallies.iter().enumerate().map(place).collect()
+            let label = label_of(index);
+            let label_width = if label.is_empty() { 0.0 } else { LABEL_GAP * font + text::width(&label, font, false) };
+            let line = if is_stacked { lines[index] } else { lines[0] };
+            let area = Rect { x: line.x + x_offset, width: (width + label_width).ceil(), ..line };
+            if area.right() > line.right() {
+                return None;
+            }
+            if !is_stacked {
+                x_offset += area.width + TALLY_GAP * font;
+            }
+            placed.push(PlacedTally { area, name, have, need, count, seats, tight, label });
+        }
+        Some(placed)
     }
 }

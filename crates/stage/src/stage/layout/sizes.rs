@@ -1,50 +1,62 @@
-//! The widths of the stage's parts, and the sizes of nodes and cells. No width depends on the height, so the columns stay where
-//! they are when a headline gains a line.
+//! Computes the responsive dimensions of the stage, the main picture with one row per node.
+//!
+//! From left to right, a row has the *gutter* (the area for messages), the node, its role, its *list* (the log, with
+//! one cell per entry), and in some protocols its pending *work*. No width depends on the height, so the columns do not
+//! move when the text above the stage gains a line.
 
 use super::content::{Content, NAMED};
 use crate::protocols::picture::Picture;
 use crate::text;
 
-/// The size of the page's small font, px. Lengths below are given for it, and grow with the font.
-const FONT: f64 = 13.5;
+/// The default size of the page's small font, px. The lengths below apply to this size, and scale with the font.
+const BASE_FONT: f64 = 13.5;
 /// The width below which a role has no column of its own.
-const COMPACT: f64 = 540.0;
+const COMPACT_BREAKPOINT: f64 = 540.0;
 /// The width below which cells are smaller, and the one above which a few nodes get larger cells and cards.
-const NARROW: f64 = 820.0;
-const WIDE: f64 = 1100.0;
-/// The width below which open work stands below the list, and the greatest width that it takes beside the list.
-const WORK_BELOW: f64 = 860.0;
-const WORK: f64 = 360.0;
-/// The least width of the gutter, and its least width where the inboxes matter most.
-pub(super) const LEAST_GUTTER: f64 = 52.0;
-const LEAST_INBOXES: f64 = 74.0;
+const NARROW_BREAKPOINT: f64 = 820.0;
+const WIDE_BREAKPOINT: f64 = 1100.0;
+/// The width below which pending work moves under the log, and the work's maximum width when it is beside the log.
+const WORK_BELOW_BREAKPOINT: f64 = 860.0;
+const MAX_WORK_WIDTH: f64 = 360.0;
+/// The minimum width of the gutter, normally and when the inboxes are the focus.
+pub(super) const MIN_GUTTER: f64 = 52.0;
+const MIN_INBOX_GUTTER: f64 = 74.0;
 /// The width of a role's column.
-const ROLE: f64 = 118.0;
-/// The width below which ballots take room from the messages and the roles, and the width of a role's column then.
-const FEW_BALLOTS: f64 = 740.0;
-const ROLE_BESIDE_BALLOTS: f64 = 102.0;
-/// The least height of a row, and the one that looks good.
-const LEAST_ROW: f64 = 38.0;
-const USUAL_ROW: f64 = 56.0;
-/// The height by which a row exceeds its node and its cells at least, px.
+const ROLE_WIDTH: f64 = 118.0;
+/// The width below which the gutter and the roles shrink to make space for Paxos ballots, and the roles' width then.
+const BALLOTS_BREAKPOINT: f64 = 740.0;
+const NARROW_ROLE_WIDTH: f64 = 102.0;
+/// The heights of an ordinary row.
+const MAX_ROW_HEIGHT: f64 = 128.0;
+const MIN_ROW_HEIGHT: f64 = 38.0;
+const PREFERRED_ROW_HEIGHT: f64 = 56.0;
+/// The heights of a compact row, in which the role is above the log. It needs more if the log shows indexes.
+const MAX_COMPACT_ROW_HEIGHT: f64 = 84.0;
+const MIN_COMPACT_ROW_HEIGHT: f64 = 48.0;
+const MIN_INDEXED_ROW_HEIGHT: f64 = 58.0;
+/// The row height from which inbox cards on a wide stage use a larger font, and the size of that font, px.
+const LARGE_CARD_ROW_HEIGHT: f64 = 84.0;
+const LARGE_CARD_FONT: f64 = 16.0;
+/// The minimum vertical gap between the nodes or cells of adjacent rows, px.
 const ROW_GAP: f64 = 4.0;
-/// Among many nodes: the width of a node and of a column, and the least and the usual height of a row, px.
-const SMALL_NODE: f64 = 22.0;
-const STRIPE: f64 = 38.0;
-const LOW_ROWS: [f64; 2] = [16.0, 18.0];
-/// The width of a column in which nodes disagree, and of one in the pictures of a single decision.
+/// The dimensions of the dense layout for large clusters, px.
+const DENSE_NODE_WIDTH: f64 = 22.0;
+const DENSE_COLUMN_WIDTH: f64 = 38.0;
+const DENSE_MIN_ROW_HEIGHT: f64 = 16.0;
+const DENSE_PREFERRED_ROW_HEIGHT: f64 = 18.0;
+/// The width of a column that shows conflicting entries, and of a column in the pictures of single-value consensus.
 const DISPUTED_COLUMN: f64 = 200.0;
 const PICTURE_COLUMN: f64 = 45.0;
-/// The size of a name's font, as a part of the size of its cell.
+/// The font size of a command's name, as a fraction of its cell's size.
 const NAME_SHARE: f64 = 0.31;
-/// The least size of a button that a finger must hit, px.
-pub(super) const FINGER: f64 = 44.0;
+/// The minimum size of a button on a touch screen, px.
+pub(super) const MIN_TOUCH_TARGET: f64 = 44.0;
 /// The size to which the font of a name shrinks before the name is cut off, px.
-const LEAST_NAME: f64 = 11.0;
-/// The room for the dots between two columns whose positions are not adjacent.
-const SKIP: f64 = 14.0;
+const MIN_NAME_FONT: f64 = 11.0;
+/// The width of the ellipsis between two columns whose log indexes are not consecutive.
+const ELLIPSIS_WIDTH: f64 = 14.0;
 
-/// The room that the rows have.
+/// The space that is available for the rows.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Room {
@@ -60,52 +72,54 @@ impl Room {
     }
 
     /// Returns the factor by which the font is larger than usual.
-    pub(super) fn unit(self) -> f64 {
-        self.font / FONT
+    pub(super) fn scale(self) -> f64 {
+        self.font / BASE_FONT
     }
 
-    /// Returns the height of a line of words.
-    pub(super) fn line(self) -> f64 {
+    /// Returns the height of a line of text.
+    pub(super) fn line_height(self) -> f64 {
         (text::LINE * self.font).ceil()
     }
 
-    /// Returns the height of a chip of open work.
-    pub(super) fn chip(self) -> f64 {
-        self.line() + 6.0
+    /// Returns the height of a chip, which shows one item of pending work.
+    pub(super) fn chip_height(self) -> f64 {
+        self.line_height() + 6.0
     }
 
-    /// Returns the height of a line of seats.
-    pub(super) fn seats(self) -> f64 {
-        self.line() + 4.0
+    /// Returns the height of a quorum tally.
+    pub(super) fn tally_height(self) -> f64 {
+        self.line_height() + 4.0
     }
 
     pub(super) fn is_compact(self) -> bool {
-        self.width < COMPACT * self.unit()
+        self.width < COMPACT_BREAKPOINT * self.scale()
     }
 
     fn is_work_below(self) -> bool {
-        self.width < WORK_BELOW * self.unit()
+        self.width < WORK_BELOW_BREAKPOINT * self.scale()
     }
 }
 
-/// Where the open work of a node stands.
+/// Where a node's pending work is drawn.
 #[derive(Clone, Copy, PartialEq)]
-pub(super) enum WorkPlace {
+pub(super) enum WorkLocation {
     /// At the right end of its row.
     End,
+    /// Below its row.
     Below,
-    /// In the place of its role, because a picture of rounds needs the rest of the row.
+    /// Instead of its role, because a picture of rounds needs the rest of the row.
     Role,
 }
 
-impl WorkPlace {
-    /// Returns the place, or `None` if the stage shows no open work.
-    pub(super) fn of(content: &Content<'_>, room: Room) -> Option<WorkPlace> {
+impl WorkLocation {
+    /// Returns the location, or `None` if the stage shows no pending work.
+    pub(super) fn of(content: &Content<'_>, room: Room) -> Option<WorkLocation> {
+        content.open_work()?;
         let has_rounds = matches!(content.picture, Picture::Knowledge(_) | Picture::Votes(_));
-        content.open_work().map(|_| match has_rounds {
-            true if !room.is_compact() => WorkPlace::Role,
-            false if !room.is_work_below() => WorkPlace::End,
-            _ => WorkPlace::Below,
+        Some(match has_rounds {
+            true if !room.is_compact() => WorkLocation::Role,
+            false if !room.is_work_below() => WorkLocation::End,
+            _ => WorkLocation::Below,
         })
     }
 }
@@ -114,73 +128,81 @@ impl WorkPlace {
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Sizes {
-    /// Whether the stage is so narrow that a role stands above its list.
+    /// Whether the stage is so narrow that each role is drawn above its log.
     pub compact: bool,
     /// Whether there are so many nodes that cells are stripes without names.
     pub many: bool,
-    /// The widths of a row's parts: for the messages, the node and its role. The list has the rest.
+    /// The width of the area for messages.
     pub gutter: f64,
+    /// The width of the nodes' column.
     pub slot: f64,
+    /// The width of the roles' column.
     pub role: f64,
-    /// The width of the open work at the right end of a row, and the size of its font.
+    /// The width of the pending work at the right end of a row, and its font size.
     pub work: f64,
     pub work_font: f64,
-    /// The height of the open work, where it stands below the row.
+    /// The height of the pending work if it is below the row, otherwise 0.
     pub below: f64,
-    /// The width of a column, the gap between two, and the additional gap where positions are skipped.
+    /// The width of a log column.
     pub column: f64,
+    /// The gap between two log columns.
     pub gap: f64,
+    /// The additional gap where log indexes are skipped.
     pub skip: f64,
-    /// How many columns the list has room for.
+    /// The number of log columns that fit.
     pub columns: u64,
-    /// The height of a row, of the role above a compact list, of a node and of a cell.
+    /// The height of a row.
     pub row: f64,
+    /// The height of the role if it is above the log, otherwise 0.
     pub head: f64,
+    /// The diameter of a node.
     pub node: f64,
+    /// The height of a log cell.
     pub cell: f64,
     /// The size of the font of a command's name.
     pub name: f64,
     /// The size of the font on the cards of the inboxes.
     pub card: f64,
-    /// Whether the term of a cell stands beside its name. It stands above it only in high cells below an index.
+    /// Whether a cell's term is beside its name. The term is above the name only in tall cells with an index heading.
     pub term_beside: bool,
 }
 
-/// The heights that a row can have: the least one, one that looks good where the height is free, and the greatest one.
+/// Returns the minimum, preferred and maximum height of a row.
 pub(super) fn row_heights(content: &Content<'_>, room: Room) -> [f64; 3] {
     let nodes = content.cluster.nodes.len();
     if nodes > NAMED {
-        return [LOW_ROWS[0], LOW_ROWS[1], 2.0 * room.font];
+        return [DENSE_MIN_ROW_HEIGHT, DENSE_PREFERRED_ROW_HEIGHT, 2.0 * room.font];
     }
-    let least = if head(content, room) > 0.0 {
-        room.unit() * if content.shows_indexes() { 58.0 } else { 48.0 }
+    let min_height = if role_header_height(content, room) > 0.0 {
+        room.scale() * if content.shows_indexes() { MIN_INDEXED_ROW_HEIGHT } else { MIN_COMPACT_ROW_HEIGHT }
     } else if room.is_compact() || content.inboxes.by_hand {
-        FINGER + ROW_GAP
+        MIN_TOUCH_TARGET + ROW_GAP
     } else {
-        (1.6 * room.font).max(LEAST_ROW)
+        (1.6 * room.font).max(MIN_ROW_HEIGHT)
     };
-    let least = match WorkPlace::of(content, room) {
-        Some(WorkPlace::End) => least.max(work_height(content, room)),
-        Some(WorkPlace::Role) => least.max(room.line() + room.seats()),
-        Some(WorkPlace::Below) | None => least,
+    let min_height = match WorkLocation::of(content, room) {
+        Some(WorkLocation::End) => min_height.max(work_height(content, room)),
+        Some(WorkLocation::Role) => min_height.max(room.line_height() + room.tally_height()),
+        Some(WorkLocation::Below) | None => min_height,
     };
-    let most = if room.is_compact() { 84.0 } else { 128.0 } * room.unit();
-    [least, least.max(USUAL_ROW * room.unit()), most]
+    let max_height = if room.is_compact() { MAX_COMPACT_ROW_HEIGHT } else { MAX_ROW_HEIGHT } * room.scale();
+    [min_height, min_height.max(PREFERRED_ROW_HEIGHT * room.scale()), max_height]
 }
 
-/// Returns the height that the open work of a node needs. Among many nodes, it has only a note beside the list.
+/// Returns the height that a node's pending work needs. In a large cluster this is 0, because the work is only a note
+/// beside the log.
 fn work_height(content: &Content<'_>, room: Room) -> f64 {
     let work = if content.cluster.nodes.len() <= NAMED { content.open_work() } else { None };
-    work.map_or(0.0, |work| room.seats() + if work.has_chips { room.chip() } else { 0.0 })
+    work.map_or(0.0, |work| room.tally_height() + if work.has_chips { room.chip_height() } else { 0.0 })
 }
 
-/// Returns the height that the open work adds below each row.
+/// Returns the height that pending work adds below each row.
 pub(super) fn work_below(content: &Content<'_>, room: Room) -> f64 {
-    if WorkPlace::of(content, room) == Some(WorkPlace::Below) { work_height(content, room) } else { 0.0 }
+    if WorkLocation::of(content, room) == Some(WorkLocation::Below) { work_height(content, room) } else { 0.0 }
 }
 
-/// Returns the height of the role above a list.
-fn head(content: &Content<'_>, room: Room) -> f64 {
+/// Returns the height of the role if it is drawn above the log, otherwise 0.
+fn role_header_height(content: &Content<'_>, room: Room) -> f64 {
     let has_roles = match content.picture {
         Picture::Lists => true,
         Picture::Orders(orders) => orders.sequencer.is_some(),
@@ -192,18 +214,19 @@ fn head(content: &Content<'_>, room: Room) -> f64 {
 
 /// Returns whether the ballots of Paxos would be cramped beside a gutter and roles of the usual widths.
 fn are_ballots_cramped(content: &Content<'_>, room: Room) -> bool {
-    matches!(content.picture, Picture::Attempts(_)) && room.width < FEW_BALLOTS * room.unit()
+    matches!(content.picture, Picture::Attempts(_)) && room.width < BALLOTS_BREAKPOINT * room.scale()
 }
 
-/// Returns the width of the room for messages.
-fn gutter(content: &Content<'_>, room: Room) -> f64 {
-    let (width, unit, inboxes) = (room.width, room.unit(), content.inboxes);
+fn gutter_width(content: &Content<'_>, room: Room) -> f64 {
+    let width = room.width;
+    let scale = room.scale();
+    let inboxes = content.inboxes;
     if content.unrolled {
-        // The space–time diagram leaves the rows only the width of their nodes and of a few entries.
+        // The space–time diagram fills the gutter, and leaves only enough width for the nodes and a few entries.
         let with_entries = if room.is_work_below() { 300.0 } else { 400.0 };
-        return width - unit * if room.is_compact() { 50.0 } else { with_entries };
+        return width - scale * if room.is_compact() { 50.0 } else { with_entries };
     }
-    // The shares of the width.
+    // The gutter's fraction of the width: in normal playback, in a narrated step, and when the inboxes are the focus.
     let [in_free_play, in_beat, for_inboxes] = match (content.picture, room.is_compact()) {
         (Picture::Lists, true) => [0.19, 0.36, 0.36],
         (Picture::Orders(_), true) if content.cluster.nodes.len() <= 4 => [0.4, 0.4, 0.48],
@@ -219,21 +242,21 @@ fn gutter(content: &Content<'_>, room: Room) -> f64 {
         (Picture::Knowledge(_), false) => [0.17, 0.17, 0.24],
     };
     if inboxes.by_hand || inboxes.asked && room.is_compact() {
-        (for_inboxes * width).max(LEAST_INBOXES * unit)
+        (for_inboxes * width).max(MIN_INBOX_GUTTER * scale)
     } else {
         let is_shared = inboxes.told || room.is_compact() && content.has_late_messages();
-        (width * if is_shared { in_beat } else { in_free_play }).max(LEAST_GUTTER * unit)
+        (width * if is_shared { in_beat } else { in_free_play }).max(MIN_GUTTER * scale)
     }
 }
 
-/// Returns the size of a cell in rows that are high enough.
-fn full_cell(content: &Content<'_>, room: Room) -> f64 {
+/// Returns the size of a cell when the row's height does not limit it.
+fn full_cell_size(content: &Content<'_>, room: Room) -> f64 {
     let has_few_rows = content.cluster.nodes.len() <= 4 && !content.unrolled;
-    match room.unit() {
-        unit if room.is_compact() => 36.0 * unit,
-        unit if room.width < NARROW * unit => 40.0 * unit,
-        unit if unit > 1.0 => 44.0 * unit,
-        _ if room.width > WIDE && has_few_rows => 60.0,
+    match room.scale() {
+        scale if room.is_compact() => 36.0 * scale,
+        scale if room.width < NARROW_BREAKPOINT * scale => 40.0 * scale,
+        scale if scale > 1.0 => 44.0 * scale,
+        _ if room.width > WIDE_BREAKPOINT && has_few_rows => 60.0,
         _ => 48.0,
     }
 }
@@ -241,75 +264,82 @@ fn full_cell(content: &Content<'_>, room: Room) -> f64 {
 impl Sizes {
     /// Returns the sizes for rows of this height.
     pub(super) fn of(content: &Content<'_>, room: Room, row: f64) -> Sizes {
-        let (unit, compact, many) = (room.unit(), room.is_compact(), content.cluster.nodes.len() > NAMED);
-        let full = full_cell(content, room);
-        let (head, gutter) = (head(content, room), gutter(content, room).floor());
-        let slot = if many { SMALL_NODE } else { (full * if compact { 1.12 } else { 1.17 }).round() };
-        let role = if are_ballots_cramped(content, room) { ROLE_BESIDE_BALLOTS } else { ROLE };
-        let role = if compact { 10.0 } else { (role * unit).round() + if unit > 1.0 { SKIP } else { 0.0 } };
+        let scale = room.scale();
+        let compact = room.is_compact();
+        let many = content.cluster.nodes.len() > NAMED;
+        let full_size = full_cell_size(content, room);
+        let head = role_header_height(content, room);
+        let gutter = gutter_width(content, room).floor();
+        let node_to_cell_ratio = if compact { 1.12 } else { 1.17 };
+        let slot = if many { DENSE_NODE_WIDTH } else { (full_size * node_to_cell_ratio).round() };
+        let base_role_width = if are_ballots_cramped(content, room) { NARROW_ROLE_WIDTH } else { ROLE_WIDTH };
+        let large_font_padding = if scale > 1.0 { ELLIPSIS_WIDTH } else { 0.0 };
+        let role = if compact { 10.0 } else { (base_role_width * scale).round() + large_font_padding };
         let cell = match content.picture {
             _ if many => row - ROW_GAP,
-            // The lines between the rows need a part of their height.
-            Picture::Orders(_) => full.min(0.66 * (row - head)).max(1.4 * room.font),
-            _ if head > 0.0 => (row - head - 2.0).min(full + 6.0 * f64::from(content.shows_indexes())),
-            _ => full.min(row - (0.14 * row).max(ROW_GAP)),
+            // Leave a third of the height for the lines that this picture draws between the rows.
+            Picture::Orders(_) => full_size.min(0.66 * (row - head)).max(1.4 * room.font),
+            _ if head > 0.0 => (row - head - 2.0).min(full_size + 6.0 * f64::from(content.shows_indexes())),
+            _ => full_size.min(row - (0.14 * row).max(ROW_GAP)),
         };
-        let full_name = if compact || many { room.font } else { (full * NAME_SHARE).max(room.font) };
+        let full_name_font = if compact || many { room.font } else { (full_size * NAME_SHARE).max(room.font) };
+        let has_large_cards = scale == 1.0 && row >= LARGE_CARD_ROW_HEIGHT && room.width > WIDE_BREAKPOINT;
         let mut sizes = Sizes {
             compact,
             many,
             gutter,
             slot,
             role,
-            gap: if many || compact { 4.0 } else { (full / 6.5).round() },
-            skip: (SKIP * unit).round(),
+            gap: if many || compact { 4.0 } else { (full_size / 6.5).round() },
+            skip: (ELLIPSIS_WIDTH * scale).round(),
             row,
             head,
             node: slot.min(row - if many { 1.0 } else { ROW_GAP }).floor(),
             cell: cell.floor(),
-            name: full_name.min(cell * 0.5).max(room.font),
-            card: if unit == 1.0 && row >= 84.0 && room.width > WIDE { 16.0 } else { room.font },
+            name: full_name_font.min(cell * 0.5).max(room.font),
+            card: if has_large_cards { LARGE_CARD_FONT } else { room.font },
             term_beside: content.shows_terms() && (!content.shows_indexes() || cell < 2.6 * room.font),
             work_font: room.font,
             below: work_below(content, room),
             ..Sizes::default()
         };
-        if WorkPlace::of(content, room) == Some(WorkPlace::End) {
-            sizes.work = (0.5 * (room.width - sizes.list())).min(WORK * unit).floor();
+        if WorkLocation::of(content, room) == Some(WorkLocation::End) {
+            sizes.work = (0.5 * (room.width - sizes.list())).min(MAX_WORK_WIDTH * scale).floor();
         }
-        sizes.fit_columns(content, room, full, full_name);
+        sizes.fit_columns(content, room, full_size, full_name_font);
         sizes
     }
 
-    /// Returns the left edge of the lists.
+    /// Returns the left edge of the logs.
     pub fn list(&self) -> f64 {
         self.gutter + self.slot + self.role
     }
 
-    /// Makes the columns as wide as the names in them, and counts how many fit. `full` and `font` are the sizes of a
-    /// cell and of its name in rows that are high enough.
-    fn fit_columns(&mut self, content: &Content<'_>, room: Room, full: f64, font: f64) {
-        let newest = || content.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).to_string();
-        let term = if self.term_beside { text::width(&newest(), room.font, false) + 4.0 } else { 0.0 };
-        let wanted = match content.picture {
-            _ if self.many => STRIPE,
-            Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.unit(),
-            Picture::Lists | Picture::Orders(_) => full.max(content.name_width() * font + 6.0 + term).ceil(),
-            // These pictures count their room in cells of the usual size.
-            _ => PICTURE_COLUMN * room.unit().min(1.3),
+    /// Sizes the columns for the names in them, and counts how many fit. `full_size` and `font` are the sizes of a cell
+    /// and of its name when the row's height does not limit them.
+    fn fit_columns(&mut self, content: &Content<'_>, room: Room, full_size: f64, font: f64) {
+        let highest_term = || content.cluster.nodes.iter().map(|node| node.epoch).max().unwrap_or(0).to_string();
+        let term_width = if self.term_beside { text::width(&highest_term(), room.font, false) + 4.0 } else { 0.0 };
+        let preferred_width = match content.picture {
+            _ if self.many => DENSE_COLUMN_WIDTH,
+            Picture::Lists if content.disagreement().is_some() => DISPUTED_COLUMN * room.scale(),
+            Picture::Lists | Picture::Orders(_) => full_size.max(content.name_width() * font + 6.0 + term_width).ceil(),
+            // The other pictures measure their space in columns of a fixed width.
+            _ => PICTURE_COLUMN * room.scale().min(1.3),
         };
         let skips = content.logs.columns.windows(2).filter(|pair| pair[1] > pair[0] + 1).count() as f64;
-        let (shown, reserve) = match content.picture {
+        let (shown_columns, reserve) = match content.picture {
             Picture::Lists => (content.logs.columns.len(), 2.0 * self.skip),
             Picture::Orders(orders) => (orders.sequences.first().map_or(0, |first| first.messages.len()), 0.0),
             _ => (0, 0.0),
         };
-        let list = (room.width - self.list() - self.work + if self.work > 0.0 { -self.gap } else { self.gap }).max(0.0);
-        self.columns = ((list - reserve) / (wanted + self.gap)).floor().max(1.0) as u64;
-        let shared = (list - skips * self.skip) / shown.max(1) as f64 - self.gap;
-        self.column = wanted.min(shared).floor().max(1.0);
-        if self.column < wanted && !self.many {
-            self.name = self.name.min((self.column - 4.0 - term) / content.name_width()).max(LEAST_NAME);
+        let log_width =
+            (room.width - self.list() - self.work + if self.work > 0.0 { -self.gap } else { self.gap }).max(0.0);
+        self.columns = ((log_width - reserve) / (preferred_width + self.gap)).floor().max(1.0) as u64;
+        let available_per_column = (log_width - skips * self.skip) / shown_columns.max(1) as f64 - self.gap;
+        self.column = preferred_width.min(available_per_column).floor().max(1.0);
+        if self.column < preferred_width && !self.many {
+            self.name = self.name.min((self.column - 4.0 - term_width) / content.name_width()).max(MIN_NAME_FONT);
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Groups the messages on the stage into waves.
+//! Groups the visible messages into *waves*, so that each wave can be summarised in one line of text. A wave is a set
+//! of messages of the same kind about the same subject, such as one broadcast or the replies to it.
 
 use super::{Priority, Wave};
 use crate::beats::BeatMessage;
@@ -17,9 +18,9 @@ use std::borrow::Cow;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The most waves of one kind that get a label.
+/// The maximum number of waves of one message kind that get a label.
 const MAX_WAVES_PER_KIND: usize = 2;
-/// The most messages of a wave whose fields are read. A larger wave shows only what is in its key.
+/// The maximum size of a wave whose messages' fields are read. A larger wave shows only what is in its key.
 const MAX_READ_MESSAGES: usize = 80;
 
 /// What the messages of a wave have in common.
@@ -40,22 +41,22 @@ impl Key {
     }
 }
 
+/// What a wave is about.
 #[derive(Clone, Debug, PartialEq)]
 enum Subject {
     /// A round in which every node sends its own value.
-    Round {
-        epoch: u64,
-        round: Option<FieldValue>,
-    },
+    Round { epoch: u64, round: Option<FieldValue> },
+    /// Any other message, identified by what it carries.
     Contents {
         purpose: Purpose,
         epoch: u64,
         commands: Vec<(u64, Command)>,
+        /// The log index that a message without commands acknowledges or reports as committed, otherwise 0.
         position: u64,
     },
 }
 
-/// A message on the stage.
+/// A visible message that is to be grouped.
 pub(super) struct Message<'a> {
     pub id: u32,
     from: NodeId,
@@ -65,9 +66,12 @@ pub(super) struct Message<'a> {
     source: Source<'a>,
 }
 
+/// Where the data of a message comes from.
 enum Source<'a> {
     InFlight(Flight<'a>),
+    /// A message of the current beat (a narrated step of the run).
     Beat(&'a BeatMessage),
+    /// A message that a cut link has blocked.
     Blocked,
 }
 
@@ -88,7 +92,7 @@ impl Message<'_> {
         }
     }
 
-    /// Returns the key of a message that belongs to no round.
+    /// Returns the key of a message that is not part of an all-to-all round.
     fn key(&self, kind: &MessageKind) -> Key {
         let subject = self.contents().map(|contents| {
             let Contents { purpose, epoch, stored, confirmed, .. } = *contents;
@@ -96,14 +100,15 @@ impl Message<'_> {
             if purpose == Purpose::Support && kind.reply {
                 return Subject::Contents { purpose, epoch, commands: Vec::new(), position: 0 };
             }
-            // The commit index that rides on an entry is not what the message is about.
+            // Ignore a commit index that is piggybacked on entries: the message is about the entries.
             let position = if contents.commands.is_empty() { stored.max(confirmed) } else { 0 };
             Subject::Contents { purpose, epoch, commands: contents.commands.clone(), position }
         });
         Key { kind: self.kind, subject }
     }
 
-    /// Returns the key of a message of a round. An epoch can have several rounds, which only the fields tell apart.
+    /// Returns the key of a message in an all-to-all round. An epoch can have several rounds, so the round number is
+    /// read from the message's fields.
     fn round_key(&self, world: &World) -> Key {
         let round = self.fields(world).iter().find(|(name, _)| *name == "round").map(|(_, round)| round.clone());
         Key {
@@ -112,10 +117,11 @@ impl Message<'_> {
         }
     }
 
+    /// Returns the most important fields as text, such as "term 1".
     fn key_fields(&self, world: &World, kind: &MessageKind) -> Vec<String> {
         let Some(contents) = self.contents() else { return vec![words::BLOCKED.to_owned()] };
         let mut fields = payload::key_fields(world, kind, self.from, contents, &self.fields(world));
-        // A heartbeat is how followers learn of a commit, and nothing else on the stage shows that.
+        // Followers learn of commits through heartbeats, and nothing else in the picture shows that.
         if contents.purpose == Purpose::Alive && !kind.reply && contents.confirmed > 0 {
             fields.push(words::committed_up_to(contents.confirmed));
         }
@@ -123,15 +129,16 @@ impl Message<'_> {
     }
 }
 
-/// Returns the messages of the beat that is being narrated, or else those in flight and those that a cut has just blocked.
+/// Returns the messages of the beat that is being narrated, or else those in flight and those that a cut has just
+/// blocked.
 pub(super) fn messages<'a>(scene: &Scene<'a>, telling: Telling<'a>, traffic: &Traffic) -> Vec<Message<'a>> {
     let world = scene.session.world();
     if let Some(beat) = telling.beat {
-        let of_beat = |message: &'a BeatMessage| {
+        let from_beat = |message: &'a BeatMessage| {
             let BeatMessage { id, from, to, kind, .. } = *message;
             Message { id, from, to, kind, priority: Priority::News, source: Source::Beat(message) }
         };
-        return beat.messages.iter().filter(|message| message.from != message.to).map(of_beat).collect();
+        return beat.messages.iter().filter(|message| message.from != message.to).map(from_beat).collect();
     }
     let mut waiting: Vec<u32> = traffic.inboxes.waiting.iter().map(|message| message.id).collect();
     waiting.sort_unstable();
@@ -154,9 +161,10 @@ pub(super) fn messages<'a>(scene: &Scene<'a>, telling: Telling<'a>, traffic: &Tr
     in_flight.chain(blocked).collect()
 }
 
-/// Returns the most important waves among `messages`. Of two that are equally important, the newer one comes first.
-pub(super) fn waves(scene: &Scene<'_>, traffic: &Traffic, messages: Vec<Message<'_>>) -> Vec<Wave> {
-    let (world, protocol) = (scene.session.world(), scene.session.scenario().protocol);
+/// Groups messages by their key, in the order in which the keys first occur.
+fn group_by_key<'a>(scene: &Scene<'_>, messages: Vec<Message<'a>>) -> Vec<(Key, Vec<Message<'a>>)> {
+    let world = scene.session.world();
+    let protocol = scene.session.scenario().protocol;
     let narration = &protocols::view(protocol).narration;
     let kinds = protocol.message_kinds().iter();
     let is_round: Vec<bool> = kinds.map(|kind| narration.part(kind.name) == Some(Part::Round)).collect();
@@ -171,11 +179,17 @@ pub(super) fn waves(scene: &Scene<'_>, traffic: &Traffic, messages: Vec<Message<
         } else {
             message.key(&run::message_kind(world, message.kind))
         };
-        match groups.iter_mut().rfind(|(own, _)| *own == key) {
+        match groups.iter_mut().rfind(|(group_key, _)| *group_key == key) {
             Some((_, members)) => members.push(message),
             None => groups.push((key, vec![message])),
         }
     }
+    groups
+}
+
+/// Returns the most important waves among `messages`, sorted by priority and then from newest to oldest.
+pub(super) fn waves(scene: &Scene<'_>, traffic: &Traffic, messages: Vec<Message<'_>>) -> Vec<Wave> {
+    let mut groups = group_by_key(scene, messages);
     groups.sort_by_cached_key(|(_, members)| (most_important(members).priority, Reverse(members[0].id)));
     let mut counts: BTreeMap<u8, usize> = BTreeMap::new();
     groups.retain(|(key, _)| {
@@ -183,19 +197,20 @@ pub(super) fn waves(scene: &Scene<'_>, traffic: &Traffic, messages: Vec<Message<
         *count += 1;
         *count <= MAX_WAVES_PER_KIND
     });
-    groups.into_iter().map(|(key, members)| wave(scene, traffic, key, &members)).collect()
+    groups.into_iter().map(|(key, members)| build_wave(scene, traffic, key, &members)).collect()
 }
 
 fn most_important<'a, 'm>(members: &'a [Message<'m>]) -> &'a Message<'m> {
     members.iter().min_by_key(|message| message.priority).expect("a wave has a message")
 }
 
-/// Returns the sign with which the stage draws a wave. If none of its messages moves, that is the sign of their contents.
+/// Returns the icon of a wave: that of one of its moving messages, preferably not a plain arrowhead. If none of them
+/// moves, the icon is derived from their contents.
 fn sign(scene: &Scene<'_>, traffic: &Traffic, members: &[Message<'_>]) -> Sign {
     let ids: BTreeSet<u32> = members.iter().map(|message| message.id).collect();
-    let drawn = traffic.moving.iter().filter(|token| ids.contains(&token.id));
-    if let Some(token) = drawn.min_by_key(|token| token.sign.glyph == Glyph::Plain) {
-        return Sign { vote: None, ..token.sign.clone() };
+    let drawn = traffic.moving.iter().filter(|moving| ids.contains(&moving.id));
+    if let Some(moving) = drawn.min_by_key(|moving| moving.sign.glyph == Glyph::Plain) {
+        return Sign { vote: None, ..moving.sign.clone() };
     }
     match most_important(members).contents() {
         Some(contents) => Sign::of(contents, &Names::new(scene.values)),
@@ -203,11 +218,12 @@ fn sign(scene: &Scene<'_>, traffic: &Traffic, members: &[Message<'_>]) -> Sign {
     }
 }
 
-fn wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message<'_>]) -> Wave {
-    let (world, first) = (scene.session.world(), most_important(members));
+fn build_wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message<'_>]) -> Wave {
+    let world = scene.session.world();
+    let representative = most_important(members);
     let kind = run::message_kind(world, key.kind);
     let has_commands = matches!(&key.subject, Some(Subject::Contents { commands, .. }) if !commands.is_empty());
-    let mut field_lists = match first.contents() {
+    let mut field_lists = match representative.contents() {
         Some(contents) if members.len() > MAX_READ_MESSAGES && has_commands => {
             vec![payload::parts(world, &kind, contents)]
         }
@@ -216,17 +232,17 @@ fn wave(scene: &Scene<'_>, traffic: &Traffic, key: Key, members: &[Message<'_>])
     };
     field_lists.sort();
     field_lists.dedup();
-    let thinned = traffic.thinned.as_ref().filter(|thinned| thinned.kinds.contains(&key.kind));
-    // Inboxes show the messages to every node.
+    let filter = traffic.receiver_filter.as_ref().filter(|filter| filter.kinds.contains(&key.kind));
+    // The filter only applies to moving messages. Inboxes show the waiting messages of every node.
     let drawn_receiver =
-        if first.priority == Priority::Waiting { None } else { thinned.map(|thinned| thinned.receiver) };
+        if representative.priority == Priority::Waiting { None } else { filter.map(|filter| filter.receiver) };
     Wave {
         kind,
         senders: members.iter().map(|message| message.from).collect(),
         receivers: members.iter().map(|message| message.to).collect(),
         messages: members.iter().map(|message| message.id).collect(),
         key,
-        priority: first.priority,
+        priority: representative.priority,
         sign: sign(scene, traffic, members),
         field_lists,
         drawn_receiver,

@@ -1,4 +1,7 @@
-//! The text of the two lines above the stage, and how it is shortened on a narrow screen.
+//! Builds the two lines of text that summarise the current messages, and shortens them to fit a narrow screen.
+//!
+//! Each line describes a *wave*, a set of messages of one kind about one subject. It has an icon (*sign*), a name, a
+//! route and fields, as in "AppendEntries n2 → all · term 1 · A4 at index 12".
 
 use super::Wave;
 use crate::stage::scene::Scene;
@@ -6,28 +9,31 @@ use crate::stage::signs::Sign;
 use crate::stage::words;
 use crate::text;
 
-/// The room for the sign and the gaps of a line, as a multiple of the font's size.
-const MARGINS: f64 = 2.3;
-/// The room for the message under the pointer, in lines. Wrapping leaves a part of its two lines empty.
+/// The width of a line's icon and gaps, as a multiple of the font size.
+const ICON_AND_GAPS_WIDTH: f64 = 2.3;
+/// The space for describing the message under the pointer, in lines. It gets both lines, but wrapping wastes a part.
 const POINTED_LINES: f64 = 1.8;
 
-/// The text of a line.
+/// The description of one wave.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct WaveLine {
     pub sign: Sign,
     /// The paper's name for the messages.
     pub name: &'static str,
+    /// The senders and receivers, as in "n2 → all".
     pub route: String,
     pub fields: Vec<String>,
     /// Whether all of its messages have arrived or are lost.
     pub is_past: bool,
-    /// Whether it is the message under the pointer, which has all its fields and takes both lines.
+    /// Whether this describes the message under the pointer, which is shown with all its fields on both lines.
     pub is_pointed: bool,
-    /// Shorter forms of the route, the longest first. Replies can do without one, because they return to the node that asked.
+    /// Shorter forms of the route, the longest first. Replies may omit the route, because they go back to the
+    /// requester.
     short_routes: Vec<String>,
-    /// Whether the first field is the epoch, and whether the last one is a remark and no field of the messages.
+    /// Whether the first item of `fields` is the epoch (the term, ballot or view).
     has_epoch: bool,
+    /// Whether the last item of `fields` is a remark, such as "earlier", rather than a field of the messages.
     has_remark: bool,
 }
 
@@ -59,28 +65,31 @@ impl WaveLine {
         WaveLine { is_pointed: true, ..WaveLine::new(message, scene, false) }
     }
 
-    /// Returns the line with as much text as fits into `width`. It gives up the remark, the epoch and the route of replies
-    /// before it gives up its last field.
+    /// Returns the line with as much text as fits into `width`. Drops the remark, the epoch and the route of a reply
+    /// before it drops other fields, starting from the last.
     fn fitted(&self, width: f64, font: f64) -> WaveLine {
         let lines = if self.is_pointed { POINTED_LINES } else { 1.0 };
-        let room = lines * width - name_width(self.name, font);
-        let fits = |line: &WaveLine| text::width(&format!("{}{}", line.route, line.details()), font, false) <= room;
-        let with = |route: &str, fields: &[String]| WaveLine {
+        let max_width = lines * width - name_width(self.name, font);
+        let fits =
+            |line: &WaveLine| text::width(&format!("{}{}", line.route, line.details()), font, false) <= max_width;
+        let shortened = |route: &str, fields: &[String]| WaveLine {
             route: route.to_owned(),
             fields: fields.to_vec(),
             ..self.clone()
         };
         let mut candidates = vec![self.clone()];
-        for count in (0..=self.fields.len() - usize::from(self.has_remark)).rev() {
+        let field_count = self.fields.len() - usize::from(self.has_remark);
+        for count in (0..=field_count).rev() {
             let fields = &self.fields[..count];
-            candidates.push(with(&self.route, fields));
+            candidates.push(shortened(&self.route, fields));
             if !self.is_pointed {
                 let essential = if self.has_epoch && count > 1 { &fields[1..] } else { fields };
-                candidates
-                    .extend([&self.route].into_iter().chain(&self.short_routes).map(|route| with(route, essential)));
+                candidates.extend(
+                    [&self.route].into_iter().chain(&self.short_routes).map(|route| shortened(route, essential)),
+                );
             }
         }
-        candidates.into_iter().find(fits).unwrap_or_else(|| with("", &[]))
+        candidates.into_iter().find(fits).unwrap_or_else(|| shortened("", &[]))
     }
 
     /// Returns the fields as they follow the route, as in " · term 1 · A4 at index 12".
@@ -99,7 +108,7 @@ pub struct KindLabel {
     pub is_past: bool,
 }
 
-/// Everything that names the messages on the stage at one moment.
+/// All labels for the messages that are visible at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct WaveLabels {
@@ -117,8 +126,8 @@ pub struct FittedLine {
 }
 
 impl WaveLabels {
-    /// Distributes the labels over two lines of this `width`. Names take precedence over routes and fields, and the second
-    /// line is shortened before the first.
+    /// Distributes the labels over two lines of this `width`. Names take precedence over routes and fields, and the
+    /// second line is shortened before the first.
     pub fn fitted(&self, width: f64, font: f64) -> [FittedLine; 2] {
         let mut fitted: [FittedLine; 2] = Default::default();
         let mut unplaced: Vec<&KindLabel> = self.other_kinds.iter().collect();
@@ -142,5 +151,5 @@ impl WaveLabels {
 
 /// Returns the width of a name with its sign, px.
 fn name_width(name: &str, font: f64) -> f64 {
-    MARGINS * font + text::width(name, font, true)
+    ICON_AND_GAPS_WIDTH * font + text::width(name, font, true)
 }

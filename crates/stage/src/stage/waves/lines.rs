@@ -1,28 +1,32 @@
-//! The two lines above the stage that name the current waves. Waves pass faster than anyone can read, so a line keeps its
-//! wave for a while. Any other kind of message that moves meanwhile is listed by its name alone.
+//! Chooses what the two summary lines above the nodes show over time. Each line describes a *wave*: a set of messages
+//! of one kind about one subject, such as a broadcast.
+//!
+//! Waves pass faster than anyone can read, so a line keeps its wave for a minimum time. Other kinds of message that
+//! move in the meantime are listed by name only. All times in this file are real time, not simulated time.
 
 use super::labels::{KindLabel, WaveLabels, WaveLine};
 use super::{Priority, Wave};
 use crate::stage::scene::Scene;
 use crate::stage::traffic::{Telling, Traffic};
 
-/// The least time for which a line keeps a wave while the run plays, ms.
+/// The minimum time for which a line keeps a wave during playback, ms.
 const READING_MS: f64 = 1200.0;
-/// The same for a wave that has arrived while the next one of its kind is in flight. Only the fields change then.
+/// The shorter minimum that applies if the next wave is of the same kind, so that only the fields change, ms.
 const FIELD_READING_MS: f64 = 600.0;
-/// The time without a message in flight after which a wave is shown as past, and after which it is removed, ms. The first
-/// bridges the gap between two heartbeats, so that their line does not blink.
+/// The time without a message in flight after which a wave is shown as past, ms. It bridges the gap between two
+/// heartbeats, so that their line does not blink.
 const PAST_MS: f64 = 200.0;
+/// The time without a message in flight after which a wave is removed, ms.
 const EXPIRY_MS: f64 = 3000.0;
-/// The time for which a message that has arrived still counts for the route of its wave, ms. Without it, "n2 → all" would
-/// shrink with every arrival.
+/// The time for which a message that has arrived still counts for the route of its wave, ms. Without it, "n2 → all"
+/// would shrink with every arrival.
 const MEMORY_MS: f64 = 2500.0;
 
 /// A wave that is being shown.
 struct Slot {
     /// The time at which it appeared, ms.
     since: f64,
-    /// The wave as it was seen recently, each with the time, the latest one last.
+    /// Recent snapshots of the wave with their times, the oldest first.
     samples: Vec<(f64, Wave)>,
 }
 
@@ -48,26 +52,28 @@ impl Slot {
         now - self.latest().0 >= PAST_MS
     }
 
-    /// Records the current state of its wave, or moves on to the next wave of the same kind.
-    fn follow(&mut self, waves: &[Wave], now: f64) {
+    /// Records the current state of this slot's wave, or switches to the next wave of the same kind.
+    fn advance(&mut self, waves: &[Wave], now: f64) {
         if let Some(wave) = waves.iter().find(|wave| wave.key == self.wave().key) {
             self.record(wave, now);
         }
         let Some(successor) = waves.iter().find(|wave| wave.kind == self.wave().kind) else { return };
         let reading_ms = if successor.priority == Priority::News { FIELD_READING_MS } else { READING_MS };
         let is_finished = self.is_past(now) && now - self.since >= reading_ms;
-        // Where a heartbeat and an entry have one name, as in Raft, the entry replaces the heartbeat at once.
+        // If heartbeats and new entries use the same kind of message, as in Raft, entries replace a heartbeat at once.
         let is_superseded = successor.priority == Priority::News && self.wave().priority != Priority::News;
         if is_finished || is_superseded {
             *self = Slot::new(successor, now);
         }
     }
 
-    fn yields_to(&self, successor: &Wave, now: f64) -> bool {
+    /// Returns whether `successor` may take over this slot.
+    fn can_be_replaced_by(&self, successor: &Wave, now: f64) -> bool {
         let matters_more = self.wave().priority < successor.priority && !self.is_past(now);
         !matters_more && now - self.since >= READING_MS
     }
 
+    /// Returns the text for the wave, merged over its recent snapshots.
     fn line(&self, scene: &Scene<'_>, now: f64) -> WaveLine {
         let mut wave = self.wave().clone();
         self.samples.iter().for_each(|(_, earlier)| wave.include(earlier));
@@ -93,19 +99,22 @@ pub struct WaveLines {
 }
 
 impl WaveLines {
-    /// Returns the labels at the real time `now`, ms. While the run is paused or narrated, they depend only on the scene.
+    /// Returns the labels at the real time `now`, ms. While the run is paused or narrated, they depend only on the
+    /// scene.
     pub fn update(&mut self, scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic, now: f64) -> WaveLabels {
-        let (scenario, events) = (scene.session.scenario(), scene.session.world().events());
+        let scenario = scene.session.scenario();
+        let events = scene.session.world().events();
         let run = (scenario.protocol.id, scenario.nodes, scene.session.branch());
         if traffic.still || scene.perspective.is_some() || run != self.run || events < self.events {
             *self = WaveLines::default();
         }
-        (self.run, self.events) = (run, events);
+        self.run = run;
+        self.events = events;
         let waves = Wave::all(scene, telling, traffic);
         for slot in &mut self.slots {
             slot.take_if(|slot| now - slot.latest().0 >= EXPIRY_MS);
             if let Some(slot) = slot {
-                slot.follow(&waves, now);
+                slot.advance(&waves, now);
             }
         }
         let wanted = choose(&waves, traffic.still);
@@ -141,27 +150,36 @@ impl WaveLines {
     /// Returns the index of the line that `wave` can take, or `None` if it has a line already or must wait for one.
     fn free_slot(&self, wave: &Wave, wanted: &[&Wave], now: f64) -> Option<usize> {
         let shown = |index: usize| self.slots[index].as_ref().map(Slot::wave);
-        if (0..2).filter_map(shown).any(|own| own.key == wave.key) {
+        if (0..2).filter_map(shown).any(|current| current.key == wave.key) {
             return None;
         }
-        let is_wanted = |index: usize| shown(index).is_some_and(|own| wanted.iter().any(|other| other.key == own.key));
+        let is_wanted =
+            |index: usize| shown(index).is_some_and(|current| wanted.iter().any(|other| other.key == current.key));
         let order = if wave.kind.reply { [1, 0] } else { [0, 1] };
         let mut candidates: Vec<usize> = order.into_iter().filter(|index| !is_wanted(*index)).collect();
-        // A name stays on its line.
-        if let Some(same) = candidates.iter().find(|index| shown(**index).is_some_and(|own| own.kind == wave.kind)) {
-            candidates = vec![*same];
+        // Keep a message kind on the line that already shows it.
+        if let Some(same_kind) =
+            candidates.iter().find(|index| shown(**index).is_some_and(|current| current.kind == wave.kind))
+        {
+            candidates = vec![*same_kind];
         }
-        candidates.into_iter().find(|index| self.slots[*index].as_ref().is_none_or(|slot| slot.yields_to(wave, now)))
+        candidates
+            .into_iter()
+            .find(|index| self.slots[*index].as_ref().is_none_or(|slot| slot.can_be_replaced_by(wave, now)))
     }
 }
 
-/// Returns the first wave, and the next one of another kind. While the run plays, a less important wave is left out, because
-/// it would occupy the line that the replies to the first one are about to need.
+/// Returns up to two waves to show: the most important one, and preferably the next one of another kind. During
+/// playback, a wave of lower priority is left out, because it would occupy the line that the replies to the first wave
+/// are about to need.
 fn choose(waves: &[Wave], is_still: bool) -> Vec<&Wave> {
     let Some((first, others)) = waves.split_first() else { return Vec::new() };
     let other_kind = others.iter().find(|wave| wave.kind != first.kind);
-    let second =
-        if is_still { other_kind.or(others.first()) } else { other_kind.filter(|own| own.priority == first.priority) };
-    // In a still picture, the older wave stands above the newer one.
+    let second = if is_still {
+        other_kind.or(others.first())
+    } else {
+        other_kind.filter(|wave| wave.priority == first.priority)
+    };
+    // `waves` lists newer waves first. Reverse the two, so that a paused picture shows the older one on top.
     second.into_iter().chain([first]).collect()
 }

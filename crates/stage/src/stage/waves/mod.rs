@@ -1,5 +1,7 @@
-//! Names the messages on the stage. A *wave* is a set of messages of one kind about one subject, such as a broadcast or the
-//! replies to it. [`WaveLines`] chooses the waves to show, and keeps each long enough to be read.
+//! Summarises the visible messages as text, such as "AppendEntries n2 → all · term 1".
+//!
+//! A *wave* is a set of messages of one kind about one subject, such as a broadcast or the replies to it. [`WaveLines`]
+//! chooses the waves to show, and keeps each long enough to be read.
 
 mod grouping;
 mod labels;
@@ -15,19 +17,19 @@ use crate::state::names::name_value;
 use consensus_engine::protocol::{MessageKind, NodeId, NodeSet};
 use grouping::{Key, Message};
 
-/// The most nodes that a route lists by name.
+/// The maximum number of senders or receivers that are listed by name.
 const MAX_LISTED_NODES: usize = 2;
-/// The most characters of a field whose two different values are both shown, as in "0 or 1".
+/// If a field has two different values of at most this many characters, both are shown, as in "0 or 1".
 const MAX_ALTERNATIVE_CHARS: usize = 8;
 
-/// How much a wave matters to the visitor, the most important one first.
+/// The importance of a wave. A smaller value is more important.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 enum Priority {
-    /// It moves, and brings something new.
+    /// The messages are moving, and carry new information.
     News,
-    /// It moves, but is a heartbeat, a repetition, or cannot have an effect.
+    /// The messages are moving, but are heartbeats or retransmissions, or cannot have an effect.
     Routine,
-    /// It waits in an inbox.
+    /// The messages wait in an inbox.
     Waiting,
 }
 
@@ -42,15 +44,15 @@ pub struct Wave {
     key: Key,
     priority: Priority,
     sign: Sign,
-    /// The distinct lists of key fields among its messages.
+    /// The important fields of each message as text, without duplicate lists.
     field_lists: Vec<Vec<String>>,
-    /// The node whose arrows are drawn, if those to the other receivers are left out.
+    /// Set if the picture only draws the messages to this one receiver.
     drawn_receiver: Option<NodeId>,
     cluster_size: usize,
 }
 
 impl Wave {
-    /// Returns the most important waves on the stage, in the order of their importance.
+    /// Returns the most important visible waves, in order of importance.
     pub fn all(scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic) -> Vec<Wave> {
         if scene.perspective.is_some() {
             return Vec::new();
@@ -60,13 +62,16 @@ impl Wave {
 
     /// Returns the message under the pointer as a wave of its own, with all its fields under their names in the paper.
     pub fn pointed(scene: &Scene<'_>, telling: Telling<'_>, traffic: &Traffic) -> Option<Wave> {
-        let (world, id) = (scene.session.world(), telling.pointed?);
-        let message: Message<'_> = grouping::messages(scene, telling, traffic).into_iter().find(|own| own.id == id)?;
+        let id = telling.pointed?;
+        let world = scene.session.world();
+        let message: Message<'_> =
+            grouping::messages(scene, telling, traffic).into_iter().find(|message| message.id == id)?;
         let fields = message.fields(world).into_owned();
         let mut wave = grouping::waves(scene, traffic, vec![message]).pop()?;
         if !fields.is_empty() {
             let show = |value| name_value(value, world);
-            wave.field_lists = vec![fields.iter().map(|(name, own)| format!("{name} = {}", own.show(&show))).collect()];
+            wave.field_lists =
+                vec![fields.iter().map(|(name, value)| format!("{name} = {}", value.show(&show))).collect()];
         }
         Some(wave)
     }
@@ -76,7 +81,7 @@ impl Wave {
         format!("{} {}", self.node_list(self.senders, self.receivers), self.destination())
     }
 
-    /// Returns the key fields that hold for all of its messages, as in "term 1" and "A4 at index 12".
+    /// Returns the important fields that all its messages share, such as "term 1" and "A4 at index 12".
     pub fn fields(&self) -> Vec<String> {
         let shared_length = self.field_lists.iter().map(Vec::len).min().unwrap_or(0);
         (0..shared_length).filter_map(|index| self.field(index)).collect()
@@ -104,7 +109,11 @@ impl Wave {
         values.sort_unstable();
         values.dedup();
         let is_short = |value: &&str| value.chars().count() <= MAX_ALTERNATIVE_CHARS;
-        (values.len() == 1 || values.len() == 2 && values.iter().all(is_short)).then(|| values.join(" or "))
+        match values.len() {
+            1 => Some(values[0].to_owned()),
+            2 if values.iter().all(is_short) => Some(values.join(" or ")),
+            _ => None,
+        }
     }
 
     /// Returns whether its kind must be named even if both lines are taken.
@@ -116,7 +125,7 @@ impl Wave {
         }
     }
 
-    /// Adds the messages that the wave had a moment ago.
+    /// Merges in the senders, receivers and fields of an earlier snapshot of this wave.
     fn include(&mut self, earlier: &Wave) {
         self.senders = self.senders.union(earlier.senders);
         self.receivers = self.receivers.union(earlier.receivers);

@@ -1,4 +1,7 @@
-//! The words beside moving messages. A label touches one of its messages, and covers nothing; without such a place it is left out.
+//! Positions the text labels of moving messages.
+//!
+//! A label is adjacent to the icon ([`Mark`]) of one of its messages, and must not cover any other icon, card or label.
+//! Each candidate location has a cost, and the cheapest one wins. A label without a free location is omitted.
 
 use super::{Flow, Mark, WayKind};
 use crate::geometry::{Point, Rect};
@@ -6,110 +9,131 @@ use crate::stage::layout::gutter::Gutter;
 use crate::stage::traffic::Caption;
 use crate::text::{self, LINE};
 
-/// The gap between a label and its sign, px.
+/// The gap between a label and its icon, px.
 const GAP: f64 = 5.0;
-/// The most lines of a label.
-const LINES: usize = 4;
-/// The width of a gutter whose ways are so short that a label must not hide any part of them, as a multiple of the font's size.
-const NARROW: f64 = 11.0;
-/// What a place costs: for each point of a way that it hides, for each further line, and for not being beside its sign.
-const HIDES: f64 = 3.0;
-const WRAPS: f64 = 2.0;
-const ABOVE: f64 = 2.5;
+const MAX_LINES: usize = 4;
+/// The widths at which wrapping a label is tried, the widest first, as multiples of the font size.
+const WRAP_WIDTHS: [f64; 6] = [18.0, 13.0, 10.0, 7.5, 5.5, 4.0];
+/// If the gutter (the area for messages) is narrower than this multiple of the font size, the message paths are so
+/// short that a label must not hide any part of them.
+const NARROW_GUTTER: f64 = 11.0;
+/// The cost of each sampled point of a message path that a label hides.
+const HIDDEN_POINT_COST: f64 = 3.0;
+/// The cost of each line of text.
+const LINE_COST: f64 = 2.0;
+/// The costs of a label's location relative to its icon. Directly to the left costs nothing.
+const RIGHT_COST: f64 = 1.0;
+const DIAGONAL_COST: f64 = 1.5;
+const VERTICAL_COST: f64 = 2.5;
 
-/// Words beside a message.
+/// The positioned text beside a message.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Label {
     pub area: Rect,
     pub lines: Vec<String>,
-    /// The index in [`Flow::marks`] of the message beside which it stands.
+    /// The index in [`Flow::marks`] of the message that it is next to.
     pub mark: usize,
 }
 
-/// Finds places for the labels of one frame.
+/// Positions the labels of one animation frame.
 pub(super) struct Labeller<'a> {
     gutter: &'a Gutter,
     flow: &'a Flow,
-    taken: Vec<Rect>,
-    /// Points along the ways of messages, once a label needs them.
-    ways: Option<Vec<Point>>,
+    occupied: Vec<Rect>,
+    /// Points sampled along the message paths. They are computed when the first label needs them.
+    path_points: Option<Vec<Point>>,
 }
 
 impl<'a> Labeller<'a> {
-    pub fn new(gutter: &'a Gutter, flow: &'a Flow, mut taken: Vec<Rect>) -> Labeller<'a> {
-        taken.extend(flow.marks.iter().map(|mark| mark.area));
-        Labeller { gutter, flow, taken, ways: None }
+    pub fn new(gutter: &'a Gutter, flow: &'a Flow, mut occupied: Vec<Rect>) -> Labeller<'a> {
+        occupied.extend(flow.marks.iter().map(|mark| mark.area));
+        Labeller { gutter, flow, occupied, path_points: None }
     }
 
     fn is_free(&self, area: Rect) -> bool {
-        self.gutter.area.contains(area) && !self.taken.iter().any(|other| other.meets(area.grown(1.0)))
+        self.gutter.area.contains(area) && !self.occupied.iter().any(|other| other.meets(area.grown(1.0)))
     }
 
-    /// Returns the label in the place that hides least.
+    /// Places a caption at the cheapest free location, and marks that as occupied. Returns `None` if there is none.
     pub fn place(&mut self, caption: &Caption) -> Option<Label> {
-        let (font, flow) = (self.gutter.font, self.flow);
-        let mut shapes: Vec<Vec<String>> = Vec::new();
-        for room in [18.0, 13.0, 10.0, 7.5, 5.5, 4.0] {
-            let lines = text::wrap(&caption.text, font, false, room * font);
-            shapes.extend(lines.filter(|lines| (1..=LINES).contains(&lines.len()) && shapes.last() != Some(lines)));
-        }
-        if shapes.is_empty() && !caption.text.is_empty() {
-            shapes.push(vec![text::truncated(&caption.text, font, false, 18.0 * font)]);
-        }
-        let ways = self.ways.take().unwrap_or_else(|| {
-            let ways = flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..)));
-            ways.flat_map(|way| way.arc.points(0.0, way.reach())).collect()
+        let font = self.gutter.font;
+        let flow = self.flow;
+        let mut wrappings = wrappings(&caption.text, font);
+        let path_points = self.path_points.take().unwrap_or_else(|| {
+            let paths = flow.ways.iter().filter(|path| matches!(path.kind, WayKind::Message(..)));
+            paths.flat_map(|path| path.arc.points(0.0, path.reach())).collect()
         });
-        let (mut best, mut least) = (None, f64::INFINITY);
-        for mark in caption.of.iter().copied().filter(|mark| self.is_seen(&flow.marks[*mark])) {
-            for (shape, lines) in shapes.iter().enumerate() {
+        let mut best = None;
+        let mut best_cost = f64::INFINITY;
+        for mark in caption.messages.iter().copied().filter(|mark| self.is_visible(&flow.marks[*mark])) {
+            for (wrapping, lines) in wrappings.iter().enumerate() {
                 let size = (text::widest(lines, font, false), lines.len() as f64 * LINE * font);
-                for (area, cost) in self.around(flow.marks[mark].area, size) {
-                    // Among equal places, the outermost one wins.
-                    let cost = cost + WRAPS * lines.len() as f64 + area.x / self.gutter.area.width;
-                    if least <= cost || !self.is_free(area) {
+                for (area, cost) in self.candidates_around(flow.marks[mark].area, size) {
+                    // The last term breaks ties in favour of the leftmost location.
+                    let cost = cost + LINE_COST * lines.len() as f64 + area.x / self.gutter.area.width;
+                    if best_cost <= cost || !self.is_free(area) {
                         continue;
                     }
-                    let hidden = ways.iter().filter(|at| area.contains(Rect::new(at.x, at.y, 0.0, 0.0))).count();
-                    if hidden > 0 && self.gutter.area.width < NARROW * font {
+                    let hidden =
+                        path_points.iter().filter(|point| area.contains(Rect::new(point.x, point.y, 0.0, 0.0))).count();
+                    if hidden > 0 && self.gutter.area.width < NARROW_GUTTER * font {
                         continue;
                     }
-                    let cost = cost + HIDES * hidden as f64;
-                    if cost < least {
-                        (best, least) = (Some((area, mark, shape)), cost);
+                    let cost = cost + HIDDEN_POINT_COST * hidden as f64;
+                    if cost < best_cost {
+                        best = Some((area, mark, wrapping));
+                        best_cost = cost;
                     }
                 }
             }
         }
-        self.ways = Some(ways);
-        let (area, mark, shape) = best?;
-        self.taken.push(area);
-        Some(Label { area, lines: shapes.swap_remove(shape), mark })
+        self.path_points = Some(path_points);
+        let (area, mark, wrapping) = best?;
+        self.occupied.push(area);
+        Some(Label { area, lines: wrappings.swap_remove(wrapping), mark })
     }
 
-    /// Returns whether no card and no note lies over a mark.
-    fn is_seen(&self, mark: &Mark) -> bool {
-        !self.gutter.taken.iter().any(|area| area.meets(mark.area))
+    /// Returns whether an icon is not covered by any card or note.
+    fn is_visible(&self, mark: &Mark) -> bool {
+        !self.gutter.occupied.iter().any(|area| area.meets(mark.area))
     }
 
-    /// Returns the places around a sign for a label of this size, each with its cost.
-    fn around(&self, sign: Rect, (width, height): (f64, f64)) -> [(Rect, f64); 8] {
-        let (area, middle) = (self.gutter.area, sign.middle());
-        let at = |x: f64, y: f64, cost: f64| (Rect::new(x, y, width, height), cost);
-        let (level, centred) =
-            (middle.y - height / 2.0, (middle.x - width / 2.0).min(area.right() - width).max(area.x));
-        let (left, above, below) = (sign.x - GAP - width, sign.y - GAP / 2.0 - height, sign.bottom() + GAP / 2.0);
-        let ending = (sign.right() - width).max(area.x);
+    /// Returns the candidate areas around an icon for a label of the given size, each with its cost.
+    fn candidates_around(&self, icon: Rect, (width, height): (f64, f64)) -> [(Rect, f64); 8] {
+        let bounds = self.gutter.area;
+        let centre = icon.middle();
+        let left_x = icon.x - GAP - width;
+        let centred_x = (centre.x - width / 2.0).min(bounds.right() - width).max(bounds.x);
+        let right_aligned_x = (icon.right() - width).max(bounds.x);
+        let centred_y = centre.y - height / 2.0;
+        let above_y = icon.y - GAP / 2.0 - height;
+        let below_y = icon.bottom() + GAP / 2.0;
+        let candidate = |x: f64, y: f64, cost: f64| (Rect::new(x, y, width, height), cost);
         [
-            at(left, level, 0.0),
-            at(sign.right() + GAP, level, 1.0),
-            at(left, middle.y - height, 1.5),
-            at(left, middle.y, 1.5),
-            at(centred, above, ABOVE),
-            at(centred, below, ABOVE),
-            at(ending, above, ABOVE),
-            at(ending, below, ABOVE),
+            candidate(left_x, centred_y, 0.0),
+            candidate(icon.right() + GAP, centred_y, RIGHT_COST),
+            candidate(left_x, centre.y - height, DIAGONAL_COST),
+            candidate(left_x, centre.y, DIAGONAL_COST),
+            candidate(centred_x, above_y, VERTICAL_COST),
+            candidate(centred_x, below_y, VERTICAL_COST),
+            candidate(right_aligned_x, above_y, VERTICAL_COST),
+            candidate(right_aligned_x, below_y, VERTICAL_COST),
         ]
     }
+}
+
+/// Returns the distinct ways to wrap a label into lines, the widest first. Falls back to one truncated line.
+fn wrappings(label: &str, font: f64) -> Vec<Vec<String>> {
+    let mut wrappings: Vec<Vec<String>> = Vec::new();
+    for width in WRAP_WIDTHS {
+        let Some(lines) = text::wrap(label, font, false, width * font) else { continue };
+        if (1..=MAX_LINES).contains(&lines.len()) && wrappings.last() != Some(&lines) {
+            wrappings.push(lines);
+        }
+    }
+    if wrappings.is_empty() && !label.is_empty() {
+        wrappings.push(vec![text::truncated(label, font, false, WRAP_WIDTHS[0] * font)]);
+    }
+    wrappings
 }

@@ -1,4 +1,8 @@
-//! What moves on the stage: the ways of the messages, their signs and their labels.
+//! Lays out the moving messages of one animation frame in the gutter, the area to the left of the nodes.
+//!
+//! A message has a path ([`Way`]), an icon on that path (a [`Mark`], which draws a [`Sign`]), and possibly a [`Label`].
+//! A location on a path is a fraction of its length, from 0 at the sender to 1 at the receiver. A *beat* is one
+//! narrated step of a run, during which only that step's messages move.
 
 mod labels;
 
@@ -10,45 +14,58 @@ use super::countdown::Countdown;
 use super::gutter::{BEAT_MARGIN, Gutter};
 use crate::geometry::{Point, Rect};
 use crate::stage::signs::{Glyph, Sign};
-use crate::stage::traffic::{DETAILED, Moving, Traffic};
+use crate::stage::traffic::{Caption, DETAILED, Moving, Traffic};
 use crate::text;
 use labels::Labeller;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// The size of an arrowhead that stands for a message, px.
-const SMALL: f64 = 9.0;
+/// The size of a message that is drawn as a plain arrowhead, px.
+const ARROWHEAD_SIZE: f64 = 9.0;
 /// The smallest font for the name of a command, px.
-const LEGIBLE: f64 = 11.0;
+const MIN_FONT: f64 = 11.0;
 /// The width that the name of a command may take even in a narrow gutter, px. It holds a command such as `x = 5`.
 const MIN_NAME_WIDTH: f64 = 36.0;
-/// The greatest share of the gutter's width that the sign of a vote may take.
-const VOTE_SHARE: f64 = 0.8;
-/// The distance between the places that a sign tries on its way, px.
-const STEP: f64 = 6.0;
+/// The maximum fraction of the gutter's width that the icon of a vote may take.
+const MAX_VOTE_SHARE: f64 = 0.8;
+/// The distance between the locations that are tried when an icon looks for free space on its path, px.
+const SEARCH_STEP: f64 = 6.0;
+/// The maximum width of the text on an icon, as a multiple of the font size.
+const MAX_TEXT_WIDTH: f64 = 7.0;
+/// The minimum size of the icon of a command or a vote, px.
+const MIN_ICON_SIZE: f64 = 16.0;
+/// The gap that an icon leaves to its sender and to other icons, and the larger gap at the end of its path, px.
+const ICON_GAP: f64 = 3.0;
+const END_GAP: f64 = 14.0;
+/// The fraction of the gutter that paths leave free at its left edge, except during a beat.
+const DEFAULT_MARGIN: f64 = 0.1;
+/// How far before its receiver a lost message stops, as a multiple of the font size.
+const LOSS_DISTANCE: f64 = 1.6;
+/// The minimum fraction of its path that a lost message travels, unless it hits a partition.
+const MIN_LOSS_FRACTION: f64 = 0.6;
 
-/// Why a way is drawn.
+/// What a path represents.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum WayKind {
-    /// It is a link, whatever it carries.
+    /// A network link, drawn whether or not it carries a message.
     Link,
-    /// It is a link that is cut.
+    /// A link that is cut.
     Cut,
-    /// A message takes it: one with this glyph, and with a command of this colour.
+    /// The path of a message, with the message's glyph and the colour of its command.
     Message(Glyph, Option<u8>),
 }
 
-/// How a way ends.
+/// How a path ends.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub enum End {
     Open,
     Arrowhead,
-    /// With a cross at this part of its length: the message gets no further.
+    /// With a cross at this fraction of its length, where the message is lost.
     Stop(f64),
 }
 
-/// A line from one row to another.
+/// A path that is drawn from one row to another.
 #[derive(Clone, Copy, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Way {
@@ -58,41 +75,41 @@ pub struct Way {
 }
 
 impl Way {
-    /// Returns the part of its length that is drawn.
+    /// Returns the fraction of the path that is drawn.
     #[doc(hidden)]
     pub fn reach(&self) -> f64 {
-        if let End::Stop(part) = self.end { part } else { 1.0 }
+        if let End::Stop(fraction) = self.end { fraction } else { 1.0 }
     }
 }
 
-/// The sign of a moving message, in its place.
+/// The positioned icon of a moving message.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Mark {
-    /// The message, if a click can open it.
+    /// The message's ID, if a click can open its details.
     pub id: Option<u32>,
     pub area: Rect,
     pub sign: Sign,
-    /// The size of the font of its name.
+    /// The font size of the text on the icon.
     pub font: f64,
-    /// Where it goes, as a vector of length 1.
+    /// The direction of travel, as a unit vector.
     pub direction: Point,
-    /// Whether an arrowhead in front of the sign shows that.
+    /// Whether an arrowhead in front of the icon shows the direction.
     pub pointed: bool,
     /// Whether it is translucent, because it will have no effect or because another message is selected.
     pub faint: bool,
     pub selected: bool,
-    /// The message, also if it has arrived or is lost. A client's command has none.
+    /// The message's ID, even if it has arrived or is lost. `None` for a client request.
     pub message: Option<u32>,
 }
 
-/// The places of all that moves, in the order of painting.
+/// The layout of everything that moves. The fields are in painting order.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Flow {
     /// The nodes that the beat is about.
     pub highlighted: Vec<Rect>,
-    /// The thin lines on which the messages travel that have no way of their own.
+    /// The thin lines for the messages that have no emphasised path in `ways`.
     pub paths: Vec<Arc>,
     pub ways: Vec<Way>,
     pub countdowns: Vec<Countdown>,
@@ -101,7 +118,7 @@ pub struct Flow {
 }
 
 impl Flow {
-    /// Places the moving messages in the gutter. Where the two do not have the same nodes, nothing is placed.
+    /// Lays out the moving messages. Places none if `traffic` refers to a node that `gutter` does not have.
     pub fn of(gutter: &Gutter, traffic: &Traffic) -> Flow {
         let mut flow = Flow { countdowns: gutter.countdowns.clone(), ..Flow::default() };
         let nodes =
@@ -111,99 +128,121 @@ impl Flow {
         if nodes.max().is_none_or(|node| node.index() >= gutter.discs.len()) {
             return flow;
         }
-        flow.highlighted = traffic.highlighted.iter().flat_map(|node| gutter.places(node)).copied().collect();
-        // The labels of a beat stand to the left of its ways.
-        let room = gutter.clear - gutter.area.x;
-        let half_sign = sign_size(gutter) / 2.0;
-        let margin = if traffic.inboxes.told { BEAT_MARGIN } else { 0.1 } * room;
-        let margin = margin.max(gutter.stepped_back + half_sign);
+        flow.highlighted = traffic.highlighted.iter().flat_map(|node| gutter.discs_of(node)).copied().collect();
+        // During a beat, the paths leave a wider margin on the left for the labels.
+        let margin_share = if traffic.inboxes.told { BEAT_MARGIN } else { DEFAULT_MARGIN };
+        let margin = margin_share * (gutter.turn_limit - gutter.area.x);
+        let margin = margin.max(gutter.detached_right + sign_size(gutter) / 2.0);
         for (from, to, cut) in &traffic.links {
             let kind = if *cut { WayKind::Cut } else { WayKind::Link };
             flow.ways.push(Way { arc: Arc::between(gutter, *from, *to, false, margin), kind, end: End::Open });
         }
-        let mut taken = gutter.taken.clone();
-        flow.place_messages(gutter, traffic, margin, &mut taken);
+        let mut occupied = gutter.occupied.clone();
+        flow.place_messages(gutter, traffic, margin, &mut occupied);
         let mut captions = traffic.captions.clone();
-        for request in &traffic.requests {
-            let places = gutter.places(request.to);
-            let (mut mark, disc) = (Mark::new(gutter, &request.sign), places.get(request.face).unwrap_or(&places[0]));
-            let x = (gutter.tails[request.to.index()] - mark.area.width - gutter.area.x).max(0.0) * request.part;
-            (mark.area.x, mark.area.y) = (gutter.area.x + x, disc.middle().y - mark.area.height / 2.0);
-            if traffic.still && taken.iter().any(|area| area.meets(mark.area)) {
-                continue;
-            }
-            let of = vec![flow.marks.len()];
-            captions.extend(request.caption.clone().map(|text| crate::stage::traffic::Caption { text, of }));
-            taken.push(mark.area);
-            flow.marks.push(mark);
-        }
-        let mut labeller = Labeller::new(gutter, &flow, taken);
+        flow.place_requests(gutter, traffic, &mut occupied, &mut captions);
+        let mut labeller = Labeller::new(gutter, &flow, occupied);
         let labels = captions.iter().filter_map(|caption| labeller.place(caption)).collect();
         Flow { labels, ..flow }
     }
 
-    /// Adds a mark for each moving message, in their order. The places that they take are added to `taken`.
-    fn place_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64, taken: &mut Vec<Rect>) {
-        let told = traffic.inboxes.told;
-        let is_selected = |message: &Moving| message.is_selectable && Some(message.id) == traffic.selected;
-        let has_selected = traffic.moving.iter().any(is_selected);
-        let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
-        // Many messages share a few ways.
-        let mut known = BTreeMap::new();
-        let arc = |&Moving { from, to, answer, .. }: &Moving| {
-            *known.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, answer && !told, margin))
+    /// Adds a mark for each client request. A request moves horizontally from the left edge to its node.
+    fn place_requests(
+        &mut self,
+        gutter: &Gutter,
+        traffic: &Traffic,
+        occupied: &mut Vec<Rect>,
+        captions: &mut Vec<Caption>,
+    ) {
+        for request in &traffic.requests {
+            let discs = gutter.discs_of(request.to);
+            let disc = discs.get(request.face).unwrap_or(&discs[0]);
+            let mut mark = Mark::new(gutter, &request.sign);
+            let distance = (gutter.path_ends[request.to.index()] - mark.area.width - gutter.area.x).max(0.0);
+            mark.area.x = gutter.area.x + distance * request.part;
+            mark.area.y = disc.middle().y - mark.area.height / 2.0;
+            if traffic.still && occupied.iter().any(|area| area.meets(mark.area)) {
+                continue;
+            }
+            if let Some(text) = &request.caption {
+                captions.push(Caption { text: text.clone(), messages: vec![self.marks.len()] });
+            }
+            occupied.push(mark.area);
+            self.marks.push(mark);
+        }
+    }
+
+    /// Returns the arc of each moving message, and stores those that are drawn as thin lines in `paths`.
+    fn route_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64) -> Vec<Arc> {
+        // Many messages share a few arcs, so compute each arc only once.
+        let mut cache = BTreeMap::new();
+        let arc_of = |&Moving { from, to, answer, .. }: &Moving| {
+            let is_flat = answer && !traffic.inboxes.told;
+            *cache.entry((from, to, answer)).or_insert_with(|| Arc::between(gutter, from, to, is_flat, margin))
         };
-        let arcs: Vec<Arc> = traffic.moving.iter().map(arc).collect();
+        let arcs: Vec<Arc> = traffic.moving.iter().map(arc_of).collect();
         let untraced = traffic.moving.iter().filter(|message| !message.traced);
         let links: BTreeSet<_> = untraced.map(|message| (message.from, message.to, message.answer)).collect();
-        self.paths = links.iter().map(|link| known[link]).collect();
+        self.paths = links.iter().map(|link| cache[link]).collect();
+        arcs
+    }
+
+    /// Adds a mark for each moving message, in the order of `traffic.moving`. In a still picture, the marks avoid the
+    /// areas in `occupied` and add their own.
+    fn place_messages(&mut self, gutter: &Gutter, traffic: &Traffic, margin: f64, occupied: &mut Vec<Rect>) {
+        let in_beat = traffic.inboxes.told;
+        let is_selected = |message: &Moving| message.is_selectable && Some(message.id) == traffic.selected;
+        let has_selected = traffic.moving.iter().any(is_selected);
+        let arcs = self.route_messages(gutter, traffic, margin);
         let stops: Vec<Option<f64>> =
-            arcs.iter().zip(&traffic.moving).map(|(arc, message)| stop(gutter, arc, message)).collect();
+            arcs.iter().zip(&traffic.moving).map(|(arc, message)| loss_fraction(gutter, arc, message)).collect();
         for (arc, stop) in arcs.iter().zip(&stops) {
-            taken.extend(stop.map(|part| Rect::around(arc.at(part), gutter.font, gutter.font)));
+            occupied.extend(stop.map(|fraction| Rect::around(arc.at(fraction), gutter.font, gutter.font)));
         }
+
+        let mut marks: Vec<Option<Mark>> = vec![None; traffic.moving.len()];
         let mut placed: Vec<(&Moving, f64)> = Vec::new();
-        // Signs choose their places before arrowheads do.
-        let (signs, plain): (Vec<usize>, Vec<usize>) =
+        // Full icons are placed before plain arrowheads, so that they get the first choice of space.
+        let (icons, arrowheads): (Vec<usize>, Vec<usize>) =
             (0..marks.len()).partition(|index| traffic.moving[*index].sign.glyph != Glyph::Plain);
-        for index in signs.into_iter().chain(plain) {
-            let (message, arc, stop) = (&traffic.moving[index], &arcs[index], stops[index]);
+        for index in icons.into_iter().chain(arrowheads) {
+            let message = &traffic.moving[index];
+            let arc = &arcs[index];
+            let stop = stops[index];
             let mut mark = Mark::new(gutter, &message.sign);
             let (mut first, last) = mark.clear_range(arc, stop);
             if !traffic.still {
-                // A token starts where its path comes out from behind the sender's inbox.
+                // Start where the path emerges from behind the sender's inbox.
                 first = (first + gutter.inbox_width(message.from) / arc.length()).min(last);
             }
-            let wanted = if told { last.min(0.5) } else { first + (last - first) * message.part };
-            let mut part = wanted;
-            if traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED) {
-                // A message that makes room must not seem to pass another one on its link.
-                let (mut behind, mut ahead) = (0.0, 1.0);
-                let link = (message.from, message.to);
-                for (other, part) in placed.iter().filter(|(other, _)| (other.from, other.to) == link && !told) {
-                    behind = if other.part < message.part { part.max(behind) } else { behind };
-                    ahead = if other.part > message.part { part.min(ahead) } else { ahead };
-                }
-                let keeps_order = |part: &f64| (behind..=ahead).contains(part);
-                // A sign that finds no room gives up its vote, and then its shape.
-                let bare = Sign { vote: None, ..message.sign.clone() };
-                let plain = Sign { glyph: Glyph::Plain, ..bare.clone() };
-                let found = [&message.sign, &bare, &plain].into_iter().find_map(|sign| {
+            let preferred = if in_beat { last.min(0.5) } else { first + (last - first) * message.part };
+            let mut fraction = preferred;
+            let avoids_overlap = traffic.still && (message.sign.glyph != Glyph::Plain || marks.len() <= DETAILED);
+            if avoids_overlap {
+                let (min, max) = if in_beat { (0.0, 1.0) } else { order_preserving_range(message, &placed) };
+                let keeps_order = |fraction: &f64| (min..=max).contains(fraction);
+                // If the icon fits nowhere, try it without the text of its vote, and then as a plain arrowhead.
+                let without_vote = Sign { vote: None, ..message.sign.clone() };
+                let arrowhead = Sign { glyph: Glyph::Plain, ..without_vote.clone() };
+                let found = [&message.sign, &without_vote, &arrowhead].into_iter().find_map(|sign| {
                     mark = Mark::new(gutter, sign);
-                    mark.free_part(gutter, arc, stop, wanted, taken).filter(keeps_order)
+                    mark.nearest_free(gutter, arc, stop, preferred, occupied).filter(keeps_order)
                 });
-                part = found.unwrap_or(wanted.max(behind).min(ahead));
-                placed.push((message, part));
-                taken.push(mark.area_at(gutter, arc, part));
+                fraction = found.unwrap_or(preferred.max(min).min(max));
+                placed.push((message, fraction));
+                occupied.push(mark.area_at(gutter, arc, fraction));
             }
-            if told {
-                part = first + (part - first) * message.part;
+            if in_beat {
+                // Animate the icon from its sender to the location at which it comes to rest.
+                fraction = first + (fraction - first) * message.part;
             }
-            mark.area = mark.area_at(gutter, arc, part);
+            mark.area = mark.area_at(gutter, arc, fraction);
             mark.selected = is_selected(message) || Some(message.id) == traffic.pointed;
             mark.faint = !mark.selected && (message.idle || has_selected);
-            (mark.id, mark.message) = (message.is_selectable.then_some(message.id), Some(message.id));
-            (mark.direction, mark.pointed) = (arc.direction(part), !told);
+            mark.id = message.is_selectable.then_some(message.id);
+            mark.message = Some(message.id);
+            mark.direction = arc.direction(fraction);
+            mark.pointed = !in_beat;
             marks[index] = Some(mark);
             if message.traced {
                 let end = stop.map_or(End::Arrowhead, End::Stop);
@@ -213,56 +252,80 @@ impl Flow {
         self.marks = marks.into_iter().flatten().collect();
     }
 
-    /// Returns the message in flight whose sign is nearest to a point, if one is within `distance`.
-    pub fn hit(&self, at: Point, distance: f64) -> Option<u32> {
-        self.nearest(at, distance, |mark| mark.id)
+    /// Returns the ID of the in-flight message whose icon is nearest to `at`, if one is within `max_distance`.
+    pub fn hit(&self, at: Point, max_distance: f64) -> Option<u32> {
+        self.nearest(at, max_distance, |mark| mark.id)
     }
 
     /// Does the same as [`Flow::hit`], but also finds the messages that have arrived or are lost.
-    pub fn pointed(&self, at: Point, distance: f64) -> Option<u32> {
-        self.nearest(at, distance, |mark| mark.message)
+    pub fn pointed(&self, at: Point, max_distance: f64) -> Option<u32> {
+        self.nearest(at, max_distance, |mark| mark.message)
     }
 
-    fn nearest(&self, at: Point, distance: f64, id: fn(&Mark) -> Option<u32>) -> Option<u32> {
-        let near = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), id(mark)?)));
-        near.filter(|(own, _)| *own <= distance).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, id)| id)
+    fn nearest(&self, at: Point, max_distance: f64, id: fn(&Mark) -> Option<u32>) -> Option<u32> {
+        let candidates = self.marks.iter().filter_map(|mark| Some((mark.area.middle().distance(at), id(mark)?)));
+        candidates
+            .filter(|(distance, _)| *distance <= max_distance)
+            .min_by(|a, b| a.0.total_cmp(&b.0))
+            .map(|(_, id)| id)
     }
 }
 
-/// Returns the part of its way at which a lost message is stopped: at a wall, or else shortly before its receiver.
-fn stop(gutter: &Gutter, arc: &Arc, message: &Moving) -> Option<f64> {
-    let at_wall = || gutter.walls.iter().filter_map(|wall| arc.crosses(*wall)).reduce(f64::min);
-    message.lost.then(|| at_wall().unwrap_or((1.0 - 1.6 * gutter.font / arc.length()).max(0.6)))
+/// Returns the fractions between which `message` can be shifted without appearing to pass another message on its link.
+/// `placed` holds the messages that are already placed, each with its fraction.
+fn order_preserving_range(message: &Moving, placed: &[(&Moving, f64)]) -> (f64, f64) {
+    let (mut min, mut max) = (0.0, 1.0);
+    for (other, fraction) in placed.iter().filter(|(other, _)| other.from == message.from && other.to == message.to) {
+        if other.part < message.part {
+            min = fraction.max(min);
+        }
+        if other.part > message.part {
+            max = fraction.min(max);
+        }
+    }
+    (min, max)
 }
 
-/// Returns the size of a command's sign.
+/// Returns the fraction of its path at which a lost message stops: at the wall of a partition, or else shortly before
+/// its receiver. Returns `None` if the message is not lost.
+fn loss_fraction(gutter: &Gutter, arc: &Arc, message: &Moving) -> Option<f64> {
+    if !message.lost {
+        return None;
+    }
+    let at_wall = gutter.walls.iter().filter_map(|wall| arc.crosses(*wall)).reduce(f64::min);
+    let before_receiver = (1.0 - LOSS_DISTANCE * gutter.font / arc.length()).max(MIN_LOSS_FRACTION);
+    Some(at_wall.unwrap_or(before_receiver))
+}
+
+/// Returns the size of a command's icon. It scales with the nodes, within limits set by the gutter and the font.
 fn sign_size(gutter: &Gutter) -> f64 {
-    let node = gutter.discs.first().map_or(0.0, |disc| disc.height);
-    (0.68 * node).min(0.4 * gutter.area.width).clamp(16.0, 3.0 * gutter.font)
+    let node_size = gutter.discs.first().map_or(0.0, |disc| disc.height);
+    (0.68 * node_size).min(0.4 * gutter.area.width).clamp(MIN_ICON_SIZE, 3.0 * gutter.font)
 }
 
 impl Mark {
-    /// Returns a mark of the right size, without a place.
+    /// Returns a mark at the origin that is sized for `sign`.
     fn new(gutter: &Gutter, sign: &Sign) -> Mark {
         let size = sign_size(gutter);
-        let font = gutter.font.min(0.5 * size).max(LEGIBLE);
-        let room = (0.6 * gutter.area.width).clamp(MIN_NAME_WIDTH, 7.0 * font);
+        let font = gutter.font.min(0.5 * size).max(MIN_FONT);
+        let max_name_width = (0.6 * gutter.area.width).clamp(MIN_NAME_WIDTH, MAX_TEXT_WIDTH * font);
         let name = if sign.glyph == Glyph::Command { sign.name.as_ref() } else { None };
         let name = name.map(|name| if sign.more > 0 { format!("{name}…") } else { name.to_string() });
-        // The low rows of many nodes have no names, so only the colour identifies a command there.
-        let is_named = gutter.discs.len() <= NAMED || size >= 2.0 * LEGIBLE;
-        let name = name.map(|name| if is_named { text::truncated(&name, font, true, room) } else { String::new() });
-        let disc = (0.74 * size).max(16.0);
-        // A vote that has no room on its sign is still in the name of its wave.
-        let vote_width = |vote: &str| text::width(vote, font, true) + 0.6 * disc;
-        let vote_room = (VOTE_SHARE * gutter.area.width).min(7.0 * font);
-        let vote = sign.vote.clone().filter(|vote| vote_width(vote) <= vote_room);
+        // The rows of a large cluster are too small for names, so only the colour identifies a command there.
+        let is_named = gutter.discs.len() <= NAMED || size >= 2.0 * MIN_FONT;
+        let name =
+            name.map(|name| if is_named { text::truncated(&name, font, true, max_name_width) } else { String::new() });
+        let diameter = (0.74 * size).max(MIN_ICON_SIZE);
+        // Omit a vote that does not fit on the icon. The message summary above the picture still shows it.
+        let vote_width = |vote: &str| text::width(vote, font, true) + 0.6 * diameter;
+        let max_vote_width = (MAX_VOTE_SHARE * gutter.area.width).min(MAX_TEXT_WIDTH * font);
+        let vote = sign.vote.clone().filter(|vote| vote_width(vote) <= max_vote_width);
         let (width, height) = match sign.glyph {
             Glyph::Command => (size.max(name.as_ref().map_or(0.0, |name| text::width(name, font, true) + 6.0)), size),
-            Glyph::Plain => (SMALL, SMALL),
+            Glyph::Plain => (ARROWHEAD_SIZE, ARROWHEAD_SIZE),
             Glyph::Commit => (0.4 * size, 0.4 * size),
             Glyph::Ask | Glyph::Yes | Glyph::No | Glyph::Stored => {
-                (vote.as_deref().map_or(0.0, vote_width).max(disc), disc)
+                (vote.as_deref().map_or(0.0, vote_width).max(diameter), diameter)
             }
         };
         Mark {
@@ -278,29 +341,40 @@ impl Mark {
         }
     }
 
-    /// Returns the first and the last part of a way at which the mark is clear of the way's ends.
+    /// Returns the first and the last fraction of a path at which the mark does not touch the path's ends.
     fn clear_range(&self, arc: &Arc, stop: Option<f64>) -> (f64, f64) {
-        let half = self.area.width / 2.0;
-        let last = (stop.unwrap_or(1.0) - (half + 14.0) / arc.length()).max(0.0);
-        (((half + 3.0) / arc.length()).min(last), last)
+        let half_width = self.area.width / 2.0;
+        let last = (stop.unwrap_or(1.0) - (half_width + END_GAP) / arc.length()).max(0.0);
+        let first = ((half_width + ICON_GAP) / arc.length()).min(last);
+        (first, last)
     }
 
-    fn area_at(&self, gutter: &Gutter, arc: &Arc, part: f64) -> Rect {
-        let area = Rect::around(arc.at(part), self.area.width, self.area.height);
+    /// Returns the mark's area at a fraction of a path, shifted if necessary to stay inside the gutter.
+    fn area_at(&self, gutter: &Gutter, arc: &Arc, fraction: f64) -> Rect {
+        let area = Rect::around(arc.at(fraction), self.area.width, self.area.height);
         let x = area.x.min(gutter.area.right() - area.width).max(gutter.area.x);
         Rect { x, y: area.y.min(gutter.area.bottom() - area.height).max(gutter.area.y), ..area }
     }
 
-    /// Returns the free part of the way that is nearest to `wanted`.
-    fn free_part(&self, gutter: &Gutter, arc: &Arc, stop: Option<f64>, wanted: f64, taken: &[Rect]) -> Option<f64> {
-        let ((first, last), step) = (self.clear_range(arc, stop), STEP / arc.length());
-        let wanted = wanted.clamp(first, last);
+    /// Returns the fraction nearest to `preferred` at which the mark overlaps nothing in `occupied`.
+    fn nearest_free(
+        &self,
+        gutter: &Gutter,
+        arc: &Arc,
+        stop: Option<f64>,
+        preferred: f64,
+        occupied: &[Rect],
+    ) -> Option<f64> {
+        let (first, last) = self.clear_range(arc, stop);
+        let step = SEARCH_STEP / arc.length();
+        let preferred = preferred.clamp(first, last);
         let steps = (0..=((last - first) / step) as u32).map(|steps| f64::from(steps) * step);
-        let mut parts =
-            steps.flat_map(|away| [wanted + away, wanted - away]).filter(|part| (first..=last).contains(part));
-        parts.find(|part| {
-            let area = self.area_at(gutter, arc, *part).grown(3.0);
-            !taken.iter().any(|other| other.meets(area))
+        let mut fractions = steps
+            .flat_map(|offset| [preferred + offset, preferred - offset])
+            .filter(|fraction| (first..=last).contains(fraction));
+        fractions.find(|fraction| {
+            let area = self.area_at(gutter, arc, *fraction).grown(ICON_GAP);
+            !occupied.iter().any(|other| other.meets(area))
         })
     }
 }
