@@ -1,4 +1,5 @@
-//! One run of a trial, and what is wrong with it.
+//! Executes one scripted run of a student's program, and checks it for failures: a safety violation, a failing handler,
+//! missing progress, an unmet goal or too many events.
 
 use crate::cluster::{Nodes, broken_rule};
 use crate::goal::unmet_goal;
@@ -12,46 +13,46 @@ use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
 
-/// Stands for an `expect` step or a goal where a verdict names a property.
+/// The property name that a verdict reports for an unmet goal or `expect` step.
 pub const GOAL: &str = "Goal";
-/// Stands for a step of a script that the program has made impossible.
+/// The property name that a verdict reports if the program makes a step of the script impossible.
 pub const SCRIPT: &str = "Script";
-/// Stands for a bound on events or work.
+/// The property name that a verdict reports if the program exceeds the limit on events or computation.
 pub const EFFORT: &str = "Effort";
 
-/// What a failure depends on.
+/// The category of a failure, which determines how its run can be shrunk.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub enum Kind {
-    /// Its last step violates safety, breaks a rule, or fails. The times of its steps do not matter.
+pub enum FailureKind {
+    /// The last step violates safety or a rule of the exercise, or its handler fails. Timing is irrelevant.
     Safety,
-    /// A deadline has passed.
+    /// A liveness property is not satisfied by its deadline.
     Progress,
-    /// The script or a bound.
+    /// An unmet goal, an impossible script step or an exceeded limit.
     Other,
 }
 
-/// Returns whether a run has violated safety, broken a rule, or failed.
+/// Returns whether a run has violated safety or a rule of the exercise, or a handler has failed.
 pub fn is_unsafe(world: &World) -> bool {
     world.monitor().violated().is_some()
         || world.failure().is_some()
-        || Nodes::of(world).is_some_and(|nodes| nodes.breach.is_some())
+        || Nodes::of(world).is_some_and(|nodes| nodes.rule_violation.is_some())
 }
 
 /// The property or rule that an unsafe run has violated.
 pub struct Violation {
     pub property: &'static str,
     pub sentence: String,
-    /// The line at which the program has failed.
+    /// The source line at which a handler failed.
     pub line: Option<u32>,
 }
 
-/// Returns what makes a run unsafe.
+/// Returns the reason why a run is unsafe, or `None` if it is safe.
 pub fn violation(world: &World) -> Option<Violation> {
-    // A rule of Raft names the mistake, so it precedes a property that the same event violates.
-    let breach = Nodes::of(world).and_then(|nodes| nodes.breach.as_deref());
-    let is_rule_of_raft = breach.is_some_and(|breach| matches!(breach.rule, AnyRule::Engine(Rule::Raft(_))));
+    // A Raft rule pinpoints the bug, so it takes precedence over a property that the same event violates.
+    let rule_violation = Nodes::of(world).and_then(|nodes| nodes.rule_violation.as_deref());
+    let breaks_raft_rule = rule_violation.is_some_and(|broken| matches!(broken.rule, AnyRule::Engine(Rule::Raft(_))));
     let violated = world.owed_properties().into_iter().find_map(|property| match property.status {
-        Status::Violated { why, .. } if !property.liveness && !is_rule_of_raft => {
+        Status::Violated { why, .. } if !property.liveness && !breaks_raft_rule => {
             Some((property.name, format!("{} is violated: {why}", property.name)))
         }
         _ => None,
@@ -62,15 +63,15 @@ pub fn violation(world: &World) -> Option<Violation> {
     violated.or_else(|| broken_rule(world)).map(|(property, sentence)| Violation { property, sentence, line: None })
 }
 
-/// What is wrong with a run.
+/// A failure, with the run that reproduces it.
 #[derive(Clone)]
 pub struct Finding {
-    pub kind: Kind,
-    /// The property, or the name that stands for another kind of failure.
+    pub kind: FailureKind,
+    /// The name of the property or rule, or one of [`NO_FAILURE`], [`GOAL`], [`SCRIPT`] and [`EFFORT`].
     pub property: &'static str,
     pub sentence: String,
     pub line: Option<u32>,
-    /// The run. It has no cursor if the failure shows only at its end.
+    /// The failing run. Its cursor points to the failure, unless the failure shows only at the end.
     pub recording: Recording,
     /// The number of events up to the failure.
     pub events: u32,
@@ -81,22 +82,22 @@ pub struct Attempt {
     pub world: World,
     recording: Recording,
     /// The run fails if it needs this many events.
-    pub most_events: u64,
+    pub max_events: u64,
     /// The run pauses before this step of its script.
     pause_at: Option<usize>,
 }
 
 impl Attempt {
     /// Begins a run, which pauses before the step `pause_at` of its script.
-    pub fn new(mut recording: Recording, most_events: u64, pause_at: Option<usize>) -> Result<Attempt, String> {
+    pub fn new(mut recording: Recording, max_events: u64, pause_at: Option<usize>) -> Result<Attempt, String> {
         let stop = &mut recording.scenario.stop;
-        stop.events = Some(stop.max_events().min(most_events));
-        Ok(Attempt { world: Session::start(recording.clone())?, recording, most_events, pause_at })
+        stop.events = Some(stop.max_events().min(max_events));
+        Ok(Attempt { world: Session::start(recording.clone())?, recording, max_events, pause_at })
     }
 
-    /// Plays a whole run, and judges it.
-    pub fn finish(recording: Recording, most_events: u64) -> Option<Finding> {
-        let mut attempt = Attempt::new(recording, most_events, None).ok()?;
+    /// Executes a whole run, and returns its failure, if any.
+    pub fn finish(recording: Recording, max_events: u64) -> Option<Finding> {
+        let mut attempt = Attempt::new(recording, max_events, None).ok()?;
         while attempt.step() {}
         attempt.finding()
     }
@@ -107,7 +108,7 @@ impl Attempt {
             return false;
         }
         let Some(step) = self.pause_at else { return self.world.step() };
-        // Only the next event shows whether the steps before `step` are done.
+        // Try the next event on a copy: there is no other way to tell whether it would execute the script step `step`.
         let mut next = self.world.clone();
         let stepped = next.step();
         if next.next_step() > step {
@@ -117,42 +118,45 @@ impl Attempt {
         stepped
     }
 
-    /// Judges a run that is over.
+    /// Checks a finished run, and returns its failure, if any.
     pub fn finding(&self) -> Option<Finding> {
         let world = &self.world;
         if let Some(Violation { property, sentence, line }) = violation(world) {
-            return Some(Finding { kind: Kind::Safety, line, ..self.found(property, sentence) });
+            return Some(Finding { kind: FailureKind::Safety, line, ..self.new_finding(property, sentence) });
         }
-        if u64::from(world.events()) >= self.most_events {
-            let (most, ms) = (self.most_events, world.now() / 1000);
-            let sentence = format!(
-                "The run reaches its limit of {most} events after {ms} ms; send fewer messages, or wait longer"
-            );
-            return Some(self.found(EFFORT, sentence));
+        if u64::from(world.events()) >= self.max_events {
+            let max = self.max_events;
+            let ms = world.now() / 1000;
+            let sentence =
+                format!("The run reaches its limit of {max} events after {ms} ms; send fewer messages, or wait longer");
+            return Some(self.new_finding(EFFORT, sentence));
         }
 
-        let late = |(property, sentence)| Finding { kind: Kind::Progress, ..self.found(property, sentence) };
-        missing_progress(world).map(late).or_else(|| match world.ended()? {
-            EndReason::Unmet(_) => Some(self.found(GOAL, unmet_goal(world)?)),
-            // The number of the step means nothing to a student.
+        if let Some((property, sentence)) = missing_progress(world) {
+            return Some(Finding { kind: FailureKind::Progress, ..self.new_finding(property, sentence) });
+        }
+        match world.ended()? {
+            EndReason::Unmet(_) => Some(self.new_finding(GOAL, unmet_goal(world)?)),
+            // Report only the reason, because the index of the step means nothing to a student.
             EndReason::Refused(_) => {
-                Some(self.found(SCRIPT, format!("The run cannot go on: {}", failed_step(world)?.reason)))
+                Some(self.new_finding(SCRIPT, format!("The run cannot go on: {}", failed_step(world)?.reason)))
             }
             _ => None,
-        })
+        }
     }
 
-    /// Returns a property that the run may or may not have kept, because its monitor has given up.
+    /// Returns the name of a property whose check gave up without a result, if any.
     pub fn inconclusive(&self) -> Option<&'static str> {
         Some(self.world.owed_properties().into_iter().find(|property| property.is_inconclusive())?.name)
     }
 
-    /// Returns a finding about the run up to its present event.
-    pub fn found(&self, property: &'static str, sentence: String) -> Finding {
+    /// Creates a finding of kind [`FailureKind::Other`] at the current event.
+    pub fn new_finding(&self, property: &'static str, sentence: String) -> Finding {
         let events = self.world.events();
-        let cursor = (self.world.ended().is_none() || self.world.failure().is_some()).then_some(events.into());
+        let needs_cursor = self.world.ended().is_none() || self.world.failure().is_some();
+        let cursor = needs_cursor.then_some(events.into());
         Finding {
-            kind: Kind::Other,
+            kind: FailureKind::Other,
             property,
             sentence,
             line: None,

@@ -1,5 +1,7 @@
-//! One call of the interpreter. A call is a function of its request, so time travel, the next random run and the checker
-//! find most answers in a cache.
+//! Calls one handler of a JavaScript program through the interpreter, and caches the reply.
+//!
+//! A reply depends only on its request, so replays, random runs and the model checker mostly hit the cache. Each call
+//! costs *fuel*, the interpreter's deterministic measure of execution time.
 
 use crate::data::{Disk, Message, State};
 use crate::description::Description;
@@ -14,23 +16,25 @@ use serde_json::Value;
 use std::cell::{Cell, RefCell};
 use std::sync::Arc;
 
-/// The cache is emptied when its answers exceed about this many bytes.
+/// The cache is cleared when its replies exceed about this many bytes.
 const CACHE_BYTES: usize = 48 << 20;
+/// The estimated size of a cache entry, excluding its contents.
+const ENTRY_OVERHEAD_BYTES: usize = 256;
 
-/// The least work that a call counts as.
-const LEAST_WORK: u64 = 1_000;
+/// The minimum fuel charged for a call.
+const MIN_FUEL: u64 = 1_000;
 
-/// A program, as far as its calls need it.
+/// A program's source text and declarations.
 pub struct Code {
-    /// A number that no other program of this thread has.
-    pub number: u32,
+    /// Identifies the program within this thread.
+    pub id: u32,
     pub source: Source,
     pub description: Description,
-    /// Whether it stands for a program that does nothing, which needs no interpreter.
-    pub idle: bool,
+    /// Whether this is a stub whose handlers do nothing. A stub needs no interpreter.
+    pub is_stub: bool,
 }
 
-/// What a handler is given.
+/// The arguments of a handler.
 #[derive(Clone, Copy, Hash)]
 pub enum Input<'a> {
     Start(&'a Disk),
@@ -73,7 +77,7 @@ pub struct Call<'a> {
 /// The validated answer to a call.
 #[derive(Debug)]
 pub struct Reply {
-    /// The handler that ran: `onRequest` stands in for a missing `onRead`.
+    /// The handler that ran. A read goes to `onRequest` if the program has no `onRead`.
     pub handler: &'static str,
     pub outcome: Outcome,
     pub logs: Vec<String>,
@@ -89,54 +93,63 @@ struct Cache {
 
 thread_local! {
     static CACHE: RefCell<Cache> = RefCell::default();
-    static WORK: Cell<u64> = const { Cell::new(0) };
+    static TOTAL_FUEL: Cell<u64> = const { Cell::new(0) };
+    /// The fingerprint and fuel of each call, while `recorded` is running.
     static RECORDED: RefCell<Option<Vec<(u64, u64)>>> = const { RefCell::new(None) };
 }
 
-/// Runs `work`, and also returns the fingerprint and the fuel of each call that it has made.
-pub fn recorded<T>(work: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
+/// Runs `body`, and also returns the fingerprint and the fuel of each call that it made.
+pub fn recorded<T>(body: impl FnOnce() -> T) -> (T, Vec<(u64, u64)>) {
     RECORDED.set(Some(Vec::new()));
-    (work(), RECORDED.take().unwrap_or_default())
+    let result = body();
+    (result, RECORDED.take().unwrap_or_default())
 }
 
-/// Returns the fuel of all calls on this thread. A call from the cache counts too, so that no verdict depends on the cache.
-pub fn work() -> u64 {
-    WORK.get()
+/// Returns the fuel of all calls on this thread. A call from the cache counts too, so that no verdict
+/// depends on the cache.
+pub fn total_fuel() -> u64 {
+    TOTAL_FUEL.get()
 }
 
 impl Call<'_> {
-    /// Returns the answer, given these answers to the handler's first choices.
+    /// Returns the reply, from the cache if possible. `choices` are the results of the handler's
+    /// `ctx.choose` calls so far.
     pub fn reply(self, code: &Code, choices: &[u32]) -> Arc<Reply> {
-        let key = fingerprint::of(&(code.number, self, choices));
-        let known = CACHE.with_borrow(|cache| Some(cache.replies[cache.index.get(key)? as usize].clone()));
-        let reply = known.unwrap_or_else(|| {
+        let key = fingerprint::of(&(code.id, self, choices));
+        let cached = CACHE.with_borrow(|cache| Some(cache.replies[cache.index.get(key)? as usize].clone()));
+        let reply = cached.unwrap_or_else(|| {
             let reply = Arc::new(self.ask(code, choices, false));
             CACHE.with_borrow_mut(|cache| cache.add(key, reply.clone()));
             reply
         });
-        WORK.set(WORK.get().wrapping_add(reply.fuel));
-        RECORDED.with_borrow_mut(|calls| calls.iter_mut().for_each(|calls| calls.push((key, reply.fuel))));
+        TOTAL_FUEL.set(TOTAL_FUEL.get().wrapping_add(reply.fuel));
+        RECORDED.with_borrow_mut(|recorded| {
+            if let Some(calls) = recorded {
+                calls.push((key, reply.fuel));
+            }
+        });
         reply
     }
 
-    /// Calls the interpreter. With `lines`, it adds its line to each effect, which takes longer.
-    fn ask(self, code: &Code, choices: &[u32], lines: bool) -> Reply {
+    /// Calls the interpreter. With `with_lines`, it reports the source line of each effect, which is slower.
+    fn ask(self, code: &Code, choices: &[u32], with_lines: bool) -> Reply {
         let mut reply = Reply {
             handler: self.input.handler(),
             outcome: Outcome::Done(Arc::new(State::empty()), Vec::new()),
             logs: Vec::new(),
-            fuel: LEAST_WORK,
+            fuel: MIN_FUEL,
         };
-        if code.idle {
+        if code.is_stub {
             return reply;
         }
-        let answer = match interpreter::ask(&code.source.code, Some(&self.request(code, choices, lines))) {
+        let answer = match interpreter::ask(&code.source.code, Some(&self.request(code, choices, with_lines))) {
             Ok(answer) => answer,
             Err(failure) => return Reply { outcome: Outcome::Failed(failure), ..reply },
         };
         let before = self.input.state().map(|state| &state.view);
         reply.outcome = Reader { description: &code.description, nodes: self.nodes, before }.read(&answer);
-        if matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none() && !lines {
+        if matches!(reply.outcome, Outcome::Failed(_)) && answer.get("error").is_none() && !with_lines {
+            // The handler returned something invalid. Repeat the call to find the source line.
             return self.ask(code, choices, true);
         }
         if answer["handler"] == "onRequest" {
@@ -144,25 +157,29 @@ impl Call<'_> {
         }
         let logs = answer["logs"].as_array().into_iter().flatten().filter_map(Value::as_str);
         reply.logs = logs.take(limits::LOG_LINES).map(|line| truncated(line, limits::LINE_CHARS)).collect();
-        reply.fuel = answer["fuel"].as_u64().unwrap_or(0).clamp(LEAST_WORK, u32::MAX.into());
+        reply.fuel = answer["fuel"].as_u64().unwrap_or(0).clamp(MIN_FUEL, u32::MAX.into());
         reply
     }
 
-    fn request(self, code: &Code, choices: &[u32], lines: bool) -> String {
+    /// Encodes the call as JSON for the interpreter.
+    fn request(self, code: &Code, choices: &[u32], with_lines: bool) -> String {
         let Call { nodes, me: NodeId(me), input } = self;
-        let own = match input {
+        let arguments = match input {
             Input::Start(disk) => format!(r#""disk":{}"#, disk.text()),
             Input::Message(_, from, message) => format!(r#""from":{},"message":{}"#, from.0, message.json.text),
             Input::Timer(_, timer) => {
                 format!(r#""timer":{}"#, Value::from(code.description.timers[usize::from(timer)]))
             }
             Input::Request(_, command) | Input::Read(_, command) => {
-                format!(r#""command":"{}""#, command::write(command))
+                format!(r#""command":"{}""#, command::encode(command))
             }
         };
         let state = input.state().map(|state| format!(r#","state":{}"#, state.json.text)).unwrap_or_default();
-        let (handler, lines) = (input.handler(), if lines { r#","lines":true"# } else { "" });
-        format!(r#"{{"handler":"{handler}","me":{me},"nodes":{nodes},"choices":{choices:?},{own}{state}{lines}}}"#)
+        let handler = input.handler();
+        let options = if with_lines { r#","lines":true"# } else { "" };
+        format!(
+            r#"{{"handler":"{handler}","me":{me},"nodes":{nodes},"choices":{choices:?},{arguments}{state}{options}}}"#
+        )
     }
 }
 
@@ -171,7 +188,7 @@ impl Cache {
         if self.bytes > CACHE_BYTES {
             *self = Cache::default();
         }
-        self.bytes += 256 + reply.outcome.bytes() + reply.logs.iter().map(String::len).sum::<usize>();
+        self.bytes += ENTRY_OVERHEAD_BYTES + reply.outcome.bytes() + reply.logs.iter().map(String::len).sum::<usize>();
         self.index.add(key, self.replies.len() as u32);
         self.replies.push(reply);
     }

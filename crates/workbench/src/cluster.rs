@@ -1,11 +1,14 @@
-//! The nodes of a program in a simulated run.
+//! Runs a JavaScript program in the simulation, by implementing the engine's [`Cluster`] trait.
+//!
+//! [`Nodes`] holds the states, disks and in-flight messages. After each handler it checks the exercise's *local rules*:
+//! invariants that fail at the faulty step, often long before a safety property is violated.
 
 mod run_rules;
 
 use crate::call::{self, Call, Code, Input, Reply};
-use crate::command::{self, Show};
+use crate::command::{self, ShowValue};
 use crate::data::{Disk, Message, State};
-use crate::handler::{self, Act, Budget, Handled, Sent};
+use crate::handler::{self, Budget, Handled, ResolvedEffect, Sent};
 use crate::names::intern;
 use crate::reply::{Action, Outcome};
 use crate::rules::AnyRule;
@@ -28,30 +31,31 @@ use std::sync::Arc;
 pub struct LastCall {
     pub node: NodeId,
     pub reply: Arc<Reply>,
-    /// The state before it; at a restart, the state before the crash.
+    /// The node's state before the call. For a restart, this is the state before the crash.
     pub before: Option<Arc<State>>,
     pub message: Option<Arc<Message>>,
-    /// The stamp of the message.
+    /// Metadata about the sender of `message`.
     pub stamp: Stamp,
     /// The command, if it is a read.
     pub read: Option<Command>,
 }
 
 /// A broken local rule.
-pub struct Breach {
+pub struct RuleViolation {
     pub rule: AnyRule,
-    /// What has happened. Commands are written as programs see them.
+    /// The explanation, with commands still in their encoded form.
     why: String,
 }
 
 /// Returns the first local rule that a run has broken, and a sentence about it without a full stop.
 pub fn broken_rule(world: &World) -> Option<(&'static str, String)> {
-    let Breach { rule, why } = Nodes::of(world)?.breach.as_deref()?;
+    let RuleViolation { rule, why } = Nodes::of(world)?.rule_violation.as_deref()?;
     let why = command::with_values(why, &|value| world.values().show(value));
     Some((rule.name(), format!("The rule “{}” is broken: {why}", rule.name())))
 }
 
-/// Returns whether `node` runs a program whose `show` returns a log; for a crashed node, whether it would after a restart.
+/// Returns whether `node` runs a program whose `show` returns a log; for a crashed node, whether it
+/// would after a restart.
 pub fn shows_log(world: &World, node: NodeId) -> bool {
     Nodes::of(world).is_some_and(|nodes| {
         let member = &nodes.members[node.index()];
@@ -59,29 +63,29 @@ pub fn shows_log(world: &World, node: NodeId) -> bool {
     })
 }
 
-/// One node.
+/// The memory and the disk of one node.
 #[derive(Clone, Default)]
 pub struct Member {
-    /// `None` while it is down.
+    /// `None` while the node is down.
     pub state: Option<Arc<State>>,
-    /// While it is down: its state before the crash.
-    crashed_with: Option<Arc<State>>,
+    /// The state just before the most recent crash.
+    state_before_crash: Option<Arc<State>>,
     disk: Arc<Disk>,
     /// The disk after each pending write.
     writes: VecDeque<Arc<Disk>>,
-    /// The number of its deliveries since it started.
+    /// The number of broadcast commands that the node has delivered since it last started.
     delivered: u64,
-    /// Whether a client has sent it a command since it started.
-    pub was_asked: bool,
+    /// Whether the node has received a client request since it last started.
+    pub has_request: bool,
 }
 
 impl Member {
-    /// Returns its state, or while it is down, its state before the crash.
+    /// Returns the current state or, if the node is down, the state before its crash.
     pub fn last_state(&self) -> Option<&Arc<State>> {
-        self.state.as_ref().or(self.crashed_with.as_ref())
+        self.state.as_ref().or(self.state_before_crash.as_ref())
     }
 
-    /// Returns whether it has a pending write.
+    /// Returns whether a disk write is pending.
     pub fn is_writing(&self) -> bool {
         !self.writes.is_empty()
     }
@@ -99,15 +103,15 @@ pub struct Nodes {
     pub members: Vec<Member>,
     messages: Slab<(Sent, Stamp)>,
     pub last: Option<LastCall>,
-    /// The observers for the local rules, for as long as they apply.
+    /// Checks the local rules. `None` if there are no rules, a rule has been broken, or a disk was lost.
     observer: Option<(Observer, RunObserver)>,
     /// The first rule that was broken. The run goes on, so that its consequences can be seen.
-    pub breach: Option<Arc<Breach>>,
-    /// The fuel of all handlers so far.
+    pub rule_violation: Option<Arc<RuleViolation>>,
+    /// The total execution cost of all handlers so far, as counted by the interpreter.
     pub fuel: u64,
-    /// Whether a state or a message has had more than half of the size that is allowed.
+    /// Whether any state or message has exceeded half of its size limit.
     pub has_large_data: bool,
-    /// Whether a timeout has had more than a quarter of the length that is allowed.
+    /// Whether any timeout has exceeded a quarter of the maximum duration.
     pub has_long_timeout: bool,
     failure: Option<ProgramFailure>,
 }
@@ -115,14 +119,16 @@ pub struct Nodes {
 impl Nodes {
     /// Creates `nodes` nodes, none of them started.
     pub fn new(code: &'static Code, nodes: usize) -> Nodes {
+        let description = &code.description;
+        let observer =
+            if description.rules.is_empty() { None } else { Some((description.observer(), RunObserver::new(nodes))) };
         Nodes {
             code,
             members: vec![Member::default(); nodes],
             messages: Slab::new(),
             last: None,
-            observer: (!code.description.rules.is_empty())
-                .then(|| (code.description.observer(), RunObserver::new(nodes))),
-            breach: None,
+            observer,
+            rule_violation: None,
             fuel: 0,
             has_large_data: false,
             has_long_timeout: false,
@@ -141,8 +147,8 @@ impl Nodes {
         if let Outcome::Done(state, _) = &call.reply(self.code, &[]).outcome { Some(state.clone()) } else { None }
     }
 
-    /// Judges the handler `call` by the local rules. `from` is the sender of its message.
-    fn judge(&mut self, call: &LastCall, from: Option<NodeId>) {
+    /// Checks `call` against the local rules, and records the first violation. `from` is the sender of its message.
+    fn check_rules(&mut self, call: &LastCall, from: Option<NodeId>) {
         let Outcome::Done(_, actions) = &call.reply.outcome else { return };
         let Some((mut observer, mut run_observer)) = self.observer.take() else { return };
         let event = |action: &Action| match *action {
@@ -162,22 +168,24 @@ impl Nodes {
             events: &actions.iter().filter_map(event).collect::<Vec<_>>(),
         };
         let description = &self.code.description;
-        self.breach = description.rules.iter().find_map(|&rule| {
+        self.rule_violation = description.rules.iter().find_map(|&rule| {
             let why = match rule {
                 AnyRule::Engine(rule) => observer.observe(rule, &step, self)?.sentence(
                     call.node,
                     self.nodes(),
                     &description.info,
-                    &command::write,
+                    &command::encode,
                 ),
                 AnyRule::Run(rule) => run_observer.observe(rule, call, from, self)?,
             };
-            Some(Arc::new(Breach { rule, why }))
+            Some(Arc::new(RuleViolation { rule, why }))
         });
-        self.observer = self.breach.is_none().then_some((observer, run_observer));
+        if self.rule_violation.is_none() {
+            self.observer = Some((observer, run_observer));
+        }
     }
 
-    /// Returns the program's word for an epoch.
+    /// Returns what the program calls an epoch, such as "term" or "ballot".
     pub fn epoch_word(&self) -> &'static str {
         self.code.description.info.epoch_word()
     }
@@ -187,46 +195,47 @@ impl Nodes {
         &self.sent(slot).message
     }
 
-    /// Returns the message in `slot` with its budget.
+    /// Returns the message in `slot`, with the limits for the handler that receives it.
     pub fn sent(&self, slot: u32) -> &Sent {
         &self.messages[slot as usize].0
     }
 
-    /// Names a limit of the whole run that is exceeded.
+    /// Returns an error message if the run has used too much fuel or has too many messages in flight.
     fn exceeded_limit(&self) -> Option<String> {
         if self.fuel > limits::RUN_FUEL {
             return Some(
                 "the run has used up its fuel; end it earlier, or keep states small and loops short".to_owned(),
             );
         }
-        let most = limits::IN_FLIGHT;
-        (self.messages.len() > most).then(|| {
-            format!("more than {most} messages are in flight; look for a message that causes several others every time")
+        let max = limits::IN_FLIGHT;
+        (self.messages.len() > max).then(|| {
+            format!("more than {max} messages are in flight; look for a message that causes several others every time")
         })
     }
 
-    fn effect(&mut self, node: NodeId, act: Act) -> Effect {
+    /// Stores the message or disk contents of a handler's effect, and converts the effect to the engine's type.
+    fn apply_effect(&mut self, node: NodeId, effect: ResolvedEffect) -> Effect {
         let member = &mut self.members[node.index()];
-        match act {
-            Act::Send(to, sent) => {
+        match effect {
+            ResolvedEffect::Send(to, sent) => {
                 self.has_large_data |= sent.message.json.text.len() > limits::MESSAGE_BYTES / 2;
                 let epoch = member.state.as_ref().map_or(0, |state| state.view.epoch);
-                let past = self.observer.as_ref().map(|(_, observer)| observer.past(node));
-                Effect::Send {
-                    to,
-                    kind: sent.message.kind,
-                    slot: self.messages.insert((sent, Stamp { epoch, past })) as u32,
-                }
+                let clock = self.observer.as_ref().map(|(_, observer)| observer.clock(node));
+                let kind = sent.message.kind;
+                let slot = self.messages.insert((sent, Stamp { epoch, clock })) as u32;
+                Effect::Send { to, kind, slot }
             }
-            Act::Persist(disk) => {
+            ResolvedEffect::Persist(disk) => {
                 member.writes.push_back(disk);
                 Effect::Persist
             }
-            Act::Other(Effect::Deliver { command, .. }) if self.code.description.info.problem == Problem::Broadcast => {
+            ResolvedEffect::Other(Effect::Deliver { command, .. })
+                if self.code.description.info.problem == Problem::Broadcast =>
+            {
                 member.delivered += 1;
                 Effect::Deliver { position: member.delivered, command }
             }
-            Act::Other(effect) => {
+            ResolvedEffect::Other(effect) => {
                 self.has_long_timeout |=
                     matches!(effect, Effect::SetTimer { max, .. } if max / 1000 > limits::TIMEOUT_MS / 4);
                 effect
@@ -246,7 +255,7 @@ impl States for Nodes {
         self.members[node.index()].state.clone()
     }
 
-    /// Counts pending writes as done: a rule is judged when a handler runs, and its effects wait for them.
+    /// Treats pending writes as complete, because rules are checked when a handler runs, but its effects wait for them.
     fn restarted(&mut self, node: NodeId) -> Self::State {
         self.started_from(node, self.members[node.index()].written_disk())
     }
@@ -273,10 +282,10 @@ impl Cluster for Nodes {
         chooser: &mut dyn Chooser,
         out: &mut Vec<Effect>,
     ) {
-        self.members[node.index()].was_asked |= matches!(input, cluster::Input::Request(_));
+        self.members[node.index()].has_request |= matches!(input, cluster::Input::Request(_));
         let member = &self.members[node.index()];
         let state = member.state.clone().unwrap_or_else(|| Arc::new(State::empty()));
-        let earlier = member.last_state().cloned();
+        let previous_state = member.last_state().cloned();
         let mut stamp = Stamp::default();
         let sent;
         let (input, budget) = match input {
@@ -294,24 +303,29 @@ impl Cluster for Nodes {
             _ => (None, None),
         };
         let read = if let Input::Read(_, command) = input { Some(command) } else { None };
+
         let call = Call { nodes: self.members.len(), me: node, input };
-        let before = call::work();
+        let fuel_before = call::total_fuel();
         let Handled { reply, mut result } = handler::run(self.code, call, member.written_disk(), budget, chooser);
-        self.fuel += call::work().wrapping_sub(before);
+        self.fuel += call::total_fuel().wrapping_sub(fuel_before);
         if let (Ok(_), Some(sentence)) = (&result, self.exceeded_limit()) {
-            result = Err(handler::fails_in(node, &reply, interpreter::failure(sentence)));
+            result = Err(handler::in_handler(node, &reply, interpreter::failure(sentence)));
         }
-        let (state, acts) = result.unwrap_or_else(|failure| {
+        // A failed handler leaves the state unchanged and has no effects.
+        let (state, effects) = result.unwrap_or_else(|failure| {
             self.failure = Some(failure);
             (state, Vec::new())
         });
+
         self.has_large_data |= state.json.text.len() > limits::STATE_BYTES / 2;
         self.members[node.index()].state = Some(state);
-        let last = LastCall { node, reply, before: earlier, message, stamp, read };
-        self.observer.iter_mut().for_each(|(_, observer)| observer.note_call(&last));
-        out.extend(acts.into_iter().map(|act| self.effect(node, act)));
+        let last = LastCall { node, reply, before: previous_state, message, stamp, read };
+        if let Some((_, observer)) = &mut self.observer {
+            observer.record_call(&last);
+        }
+        out.extend(effects.into_iter().map(|effect| self.apply_effect(node, effect)));
         if self.failure.is_none() {
-            self.judge(&last, from);
+            self.check_rules(&last, from);
         }
         self.last = Some(last);
     }
@@ -319,20 +333,24 @@ impl Cluster for Nodes {
     fn written(&mut self, node: NodeId) {
         let member = &mut self.members[node.index()];
         member.disk = member.writes.pop_front().expect("a write under way");
-        if member.writes.is_empty() {
-            self.observer.iter_mut().for_each(|(_, observer)| observer.note_written(node));
+        if member.writes.is_empty()
+            && let Some((_, observer)) = &mut self.observer
+        {
+            observer.record_written(node);
         }
     }
 
     fn crash(&mut self, node: NodeId) {
         let member = &mut self.members[node.index()];
-        self.observer.iter_mut().for_each(|(_, observer)| observer.note_crash(node));
-        *member = Member { disk: member.disk.clone(), crashed_with: member.state.take(), ..Member::default() };
+        if let Some((_, observer)) = &mut self.observer {
+            observer.record_crash(node);
+        }
+        *member = Member { disk: member.disk.clone(), state_before_crash: member.state.take(), ..Member::default() };
     }
 
     fn wipe(&mut self, node: NodeId) {
         self.members[node.index()].disk = Arc::default();
-        // The rules rest on disks that keep what was written.
+        // The rules assume that disks never lose data.
         self.observer = None;
     }
 
@@ -345,10 +363,10 @@ impl Cluster for Nodes {
     }
 
     fn digest(&self, slot: u32) -> u64 {
-        self.message(slot).json.print
+        self.message(slot).json.fingerprint
     }
 
-    fn message_fields(&self, slot: u32, value: Show<'_>) -> Vec<(&'static str, String)> {
+    fn message_fields(&self, slot: u32, value: ShowValue<'_>) -> Vec<(&'static str, String)> {
         self.message(slot).fields(value)
     }
 
@@ -380,10 +398,10 @@ impl Cluster for Nodes {
         (position + 1..).map_while(|position| state.view.entry(position)).collect()
     }
 
-    fn variables(&self, node: NodeId, value: Show<'_>) -> Vec<Variable> {
+    fn variables(&self, node: NodeId, value: ShowValue<'_>) -> Vec<Variable> {
         let in_memory = self.state(node).map(|state| state.json.fields(value)).unwrap_or_default();
         let in_memory = in_memory.into_iter().map(|(name, value)| Variable { name, value, durable: false });
-        // A key of the disk can have the name of a field of the state, and another value.
+        // The prefix distinguishes a disk key from a state field with the same name.
         let on_disk = self.members[node.index()].disk.fields(value).into_iter();
         let on_disk =
             on_disk.map(|(key, value)| Variable { name: intern(&format!("disk.{key}")), value, durable: true });
@@ -402,7 +420,7 @@ impl Cluster for Nodes {
         false
     }
 
-    fn failure(&self, value: Show<'_>) -> Option<ProgramFailure> {
+    fn failure(&self, value: ShowValue<'_>) -> Option<ProgramFailure> {
         let ProgramFailure { sentence, line } = self.failure.as_ref()?;
         Some(ProgramFailure { sentence: command::with_values(sentence, value), line: *line })
     }

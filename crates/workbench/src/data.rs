@@ -1,6 +1,7 @@
-//! States, disks and messages of a program. Each is JSON text, which the interpreter writes with sorted keys.
+//! The node states, disks and messages of a JavaScript program. Each is stored as JSON text. The interpreter sorts the
+//! keys, so equal values have equal text and equal fingerprints (64-bit hashes).
 
-use crate::command::{self, Show};
+use crate::command::{self, ShowValue};
 use crate::names::intern;
 use crate::view::View;
 use consensus_engine::fingerprint;
@@ -12,68 +13,72 @@ use std::hash::{Hash, Hasher};
 #[derive(Debug)]
 pub struct Json {
     pub text: String,
-    pub print: u64,
+    pub fingerprint: u64,
 }
 
 impl Json {
-    /// Writes `value`. The error says that `what` is larger than `most` bytes.
-    pub fn new(value: &Value, what: &str, most: usize) -> Result<Json, String> {
+    /// Serialises `value`. Fails if the text exceeds `max_bytes`; the error refers to the value as `subject`.
+    pub fn new(value: &Value, subject: &str, max_bytes: usize) -> Result<Json, String> {
         let text = value.to_string();
-        check_size(what, text.len(), most)?;
-        Ok(Json { print: fingerprint::of(&text), text })
+        check_size(subject, text.len(), max_bytes)?;
+        Ok(Json { fingerprint: fingerprint::of(&text), text })
     }
 
-    /// Returns the value.
+    /// Parses the text back into a value.
     pub fn value(&self) -> Value {
         json::parse(self.text.as_bytes()).unwrap_or_default()
     }
 
-    /// Returns the fields of an object as people read them. Any other value is one field, "state".
-    pub fn fields(&self, show: Show<'_>) -> Vec<(&'static str, String)> {
-        let shown = |value: &Value| command::with_values(&plain(value), show);
+    /// Returns the fields of an object, formatted for display. Any other value becomes a single field named "state".
+    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
+        let display = |value: &Value| command::with_values(&format_unquoted(value), show);
         match self.value() {
             Value::Object(fields) => {
-                fields.iter().map(|(name, value)| (intern(&command::with_values(name, show)), shown(value))).collect()
+                fields.iter().map(|(name, value)| (intern(&command::with_values(name, show)), display(value))).collect()
             }
-            other => vec![("state", shown(&other))],
+            other => vec![("state", display(&other))],
         }
     }
 }
 
 impl Hash for Json {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.print);
+        hasher.write_u64(self.fingerprint);
     }
 }
 
-fn check_size(what: &str, bytes: usize, most: usize) -> Result<(), String> {
-    if bytes <= most {
+fn check_size(subject: &str, bytes: usize, max_bytes: usize) -> Result<(), String> {
+    if bytes <= max_bytes {
         return Ok(());
     }
-    Err(format!("{what} has {bytes} bytes as JSON, and the limit is {most}; leave out what is no longer needed"))
+    Err(format!(
+        "{subject} has {bytes} bytes as JSON, and the limit is {max_bytes}; leave out what is no longer needed"
+    ))
 }
 
-/// Returns a value without the quotes of JSON: `{term: 2, votes: [0, 1]}`.
-fn plain(value: &Value) -> String {
+/// Formats a value like JSON, but without quotes: `{term: 2, votes: [0, 1]}`.
+fn format_unquoted(value: &Value) -> String {
     match value {
         Value::String(text) if !text.is_empty() => text.clone(),
-        Value::Array(items) => format!("[{}]", items.iter().map(plain).collect::<Vec<_>>().join(", ")),
+        Value::Array(items) => format!("[{}]", items.iter().map(format_unquoted).collect::<Vec<_>>().join(", ")),
         Value::Object(fields) => {
-            let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name}: {}", plain(value))).collect();
+            let fields: Vec<String> =
+                fields.iter().map(|(name, value)| format!("{name}: {}", format_unquoted(value))).collect();
             format!("{{{}}}", fields.join(", "))
         }
         other => other.to_string(),
     }
 }
 
-/// The state of a node, and what it shows.
+/// The in-memory state of a node.
 #[derive(Debug)]
 pub struct State {
     pub json: Json,
+    /// The role, epoch and log that the program's `show` function reports for this state.
     pub view: View,
     /// The fingerprints of the name and the value of each field.
     pub fields: Vec<(u64, u64)>,
-    print: u64,
+    fingerprint: u64,
 }
 
 impl State {
@@ -81,18 +86,18 @@ impl State {
     pub fn new(value: &Value, json: Json, view: View) -> State {
         let fields = value.as_object().into_iter().flatten();
         let fields = fields.map(|(name, value)| (fingerprint::of(name), fingerprint::of(value))).collect();
-        State { print: fingerprint::of(&(&json, &view)), json, view, fields }
+        State { fingerprint: fingerprint::of(&(&json, &view)), json, view, fields }
     }
 
     /// Returns the state of a node that has failed to start.
     pub fn empty() -> State {
-        State::new(&Value::Null, Json { text: "{}".to_owned(), print: 0 }, View::default())
+        State::new(&Value::Null, Json { text: "{}".to_owned(), fingerprint: 0 }, View::default())
     }
 }
 
 impl Hash for State {
     fn hash<H: Hasher>(&self, hasher: &mut H) {
-        hasher.write_u64(self.print);
+        hasher.write_u64(self.fingerprint);
     }
 }
 
@@ -101,22 +106,22 @@ impl Hash for State {
 pub struct Disk(Vec<(String, String)>);
 
 impl Disk {
-    /// Returns the disk after a write.
-    pub fn after(&self, write: &[(String, String)], most: usize) -> Result<Disk, String> {
-        let mut keys = self.0.clone();
-        for entry in write {
-            match keys.binary_search_by(|(key, _)| key.cmp(&entry.0)) {
-                Ok(at) => keys[at].1.clone_from(&entry.1),
-                Err(at) => keys.insert(at, entry.clone()),
+    /// Returns a copy of the disk with the keys of `write` set. Fails if the result exceeds `max_bytes`.
+    pub fn after(&self, write: &[(String, String)], max_bytes: usize) -> Result<Disk, String> {
+        let mut entries = self.0.clone();
+        for (key, value) in write {
+            match entries.binary_search_by(|(existing, _)| existing.cmp(key)) {
+                Ok(index) => entries[index].1.clone_from(value),
+                Err(index) => entries.insert(index, (key.clone(), value.clone())),
             }
         }
-        check_size("the disk", keys.iter().map(|(key, value)| key.len() + value.len()).sum(), most)?;
-        Ok(Disk(keys))
+        check_size("the disk", entries.iter().map(|(key, value)| key.len() + value.len()).sum(), max_bytes)?;
+        Ok(Disk(entries))
     }
 
-    /// Returns the keys and their values as people read them.
-    pub fn fields(&self, show: Show<'_>) -> Vec<(&'static str, String)> {
-        Json { text: self.text(), print: 0 }.fields(show)
+    /// Returns the keys and their values, formatted for display.
+    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
+        Json { text: self.text(), fingerprint: 0 }.fields(show)
     }
 
     /// Returns the disk as a JSON object.
@@ -127,21 +132,21 @@ impl Disk {
     }
 }
 
-/// A message.
+/// A message that a program has sent, with the metadata that the engine needs.
 #[derive(Debug, Hash)]
 pub struct Message {
     pub json: Json,
-    /// Its index among the declared kinds.
+    /// The index of its `type` among the message kinds that the program declares.
     pub kind: u8,
     /// Its field `term`, `ballot`, `epoch` or `view`; 0 if it has none.
     pub epoch: u64,
-    /// Whether no field `ok`, `granted` or `success` is false.
+    /// `false` for a rejection: its kind is declared as `refuse`, or its field `ok`, `granted` or `success` is false.
     pub positive: bool,
 }
 
 impl Message {
     /// Returns the fields other than `type`.
-    pub fn fields(&self, show: Show<'_>) -> Vec<(&'static str, String)> {
+    pub fn fields(&self, show: ShowValue<'_>) -> Vec<(&'static str, String)> {
         let mut fields = self.json.fields(show);
         fields.retain(|(name, _)| *name != "type");
         fields

@@ -1,4 +1,7 @@
-//! One search of a trial.
+//! Runs one model-checking search on a student's program, and summarises what it covered.
+//!
+//! A search may use the *learner reduction*: it omits the messages that announce a decision, and treats a value as
+//! decided once a majority has accepted it.
 
 use crate::plan::PlannedSearch;
 use consensus_engine::checker::answer::{Answer, answer};
@@ -7,16 +10,16 @@ use consensus_engine::checker::{Order, Search, StopReason};
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::simulation::World;
 
-/// A search under way.
+/// A search in progress.
 pub struct Exploration {
     planned: PlannedSearch,
-    /// The run in which it begins, unless it begins at the start.
+    /// The simulated run whose final state the search starts from, or `None` for the initial state.
     world: Option<World>,
     search: Search<ClusterModel>,
 }
 
 impl Exploration {
-    /// Begins a search. An error is one sentence.
+    /// Starts a search from `world`, or from the scenario's initial state if `world` is `None`.
     pub fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, String> {
         let origin = world.as_ref().map_or(Origin::Start(&planned.scenario), Origin::Run);
         let request = &planned.request;
@@ -34,25 +37,40 @@ impl Exploration {
         self.search.progress().unique
     }
 
-    /// Returns the answer so far.
+    /// Returns the result so far, including any counterexample.
     pub fn answer(&self) -> Answer {
         let origin = self.world.as_ref().map_or(Origin::Start(&self.planned.scenario), Origin::Run);
         answer(origin, &self.planned.request.question, &self.search)
     }
 
-    /// Returns whether a counterexample is a shortest one. It need not be if the steps of the learners were added afterwards.
+    /// Returns whether a counterexample is guaranteed to be a shortest one. The learner reduction gives no such
+    /// guarantee, because the omitted steps are added afterwards.
     pub fn finds_shortest(&self) -> bool {
-        let without_learners = self.search.model().cache().checked.chosen;
-        self.world.is_none() && self.planned.request.order == Order::Breadth && !without_learners
+        self.world.is_none() && self.planned.request.order == Order::Breadth && !self.uses_learner_reduction()
     }
 
-    /// Returns the same search with learners, if `answer` shows that their reduction does not fit the program: no majority
-    /// ever reports an acceptance, or no run has its counterexample.
-    pub fn with_learners(&self, answer: &Answer) -> Option<Exploration> {
+    fn uses_learner_reduction(&self) -> bool {
+        self.search.model().cache().checked.chosen
+    }
+
+    /// Returns whether a majority has accepted a value in any state so far.
+    fn has_chosen_value(&self) -> bool {
         let cache = self.search.model().cache();
         let [_, _, histories, _] = cache.sizes();
-        let has_chosen = || (0..histories as u32).any(|id| cache.history(id).has_chosen(cache.checked.nodes));
-        if !cache.checked.chosen || answer.counterexample.as_ref().map_or_else(has_chosen, |found| found.run.is_ok()) {
+        (0..histories as u32).any(|id| cache.history(id).has_chosen(cache.checked.nodes))
+    }
+
+    /// Returns a new search without the learner reduction, if `answer` shows that the reduction does not suit the
+    /// program: either its counterexample cannot be replayed, or no majority ever reports an acceptance.
+    pub fn retry_without_reduction(&self, answer: &Answer) -> Option<Exploration> {
+        if !self.uses_learner_reduction() {
+            return None;
+        }
+        let reduction_worked = match &answer.counterexample {
+            Some(counterexample) => counterexample.run.is_ok(),
+            None => self.has_chosen_value(),
+        };
+        if reduction_worked {
             return None;
         }
         let mut planned = self.planned.clone();
@@ -60,26 +78,27 @@ impl Exploration {
         Exploration::new(planned, self.world.clone()).ok()
     }
 
-    /// Returns whether it has seen all states within its bounds, and these were more than its start.
+    /// Returns whether the search has visited all states within its bounds, and was not blocked at its initial state.
     pub fn is_complete(&self) -> bool {
-        self.search.progress().ended == Some(StopReason::Exhausted) && !self.is_shut_in()
+        self.search.progress().ended == Some(StopReason::Exhausted) && !self.is_blocked_at_start()
     }
 
-    /// Returns whether the bound on epochs has allowed no step. A program may skip any number of epochs.
-    fn is_shut_in(&self) -> bool {
+    /// Returns whether every first step exceeds the bound on epochs. This can happen because a program may skip epochs.
+    fn is_blocked_at_start(&self) -> bool {
         self.states() == 1 && self.search.model().cache().bounded
     }
 
-    /// Says what a search without a counterexample has covered.
+    /// Describes the coverage of a search that found no counterexample.
     pub fn sentence(&self, answer: &Answer) -> String {
-        let (scenario, progress) = (&answer.scenario, answer.progress);
+        let scenario = &answer.scenario;
+        let progress = answer.progress;
         let title = if scenario.title.is_empty() { String::new() } else { format!(" “{}”", scenario.title) };
         let from = self.planned.after_steps.map(|steps| format!(" after {steps} fixed steps")).unwrap_or_default();
         let requests = answer.proposals.len() - answer.commands_left_out;
-        if self.is_shut_in() {
-            let word = scenario.protocol.epoch_word();
+        if self.is_blocked_at_start() {
+            let epoch_word = scenario.protocol.epoch_word();
             return format!(
-                "Search{title}: nothing was searched, because every first step leaves its bound on {word}s."
+                "Search{title}: nothing was searched, because every first step leaves its bound on {epoch_word}s."
             );
         }
         let extent = match progress.ended {
@@ -96,7 +115,7 @@ impl Exploration {
             if scenario.nodes == 1 { "" } else { "s" },
             answer.bounds_in_words(),
         );
-        if self.search.model().cache().checked.chosen {
+        if self.uses_learner_reduction() {
             sentence += " A value counted as decided once a majority had reported that it accepts it.";
         }
         if requests > 0 && answer.seen.first().is_some_and(|(_, states)| *states == 0) {

@@ -1,5 +1,5 @@
-//! One handler with its random choices, within the limits that span several calls. A run and a search both use it, so that
-//! they fail at the same step.
+//! Runs one handler of a JavaScript program to completion: supplies its random choices, and enforces the limits that
+//! span several interpreter calls. The simulation and the model checker share this code, so they fail at the same step.
 
 use crate::call::{Call, Code, Input, Reply};
 use crate::data::{Disk, Message, State};
@@ -10,12 +10,13 @@ use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{Chooser, Effect, NodeId};
 use std::sync::Arc;
 
-/// What a handler may still cause at the same instant. A message from a node to itself arrives at once, so it inherits a
-/// share of its sender's budget.
+/// Limits what one event can cause without time passing. A message from a node to itself arrives immediately, so its
+/// handler inherits a share of the sending handler's budget.
 #[derive(Clone, Copy, Debug, Hash)]
 pub struct Budget {
+    /// The remaining number of messages from the node to itself.
     own_messages: u32,
-    /// Combinations of random choices. The checker tries each of them.
+    /// The remaining number of combinations of random choices. The model checker tries each of them.
     choices: u32,
 }
 
@@ -23,24 +24,25 @@ impl Budget {
     /// The budget of an event from outside the node.
     pub const FULL: Budget = Budget { own_messages: limits::OWN_MESSAGES, choices: limits::CHOICES };
 
-    /// Returns the budget of each of `count` messages to the node itself, or `None` if they are too many.
+    /// Splits the budget among `count` messages to the node itself. Returns `None` if there are too many.
     fn share(self, count: u32) -> Option<Budget> {
         let own_messages = self.own_messages.checked_sub(count)? / count.max(1);
+        // Combinations multiply, so each message gets the `count`-th root, rounded down to a power of two.
         Some(Budget { own_messages, choices: 1 << (self.choices.ilog2() / count.max(1)) })
     }
 }
 
-/// A message with the budget of its handler.
+/// A message, with the budget for the handler that receives it.
 #[derive(Clone, Debug, Hash)]
 pub struct Sent {
     pub message: Arc<Message>,
     pub budget: Budget,
 }
 
-/// An effect of a handler.
-pub enum Act {
+/// A handler's effect, ready to be applied.
+pub enum ResolvedEffect {
     Send(NodeId, Sent),
-    /// A write, with the disk after it.
+    /// A write, with the complete contents of the disk after it.
     Persist(Arc<Disk>),
     Other(Effect),
 }
@@ -48,13 +50,15 @@ pub enum Act {
 /// The result of a handler. A handler that fails has no effects.
 pub struct Handled {
     pub reply: Arc<Reply>,
-    pub result: Result<(Arc<State>, Vec<Act>), ProgramFailure>,
+    pub result: Result<(Arc<State>, Vec<ResolvedEffect>), ProgramFailure>,
 }
 
-/// Runs a handler of a node whose disk is `disk` after all pending writes.
+/// Runs a handler. `disk` is the node's disk after all pending writes.
+///
+/// Whenever the handler needs another random number, one is drawn from `chooser` and the call is repeated.
 pub fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser: &mut dyn Chooser) -> Handled {
     if let Input::Start(_) = call.input {
-        // A search begins in one state, after all nodes have started.
+        // Allow no choices: the model checker needs a single initial state, in which all nodes have started.
         budget.choices = 1;
     }
     let mut choices = Vec::new();
@@ -73,36 +77,40 @@ pub fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser
             ))),
             Outcome::Failed(failure) => Err(failure.clone()),
             Outcome::Done(state, actions) => {
-                acts(actions, call.me, disk, budget).map(|acts| (state.clone(), acts)).map_err(failure)
+                resolve_effects(actions, call.me, disk, budget).map(|effects| (state.clone(), effects)).map_err(failure)
             }
         };
-        return Handled { result: result.map_err(|failure| fails_in(call.me, &reply, failure)), reply };
+        return Handled { result: result.map_err(|failure| in_handler(call.me, &reply, failure)), reply };
     }
 }
 
-/// Returns the failure with the node and the handler before its sentence.
-pub fn fails_in(node: NodeId, reply: &Reply, failure: ProgramFailure) -> ProgramFailure {
+/// Prefixes the message of `failure` with the node and the name of the handler.
+pub fn in_handler(node: NodeId, reply: &Reply, failure: ProgramFailure) -> ProgramFailure {
     located(&format!("{node} fails in {}", reply.handler), failure)
 }
 
-fn acts(actions: &[Action], me: NodeId, disk: &Disk, budget: Budget) -> Result<Vec<Act>, String> {
-    let own = actions.iter().filter(|action| matches!(action, Action::Send(to, _) if *to == me)).count();
+/// Attaches a budget to each message, and computes the disk after each write.
+fn resolve_effects(actions: &[Action], me: NodeId, disk: &Disk, budget: Budget) -> Result<Vec<ResolvedEffect>, String> {
+    let self_sends = actions.iter().filter(|action| matches!(action, Action::Send(to, _) if *to == me)).count();
     let share = budget
-        .share(own as u32)
+        .share(self_sends as u32)
         .ok_or("it keeps sending messages to itself, which arrive at once; use a timer to repeat something")?;
     let mut written: Option<Arc<Disk>> = None;
-    let mut acts = Vec::with_capacity(actions.len());
+    let mut effects = Vec::with_capacity(actions.len());
     for action in actions {
-        acts.push(match action {
-            Action::Send(to, message) => {
-                Act::Send(*to, Sent { message: message.clone(), budget: if *to == me { share } else { Budget::FULL } })
-            }
+        effects.push(match action {
+            Action::Send(to, message) => ResolvedEffect::Send(
+                *to,
+                Sent { message: message.clone(), budget: if *to == me { share } else { Budget::FULL } },
+            ),
             Action::Persist(write) => {
-                let after = Arc::new(written.as_deref().unwrap_or(disk).after(write, limits::STATE_BYTES)?);
-                Act::Persist(written.insert(after).clone())
+                let before = written.as_deref().unwrap_or(disk);
+                let after = Arc::new(before.after(write, limits::STATE_BYTES)?);
+                written = Some(after.clone());
+                ResolvedEffect::Persist(after)
             }
-            Action::Other(effect) => Act::Other(*effect),
+            Action::Other(effect) => ResolvedEffect::Other(*effect),
         });
     }
-    Ok(acts)
+    Ok(effects)
 }

@@ -1,10 +1,11 @@
-//! The handlers of a program for the checker, over numbered states, disks and messages.
+//! Runs a JavaScript program in the model checker, by implementing [`ErasedProtocol`]. States, disks and messages are
+//! interned, and the checker refers to them by `u32` ids. A *print* is a fingerprint, a 64-bit hash.
 
 use crate::call::{Call, Code, Input};
 use crate::cluster::Nodes;
-use crate::command::Show;
+use crate::command::ShowValue;
 use crate::data::{Disk, State};
-use crate::handler::{self, Act, Budget, Sent};
+use crate::handler::{self, Budget, ResolvedEffect, Sent};
 use consensus_engine::erased::cluster::Cluster;
 use consensus_engine::erased::handlers::{self, Adopted, ErasedProtocol, HandlerOptions, NumberedEffect};
 use consensus_engine::erased::table::Table;
@@ -13,10 +14,11 @@ use consensus_engine::protocol::{
 };
 use std::sync::Arc;
 
-/// The number of the state after a handler has failed.
+/// The id of the state that a node enters when its handler fails.
 const FAILED: u32 = 0;
 
-/// The handlers. Their only reduction is that of messages which are marked as `learning`.
+/// A program with its interning tables. The only state-space reduction that it supports is to omit the messages that
+/// the program marks as `learning`, which merely announce a decision.
 pub struct Handlers {
     code: &'static Code,
     nodes: usize,
@@ -26,10 +28,11 @@ pub struct Handlers {
 }
 
 impl Handlers {
-    /// Creates the handlers of `nodes` nodes.
+    /// Creates the tables for a cluster of size `nodes`. The first interned state is [`FAILED`].
     pub fn new(code: &'static Code, nodes: usize) -> Handlers {
-        let (mut states, mut failed) = (Table::default(), State::empty());
-        failed.json.print = u64::MAX;
+        let mut states = Table::default();
+        let mut failed = State::empty();
+        failed.json.fingerprint = u64::MAX;
         states.put(Arc::new(failed));
         Handlers { code, nodes, states, disks: Table::default(), messages: Table::default() }
     }
@@ -54,7 +57,8 @@ impl ErasedProtocol for Handlers {
         chooser: &mut dyn Chooser,
         out: &mut Vec<NumberedEffect>,
     ) -> u32 {
-        let (before, disk) = (self.states.get(state), self.disks.get(disk));
+        let before = self.states.get(state);
+        let disk = self.disks.get(disk);
         let (input, budget) = match input {
             handlers::Input::Start => (Input::Start(disk), Budget::FULL),
             _ if state == FAILED => return FAILED,
@@ -66,13 +70,13 @@ impl ErasedProtocol for Handlers {
             handlers::Input::Request(command) => (Input::Request(before, command), Budget::FULL),
         };
         let call = Call { nodes: self.nodes, me: node, input };
-        let Ok((after, acts)) = handler::run(self.code, call, disk, budget, chooser).result else { return FAILED };
-        for act in acts {
-            out.push(match act {
-                Act::Send(_, sent) if options.omit_learning && self.is_learning(&sent) => continue,
-                Act::Send(to, sent) => NumberedEffect::Send { to, message: self.messages.put(sent) },
-                Act::Persist(disk) => NumberedEffect::Persist(self.disks.put(disk)),
-                Act::Other(effect) => NumberedEffect::Other(effect),
+        let Ok((after, effects)) = handler::run(self.code, call, disk, budget, chooser).result else { return FAILED };
+        for effect in effects {
+            out.push(match effect {
+                ResolvedEffect::Send(_, sent) if options.omit_learning && self.is_learning(&sent) => continue,
+                ResolvedEffect::Send(to, sent) => NumberedEffect::Send { to, message: self.messages.put(sent) },
+                ResolvedEffect::Persist(disk) => NumberedEffect::Persist(self.disks.put(disk)),
+                ResolvedEffect::Other(effect) => NumberedEffect::Other(effect),
             });
         }
         self.states.put(after)
@@ -111,7 +115,7 @@ impl ErasedProtocol for Handlers {
     }
 
     fn digests(&self, message: u32) -> (u64, u64) {
-        let digest = self.messages.get(message).message.json.print;
+        let digest = self.messages.get(message).message.json.fingerprint;
         (digest, digest)
     }
 
@@ -152,7 +156,7 @@ impl ErasedProtocol for Handlers {
         self.states.get(state).view.entry(position)
     }
 
-    fn message_fields(&self, message: u32, value: Show<'_>) -> Vec<(&'static str, String)> {
+    fn message_fields(&self, message: u32, value: ShowValue<'_>) -> Vec<(&'static str, String)> {
         self.messages.get(message).message.fields(value)
     }
 

@@ -1,9 +1,11 @@
-//! The interface to the interpreter of the host: JSON text in both directions.
+//! The interface to the JavaScript interpreter, which the host application provides. Both directions use JSON text.
 //!
-//! | method | is given | returns |
-//! |---|---|---|
-//! | `load` | the code | the fields of `protocol({…})` that are not functions |
-//! | `call` | `handler`, `me`, `nodes`, `choices`; `disk` or `state`; `from` and `message`, `timer` or `command` | `state`, `show`, `effects`, `logs` and `fuel`; or `{"choose": n}` if it needs another random number, and is then called again |
+//! - `load` takes the source code, and returns the fields of its `protocol({…})` declaration that are not functions.
+//! - `call` takes `handler`, `me`, `nodes` and `choices`, the node's `disk` or `state`, and the handler's input:
+//!   `from` and `message`, `timer`, or `command`. It returns `state`, `show`, `effects`, `logs` and `fuel` (its cost).
+//!
+//! If a handler needs another random number below `n`, `call` returns `{"choose": n}` instead. The call is then
+//! repeated with one more element in `choices`.
 
 use crate::limits::LINE_CHARS;
 use crate::names::truncated;
@@ -25,7 +27,7 @@ pub trait Interpreter {
 
 struct Installed {
     interpreter: Box<dyn Interpreter>,
-    /// The code that it holds.
+    /// The source code that is currently loaded.
     code: Option<String>,
 }
 
@@ -38,7 +40,8 @@ pub fn set(interpreter: Box<dyn Interpreter>) {
     INSTALLED.set(Some(Installed { interpreter, code: None }));
 }
 
-/// Loads `code`, and returns the answer to `request`, or the description if there is no request.
+/// Loads `code` if necessary, and returns the answer to `request`. Without a request, returns the
+/// program's declarations.
 pub fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
     INSTALLED.with_borrow_mut(|installed| {
         let installed = installed.as_mut().ok_or_else(|| failure(NO_INTERPRETER))?;
@@ -46,10 +49,15 @@ pub fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
         if request.is_none() || installed.code.as_deref() != Some(code) {
             installed.code = None;
             answer = parse(&installed.interpreter.load(code))?;
-            error_in(&answer).map_or(Ok(()), Err)?;
+            if let Some(error) = error_in(&answer) {
+                return Err(error);
+            }
             installed.code = Some(code.to_owned());
         }
-        request.map_or(Ok(answer), |request| parse(&installed.interpreter.call(request)))
+        match request {
+            Some(request) => parse(&installed.interpreter.call(request)),
+            None => Ok(answer),
+        }
     })
 }
 
@@ -71,13 +79,13 @@ pub fn line_in(object: &Value) -> Option<u32> {
     u32::try_from(object.get("line")?.as_u64()?).ok()
 }
 
-/// Returns a failure without a line.
+/// Creates a failure without a source line.
 pub fn failure(sentence: impl Into<String>) -> ProgramFailure {
     ProgramFailure { sentence: sentence.into(), line: None }
 }
 
-/// Returns the failure with its location before the sentence: "n1 fails in onTimer, line 7: …".
+/// Prefixes the message of a failure with its location: "n1 fails in onTimer, line 7: …".
 pub fn located(location: &str, ProgramFailure { sentence, line }: ProgramFailure) -> ProgramFailure {
-    let at = line.map(|line| format!(", line {line}")).unwrap_or_default();
-    ProgramFailure { sentence: format!("{location}{at}: {sentence}"), line }
+    let line_suffix = line.map(|line| format!(", line {line}")).unwrap_or_default();
+    ProgramFailure { sentence: format!("{location}{line_suffix}: {sentence}"), line }
 }

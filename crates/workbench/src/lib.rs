@@ -1,23 +1,45 @@
-//! Protocols in JavaScript: they run in the engine's simulation and checker, and exercises grade them.
+//! Runs and grades distributed protocols that students write in JavaScript.
 //!
-//! The crate has no interpreter. The host [installs](install) one and [allows](allow) each program. From then on the engine
-//! reads scenarios and links with that program like any others. Nothing that a program does is trusted: an exception, an
-//! invalid effect or an exceeded [limit](limits) ends the run with a sentence.
+//! A *program* is a JavaScript file with event handlers such as `onMessage` and `onTimer`. This crate adapts it to
+//! `consensus_engine`, which can then simulate and model-check it like a built-in protocol.
 //!
-//! A program as a protocol:
-//! - `interpreter`: the interface to the host; `description`: what a program declares; `program`: loading it;
-//! - `data`, `command`, `view`: states, disks, messages and commands, and what a state shows;
-//! - `call`, `reply`, `handler`: one call of the interpreter, its validation, and one handler within its limits;
-//! - `cluster`, `handlers`: the program in a run, and in a search; `rules`: the local rules; `activity`: what a handler did.
+//! # Grading a program
 //!
-//! Grading:
-//! - `exercise`, `plan`: a lecturer's file, and its runs and searches for one program; `adversary`: the random runs;
-//! - `attempt`: one run and its judgement; `exploration`: one search; `walks`: the random walks;
-//! - `stages`: all of them in order;
-//! - `schedule`, `shrinking`: a failing run as moves, and with fewer of them;
-//! - `steps`, `goal`, `progress`, `transcript`: a failure in words;
-//! - `trial`, `verdict`: the interface, and the result;
-//! - [`submission`]: the code in a file or in the table of a class.
+//! 1. Call [`install`] with a JavaScript [`Interpreter`]. This crate does not include one.
+//! 2. Read an [`Exercise`], a lecturer's file with the required properties and the tests.
+//! 3. Create a [`Trial`], which runs these tests on one program.
+//! 4. Call [`Trial::advance`] until it returns a [`Verdict`]. A failing run is shrunk, and comes with a replay link.
+//!
+//! Programs are untrusted. Code in a scenario file or a link runs only after a call of [`allow`] or [`load`]. An
+//! exception, an invalid effect or an exceeded [limit](limits) ends the run with an error message.
+//!
+//! # Modules that run a program
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `interpreter` | the interface to the JavaScript interpreter |
+//! | `program`, `description` | load a program and parse its declarations |
+//! | `data`, `command`, `names` | represent its states, disks, messages, commands and names |
+//! | `view` | parses the role, epoch and log that a node reports |
+//! | `call`, `reply`, `handler` | call a handler, validate its result and enforce the limits |
+//! | `cluster` | adapts a program to the simulation |
+//! | `handlers` | adapts a program to the model checker |
+//! | `rules` | the invariants that an exercise can check after each handler |
+//! | `activity` | describes what a handler did |
+//!
+//! # Modules that grade a program
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `exercise`, `plan` | parse an exercise and its tests |
+//! | `trial`, `verdict` | the public interface and its result |
+//! | `stages` | runs the tests in order |
+//! | `attempt` | executes and checks one scripted run |
+//! | `adversary` | generates random runs with injected faults |
+//! | `exploration`, `walks` | run the model checker's searches and random walks |
+//! | `shrinking`, `schedule` | minimise a failing run |
+//! | `transcript`, `steps`, `goal`, `progress` | explain a failure to the student |
+//! | [`submission`] | extracts the code from what students hand in |
 
 // One program and one seed must give one trace on every machine.
 #![deny(clippy::float_arithmetic)]
@@ -69,7 +91,7 @@ pub use steps::{count_steps, is_step};
 pub use trial::{Progress, Trial, TrialOptions, opening};
 pub use verdict::{Failure, Stage, Verdict};
 
-/// What the other crates of the playground need. It is not offered to programs, and can change with any release.
+/// Items for the playground's other crates. They are not part of the public API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use crate::activity::answers_to_reads;

@@ -1,38 +1,39 @@
-//! The limits of a program. The interpreter limits the time and the memory of each call.
+//! Resource limits for untrusted JavaScript programs. The interpreter also limits the time and memory of each call.
 
-/// Bytes of the source text.
+/// The maximum size of a program's source text.
 pub const CODE_BYTES: usize = 100_000;
-/// Bytes of the source texts of all programs that one thread has loaded. A loaded program is never freed.
+/// The maximum total size of the source texts that one thread loads. A loaded program is never freed.
 pub const LOADED_BYTES: usize = 64 << 20;
-/// Kinds of messages.
+/// The maximum number of message kinds that a program declares.
 pub const MESSAGE_KINDS: usize = 32;
-/// Kinds of timers.
+/// The maximum number of timers that a program declares.
 pub const TIMERS: usize = 8;
-/// Characters of a name: of a message, a timer, a role or a variable.
+/// The maximum length of the name of a message kind, timer, role or variable.
 pub const NAME_CHARS: usize = 40;
-/// Bytes of the JSON of a state, and of a disk.
+/// The maximum size of a node's state, and of its disk, as JSON.
 pub const STATE_BYTES: usize = 64_000;
-/// Bytes of the JSON of a message.
+/// The maximum size of a message as JSON.
 pub const MESSAGE_BYTES: usize = 16_000;
-/// Messages in flight in one run.
+/// The maximum number of messages in flight at once.
 pub const IN_FLIGHT: usize = 20_000;
-/// Units of fuel of all handlers in one run. It bounds the time that opening a link can take.
+/// The maximum total fuel (the interpreter's unit of execution cost) of one run. It bounds the time that opening a link
+/// to a run can take.
 pub const RUN_FUEL: u64 = 4_000_000_000;
-/// Effects of one handler.
+/// The maximum number of effects of one handler call.
 pub const EFFECTS: usize = 10_000;
-/// Writes of one handler.
+/// The maximum number of disk writes of one handler call.
 pub const WRITES: usize = 32;
-/// Messages from a node to itself that follow from one event.
+/// The maximum number of messages that a node sends to itself as a result of one event.
 pub const OWN_MESSAGES: u32 = 256;
-/// Combinations of random choices that follow from one event.
+/// The maximum number of combinations of random choices that result from one event.
 pub const CHOICES: u32 = 256;
 /// The longest timeout, in milliseconds.
 pub const TIMEOUT_MS: u64 = 600_000;
-/// The highest position of a delivery.
+/// The highest log index that a program may deliver or commit.
 pub const POSITION: u64 = 100_000;
 /// The highest epoch or ballot.
 pub const EPOCH: u64 = 1_000_000_000;
-/// Logged lines that are kept of one handler.
+/// The number of logged lines that are kept per handler call.
 pub const LOG_LINES: usize = 100;
-/// Characters that are kept of a logged line, or of the sentence of a failure.
+/// The length to which a logged line or an error message is truncated.
 pub const LINE_CHARS: usize = 1_000;

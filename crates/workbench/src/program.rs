@@ -1,4 +1,5 @@
-//! Loads programs as protocols. Code from a link or a file runs only after the host has allowed it.
+//! Loads a JavaScript program as a protocol that the engine can run. Code that is embedded in a link or a scenario file
+//! runs only after the host application has allowed it.
 
 use crate::call::{Call, Code, Input};
 use crate::cluster::Nodes;
@@ -22,22 +23,23 @@ thread_local! {
     static LOADED: RefCell<Vec<Loaded>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A program as a protocol.
+/// A handle to a loaded program.
 #[derive(Clone, Copy)]
 pub struct Loaded {
-    /// The protocol.
+    /// The program as a protocol, for use in scenarios.
     pub protocol: &'static AnyProtocol,
     code: &'static Code,
     warnings: &'static Value,
 }
 
 impl Loaded {
-    /// Returns whether the program has a handler for reads.
+    /// Returns whether the program defines `onRead`, by starting a node and sending it a read.
     pub(crate) fn answers_reads(&self, nodes: u8) -> bool {
         let read = Command { client: ClientId(0), serial: 1, value: protocol::Value(0) };
         let start = Call { nodes: nodes.into(), me: NodeId(0), input: Input::Start(&Disk::default()) };
         let Outcome::Done(state, _) = &start.reply(self.code, &[]).outcome else { return false };
-        !self.code.idle && Call { input: Input::Read(state, read), ..start }.reply(self.code, &[]).handler == "onRead"
+        let probe = Call { input: Input::Read(state, read), ..start };
+        !self.code.is_stub && probe.reply(self.code, &[]).handler == "onRead"
     }
 
     pub(crate) fn description(&self) -> &'static Description {
@@ -84,9 +86,10 @@ pub fn is_allowed(code: &str) -> bool {
 /// Runs the top level of a program, and returns its protocol. From then on the code is [allowed](allow).
 pub fn load(source: &Source) -> Result<Loaded, ProgramFailure> {
     let describe = || {
-        let (bytes, most) = (source.code.len(), limits::CODE_BYTES);
-        if bytes > most {
-            return Err(failure(format!("it has {bytes} bytes, and the limit is {most}")));
+        let bytes = source.code.len();
+        let max = limits::CODE_BYTES;
+        if bytes > max {
+            return Err(failure(format!("it has {bytes} bytes, and the limit is {max}")));
         }
         interpreter::ask(&source.code, None)
     };
@@ -96,35 +99,39 @@ pub fn load(source: &Source) -> Result<Loaded, ProgramFailure> {
     Ok(loaded)
 }
 
-/// Returns a program that declares `description` and does nothing.
-pub(crate) fn idle(description: Value, contract: &Value) -> Result<Loaded, String> {
+/// Returns a program with the given declarations and requirements, whose handlers do nothing.
+pub(crate) fn stub(description: Value, contract: &Value) -> Result<Loaded, String> {
     let source = Source::new(description.to_string(), Some(contract.clone()));
     find_or_add(&source, true, || Ok(description)).map_err(|failure| failure.sentence)
 }
 
+/// Returns the program for `source` if it is already loaded. Otherwise gets its declarations from
+/// `describe` and registers it.
 fn find_or_add(
     source: &Source,
-    idle: bool,
+    is_stub: bool,
     describe: impl FnOnce() -> Result<Value, ProgramFailure>,
 ) -> Result<Loaded, ProgramFailure> {
-    LOADED.with_borrow_mut(|all| {
-        if let Some(loaded) = all.iter().find(|loaded| loaded.code.idle == idle && loaded.code.source == *source) {
+    LOADED.with_borrow_mut(|programs| {
+        if let Some(loaded) =
+            programs.iter().find(|loaded| loaded.code.is_stub == is_stub && loaded.code.source == *source)
+        {
             return Ok(*loaded);
         }
-        if all.iter().map(|loaded| loaded.code.source.code.len()).sum::<usize>() > limits::LOADED_BYTES {
+        if programs.iter().map(|loaded| loaded.code.source.code.len()).sum::<usize>() > limits::LOADED_BYTES {
             return Err(failure("too many programs have been loaded; reload the page, or start the command again"));
         }
         let json = describe()?;
         let description = Description::read(&json, source.contract.as_ref()).map_err(failure)?;
-        let code: &Code = leak(Code { number: all.len() as u32, source: source.clone(), description, idle });
+        let code: &Code = leak(Code { id: programs.len() as u32, source: source.clone(), description, is_stub });
         let protocol = leak(AnyProtocol::of_program(&code.description.info, &code.description.kinds, code));
         let loaded = Loaded { protocol, code, warnings: leak(json.get("warnings").cloned().unwrap_or(json!([]))) };
-        all.push(loaded);
+        programs.push(loaded);
         Ok(loaded)
     })
 }
 
-/// The engine refers to protocols for as long as it runs.
+/// Leaks `value`, because the engine holds `'static` references to protocols.
 fn leak<T>(value: T) -> &'static T {
     Box::leak(Box::new(value))
 }

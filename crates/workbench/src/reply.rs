@@ -1,11 +1,12 @@
-//! Validates what a handler has returned. The engine trusts effects, so nothing reaches it unchecked.
+//! Parses and validates the JSON that the interpreter returns for a call of a JavaScript handler. The program is
+//! untrusted, and the engine assumes that effects are valid, so every effect is checked here.
 
 use crate::command;
 use crate::data::{Json, Message, State};
 use crate::description::Description;
 use crate::interpreter::{error_in, failure, line_in};
 use crate::limits::{self, EFFECTS, WRITES};
-use crate::view::{A_COMMAND, View};
+use crate::view::{EXPECTED_COMMAND, View};
 use consensus_engine::erased::program::ProgramFailure;
 use consensus_engine::protocol::{Command, Effect, Fact, NodeId, Problem, Purpose};
 use consensus_engine::scenario::fields::list;
@@ -14,7 +15,10 @@ use serde_json::Value;
 use std::fmt::Display;
 use std::sync::Arc;
 
-/// A valid effect.
+/// The estimated size of an [`Action`], excluding its JSON text.
+const ACTION_OVERHEAD_BYTES: usize = 64;
+
+/// A validated effect of a handler.
 #[derive(Debug)]
 pub enum Action {
     Send(NodeId, Arc<Message>),
@@ -26,15 +30,15 @@ pub enum Action {
 /// The result of a call.
 #[derive(Debug)]
 pub enum Outcome {
-    /// The handler has returned. The facts that follow from the new state are its last actions.
+    /// The handler returned. The actions end with the facts derived from the state change, such as a new commit index.
     Done(Arc<State>, Vec<Action>),
-    /// The handler needs another random number below this one.
+    /// The handler needs another random number below this bound.
     Choose(u64),
     Failed(ProgramFailure),
 }
 
 impl Outcome {
-    /// Estimates its memory.
+    /// Estimates the memory that the outcome takes in the cache.
     pub fn bytes(&self) -> usize {
         let Outcome::Done(state, actions) = self else { return limits::LINE_CHARS };
         let bytes = |action: &Action| match action {
@@ -42,40 +46,42 @@ impl Outcome {
             Action::Persist(keys) => keys.iter().map(|(key, value)| key.len() + value.len()).sum(),
             Action::Other(_) => 0,
         };
-        2 * state.json.text.len() + actions.iter().map(|action| 64 + bytes(action)).sum::<usize>()
+        2 * state.json.text.len() + actions.iter().map(|action| ACTION_OVERHEAD_BYTES + bytes(action)).sum::<usize>()
     }
 }
 
-/// Reads the answers for one node.
+/// The context for validating the result of one call.
 pub struct Reader<'a> {
     pub description: &'a Description,
     pub nodes: usize,
-    /// The view of the node before the call; `None` at a start.
+    /// The node's role, epoch and log before the call; `None` if the node is starting.
     pub before: Option<&'a View>,
 }
 
 impl Reader<'_> {
-    /// Reads an answer of the interpreter.
+    /// Parses the interpreter's answer. An invalid answer becomes [`Outcome::Failed`].
     pub fn read(&self, answer: &Value) -> Outcome {
         match (error_in(answer), answer.get("choose")) {
             (Some(failure), _) => Outcome::Failed(failure),
             (None, Some(json)) => match unsigned(json, 1, u64::MAX) {
                 Some(bound) => Outcome::Choose(bound),
-                None => Outcome::Failed(failure(wrong("choose", "a number of alternatives from 1", json))),
+                None => Outcome::Failed(failure(invalid_argument("choose", "a number of alternatives from 1", json))),
             },
-            (None, None) => self.done(answer).unwrap_or_else(Outcome::Failed),
+            (None, None) => self.read_result(answer).unwrap_or_else(Outcome::Failed),
         }
     }
 
-    fn done(&self, answer: &Value) -> Result<Outcome, ProgramFailure> {
+    /// Parses the new state and the effects of a handler that has returned.
+    fn read_result(&self, answer: &Value) -> Result<Outcome, ProgramFailure> {
         let effects = answer["effects"].as_array().map_or(&[][..], Vec::as_slice);
         if effects.len() > EFFECTS {
             return Err(failure(format!("it has more than {EFFECTS} effects; look for a loop that does not end")));
         }
         let mut actions = Vec::new();
         for effect in effects {
-            let line = || line_in(effect.as_array()?.last().filter(|last| last.get("type").is_none())?);
-            actions.push(self.action(effect).map_err(|sentence| ProgramFailure { sentence, line: line() })?);
+            actions.push(
+                self.read_action(effect).map_err(|sentence| ProgramFailure { sentence, line: source_line(effect) })?,
+            );
         }
         if actions.iter().filter(|action| matches!(action, Action::Persist(_))).count() > WRITES {
             return Err(failure(format!("it calls persist more than {WRITES} times; write several keys at once")));
@@ -86,19 +92,24 @@ impl Reader<'_> {
         Ok(Outcome::Done(Arc::new(State::new(&answer["state"], json, view)), actions))
     }
 
-    fn action(&self, effect: &Value) -> Result<Action, String> {
-        let (name, first, second) = (effect[0].as_str().unwrap_or_default(), &effect[1], &effect[2]);
-        let node = |json| number(name, "a node", json, 0, self.nodes as u64 - 1).map(|node| NodeId(node as u8));
+    /// Parses one effect: an array with the name of a `ctx` method, followed by its arguments.
+    fn read_action(&self, effect: &Value) -> Result<Action, String> {
+        let name = effect[0].as_str().unwrap_or_default();
+        let first = &effect[1];
+        let second = &effect[2];
+        let node = |json| read_number(name, "a node", json, 0, self.nodes as u64 - 1).map(|node| NodeId(node as u8));
         let timer = || index_of(name, "timers", &self.description.timers, first);
         Ok(Action::Other(match name {
-            "send" => return Ok(Action::Send(node(first)?, Arc::new(self.message(second)?))),
+            "send" => return Ok(Action::Send(node(first)?, Arc::new(self.read_message(second)?))),
             "persist" => {
-                let keys = first.as_object().ok_or_else(|| wrong(name, "an object with the keys to write", first))?;
+                let keys = first
+                    .as_object()
+                    .ok_or_else(|| invalid_argument(name, "an object with the keys to write", first))?;
                 return Ok(Action::Persist(keys.iter().map(|(key, value)| (key.clone(), value.to_string())).collect()));
             }
             "setTimer" => {
                 let timer = timer()?;
-                let ms = |json, least| number(name, "milliseconds", json, least, limits::TIMEOUT_MS);
+                let ms = |json, min| read_number(name, "milliseconds", json, min, limits::TIMEOUT_MS);
                 let min = ms(second, 1)?;
                 let max = if effect[3].is_null() { min } else { ms(&effect[3], min)? };
                 Effect::SetTimer { timer, min: min * 1000, max: max * 1000 }
@@ -107,7 +118,7 @@ impl Reader<'_> {
             "deliver" => {
                 let command = read_command(name, second)?;
                 let ordered = self.description.info.problem == Problem::Replication;
-                let position = if ordered { number(name, "a position", first, 1, limits::POSITION)? } else { 1 };
+                let position = if ordered { read_number(name, "a position", first, 1, limits::POSITION)? } else { 1 };
                 Effect::Deliver { position, command }
             }
             "redirect" => {
@@ -116,15 +127,15 @@ impl Reader<'_> {
             }
             "reply" => Effect::Reply(read_command(name, first)?),
             "answer" => Effect::Answer(read_command(name, first)?),
-            "observe" => Effect::Observe(fact(first)?),
+            "observe" => Effect::Observe(read_fact(first)?),
             _ => return Err(format!("{} is no effect", found(&effect[0]))),
         }))
     }
 
-    fn message(&self, json: &Value) -> Result<Message, String> {
-        let name = json.get("type").ok_or_else(|| wrong("send", "a message with a type", json))?;
+    fn read_message(&self, json: &Value) -> Result<Message, String> {
+        let name = json.get("type").ok_or_else(|| invalid_argument("send", "a message with a type", json))?;
         let kind = index_of("send", "messages", &self.description.messages(), name)?;
-        let refuses = self.description.purposes[usize::from(kind)] == Purpose::Refuse;
+        let is_rejection = self.description.purposes[usize::from(kind)] == Purpose::Refuse;
         Ok(Message {
             json: Json::new(json, "the message", limits::MESSAGE_BYTES)?,
             kind,
@@ -132,22 +143,30 @@ impl Reader<'_> {
                 .iter()
                 .find_map(|field| unsigned(&json[field], 0, limits::EPOCH))
                 .unwrap_or(0),
-            positive: !refuses && ["ok", "granted", "success"].iter().all(|field| json[field] != false),
+            positive: !is_rejection && ["ok", "granted", "success"].iter().all(|field| json[field] != false),
         })
     }
 }
 
-fn wrong(method: &str, expected: impl Display, json: &Value) -> String {
+/// Returns the source line that the interpreter has appended to an effect, if any.
+fn source_line(effect: &Value) -> Option<u32> {
+    let last = effect.as_array()?.last()?;
+    // An object with a `type` is an argument from the program, which may have its own field `line`.
+    if last.get("type").is_some() { None } else { line_in(last) }
+}
+
+/// Returns the error message for an invalid argument of `ctx.<method>`.
+fn invalid_argument(method: &str, expected: impl Display, json: &Value) -> String {
     let found = if json.is_null() { "null or undefined".to_owned() } else { found(json) };
     format!("ctx.{method} expects {expected}, not {found}")
 }
 
-fn number(method: &str, what: &str, json: &Value, min: u64, max: u64) -> Result<u64, String> {
-    unsigned(json, min, max).ok_or_else(|| wrong(method, format!("{what} from {min} to {max}"), json))
+fn read_number(method: &str, what: &str, json: &Value, min: u64, max: u64) -> Result<u64, String> {
+    unsigned(json, min, max).ok_or_else(|| invalid_argument(method, format!("{what} from {min} to {max}"), json))
 }
 
 fn read_command(method: &str, json: &Value) -> Result<Command, String> {
-    json.as_str().and_then(command::read).ok_or_else(|| wrong(method, A_COMMAND, json))
+    json.as_str().and_then(command::decode).ok_or_else(|| invalid_argument(method, EXPECTED_COMMAND, json))
 }
 
 /// Returns the index of a name among those that the protocol declares in `field`.
@@ -155,15 +174,18 @@ fn index_of(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u
     let index = names.iter().position(|name| json.as_str() == Some(name));
     index
         .map(|index| index as u8)
-        .ok_or_else(|| wrong(method, format!("a name that is declared in {field} ({})", list(names)), json))
+        .ok_or_else(|| invalid_argument(method, format!("a name that is declared in {field} ({})", list(names)), json))
 }
 
-fn fact(json: &Value) -> Result<Fact, String> {
+/// Parses the argument of `ctx.observe`.
+fn read_fact(json: &Value) -> Result<Fact, String> {
     let accepts = is_word(&json["type"], "Accepts");
     if !accepts && !is_word(&json["type"], "Proposes") {
-        return Err(wrong("observe", "the type \"Accepts\" or \"Proposes\"", &json["type"]));
+        return Err(invalid_argument("observe", "the type \"Accepts\" or \"Proposes\"", &json["type"]));
     }
-    let ballot = number("observe", "a ballot", &json["ballot"], 0, limits::EPOCH)?;
-    let (position, command) = (1, read_command("observe", &json["command"])?);
+    let ballot = read_number("observe", "a ballot", &json["ballot"], 0, limits::EPOCH)?;
+    // Single-value consensus has only one log index.
+    let position = 1;
+    let command = read_command("observe", &json["command"])?;
     Ok(if accepts { Fact::Accepts { position, ballot, command } } else { Fact::Proposes { position, ballot, command } })
 }

@@ -1,4 +1,7 @@
-//! A run as a list of moves without times. Any part of such a list can be played, which lets a failure be shrunk.
+//! Converts a run into a *schedule*, a list of untimed moves such as "receive this message" or "crash", and replays it.
+//!
+//! Any subsequence of a schedule can be replayed, because impossible moves are skipped. A failing run can therefore be
+//! shrunk by removing moves.
 
 use crate::cluster::Nodes;
 use crate::command;
@@ -10,32 +13,33 @@ use consensus_engine::scenario::{
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EventKind, World};
 
-/// The duration of a write in µs, where a crash must come before it is done.
+/// The duration of a disk write if the schedule has a crash during a write. Otherwise writes are instantaneous.
 const WRITE_US: u64 = 2_000;
 
-/// Tells a value from an equal one that another client has sent.
+/// Appended to a value to distinguish it from an equal value of an earlier request.
 const PRIME: char = '′';
 
-/// A message to the node of a move.
+/// Identifies a message by its contents, because message ids change when moves are removed.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct MessageName {
+pub struct MessageKey {
     from: NodeId,
     kind: u8,
     /// The fingerprint of its text.
-    print: u64,
-    /// The number of newer messages of its kind on its link. It decides if no message has the text.
+    fingerprint: u64,
+    /// The number of newer messages of the same kind on the same link. Used as a fallback if no fingerprint matches.
     newer: usize,
 }
 
 /// What happens at a node.
 #[derive(Clone, PartialEq, Eq)]
 pub enum Move {
-    Receive(MessageName),
-    Duplicate(MessageName),
+    Receive(MessageKey),
+    Duplicate(MessageKey),
+    /// The timer with this index fires.
     Fire(u8),
     Request(String),
     Crash,
-    /// A crash after this many writes of the move before.
+    /// A crash during a disk write, after this many writes of the previous move have completed.
     CrashInWrite(u64),
     Restart {
         disk_lost: bool,
@@ -48,43 +52,45 @@ pub type Schedule = Vec<(NodeId, Move)>;
 /// Returns the ids and fingerprints of the messages of one kind on one link, the oldest first.
 fn on_link(world: &World, from: NodeId, to: NodeId, kind: u8) -> Vec<(u32, u64)> {
     let Some(nodes) = Nodes::of(world) else { return Vec::new() };
-    // The numbers in a command depend on the requests before it, and its value does not.
+    // Hash commands by value, because their client ids and serial numbers change when earlier requests are removed.
     let value = |value| world.values().show(value).trim_end_matches(PRIME).to_owned();
-    let print = |slot| fingerprint::of(&command::with_values(&nodes.message(slot).json.text, &value));
+    let fingerprint = |slot| fingerprint::of(&command::with_values(&nodes.message(slot).json.text, &value));
     let messages = world.oldest_first(|flight| (flight.from, flight.to, flight.kind) == (from, to, kind));
-    messages.map(|(slot, flight)| (flight.id, print(slot))).collect()
+    messages.map(|(slot, flight)| (flight.id, fingerprint(slot))).collect()
 }
 
-/// Returns the moves that lead to `world`. A client's retry becomes a new request.
+/// Returns the schedule of the run that led to `world`. A client's retry becomes a new request.
 pub fn of(world: &World) -> Option<Schedule> {
-    let mut past = world.at_start().ok()?;
+    let mut replay = world.at_start().ok()?;
     let mut moves = Schedule::new();
-    // By node: the writes since its last move.
+    // For each node, the number of writes completed since its last move.
     let mut writes = vec![0; usize::from(world.scenario().nodes)];
     for event in world.trace().events.iter() {
         let node = event.node;
-        let next = match event.kind {
+        let next_move = match event.kind {
             EventKind::Arrive if node != event.peer => {
-                let messages = on_link(&past, event.peer, node, event.aux);
+                let messages = on_link(&replay, event.peer, node, event.aux);
                 let newer = messages.iter().rev().position(|(id, _)| *id == event.data)?;
-                let print = messages[messages.len() - 1 - newer].1;
-                Some(Move::Receive(MessageName { from: event.peer, kind: event.aux, print, newer }))
+                let (_, fingerprint) = messages[messages.len() - 1 - newer];
+                Some(Move::Receive(MessageKey { from: event.peer, kind: event.aux, fingerprint, newer }))
             }
             EventKind::Fire => Some(Move::Fire(event.aux)),
             EventKind::Ask if event.runs_handler() => {
-                let now = past.events();
-                let asked = world.clients().history().iter().rev();
-                let mut asked =
-                    asked.filter(|operation| operation.command.client.0 == event.data && operation.invoked.1 <= now);
-                Some(Move::Request(world.values().show(asked.next()?.command.value)))
+                let operation = world.clients().history().iter().rev().find(|operation| {
+                    let (_, invoked_at_event) = operation.invoked;
+                    operation.command.client.0 == event.data && invoked_at_event <= replay.events()
+                })?;
+                Some(Move::Request(world.values().show(operation.command.value)))
             }
-            EventKind::Crash if past.writing(node) => {
+            EventKind::Crash if replay.writing(node) => {
+                // The crash must directly follow the move that began the write, or the replay would complete it.
                 let after = moves.iter().rposition(|(other, _)| *other == node).map_or(0, |last| last + 1);
                 moves.insert(after, (node, Move::CrashInWrite(writes[node.index()])));
                 None
             }
             EventKind::Crash => Some(Move::Crash),
             EventKind::Wipe => Some(Move::Restart { disk_lost: true }),
+            // `aux` is 1 for a restart.
             EventKind::Start if event.aux == 1 => Some(Move::Restart { disk_lost: false }),
             EventKind::Write => {
                 writes[node.index()] += 1;
@@ -92,67 +98,72 @@ pub fn of(world: &World) -> Option<Schedule> {
             }
             _ => None,
         };
-        if let Some(next) = next {
+        if let Some(next_move) = next_move {
             writes[node.index()] = 0;
-            moves.push((node, next));
+            moves.push((node, next_move));
         }
-        past.step();
+        replay.step();
     }
     Some(with_duplicates(&moves))
 }
 
-/// Duplicates each message that arrives again later.
+/// Inserts a `Duplicate` before the receipt of each message that is received again later.
 fn with_duplicates(moves: &[(NodeId, Move)]) -> Schedule {
-    let mut all = Schedule::new();
-    for (at, (node, next)) in moves.iter().enumerate() {
-        if let Move::Receive(message) = next {
-            let again = |(to, later): &(NodeId, Move)| {
-                to == node
-                    && matches!(later, Move::Receive(other) if (other.from, other.print) == (message.from, message.print))
+    let mut schedule = Schedule::new();
+    for (index, (node, next_move)) in moves.iter().enumerate() {
+        if let Move::Receive(message) = next_move {
+            let is_repeat = |(to, later): &(NodeId, Move)| match later {
+                Move::Receive(other) => {
+                    to == node && other.from == message.from && other.fingerprint == message.fingerprint
+                }
+                _ => false,
             };
-            if moves[at + 1..].iter().any(again) {
-                all.push((*node, Move::Duplicate(*message)));
+            if moves[index + 1..].iter().any(is_repeat) {
+                schedule.push((*node, Move::Duplicate(*message)));
             }
         }
-        all.push((*node, next.clone()));
+        schedule.push((*node, next_move.clone()));
     }
-    all
+    schedule
 }
 
-/// A run under the manual scheduler that plays moves, and writes them down as a script.
+/// Replays a schedule with the manual scheduler, and records it as a scenario script.
 pub struct Player {
     session: Session,
-    /// The moves that were possible, as they have happened.
+    /// The moves that were actually executed.
     pub played: Schedule,
     script: Vec<Step>,
-    /// How far the time of the script is ahead of that of the session, µs: the session does not wait for a crash.
-    lead_us: u64,
+    /// How far the script's clock is ahead of the session's. The script waits for the time of a crash during a write,
+    /// whereas the session performs the crash immediately.
+    clock_offset_us: u64,
 }
 
 impl Player {
-    /// Plays `moves` on the cluster of `like` until `done` holds. A move that is impossible is left out.
-    pub fn play(like: &Scenario, moves: &[(NodeId, Move)], done: impl Fn(&World) -> bool) -> Option<Player> {
-        let write_us = if moves.iter().any(|(_, next)| matches!(next, Move::CrashInWrite(_))) { WRITE_US } else { 0 };
+    /// Replays `moves` on the cluster of `template` until `done` returns `true`. Skips impossible moves.
+    pub fn play(template: &Scenario, moves: &[(NodeId, Move)], done: impl Fn(&World) -> bool) -> Option<Player> {
+        let write_us =
+            if moves.iter().any(|(_, next_move)| matches!(next_move, Move::CrashInWrite(_))) { WRITE_US } else { 0 };
         let scenario = Scenario {
             network: Network::asynchronous(0, Scheduler::Manual),
             disk: Disk { min_us: write_us, max_us: write_us },
-            clients: like.clients.map(|clients| Clients { count: 0, operations: 0, partitioned: false, ..clients }),
+            clients: template.clients.map(|clients| Clients { count: 0, operations: 0, partitioned: false, ..clients }),
             script: Vec::new(),
             watch: String::new(),
             opens_at_us: None,
             stop: Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false },
-            ..like.clone()
+            ..template.clone()
         };
         let session = Session::new(scenario).ok()?;
-        let mut player = Player { session, played: Schedule::new(), script: Vec::new(), lead_us: 0 };
-        for (node, next) in moves {
-            if !matches!(next, Move::CrashInWrite(_)) {
+        let mut player = Player { session, played: Schedule::new(), script: Vec::new(), clock_offset_us: 0 };
+        for (node, next_move) in moves {
+            // Let pending writes complete, unless the move is meant to interrupt one.
+            if !matches!(next_move, Move::CrashInWrite(_)) {
                 player.session.rest();
             }
             if done(player.world()) {
                 return Some(player);
             }
-            player.take(*node, next);
+            player.try_move(*node, next_move);
         }
         player.session.rest();
         Some(player)
@@ -169,66 +180,74 @@ impl Player {
         Scenario { script: self.script.clone(), stop, ..self.session.scenario().clone() }
     }
 
-    fn take(&mut self, node: NodeId, next: &Move) -> Option<()> {
-        let up = self.world().up().contains(node);
-        if up == matches!(next, Move::Restart { .. }) {
+    /// Executes and records one move. Returns `None` if it is impossible.
+    fn try_move(&mut self, node: NodeId, next_move: &Move) -> Option<()> {
+        let is_up = self.world().up().contains(node);
+        let must_be_up = !matches!(next_move, Move::Restart { .. });
+        if is_up != must_be_up {
             return None;
         }
-        let (count, mut at_us) = (Count::Number(1), None);
-        let (verb, played) = match *next {
-            Move::Receive(name) => {
-                let (pattern, found) = self.find(node, name)?;
+        let count = Count::Number(1);
+        let mut at_us = None;
+        let (verb, played) = match *next_move {
+            Move::Receive(key) => {
+                let (pattern, found) = self.find(node, key)?;
                 (Verb::Deliver { pattern, count }, Move::Receive(found))
             }
-            Move::Duplicate(name) => {
-                let (pattern, found) = self.find(node, name)?;
+            Move::Duplicate(key) => {
+                let (pattern, found) = self.find(node, key)?;
                 (Verb::Duplicate { pattern, count }, Move::Duplicate(found))
             }
-            Move::Fire(timer) => (Verb::Fire { node, timer }, next.clone()),
-            Move::Request(ref value) => (Verb::ProposeOnce { node, value: self.unused(value) }, next.clone()),
+            Move::Fire(timer) => (Verb::Fire { node, timer }, next_move.clone()),
+            Move::Request(ref value) => {
+                (Verb::ProposeOnce { node, value: self.unique_value(value) }, next_move.clone())
+            }
             Move::Crash => (Verb::Crash { node }, Move::Crash),
             Move::CrashInWrite(writes) => {
                 at_us = self.await_write(node, writes);
-                (Verb::Crash { node }, at_us.map_or(Move::Crash, |_| next.clone()))
+                (Verb::Crash { node }, if at_us.is_some() { next_move.clone() } else { Move::Crash })
             }
-            Move::Restart { disk_lost } => (Verb::Restart { node, disk_lost }, next.clone()),
+            Move::Restart { disk_lost } => (Verb::Restart { node, disk_lost }, next_move.clone()),
         };
-        self.session.perform(verb.clone()).then(|| {
-            self.script.push(Step { at_us, verb, optional: false });
-            self.played.push((node, played));
-        })
+        if !self.session.perform(verb.clone()) {
+            return None;
+        }
+        self.script.push(Step { at_us, verb, optional: false });
+        self.played.push((node, played));
+        Some(())
     }
 
-    /// Plays until `node` is in the middle of a write, after `writes` others. Returns the time of that moment in the script,
-    /// or `None` if the node writes less.
+    /// Advances until `node` has completed `writes` writes and is halfway through the next. Returns that time on the
+    /// script's clock, or `None` if the node makes fewer writes.
     fn await_write(&mut self, node: NodeId, writes: u64) -> Option<u64> {
         self.session.start_nodes();
-        let at = self.world().now() + writes * WRITE_US + WRITE_US / 2;
-        self.session.advance(at);
+        let halfway_us = self.world().now() + writes * WRITE_US + WRITE_US / 2;
+        self.session.advance(halfway_us);
         if !self.world().writing(node) {
             self.session.rest();
             return None;
         }
-        let in_script = at + self.lead_us;
-        self.lead_us = in_script - self.world().now();
-        Some(in_script)
+        let script_us = halfway_us + self.clock_offset_us;
+        self.clock_offset_us = script_us - self.world().now();
+        Some(script_us)
     }
 
     /// Finds the message with the same text, or else the one that comes closest in age.
-    fn find(&self, to: NodeId, name: MessageName) -> Option<(Pattern, MessageName)> {
-        let messages = on_link(self.world(), name.from, to, name.kind);
+    fn find(&self, to: NodeId, key: MessageKey) -> Option<(Pattern, MessageKey)> {
+        let messages = on_link(self.world(), key.from, to, key.kind);
         let last = messages.len().checked_sub(1)?;
-        let index = messages.iter().position(|(_, print)| *print == name.print);
-        let index = index.unwrap_or(last.saturating_sub(name.newer));
-        let pattern = Pattern { from: Some(name.from), to: Some(to), kind: Some(name.kind), skip: index as u32 };
-        Some((pattern, MessageName { print: messages[index].1, newer: last - index, ..name }))
+        let index = messages.iter().position(|(_, fingerprint)| *fingerprint == key.fingerprint);
+        let index = index.unwrap_or(last.saturating_sub(key.newer));
+        let pattern = Pattern { from: Some(key.from), to: Some(to), kind: Some(key.kind), skip: index as u32 };
+        Some((pattern, MessageKey { fingerprint: messages[index].1, newer: last - index, ..key }))
     }
 
-    /// Returns `value`, with primes if an earlier request has it: two commands with one name would confuse a verdict.
-    fn unused(&self, value: &str) -> String {
-        let (world, mut value) = (self.world(), value.to_owned());
-        let asked = || world.clients().history().iter().map(|operation| operation.command.value);
-        while asked().any(|other| !world.values().reads(other) && world.values().show(other) == value) {
+    /// Appends primes to `value` until no earlier write uses it, so that the failure report is unambiguous.
+    fn unique_value(&self, value: &str) -> String {
+        let world = self.world();
+        let mut value = value.to_owned();
+        let requested = || world.clients().history().iter().map(|operation| operation.command.value);
+        while requested().any(|other| !world.values().reads(other) && world.values().show(other) == value) {
             value.push(PRIME);
         }
         value

@@ -1,12 +1,17 @@
-//! Shrinks a failing run before it is shown, one candidate at a time.
+//! Shrinks a failing run to a small counterexample before it is shown to the student, one candidate at a time.
 //!
-//! A run that violates safety needs no times, so single steps are removed from it. A run that lacks progress needs its times,
-//! so a random one only loses faults and clients, round after round. A run that misses a goal ends where the goal is lost.
+//! - A safety violation, a broken rule or a failing handler: the run is converted to untimed *moves* (deliveries,
+//!   timeouts, requests and crashes), which are removed as long as it fails in the same way. If the failure depends on
+//!   timing or on a client's retry, only faults and clients are removed, and only from a random run.
+//! - Missing progress: faults and clients are removed from a random run. The run is cut off soon after its deadline.
+//! - A violated `never` or `always` goal: the run is cut off at the violation. For the `stays` goal of a random run,
+//!   faults and clients are removed too.
+//! - Any other unmet goal: the run is not shrunk.
 
 use crate::adversary::Ending;
-use crate::attempt::{Attempt, Finding, GOAL, Kind, Violation, is_unsafe, violation};
+use crate::attempt::{Attempt, FailureKind, Finding, GOAL, Violation, is_unsafe, violation};
 use crate::cluster::Nodes;
-use crate::goal::lost_at;
+use crate::goal::first_violation;
 use crate::progress::deadline_ms;
 use crate::rules::AnyRule;
 use crate::schedule::{self, Player, Schedule};
@@ -15,54 +20,71 @@ use consensus_engine::scenario::{Condition, Recording, Scenario, Step, Stop, Ver
 use consensus_engine::simulation::World;
 use consensus_engine::swarm::Minimizer;
 
-/// Up to this many moves are removed at every index. Longer ranges do not overlap.
-const FINE: usize = 4;
+/// Ranges of up to this many moves are tried at every index. Longer ranges are tried without overlap.
+const MAX_FINE_WIDTH: usize = 4;
 
 /// The time for which a run without progress is shown after its deadline.
 const AFTER_DEADLINE_MS: u64 = 100;
 
-/// The bound on the fuel for shrinking a failure: about 150,000 small handlers.
-pub const WORK: u64 = 4_000_000_000;
+/// The fuel (the interpreter's unit of execution cost) allowed for shrinking a failure: about 150,000
+/// small handler calls.
+pub const MAX_FUEL: u64 = 4_000_000_000;
 
-/// The shrinking of one failure.
+/// The state of shrinking one failure.
 pub struct Shrinking {
     /// The shortest failure so far.
     finding: Finding,
     method: Method,
     /// The bound on the events of a run.
-    events: u64,
-    /// The number of steps at the end of a random run that end its faults, and the time of its last fault.
-    kept: usize,
+    max_events: u64,
+    /// The number of final script steps that must be kept, because they repair the faults or check the goals.
+    kept_steps: usize,
+    /// The time of the last fault in the original run, in µs.
     stable_since: u64,
 }
 
 enum Method {
+    /// Removes moves from an untimed schedule.
     Moves(Schedule, Shrinker<()>),
-    /// Also has the length of the script at the start of this round.
-    Faults(Box<Minimizer>, usize, Option<Box<Attempt>>),
+    /// Removes faults and clients from the scenario, in rounds, until a round no longer shortens the script.
+    Faults {
+        minimizer: Box<Minimizer>,
+        /// The length of the script at the start of this round.
+        initial_len: usize,
+        /// The candidate that is being executed.
+        attempt: Option<Box<Attempt>>,
+    },
     Done,
 }
 
 /// Returns the passes that remove a few moves at every index.
 fn fine_passes() -> impl Iterator<Item = Pass<()>> {
-    (1..=FINE).rev().map(|width| Pass { stride: 1, ..Pass::forward((), width) })
+    (1..=MAX_FINE_WIDTH).rev().map(|width| Pass { stride: 1, ..Pass::forward((), width) })
 }
 
 impl Shrinking {
-    /// Begins with the failure of the run `world`, which has an `ending` if it is a random run.
-    pub fn new(finding: Finding, world: &World, ending: Option<Ending>, events: u64) -> Shrinking {
-        let (method, stable_since) = (Method::Done, world.stable_since());
-        let mut shrinking = Shrinking { finding, method, events, kept: ending.unwrap_or_default().kept, stable_since };
-        // A flood of messages takes seconds, and the bound would allow only a few candidates.
-        if Nodes::of(world).is_some_and(|nodes| nodes.fuel > WORK / 8) {
+    /// Chooses how to shrink `finding`, the failure of the run `world`. `ending` is given for random runs only.
+    pub fn new(finding: Finding, world: &World, ending: Option<Ending>, max_events: u64) -> Shrinking {
+        let method = Method::Done;
+        let stable_since = world.stable_since();
+        let mut shrinking =
+            Shrinking { finding, method, max_events, kept_steps: ending.unwrap_or_default().kept_steps, stable_since };
+        // Skip an expensive run, such as a message flood: each replay takes seconds, and the fuel would
+        // cover only a few.
+        if Nodes::of(world).is_some_and(|nodes| nodes.fuel > MAX_FUEL / 8) {
             return shrinking;
         }
         let kind = shrinking.finding.kind;
-        let moves = (kind == Kind::Safety).then(|| schedule::of(world)).flatten();
-        if let Some(moves) = moves.and_then(|moves| shrinking.try_moves(&moves, usize::MAX)) {
-            let coarse = halvings(moves.len() / 2).filter(|width| *width > FINE).map(|width| Pass::forward((), width));
+        if kind == FailureKind::Safety
+            && let Some(all_moves) = schedule::of(world)
+            && let Some(moves) = shrinking.try_moves(&all_moves, usize::MAX)
+        {
+            let coarse =
+                halvings(moves.len() / 2).filter(|width| *width > MAX_FINE_WIDTH).map(|width| Pass::forward((), width));
             shrinking.method = Method::Moves(moves, Shrinker::new(coarse.chain(fine_passes())));
-        } else if ending.is_some_and(|it| kind != Kind::Other || it.has_general_goals && lost_at(world).is_some()) {
+        } else if let Some(ending) = ending
+            && (kind != FailureKind::Other || (ending.has_general_goals && first_violation(world).is_some()))
+        {
             shrinking.method = shrinking.begin_round();
         }
         shrinking
@@ -72,7 +94,7 @@ impl Shrinking {
     pub fn step(&mut self) -> bool {
         self.method = match std::mem::replace(&mut self.method, Method::Done) {
             Method::Moves(moves, shrinker) => self.remove_moves(moves, shrinker),
-            Method::Faults(minimizer, length, attempt) => self.remove_faults(minimizer, length, attempt),
+            Method::Faults { minimizer, initial_len, attempt } => self.remove_faults(minimizer, initial_len, attempt),
             Method::Done => Method::Done,
         };
         !matches!(self.method, Method::Done)
@@ -89,84 +111,106 @@ impl Shrinking {
         Method::Moves(moves, shrinker)
     }
 
-    /// Plays `moves`. If fewer than `most` of them fail in the same way, takes their failure and returns them.
-    fn try_moves(&mut self, moves: &Schedule, most: usize) -> Option<Schedule> {
+    /// Replays `moves`. If they reproduce the failure in fewer than `len_to_beat` moves, keeps the new finding and
+    /// returns the moves that were executed.
+    fn try_moves(&mut self, moves: &Schedule, len_to_beat: usize) -> Option<Schedule> {
         let player = Player::play(&self.finding.recording.scenario, moves, is_unsafe)?;
         let Violation { property, line, .. } = violation(player.world())?;
-        if player.played.len() >= most || !self.is_same(property, line) {
+        if player.played.len() >= len_to_beat || !self.is_equivalent(property, line) {
             return None;
         }
-        let finding = Attempt::finish(Recording::new(player.scenario()), self.events)?;
-        self.finding = Some(finding).filter(|finding| self.is_same(finding.property, finding.line))?;
+        let finding = Attempt::finish(Recording::new(player.scenario()), self.max_events)?;
+        if !self.is_equivalent(finding.property, finding.line) {
+            return None;
+        }
+        self.finding = finding;
         Some(player.played)
     }
 
-    /// Returns whether a failure may replace the present one. A broken rule may replace a violation, because it comes earlier.
-    fn is_same(&self, property: &str, line: Option<u32>) -> bool {
+    /// Returns whether a failure may replace the current one. A broken rule may replace a violated property, because
+    /// rules detect a bug earlier.
+    fn is_equivalent(&self, property: &str, line: Option<u32>) -> bool {
         let is_rule = |property: &str| AnyRule::all().any(|rule| rule.name() == property);
-        let present = &self.finding;
-        (property, line) == (present.property, present.line)
-            || is_rule(property) && !is_rule(present.property) && present.line.is_none()
+        let current = &self.finding;
+        let is_identical = property == current.property && line == current.line;
+        is_identical || (is_rule(property) && !is_rule(current.property) && current.line.is_none())
     }
 
     fn begin_round(&self) -> Method {
         let scenario = self.finding.recording.scenario.clone();
-        let length = scenario.script.len();
-        Method::Faults(Box::new(Minimizer::new(scenario, self.kept)), length, None)
+        let initial_len = scenario.script.len();
+        Method::Faults { minimizer: Box::new(Minimizer::new(scenario, self.kept_steps)), initial_len, attempt: None }
     }
 
-    fn remove_faults(&mut self, mut minimizer: Box<Minimizer>, length: usize, attempt: Option<Box<Attempt>>) -> Method {
+    /// Starts the next candidate, executes one of its events, or evaluates it once it has ended.
+    fn remove_faults(
+        &mut self,
+        mut minimizer: Box<Minimizer>,
+        initial_len: usize,
+        attempt: Option<Box<Attempt>>,
+    ) -> Method {
         let Some(mut attempt) = attempt else {
             let candidate = minimizer.candidate();
-            return match candidate.and_then(|scenario| Attempt::new(Recording::new(scenario), self.events, None).ok()) {
-                Some(attempt) => Method::Faults(minimizer, length, Some(Box::new(attempt))),
-                None if self.finding.recording.scenario.script.len() < length => self.begin_round(),
+            return match candidate
+                .and_then(|scenario| Attempt::new(Recording::new(scenario), self.max_events, None).ok())
+            {
+                Some(attempt) => Method::Faults { minimizer, initial_len, attempt: Some(Box::new(attempt)) },
+                None if self.finding.recording.scenario.script.len() < initial_len => self.begin_round(),
                 None => Method::Done,
             };
         };
         if attempt.step() {
-            return Method::Faults(minimizer, length, Some(attempt));
+            return Method::Faults { minimizer, initial_len, attempt: Some(attempt) };
         }
-        // A step that waits for a message can now strike later, and a goal is not owed so soon after a fault.
+        // Removing steps can postpone a fault that waits for a message, which would leave too little time for the goal.
         let is_fair = self.finding.property != GOAL || attempt.world.stable_since() <= self.stable_since;
-        let present = (self.finding.property, self.finding.line);
-        let same = attempt.finding().filter(|finding| is_fair && (finding.property, finding.line) == present);
-        minimizer.record(same.as_ref().map(|finding| finding.recording.scenario.clone()));
-        if let Some(finding) = same {
+        let current = (self.finding.property, self.finding.line);
+        let reproduced = attempt.finding().filter(|finding| is_fair && (finding.property, finding.line) == current);
+        minimizer.record(reproduced.as_ref().map(|finding| finding.recording.scenario.clone()));
+        if let Some(finding) = reproduced {
             self.finding = finding;
         }
-        Method::Faults(minimizer, length, None)
+        Method::Faults { minimizer, initial_len, attempt: None }
     }
 
-    /// Returns the shortest failure so far. One that loses a goal ends there, and one that lacks progress at its deadline.
+    /// Returns the shortest failure so far, cut off after its missed deadline or violated goal.
     pub fn finish(self) -> Finding {
-        let Shrinking { finding, events, .. } = self;
-        let shorter = || {
-            let mut attempt = Attempt::new(finding.recording.clone(), events, None).ok()?;
-            while attempt.step() {}
-            match finding.kind {
-                Kind::Progress => until_deadline(&attempt.world, events).filter(|it| it.property == finding.property),
-                _ => until_goal_is_lost(&attempt.world, events),
-            }
-        };
-        (finding.kind == Kind::Progress || finding.property == GOAL).then(shorter).flatten().unwrap_or(finding)
+        truncate(&self.finding, self.max_events).unwrap_or(self.finding)
     }
 }
 
-/// Returns the failure of the same run if it ends soon after its deadline, which spares the reader many heartbeats.
-fn until_deadline(world: &World, events: u64) -> Option<Finding> {
+/// Returns the same failure in a run that ends earlier, if it is a missed deadline or a violated goal.
+fn truncate(finding: &Finding, max_events: u64) -> Option<Finding> {
+    if finding.kind != FailureKind::Progress && finding.property != GOAL {
+        return None;
+    }
+    let mut attempt = Attempt::new(finding.recording.clone(), max_events, None).ok()?;
+    while attempt.step() {}
+    match finding.kind {
+        FailureKind::Progress => {
+            until_deadline(&attempt.world, max_events).filter(|shorter| shorter.property == finding.property)
+        }
+        _ => until_goal_violation(&attempt.world, max_events),
+    }
+}
+
+/// Reruns `world` until just after its deadline, which spares the reader many heartbeats. Returns the failure if the
+/// new run is shorter.
+fn until_deadline(world: &World, max_events: u64) -> Option<Finding> {
     let mut scenario = Scenario::clone(world.scenario());
     scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
     let last_step = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
     let stable_us = world.stable_since().max(scenario.network.gst_us).max(last_step);
     let at_us = (stable_us / 1000 + deadline_ms(world) + AFTER_DEADLINE_MS) * 1000;
     scenario.stop = Stop { at_us: Some(at_us), ..scenario.stop };
-    Attempt::finish(Recording::new(scenario), events).filter(|_| at_us < world.now())
+    let finding = Attempt::finish(Recording::new(scenario), max_events)?;
+    (at_us < world.now()).then_some(finding)
 }
 
-/// Returns the failure of the same run if its `expect` step comes in the millisecond after the goal is lost.
-fn until_goal_is_lost(world: &World, events: u64) -> Option<Finding> {
-    let (condition, past) = lost_at(world)?;
+/// Reruns `world` with its `expect` step moved to the millisecond after the goal is violated. Returns the failure if
+/// the new run is shorter.
+fn until_goal_violation(world: &World, max_events: u64) -> Option<Finding> {
+    let (condition, past) = first_violation(world)?;
     let Condition::Over { from_us, .. } = condition else { return None };
     let at_us = (past.now().max(from_us) / 1000 + 1) * 1000;
     let mut scenario = Scenario::clone(world.scenario());
@@ -174,6 +218,6 @@ fn until_goal_is_lost(world: &World, events: u64) -> Option<Finding> {
     scenario.script.truncate(due);
     scenario.script.push(Step { at_us: Some(at_us), verb: Verb::Expect { condition }, optional: false });
     scenario.stop = Stop { at_us: Some(at_us), ..scenario.stop };
-    let finding = Attempt::finish(Recording::new(scenario), events)?;
+    let finding = Attempt::finish(Recording::new(scenario), max_events)?;
     (finding.property == GOAL && finding.events < world.events()).then_some(finding)
 }

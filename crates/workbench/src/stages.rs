@@ -1,7 +1,9 @@
-//! The stages of a trial, step by step: the run that failed last time, the fixed runs, the random runs, the searches and the
-//! random walks. A failure is shrunk before it becomes the verdict.
+//! The state machine of a *trial*, which runs all tests on one student's program.
+//!
+//! Its stages are, in order: the run that failed last time, the fixed (scripted) runs, the random runs, the
+//! model-checking searches and the random walks. The first failure is shrunk, and becomes the verdict.
 
-use crate::adversary::{Adversary, Ending, Suspect, Turn};
+use crate::adversary::{Adversary, Ending, StepOutcome, Suspect};
 use crate::attempt::{Attempt, EFFORT, Finding, SCRIPT};
 use crate::call;
 use crate::exploration::Exploration;
@@ -14,10 +16,10 @@ use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
 use consensus_engine::scenario::{Recording, link};
 
-/// The parts of a plan that a trial runs.
+/// Selects the tests that a trial runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub enum Scope {
-    /// All of them.
+    /// All tests.
     #[default]
     Grade,
     /// The fixed and the random runs.
@@ -28,12 +30,13 @@ pub enum Scope {
 
 /// Returns whether the program of `plan` passes its fixed and random runs.
 pub fn passes_runs(plan: Plan) -> bool {
-    let (mut running, mut verdict) = (Running::new(plan, Scope::Faults, None), Verdict::default());
-    while running.step(&mut verdict) && running.stage != Stage::Minimize {}
-    verdict.passed() && running.stage != Stage::Minimize
+    let mut runner = TrialRunner::new(plan, Scope::Faults, None);
+    let mut verdict = Verdict::default();
+    while runner.step(&mut verdict) && runner.stage != Stage::Minimize {}
+    verdict.passed() && runner.stage != Stage::Minimize
 }
 
-/// Records a failure, and returns it for more details.
+/// Records a failure in `verdict`, and returns it so that the caller can add details.
 pub fn fail<'a>(verdict: &'a mut Verdict, stage: Stage, property: &'static str, sentence: &str) -> &'a mut Failure {
     let end = if sentence.ends_with(['.', '?', '!']) { "" } else { "." };
     verdict.sentence = match sentence.strip_prefix("the ") {
@@ -54,21 +57,25 @@ pub fn fail<'a>(verdict: &'a mut Verdict, stage: Stage, property: &'static str, 
     verdict.failure.insert(failure)
 }
 
-/// Records the failure of a run.
+/// Records a failing run in `verdict`, with its replay link and transcript.
 fn fail_with<'a>(verdict: &'a mut Verdict, stage: Stage, finding: &Finding) -> &'a mut Failure {
     let failure = fail(verdict, stage, finding.property, &finding.sentence);
-    (failure.line, failure.event, failure.link) =
-        (finding.line, Some(finding.events), link::encode(&finding.recording).ok());
-    Transcript { steps: failure.steps, times_ms: failure.times_ms, wrong_step: failure.wrong_step } =
-        Transcript::of(finding);
+    failure.line = finding.line;
+    failure.event = Some(finding.events);
+    failure.link = link::encode(&finding.recording).ok();
+    let transcript = Transcript::of(finding);
+    failure.steps = transcript.steps;
+    failure.times_ms = transcript.times_ms;
+    failure.wrong_step = transcript.wrong_step;
     failure
 }
 
+/// The job that a trial is currently executing.
 enum Task {
     Run(Box<Attempt>),
     Search(Box<Exploration>),
     Walks(Box<Walks>),
-    /// The failure of this stage is shrunk.
+    /// Shrinks a failure that was found in the given stage.
     Shrink(Stage, Box<Shrinking>),
 }
 
@@ -78,43 +85,61 @@ impl Task {
     }
 }
 
-/// A trial without its verdict. Its methods return whether the trial goes on.
-pub struct Running {
+/// A trial in progress. A method that returns a `bool` returns `false` once the verdict is complete.
+pub struct TrialRunner {
     plan: Plan,
     scope: Scope,
     pub stage: Stage,
     /// The number of tasks of this stage that have begun.
-    begun: usize,
+    tasks_started: usize,
     task: Option<Task>,
-    /// The fuel of the fixed runs so far, of the present random run, of the shrinking, of the present search, or of the walks.
-    work: u64,
+    /// The fuel (the interpreter's unit of execution cost) used towards the current limit. It is reset before the fixed
+    /// runs, each replayed random run, each search, the walks and shrinking.
+    fuel_used: u64,
+    /// Generates the random runs.
     adversary: Option<Adversary>,
-    /// The ending of the present random run.
+    /// What shrinking must preserve of the random run that is being checked.
     ending: Ending,
 }
 
-impl Running {
+impl TrialRunner {
     /// Begins a trial with the run `first`, if there is one.
-    pub fn new(mut plan: Plan, scope: Scope, first: Option<Attempt>) -> Running {
+    pub fn new(mut plan: Plan, scope: Scope, first: Option<Attempt>) -> TrialRunner {
         match scope {
             Scope::Grade => {}
-            Scope::Faults => (plan.searches, plan.walks) = (Vec::new(), None),
-            Scope::Check => (plan.runs, plan.random) = (Vec::new(), None),
+            Scope::Faults => {
+                plan.searches = Vec::new();
+                plan.walks = None;
+            }
+            Scope::Check => {
+                plan.runs = Vec::new();
+                plan.random = None;
+            }
         }
-        let (adversary, task) = (plan.random.take().map(Adversary::new), first.map(Task::run));
-        Running { plan, scope, stage: Stage::First, begun: 0, task, work: 0, adversary, ending: Ending::default() }
+        let adversary = plan.random.take().map(Adversary::new);
+        let task = first.map(Task::run);
+        TrialRunner {
+            plan,
+            scope,
+            stage: Stage::First,
+            tasks_started: 0,
+            task,
+            fuel_used: 0,
+            adversary,
+            ending: Ending::default(),
+        }
     }
 
-    /// Returns the number of distinct states of the present search.
+    /// Returns the number of distinct states of the current search.
     pub fn states(&self) -> u64 {
         if let Some(Task::Search(search)) = &self.task { search.states() } else { 0 }
     }
 
     /// Executes one event, expands one state, takes one step of a walk, or goes from one task to the next.
     pub fn step(&mut self, verdict: &mut Verdict) -> bool {
-        let before = call::work();
-        let within_bound = self.work < self.plan.work;
-        let continues = match &mut self.task {
+        let fuel_before = call::total_fuel();
+        let within_bound = self.fuel_used < self.plan.work;
+        let task_continues = match &mut self.task {
             None => false,
             Some(Task::Run(attempt)) => {
                 let stepped = within_bound && attempt.step();
@@ -127,38 +152,44 @@ impl Running {
                 verdict.walks = progress.walks;
                 within_bound && !progress.ended
             }
-            Some(Task::Shrink(_, shrinking)) => self.work < shrinking::WORK && shrinking.step(),
+            Some(Task::Shrink(_, shrinking)) => self.fuel_used < shrinking::MAX_FUEL && shrinking.step(),
         };
-        let goes_on = if continues { Ok(true) } else { self.change_task(verdict) };
-        self.work += call::work().wrapping_sub(before);
-        goes_on.unwrap_or_else(|sentence| {
+        let continues = if task_continues { Ok(true) } else { self.change_task(verdict) };
+        self.fuel_used += call::total_fuel().wrapping_sub(fuel_before);
+        continues.unwrap_or_else(|sentence| {
             fail(verdict, self.stage, SCRIPT, &format!("The trial cannot go on: {sentence}"));
             false
         })
     }
 
     fn enter(&mut self, stage: Stage) {
-        (self.stage, self.begun) = (stage, 0);
+        self.stage = stage;
+        self.tasks_started = 0;
     }
 
     /// Begins the next run or search of the stage, or else the next stage.
     fn begin_task(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
         let mut pause_at = None;
         let scenario = match self.stage {
-            Stage::Runs => self.plan.runs.get(self.begun).cloned(),
-            Stage::Random => return self.consult_adversary(verdict),
+            Stage::Runs => self.plan.runs.get(self.tasks_started).cloned(),
+            Stage::Random => return self.step_adversary(verdict),
             Stage::Search => {
-                let Some(planned) = self.plan.searches.get(self.begun) else { return Ok(self.end_stage(verdict)) };
-                (self.work, pause_at) = (0, planned.after_steps);
+                let Some(planned) = self.plan.searches.get(self.tasks_started) else {
+                    return Ok(self.end_stage(verdict));
+                };
+                self.fuel_used = 0;
+                pause_at = planned.after_steps;
                 if pause_at.is_none() {
-                    self.begun += 1;
+                    self.tasks_started += 1;
                     self.task = Some(Task::Search(Box::new(Exploration::new(planned.clone(), None)?)));
                     return Ok(true);
                 }
+                // Simulate the first steps of the script. `end_run` then starts the search from there.
                 Some(planned.scenario.clone())
             }
-            Stage::Walks if self.begun == 0 => {
-                (self.work, self.begun) = (0, 1);
+            Stage::Walks if self.tasks_started == 0 => {
+                self.fuel_used = 0;
+                self.tasks_started = 1;
                 let walks = self.plan.walks.as_ref().map(|walks| walks.begin()).transpose()?;
                 self.task = walks.map(|walks| Task::Walks(Box::new(walks)));
                 return Ok(true);
@@ -166,40 +197,45 @@ impl Running {
             _ => None,
         };
         let Some(scenario) = scenario else { return Ok(self.end_stage(verdict)) };
-        self.begun += 1;
+        self.tasks_started += 1;
         verdict.runs += 1;
         self.task = Some(Task::run(Attempt::new(Recording::new(scenario), self.plan.events, pause_at)?));
         Ok(true)
     }
 
-    /// Lets the adversary take a step, and begins to judge a run that it suspects.
-    fn consult_adversary(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
+    /// Advances the random runs by one step. If a run appears to fail, starts a task that replays and checks it.
+    fn step_adversary(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
         let Some(adversary) = &mut self.adversary else { return Ok(self.end_stage(verdict)) };
-        let (runs, events) = (adversary.runs(), adversary.events);
-        let turn = adversary.step()?;
-        verdict.runs += adversary.runs() - runs;
-        verdict.events += adversary.events - events;
-        match turn {
-            Turn::Continues => {}
-            Turn::Suspects(suspect) => {
-                let Suspect { scenario, ending, events } = *suspect;
-                self.task = Some(Task::run(Attempt::new(Recording::new(scenario), events, None)?));
-                (self.ending, self.work) = (ending, 0);
+        let runs_before = adversary.runs();
+        let events_before = adversary.events;
+        let outcome = adversary.step()?;
+        verdict.runs += adversary.runs() - runs_before;
+        verdict.events += adversary.events - events_before;
+        match outcome {
+            StepOutcome::Continue => {}
+            StepOutcome::Suspect(suspect) => {
+                let Suspect { scenario, ending, max_events } = *suspect;
+                self.task = Some(Task::run(Attempt::new(Recording::new(scenario), max_events, None)?));
+                self.ending = ending;
+                self.fuel_used = 0;
             }
-            Turn::Ends => return Ok(self.end_stage(verdict)),
+            StepOutcome::Finished => return Ok(self.end_stage(verdict)),
         }
         Ok(true)
     }
 
+    /// Records what the stage has checked, and enters the next one. After the last stage, completes the verdict.
     fn end_stage(&mut self, verdict: &mut Verdict) -> bool {
         match self.stage {
             Stage::Load | Stage::First => {
-                // The last failure must not use up the work of the runs that count.
-                self.work = 0;
+                // Replaying the previous failure must not count against the fuel limit of the fixed runs.
+                self.fuel_used = 0;
                 self.enter(Stage::Runs);
             }
             Stage::Runs => {
-                verdict.checked.extend((self.begun > 0).then(|| format!("Fixed runs: {}.", self.begun)));
+                if self.tasks_started > 0 {
+                    verdict.checked.push(format!("Fixed runs: {}.", self.tasks_started));
+                }
                 self.enter(Stage::Random);
             }
             Stage::Random => {
@@ -221,7 +257,7 @@ impl Running {
         true
     }
 
-    /// Ends the present task, or begins one if there is none.
+    /// Ends the current task, or begins one if there is none.
     fn change_task(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
         match self.task.take() {
             Some(Task::Run(attempt)) => self.end_run(*attempt, verdict),
@@ -241,10 +277,11 @@ impl Running {
     }
 
     fn end_run(&mut self, attempt: Attempt, verdict: &mut Verdict) -> Result<bool, String> {
-        let finding = attempt.finding().or_else(|| {
+        let mut finding = attempt.finding();
+        if finding.is_none() && self.fuel_used >= self.plan.work {
             let sentence = "The runs need more work than is allowed; keep states and messages small, and loops short";
-            (self.work >= self.plan.work).then(|| attempt.found(EFFORT, sentence.to_owned()))
-        });
+            finding = Some(attempt.new_finding(EFFORT, sentence.to_owned()));
+        }
         let Some(finding) = finding else {
             if self.stage != Stage::First
                 && let Some(property) = attempt.inconclusive()
@@ -254,7 +291,7 @@ impl Running {
                 verdict.incomplete = true;
             }
             if self.stage == Stage::Search {
-                let planned = self.plan.searches[self.begun - 1].clone();
+                let planned = self.plan.searches[self.tasks_started - 1].clone();
                 self.task = Some(Task::Search(Box::new(Exploration::new(planned, Some(attempt.world))?)));
             }
             return Ok(true);
@@ -263,7 +300,8 @@ impl Running {
             self.shrink(finding, &attempt);
             return Ok(true);
         }
-        // The old steps do not fit the edited program, or it no longer claims to survive a restart.
+        // Ignore the previous failure if its script does not fit the edited program, or restarts a node although the
+        // program no longer claims to support restarts.
         let is_outdated = finding.property == SCRIPT || attempt.world.ledger().is_broken(Assumption::CrashStop);
         if !is_outdated {
             fail_with(verdict, Stage::First, &finding);
@@ -273,9 +311,10 @@ impl Running {
 
     fn shrink(&mut self, finding: Finding, attempt: &Attempt) {
         let ending = (self.stage == Stage::Random).then_some(self.ending);
-        let events = if ending.is_some() { attempt.most_events } else { self.plan.events };
+        let events = if ending.is_some() { attempt.max_events } else { self.plan.events };
         let shrinking = Shrinking::new(finding, &attempt.world, ending, events);
-        (self.task, self.work) = (Some(Task::Shrink(self.stage, Box::new(shrinking))), 0);
+        self.task = Some(Task::Shrink(self.stage, Box::new(shrinking)));
+        self.fuel_used = 0;
         self.enter(Stage::Minimize);
     }
 
@@ -298,8 +337,9 @@ impl Running {
     fn end_search(&mut self, search: &Exploration, verdict: &mut Verdict) -> bool {
         verdict.states += search.states();
         let answer = search.answer();
-        if let Some(search) = search.with_learners(&answer) {
-            (self.task, self.work) = (Some(Task::Search(Box::new(search))), 0);
+        if let Some(search) = search.retry_without_reduction(&answer) {
+            self.task = Some(Task::Search(Box::new(search)));
+            self.fuel_used = 0;
             return true;
         }
         let Some(counterexample) = &answer.counterexample else {
@@ -326,7 +366,7 @@ impl Running {
     }
 }
 
-/// Plays the run of a counterexample, and judges it like any other run.
+/// Replays a counterexample of the model checker in the simulation, and checks it like any other run.
 fn replay(counterexample: &Counterexample) -> Option<(Finding, Attempt)> {
     let mut attempt = Attempt::new(counterexample.run.as_ref().ok()?.recording(), u64::MAX, None).ok()?;
     while attempt.step() {}

@@ -1,11 +1,14 @@
-//! The events that count as steps. The first start of a node is no step. A disk write, and a message of a node to itself,
-//! belong to the step before.
+//! Decides which simulation events are shown to the user as numbered steps.
+//!
+//! A node's initial start is not a step. A completed disk write and a node's message to itself are part
+//! of the preceding step.
 
 use consensus_engine::simulation::{Event, EventKind, World};
 
 /// Returns whether an event is a step of its own.
 pub fn is_step(event: &Event) -> bool {
     match event.kind {
+        // `aux` is 1 for a restart.
         EventKind::Start => event.aux == 1,
         EventKind::Arrive => event.node != event.peer,
         EventKind::Write | EventKind::TakeOver | EventKind::Rule => false,

@@ -1,27 +1,30 @@
-//! The code that students hand in: as a file, or as a link in the table of a class. Nothing here runs it.
+//! Extracts the JavaScript code from students' submissions, without running it. A submission is a file, or a row in a
+//! class's spreadsheet with playground links, which embed the code.
 
 use crate::limits;
 use consensus_engine::input;
 use consensus_engine::learning::class::{self, Table};
 use consensus_engine::scenario::{bounds, json, link, program};
 
-/// Returns the code in a JavaScript file, a link, or a scenario file. An error is one sentence.
+/// Returns the code in `file`, which holds JavaScript, a link or a scenario.
 pub fn code(file: &[u8]) -> Result<String, String> {
     input::check_size(file.len() as u64, bounds::FILE_BYTES)?;
     let text = input::text(file)?;
     let is_json = json::parse(file).is_ok();
-    // A program can mention a link in a comment.
-    if !is_json && (text.contains("protocol(") || link::find(&text).next().is_none()) {
+    // A program can mention a link in a comment, so a call of `protocol` takes precedence.
+    let is_javascript = !is_json && (text.contains("protocol(") || link::find(&text).next().is_none());
+    if is_javascript {
         if text.trim().is_empty() {
             return Err("the file is empty".to_owned());
         }
         input::check_size(text.len() as u64, limits::CODE_BYTES)?;
         return Ok(text.into_owned());
     }
-    carried(&text)
+    embedded_code(&text)
 }
 
-fn carried(text: &str) -> Result<String, String> {
+/// Returns the code that is embedded in a link or a scenario.
+fn embedded_code(text: &str) -> Result<String, String> {
     program::peek(text).map(|source| source.code).ok_or_else(|| match link::best(text) {
         Some(link) if !link.intact => "the link is damaged: some of it is missing or changed".to_owned(),
         _ => "this run has no JavaScript in it".to_owned(),
@@ -34,28 +37,28 @@ fn carried(text: &str) -> Result<String, String> {
 pub struct Submission {
     /// The name of the student.
     pub name: String,
-    /// The line of the table, from 1.
+    /// The 1-based line number in the spreadsheet.
     pub line: usize,
-    /// The different programs in the links of the row.
+    /// The distinct programs in the row's links.
     pub codes: Vec<String>,
     /// Why the row has no program, or why one of its links has none.
     pub error: Option<String>,
 }
 
 impl Submission {
-    /// Returns what a student has handed in outside a table, so that its line is 0.
+    /// Creates a submission that does not come from a spreadsheet. Its `line` is 0.
     pub fn new(name: String, codes: Vec<String>, error: Option<String>) -> Submission {
         Submission { name, line: 0, codes, error }
     }
 }
 
-/// Reads the table of a class. Returns its rows, and a sentence for each guess of the reader. An error is one sentence.
+/// Reads a class's spreadsheet. Returns one submission per row, and a notice for each guess that the parser made.
 pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
     let table = Table::read(file)?;
     Ok((of_table(&table), table.notices))
 }
 
-/// Returns what the rows of a table have in its columns of answers.
+/// Returns one submission per row of `table`, from the links in its answer columns.
 pub fn of_table(table: &Table) -> Vec<Submission> {
     let mut submissions = Vec::new();
     for row in &table.rows {
@@ -64,7 +67,7 @@ pub fn of_table(table: &Table) -> Vec<Submission> {
             0 => submission.error = Some("there is no link to a run".to_owned()),
             1..=class::bounds::LINKS => {
                 for link in row.links() {
-                    match carried(&link.run) {
+                    match embedded_code(&link.run) {
                         Ok(code) if submission.codes.contains(&code) => {}
                         Ok(code) => submission.codes.push(code),
                         Err(sentence) => submission.error = Some(sentence),

@@ -1,45 +1,47 @@
-//! A trial of a program: its options, its progress, and its verdict.
+//! The public interface for grading. A *trial* runs the tests of an exercise on one JavaScript program.
 //!
-//! It advances in steps of one event, one state or one step of a walk, and counts nothing but those and fuel. So its verdict depends neither on
-//! the machine nor on how the caller slices it.
+//! The caller advances it in small steps: one simulated event, one searched state or one step of a random walk. Its
+//! limits count steps and interpreter operations rather than time, so the verdict depends neither on the machine nor on
+//! how many steps the caller takes at once.
 
 use crate::attempt::Attempt;
 use crate::exercise::{self, Exercise};
 use crate::plan::Plan;
 use crate::program::Loaded;
-use crate::stages::{Running, Scope, fail};
+use crate::stages::{Scope, TrialRunner, fail};
 use crate::verdict::{Stage, Verdict};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::erased::program::{NO_FAILURE, ProgramFailure};
 use consensus_engine::scenario::{ENGINE, Recording, bounds, program};
 
 /// The size of the cluster without an exercise.
-const NODES: u8 = 3;
-/// A counterexample ends with its last event. An edited program may need this many more for the same steps.
+const DEFAULT_NODES: u8 = 3;
+/// Added to the event limit of a replayed counterexample, because an edited program may need more events
+/// for the same steps.
 const SPARE_EVENTS: u64 = 100;
 
-/// How a program is tried.
+/// The options of [`Trial::new`].
 #[derive(Clone, Copy, Default)]
 pub struct TrialOptions<'a> {
-    /// The exercise. Without one, the program is held to the promises that it declares.
+    /// The exercise to grade against. Without one, default tests check the properties that the program declares.
     pub exercise: Option<&'a Exercise>,
-    /// The parts to run.
+    /// The tests to run.
     pub scope: Scope,
-    /// The link of the last failure, whose run is tried first. Its code is not run.
+    /// The link of the previous failure, which is replayed first with the new code. The code in the link is not run.
     pub first: Option<&'a str>,
     /// The size of the cluster without an exercise; by default 3.
     pub nodes: Option<u8>,
 }
 
-/// How far a trial has come.
+/// The counters of a trial, for a progress display.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Progress {
-    /// The present part.
+    /// The current stage.
     pub stage: Stage,
     /// The number of runs that have begun.
     pub runs: u64,
-    /// The number of their events.
+    /// The total number of events in these runs.
     pub events: u64,
     /// The number of distinct states of all searches.
     pub states: u64,
@@ -48,7 +50,7 @@ pub struct Progress {
 }
 
 impl Progress {
-    /// Says what the trial is doing.
+    /// Returns a status message for the user.
     pub fn sentence(&self) -> String {
         match self.stage {
             Stage::Load | Stage::First => "Trying the run that failed last.".to_owned(),
@@ -60,68 +62,71 @@ impl Progress {
     }
 }
 
-/// A trial. [`Trial::advance`] continues it.
+/// The testing of one program. Call [`Trial::advance`] until it returns the verdict.
 pub struct Trial {
     /// `None` once the verdict is complete.
-    running: Option<Running>,
+    runner: Option<TrialRunner>,
     verdict: Verdict,
 }
 
 impl Trial {
-    /// Loads `code` and [allows](crate::allow) it. A program that cannot be loaded has its verdict at once. An error is one
-    /// sentence about the options.
+    /// Loads `code`, [allows](crate::allow) it to run, and prepares its tests. Returns an error only for invalid
+    /// options: a program that fails to load gets a failing verdict immediately.
     pub fn new(code: &str, options: TrialOptions<'_>) -> Result<Trial, String> {
         let loaded = match exercise::load(code, options.exercise) {
             Ok(loaded) => loaded,
             Err(ProgramFailure { sentence, line }) => {
                 let mut verdict = Verdict::default();
                 fail(&mut verdict, Stage::Load, NO_FAILURE, &sentence).line = line;
-                return Ok(Trial { running: None, verdict });
+                return Ok(Trial { runner: None, verdict });
             }
         };
-        let plan = plan(loaded, options.exercise, options.nodes)?;
-        let first = options.first.and_then(|link| again(link, loaded.protocol, plan.events));
-        let running = Running::new(plan, options.scope, first);
-        Ok(Trial { running: Some(running), verdict: Verdict::default() })
+        let plan = make_plan(loaded, options.exercise, options.nodes)?;
+        let first = options.first.and_then(|link| replay_previous_failure(link, loaded.protocol, plan.events));
+        let runner = TrialRunner::new(plan, options.scope, first);
+        Ok(Trial { runner: Some(runner), verdict: Verdict::default() })
     }
 
     /// Takes up to `steps` steps. Returns the verdict once there is one.
     pub fn advance(&mut self, steps: u64) -> Option<&Verdict> {
         for _ in 0..steps {
-            let Some(running) = &mut self.running else { break };
-            if !running.step(&mut self.verdict) {
-                self.running = None;
+            let Some(runner) = &mut self.runner else { break };
+            if !runner.step(&mut self.verdict) {
+                self.runner = None;
             }
         }
-        self.running.is_none().then_some(&self.verdict)
+        self.runner.is_none().then_some(&self.verdict)
     }
 
-    /// Returns how far the trial has come.
+    /// Returns the current stage and counters.
     pub fn progress(&self) -> Progress {
         let Verdict { runs, events, states, walks, ref failure, .. } = self.verdict;
         let last_stage = failure.as_ref().map_or(Stage::Search, |failure| failure.stage);
-        let stage = self.running.as_ref().map_or(last_stage, |running| running.stage);
-        Progress { stage, runs, events, states: states + self.running.as_ref().map_or(0, Running::states), walks }
+        let stage = self.runner.as_ref().map_or(last_stage, |runner| runner.stage);
+        Progress { stage, runs, events, states: states + self.runner.as_ref().map_or(0, TrialRunner::states), walks }
     }
 }
 
-fn plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, String> {
-    exercise.map_or_else(|| Plan::usual(loaded, nodes.unwrap_or(NODES)), |exercise| Plan::read(&exercise.json, loaded))
+fn make_plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, String> {
+    match exercise {
+        Some(exercise) => Plan::read(&exercise.json, loaded),
+        None => Plan::default_for(loaded, nodes.unwrap_or(DEFAULT_NODES)),
+    }
 }
 
-/// Returns the run that shows `code` first: that of the link or scenario file `like` if it fits the program, or else the
-/// scenario of the exercise, or else the usual one for the problem. An error is one sentence.
+/// Returns the run to display when `code` is opened. Uses the link or scenario file `like` if it is compatible with the
+/// program, otherwise the exercise's scenario, and otherwise a default scenario.
 pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, String> {
     let loaded = exercise::load(code, exercise).map_err(|failure| failure.sentence)?;
-    let recording = match like.and_then(|like| edited(like, loaded.protocol)) {
+    let recording = match like.and_then(|like| with_program(like, loaded.protocol)) {
         Some(recording) => recording,
-        None => Recording::new(plan(loaded, exercise, None)?.scenario),
+        None => Recording::new(make_plan(loaded, exercise, None)?.scenario),
     };
     Ok(Recording { cursor: Some(0), ..recording })
 }
 
-/// Returns the run of a link with another program.
-fn edited(link: &str, protocol: &'static AnyProtocol) -> Option<Recording> {
+/// Returns the run in `link`, with its program replaced by `protocol`.
+fn with_program(link: &str, protocol: &'static AnyProtocol) -> Option<Recording> {
     let mut recording = Recording::with_protocol(link, protocol).ok()?;
     let stop = &mut recording.scenario.stop;
     if stop.at_us.is_none() {
@@ -130,10 +135,10 @@ fn edited(link: &str, protocol: &'static AnyProtocol) -> Option<Recording> {
     Some(Recording { engine: ENGINE, left_at_us: None, ..recording })
 }
 
-/// Returns the run of the last failure, unless it belongs to another contract.
-fn again(link: &str, protocol: &'static AnyProtocol, most_events: u64) -> Option<Attempt> {
+/// Prepares a replay of the previous failure, unless it was found under different requirements (another `contract`).
+fn replay_previous_failure(link: &str, protocol: &'static AnyProtocol, max_events: u64) -> Option<Attempt> {
     if program::peek(link)?.contract != protocol.source()?.contract {
         return None;
     }
-    Attempt::new(edited(link, protocol)?, most_events, None).ok()
+    Attempt::new(with_program(link, protocol)?, max_events, None).ok()
 }

@@ -1,31 +1,39 @@
-//! The result of a trial.
+//! The result of a *trial*, which runs the tests of an exercise on one student's program.
 
 use serde_json::{Value, json};
 
-/// A part of a trial.
+/// A phase of a trial.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Stage {
-    /// The program is loaded.
+    /// Loading the program.
     Load,
-    /// The run that failed last time.
+    /// Replaying the run that failed in the previous trial.
     First,
-    /// The fixed runs.
+    /// Executing the exercise's scripted runs.
     Runs,
-    /// The random runs.
+    /// Executing runs with random faults.
     Random,
-    /// A run has failed, and is shortened.
+    /// Shrinking a failing run.
     Minimize,
-    /// The searches.
+    /// Searching the state space with the model checker.
     Search,
-    /// The random walks.
+    /// Taking random walks through the state space.
     Walks,
 }
 
 impl Stage {
-    /// Returns the word in JSON.
+    /// Returns the name of the stage in JSON output.
     pub fn word(self) -> &'static str {
-        ["load", "first", "runs", "random", "minimize", "search", "walks"][self as usize]
+        match self {
+            Stage::Load => "load",
+            Stage::First => "first",
+            Stage::Runs => "runs",
+            Stage::Random => "random",
+            Stage::Minimize => "minimize",
+            Stage::Search => "search",
+            Stage::Walks => "walks",
+        }
     }
 }
 
@@ -33,23 +41,27 @@ impl Stage {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Failure {
-    /// The part of the trial that has found it.
+    /// The stage that found the failure.
     pub stage: Stage,
-    /// The violated property, the broken rule, or "No failure", "Goal", "Script" or "Effort".
+    /// The name of the violated property or rule. Other failures use "No failure" (the program itself
+    /// failed, for example with an exception), "Goal" (an unmet goal), "Script" (an impossible step) or
+    /// "Effort" (an exceeded limit).
     pub property: &'static str,
     /// The line of the code at which the program has failed, if it is known.
     pub line: Option<u32>,
-    /// The link that replays it. There is none if the program does not load, or if no run takes the steps that a search found.
+    /// A link that replays the failure. `None` if the program does not load, or if the model checker's counterexample
+    /// cannot be simulated.
     pub link: Option<String>,
     /// The number of events of that run up to the failure.
     pub event: Option<u32>,
-    /// Whether a breadth-first search from the start has found it, so that its bounds allow no shorter one.
+    /// Whether no shorter counterexample exists within the bounds, because a breadth-first search from the initial
+    /// state found this one.
     pub shortest: bool,
-    /// The steps of the run in words, with the fields of its messages.
+    /// A description of each step of the run, including the fields of its messages.
     pub steps: Vec<String>,
     /// The time of each step in milliseconds. It is empty under the manual scheduler, where times mean nothing.
     pub times_ms: Vec<u64>,
-    /// The number of the step at which things went wrong, from 1. A lack of progress has no such step.
+    /// The 1-based number of the faulty step. A liveness failure has none.
     pub wrong_step: Option<u32>,
 }
 
@@ -59,19 +71,19 @@ pub struct Failure {
 pub struct Verdict {
     /// The failure; `None` if the program has passed.
     pub failure: Option<Failure>,
-    /// The result in words.
+    /// A summary for the student.
     pub sentence: String,
-    /// What the program has passed, with the numbers of runs and the bounds; one sentence for each part.
+    /// One sentence for each test that the program passed, with its number of runs or its bounds.
     pub checked: Vec<String>,
-    /// The number of runs.
+    /// The number of simulated runs.
     pub runs: u64,
-    /// The number of their events.
+    /// The total number of events in these runs.
     pub events: u64,
     /// The number of distinct states of all searches.
     pub states: u64,
     /// The number of random walks.
     pub walks: u64,
-    /// Whether a search, a monitor or the walks gave up before their end. `checked` says how far they came.
+    /// Whether a search, a property check or the walks stopped early. `checked` says how much they covered.
     pub incomplete: bool,
 }
 
@@ -81,7 +93,7 @@ impl Verdict {
         self.failure.is_none()
     }
 
-    /// Returns the verdict as one object, without the fields that have no value.
+    /// Returns the verdict as a flat JSON object, omitting fields that have no value.
     pub fn to_json(&self) -> Value {
         let mut json = json!({
             "passed": self.passed(), "sentence": self.sentence, "checked": self.checked, "runs": self.runs,
@@ -90,12 +102,13 @@ impl Verdict {
         if let Some(Failure { stage, property, line, link, event, shortest, steps, times_ms, wrong_step }) =
             &self.failure
         {
-            let more = json!({
+            let failure_fields = json!({
                 "stage": stage.word(), "property": property, "line": line, "link": link, "event": event,
                 "shortest": shortest, "steps": steps, "wrongStep": wrong_step,
                 "timesMs": (!times_ms.is_empty()).then_some(times_ms),
             });
-            for (name, value) in more.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null()) {
+            for (name, value) in failure_fields.as_object().into_iter().flatten().filter(|(_, value)| !value.is_null())
+            {
                 json[name] = value.clone();
             }
         }

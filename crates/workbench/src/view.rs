@@ -1,4 +1,7 @@
-//! What `show` returns for a state. The facts about leaders and logs follow from its changes, so a program states none.
+//! Parses the result of a program's `show` function, which reports a node's role, epoch (term or ballot) and log.
+//!
+//! The engine checks properties on [`Fact`]s, such as "became leader" or "appended an entry". These are derived here by
+//! comparing consecutive views, so a program does not have to report them.
 
 use crate::names::intern;
 use crate::{command, limits};
@@ -7,22 +10,23 @@ use consensus_engine::scenario::fields::{Object, array};
 use consensus_engine::scenario::json::{Path, is_word, unsigned};
 use serde_json::Value;
 
-/// Describes a command in a sentence about a wrong value.
-pub const A_COMMAND: &str = "a command that onRequest was given, or \"noop\"";
+/// Describes a valid command in error messages.
+pub const EXPECTED_COMMAND: &str = "a command that onRequest was given, or \"noop\"";
 
 /// The role, the epoch and the log of a node.
 #[derive(Debug, Default, Hash)]
 pub struct View {
+    /// The program's own name for the role.
     role: Option<&'static str>,
     pub kind: NodeRole,
     pub epoch: u64,
     leader: Option<NodeId>,
     pub log: Vec<LogEntry>,
-    /// How many entries are committed; at most all.
+    /// The number of committed entries: `commit_index`, capped at the length of the log.
     pub committed: usize,
-    /// The field `committed` as it was shown, which local rules judge.
+    /// The field `committed` exactly as the program reported it, for checking the exercise's rules.
     pub commit_index: u64,
-    /// Whether `show` has returned a log, be it empty.
+    /// Whether `show` returned a log, even an empty one.
     pub has_log: bool,
 }
 
@@ -39,22 +43,22 @@ impl View {
         let path = Path::Field(&Path::Root(""), "show()");
         let object =
             Object::open(&json, &path, "its result", &["role", "leads", "epoch", "leader", "log", "committed"])?;
-        let is = |roles: &[&str]| roles.iter().any(|role| is_word(&json["role"], role));
-        let leads = object.given("leads", "true or false", Value::as_bool)?.unwrap_or(is(&["leader", "primary"]));
+        let has_role = |roles: &[&str]| roles.iter().any(|role| is_word(&json["role"], role));
+        let leads = object.given("leads", "true or false", Value::as_bool)?.unwrap_or(has_role(&["leader", "primary"]));
         let leader = object.integer("leader", "null or a node", 0, nodes as u64 - 1)?.map(|node| NodeId(node as u8));
         let mut log = Vec::new();
         if let Some(entries) = object.get("log") {
             let path = object.path_of("log");
-            for (at, json) in array(entries, &path, "an array")?.iter().enumerate() {
-                log.push(entry(json, &Path::Index(&path, at))?);
+            for (index, json) in array(entries, &path, "an array")?.iter().enumerate() {
+                log.push(read_entry(json, &Path::Index(&path, index))?);
             }
         }
         let commit_index = object.integer("committed", "a position", 0, limits::POSITION)?.unwrap_or(0);
         let kind = if leads {
             NodeRole::Leader
-        } else if is(&["candidate"]) {
+        } else if has_role(&["candidate"]) {
             NodeRole::Candidate
-        } else if is(&["follower", "backup"]) || leader.is_some() {
+        } else if has_role(&["follower", "backup"]) || leader.is_some() {
             NodeRole::Follower
         } else {
             NodeRole::Peer
@@ -64,7 +68,8 @@ impl View {
             kind,
             epoch: object.integer("epoch", "an integer", 0, limits::EPOCH)?.unwrap_or(0),
             leader,
-            // A node that has deleted committed entries violates a property, which says more than a refusal here.
+            // Do not reject a commit index beyond the log. A node that deletes committed entries violates a property,
+            // which gives a more helpful message.
             committed: log.len().min(commit_index as usize),
             commit_index,
             log,
@@ -72,13 +77,14 @@ impl View {
         })
     }
 
-    fn leads(&self) -> Option<u64> {
+    /// Returns the node's epoch if it is the leader.
+    fn leader_epoch(&self) -> Option<u64> {
         (self.kind == NodeRole::Leader).then_some(self.epoch)
     }
 
-    /// Returns the view in the engine's words.
+    /// Converts the view to the engine's type.
     pub fn summary(&self) -> NodeSummary {
-        let leads = self.leads().is_some();
+        let leads = self.leader_epoch().is_some();
         NodeSummary {
             role: self.role.unwrap_or(if leads { "leader" } else { "node" }),
             leads,
@@ -90,39 +96,38 @@ impl View {
         }
     }
 
-    /// Returns the epoch of the last entry and the length of the log, by which logs are compared.
-    pub fn end(&self) -> (Option<u64>, usize) {
+    /// Returns the epoch of the last entry and the length of the log. A greater pair means a more up-to-date log.
+    pub fn log_recency(&self) -> (Option<u64>, usize) {
         (self.log.last().map(|entry| entry.epoch), self.log.len())
     }
 
-    /// Returns the entry at `position`, from 1.
+    /// Returns the entry at the 1-based `position`.
     pub fn entry(&self, position: u64) -> Option<LogEntry> {
         self.log.get(usize::try_from(position.checked_sub(1)?).ok()?).copied()
     }
 
-    /// Returns the facts that lead from the view `before` to this one. `before` is `None` at a start.
+    /// Returns the changes from the view `before` to this one. `before` is `None` if the node is starting.
     pub fn facts(&self, before: Option<&View>) -> Vec<Fact> {
-        let (empty, mut facts) = (View::default(), Vec::new());
-        let (starts, before) = (before.is_none(), before.unwrap_or(&empty));
-        let changes_lead = before.leads() != self.leads();
-        if changes_lead && before.leads().is_some() {
+        let empty = View::default();
+        let mut facts = Vec::new();
+        let is_start = before.is_none();
+        let before = before.unwrap_or(&empty);
+        let leadership_changed = before.leader_epoch() != self.leader_epoch();
+        if leadership_changed && before.leader_epoch().is_some() {
             facts.push(Fact::StepsDown);
         }
-        if starts || self.epoch != before.epoch {
+        if is_start || self.epoch != before.epoch {
             facts.push(Fact::Epoch { epoch: self.epoch });
         }
-        let common = before.log.iter().zip(&self.log).take_while(|(old, new)| old == new).count();
-        if common < before.log.len() {
-            facts.push(Fact::Truncates { from: common as u64 + 1 });
+        let common_prefix = before.log.iter().zip(&self.log).take_while(|(old, new)| old == new).count();
+        if common_prefix < before.log.len() {
+            facts.push(Fact::Truncates { from: common_prefix as u64 + 1 });
         }
-        let appended = (1..).zip(&self.log).skip(common);
-        facts.extend(appended.map(|(position, &LogEntry { epoch, command })| Fact::Appends {
-            position,
-            epoch,
-            command,
-        }));
-        if changes_lead {
-            facts.extend(self.leads().map(|epoch| Fact::Leads { epoch }));
+        for (position, &LogEntry { epoch, command }) in (1..).zip(&self.log).skip(common_prefix) {
+            facts.push(Fact::Appends { position, epoch, command });
+        }
+        if leadership_changed && let Some(epoch) = self.leader_epoch() {
+            facts.push(Fact::Leads { epoch });
         }
         if self.committed > before.committed {
             facts.push(Fact::Commits { position: self.committed as u64 });
@@ -131,10 +136,10 @@ impl View {
     }
 }
 
-fn entry(json: &Value, path: &Path<'_>) -> Result<LogEntry, String> {
+fn read_entry(json: &Value, path: &Path<'_>) -> Result<LogEntry, String> {
     let object = Object::raw(json, path)?;
     let field = if object.get("term").is_some() { "term" } else { "epoch" };
     let epoch = object.given(field, "an integer from 0", |json| unsigned(json, 0, limits::EPOCH))?;
-    let command = object.required("command", A_COMMAND, |json| command::read(json.as_str()?))?;
+    let command = object.required("command", EXPECTED_COMMAND, |json| command::decode(json.as_str()?))?;
     Ok(LogEntry { epoch: epoch.unwrap_or(0), command })
 }

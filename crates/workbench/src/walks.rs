@@ -1,4 +1,6 @@
-//! The random walks of a trial: the engine takes them, and the contract's local rules judge them as they judge a run.
+//! Configures and summarises the random walks of an exercise. A *walk* is a random path through the
+//! model checker's state space. It reaches deeper than an exhaustive search, and is checked for safety
+//! and against the exercise's rules.
 
 use crate::description::Description;
 use crate::rules::AnyRule;
@@ -10,23 +12,26 @@ use consensus_engine::scenario::json::{Path, unsigned};
 use serde_json::Value;
 use std::ops::RangeInclusive;
 
-/// Reads the field `nodes` of the walks or the random runs.
+const MAX_STEPS: u64 = 2_000;
+const DEFAULT_STEPS: u64 = 100;
+
+/// Reads the optional field `nodes`, a range of cluster sizes, from an exercise's `walks` or `random` object.
 pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, String> {
     object.given("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
-        let [least, most] = &json.as_array()?[..] else { return None };
-        let least = unsigned(least, 1, 25)?;
-        Some(least as u8..=unsigned(most, least, 25)? as u8)
+        let [min, max] = &json.as_array()?[..] else { return None };
+        let min = unsigned(min, 1, 25)?;
+        Some(min as u8..=unsigned(max, min, 25)? as u8)
     })
 }
 
-/// The walks of an exercise.
+/// The validated configuration of an exercise's walks.
 pub struct PlannedWalks {
     scenario: Scenario,
     plan: Plan,
 }
 
 impl PlannedWalks {
-    /// Reads the field `walks` of an exercise, whose program is that of `scenario` and has `description`.
+    /// Reads the field `walks` of an exercise. `description` holds the declarations of the program in `scenario`.
     pub fn read(
         json: &Value,
         path: &Path<'_>,
@@ -37,7 +42,7 @@ impl PlannedWalks {
         let sizes = cluster_sizes(&object)?;
         let mut plan = Plan::default();
         plan.walks = object.required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
-        plan.steps = object.integer("steps", "a number", 1, 2_000)?.unwrap_or(100) as u32;
+        plan.steps = object.integer("steps", "a number", 1, MAX_STEPS)?.unwrap_or(DEFAULT_STEPS) as u32;
         plan.seed = object.integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
         plan.nodes = sizes.unwrap_or(scenario.nodes..=scenario.nodes);
         for rule in &description.rules {
@@ -46,16 +51,17 @@ impl PlannedWalks {
             }
         }
         let planned = PlannedWalks { scenario: Scenario { title: String::new(), ..scenario.clone() }, plan };
+        // Let the engine validate the configuration now, while the error can still name the field.
         planned.begin().map_err(|sentence| format!("{path}: {sentence}"))?;
         Ok(planned)
     }
 
-    /// Returns the sizes of their clusters.
+    /// Returns the range of cluster sizes.
     pub fn sizes(&self) -> RangeInclusive<u8> {
         self.plan.nodes.clone()
     }
 
-    /// Begins the walks. An error is one sentence.
+    /// Starts the walks, or fails if the engine rejects the configuration.
     pub fn begin(&self) -> Result<Walks, String> {
         Ok(Walks::new(&self.scenario, self.plan.clone())?)
     }
@@ -65,9 +71,11 @@ impl PlannedWalks {
         outcome.finding.is_none() && outcome.progress.walks == self.plan.walks
     }
 
-    /// Says what the walks have covered, if they have not led to a failing run.
+    /// Describes the coverage of walks that found no reproducible failure.
     pub fn sentence(&self, outcome: &Outcome) -> String {
-        let (extent, seed, planned) = (outcome.extent(), outcome.seed, self.plan.walks);
+        let extent = outcome.extent();
+        let seed = outcome.seed;
+        let planned = self.plan.walks;
         match &outcome.finding {
             Some(finding) => format!(
                 "The walks gave up after {extent}, of {planned} that were planned: the last one broke the rule “{}”, but \

@@ -1,60 +1,66 @@
-//! Random draws.
+//! Helpers for the adversary's random choices: probabilities, a random element, and sets of message kinds.
 
 use consensus_engine::simulation::Random;
 
 /// A probability in sixteenths.
 #[derive(Clone, Copy, Default)]
-pub struct Odds(pub u64);
+pub struct Chance(u64);
 
-impl Odds {
-    /// Draws whether it happens.
-    pub fn hit(self, random: &mut Random) -> bool {
+impl Chance {
+    pub const HALF: Chance = Chance(8);
+
+    /// Returns the probability `sixteenths` / 16.
+    pub const fn in_16(sixteenths: u64) -> Chance {
+        Chance(sixteenths)
+    }
+
+    /// Returns `true` with this probability.
+    pub fn occurs(self, random: &mut Random) -> bool {
         random.below(16) < self.0
     }
 
-    /// Draws one of `odds`, or returns odds of 0 unless the event `is_allowed`.
-    pub fn among(random: &mut Random, is_allowed: bool, odds: &[u64]) -> Odds {
-        Odds(if is_allowed { random.one_of(odds) } else { 0 })
+    /// Draws the probability of a fault from `sixteenths`. A fault that is not allowed gets probability 0.
+    pub fn draw_if(random: &mut Random, is_allowed: bool, sixteenths: &[u64]) -> Chance {
+        Chance(if is_allowed { random.one_of(sixteenths) } else { 0 })
     }
 }
 
-/// Draws one of `items`, if there is one.
-pub fn any_of<T>(random: &mut Random, mut items: impl Iterator<Item = T> + Clone) -> Option<T> {
+/// Returns a random element of `items`, or `None` if there is none. Consumes one random number in either case.
+pub fn choose<T>(random: &mut Random, mut items: impl Iterator<Item = T> + Clone) -> Option<T> {
     let count = items.clone().count() as u64;
     items.nth(random.below(count.max(1)) as usize)
 }
 
-/// Some kinds of messages.
+/// A set of message kinds, as a bit mask. A kind is an index into the message types that the program declares.
 #[derive(Clone, Copy, PartialEq, Eq)]
-pub struct Kinds(u32);
+pub struct KindSet(u32);
 
-impl Kinds {
-    pub const NONE: Kinds = Kinds(0);
-    pub const ALL: Kinds = Kinds(u32::MAX);
+impl KindSet {
+    pub const NONE: KindSet = KindSet(0);
+    pub const ALL: KindSet = KindSet(u32::MAX);
 
-    /// Draws all kinds, or one of the first `count`.
-    pub fn draw(random: &mut Random, count: usize) -> Kinds {
-        if random.below(2) == 0 { Kinds::ALL } else { Kinds(1 << random.below(count.max(1) as u64)) }
+    /// Returns, with equal probability, either all kinds or a single random kind below `count`.
+    pub fn draw(random: &mut Random, count: usize) -> KindSet {
+        if random.below(2) == 0 { KindSet::ALL } else { KindSet(1 << random.below(count.max(1) as u64)) }
     }
 
-    /// Returns whether `kind` is among them.
-    pub fn has(self, kind: u8) -> bool {
-        self.0 >> kind & 1 == 1
+    pub fn contains(self, kind: u8) -> bool {
+        (self.0 >> kind) & 1 == 1
     }
 
-    /// Returns those that are not among `others`.
-    pub fn without(self, others: Kinds) -> Kinds {
-        Kinds(self.0 & !others.0)
+    /// Returns the set difference.
+    pub fn without(self, others: KindSet) -> KindSet {
+        KindSet(self.0 & !others.0)
     }
 
-    /// Returns each kind.
+    /// Returns the kinds in ascending order.
     pub fn iter(self) -> impl Iterator<Item = u8> + Clone {
-        (0..u32::BITS as u8).filter(move |kind| self.has(*kind))
+        (0..u32::BITS as u8).filter(move |kind| self.contains(*kind))
     }
 }
 
-impl FromIterator<u8> for Kinds {
-    fn from_iter<I: IntoIterator<Item = u8>>(kinds: I) -> Kinds {
-        Kinds(kinds.into_iter().fold(0, |all, kind| all | 1 << kind))
+impl FromIterator<u8> for KindSet {
+    fn from_iter<I: IntoIterator<Item = u8>>(kinds: I) -> KindSet {
+        KindSet(kinds.into_iter().fold(0, |mask, kind| mask | (1 << kind)))
     }
 }

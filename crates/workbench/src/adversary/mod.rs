@@ -1,13 +1,21 @@
-//! The adversary, which makes the random runs of every exercise. It knows no protocol and no mistake.
+//! The adversary: a fuzzer that tests a student's program in random runs with injected faults. It has no knowledge of
+//! specific protocols or bugs.
 //!
-//! It plays a run event by event, and writes what it does into the run's script. Each run draws a shape of its own, as in swarm
-//! testing (Groce et al., 2012). The adversary never gives a verdict: it hands over the scenario of a suspect run, which is then
-//! judged like a fixed one.
+//! It executes a run event by event, and records its actions in the run's script, so that the run can be replayed. Each
+//! run uses a random subset of the allowed faults, as in swarm testing (Groce et al., 2012). The adversary never gives
+//! a verdict: it returns the scenario of a suspect run, which the caller checks like any scripted run.
 //!
-//! - `powers`: what an exercise allows; `draw`: random draws;
-//! - `run`: the world under way; `moment`: what a handler has just done;
-//! - `timed` and `untimed`: the two kinds of runs;
-//! - `novelty`: the runs that have reached something new, from which later runs branch off.
+//! Its effort, called *work*, is measured in *fuel*, the interpreter's deterministic unit of execution cost.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `powers` | the faults and requests that an exercise allows |
+//! | `run` | a simulation that records the adversary's actions |
+//! | `timed` | runs in simulated time, which test safety and liveness |
+//! | `untimed` | runs in which the adversary schedules every event, which test safety only |
+//! | `moment`, `relations` | protocol-independent summaries of a handler call and of the cluster's state |
+//! | `novelty` | snapshots of runs that reached new coverage, from which later runs branch |
+//! | `draw` | helpers for random choices |
 
 mod draw;
 mod moment;
@@ -18,7 +26,7 @@ mod run;
 mod timed;
 mod untimed;
 
-pub use powers::{OtherTests, Powers};
+pub use powers::{FaultBudget, OtherTests};
 
 use crate::attempt::is_unsafe;
 use crate::call;
@@ -26,87 +34,93 @@ use consensus_engine::erased::table::Index;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::simulation::Random;
-use novelty::Novelty;
+use novelty::Coverage;
 use run::Run;
-use timed::{Calm, Storm};
-use untimed::Episodes;
+use timed::{DEADLINE_FACTOR, FaultPhase, RecoveryPhase};
+use untimed::UntimedRun;
 
-/// The work that one seed of an exercise buys, in units of fuel.
+/// The total work is limited to this much fuel times the exercise's `seeds` setting.
 const WORK_PER_SEED: u64 = 24_000_000;
-/// The work of an event apart from its handler.
+/// The work charged for simulating an event, in addition to the fuel of its handler.
 const WORK_PER_EVENT: u64 = 1_500;
-/// The most runs for one seed. It ends the trial of a program that has only a few states.
+/// The maximum number of runs per seed. A program with few states would take very long to reach the work limit.
 const RUNS_PER_SEED: u64 = 120;
-/// The first timed runs are small, so that a plain mistake gets a plain run.
+/// This many initial timed runs are kept small, so that a simple bug gets a simple counterexample.
 const SMALL_RUNS: u64 = 6;
-/// The faults of a run end when it has taken this much work.
-const WORK_PER_STORM: u64 = 5 * WORK_PER_SEED;
+/// Fault injection stops once a run has used this much work.
+const MAX_FAULT_WORK: u64 = 5 * WORK_PER_SEED;
+/// Distinguishes the adversary's random numbers from other streams with the same seed.
+const RANDOM_STREAM: u64 = 0x7374_6f72_6d00;
 
-/// A run that may fail.
+/// A run that appears to fail, and that the caller should replay and check.
 pub struct Suspect {
     pub scenario: Scenario,
     pub ending: Ending,
-    /// The bound on its events.
-    pub events: u64,
+    /// The event limit for the replay.
+    pub max_events: u64,
 }
 
-/// What must be known to shorten a random run.
+/// Describes the end of a random run's script, for shrinking the run.
 #[derive(Clone, Copy, Default)]
 pub struct Ending {
-    /// The number of steps at the end of its script that end the faults, or state its goals.
-    pub kept: usize,
-    /// Whether its goals are still owed if other steps are removed.
+    /// The number of final steps that shrinking must keep, because they repair the faults or check the goals.
+    pub kept_steps: usize,
+    /// Whether the goals still apply after other steps are removed.
     pub has_general_goals: bool,
 }
 
 /// The result of a step of the adversary.
-pub enum Turn {
-    Continues,
-    Suspects(Box<Suspect>),
-    Ends,
+pub enum StepOutcome {
+    Continue,
+    Suspect(Box<Suspect>),
+    /// The limit on work or on runs is reached.
+    Finished,
 }
 
+/// The state of the current run. A timed run goes from `Faults` to `Recovery`; an untimed run has a single phase.
 enum Phase {
-    Storm(Storm),
-    Calm(Calm),
-    Episodes(Episodes),
+    Faults(FaultPhase),
+    Recovery(RecoveryPhase),
+    Untimed(UntimedRun),
 }
 
-/// The runs of one kind so far.
-struct Tally<Play> {
+/// The totals and the coverage of either all timed or all untimed runs.
+struct RunStats<S> {
     runs: u64,
     work: u64,
-    novelty: Novelty<Play>,
+    coverage: Coverage<S>,
 }
 
-/// The random runs of one trial.
+/// Generates and executes the random runs for one program.
 pub struct Adversary {
-    powers: Powers,
+    budget: FaultBudget,
     random: Random,
-    /// The run under way, and its work so far.
+    /// `None` between runs.
     phase: Option<Phase>,
-    work: u64,
-    timed: Tally<Storm>,
-    untimed: Tally<Episodes>,
-    /// The calls so far. Only the first one of equal calls is work, because the others come from a cache.
-    calls: Index,
-    most_commands: u64,
-    /// The number of events so far.
+    /// The work used by the current run.
+    run_work: u64,
+    timed: RunStats<FaultPhase>,
+    untimed: RunStats<UntimedRun>,
+    /// The fingerprints of all handler calls so far. A repeated call is normally cached, so it does not count as work.
+    seen_calls: Index,
+    /// The highest number of client commands in any run.
+    max_commands: u64,
+    /// The total number of events in all runs.
     pub events: u64,
 }
 
 impl Adversary {
-    /// Creates an adversary before its first run.
-    pub fn new(powers: Powers) -> Adversary {
+    /// Creates an adversary with a fixed seed, so that a program always gets the same runs.
+    pub fn new(budget: FaultBudget) -> Adversary {
         Adversary {
-            powers,
-            random: Random::stream(1, 0x7374_6f72_6d00),
+            budget,
+            random: Random::stream(1, RANDOM_STREAM),
             phase: None,
-            work: 0,
-            timed: Tally { runs: 0, work: 0, novelty: Novelty::new() },
-            untimed: Tally { runs: 0, work: 0, novelty: Novelty::new() },
-            calls: Index::default(),
-            most_commands: 0,
+            run_work: 0,
+            timed: RunStats { runs: 0, work: 0, coverage: Coverage::new() },
+            untimed: RunStats { runs: 0, work: 0, coverage: Coverage::new() },
+            seen_calls: Index::default(),
+            max_commands: 0,
             events: 0,
         }
     }
@@ -116,107 +130,136 @@ impl Adversary {
         self.timed.runs + self.untimed.runs
     }
 
-    /// Executes about one event, or begins or ends a run. An error is one sentence.
-    pub fn step(&mut self) -> Result<Turn, String> {
+    /// Advances the current run by about one event, or starts the next run.
+    pub fn step(&mut self) -> Result<StepOutcome, String> {
         let Some(phase) = &self.phase else { return self.begin_run() };
-        let (is_untimed, before) = (matches!(phase, Phase::Episodes(_)), phase.run().world.events());
-        let ((events, turn), calls) = call::recorded(|| self.play());
-        let mut work = WORK_PER_EVENT * u64::from(events - before);
+        let is_untimed = matches!(phase, Phase::Untimed(_));
+        let events_before = phase.run().world.events();
+        let ((events_after, outcome), calls) = call::recorded(|| self.step_run());
+        let new_events = u64::from(events_after - events_before);
+        self.events += new_events;
+
+        let mut work = WORK_PER_EVENT * new_events;
         for (key, fuel) in calls {
-            if self.calls.get(key).is_none() {
-                self.calls.add(key, 0);
+            if self.seen_calls.get(key).is_none() {
+                self.seen_calls.add(key, 0);
                 work += fuel;
             }
         }
-        self.events += u64::from(events - before);
-        self.work += work;
-        *(if is_untimed { &mut self.untimed.work } else { &mut self.timed.work }) += work;
-        Ok(turn)
+        self.run_work += work;
+        if is_untimed {
+            self.untimed.work += work;
+        } else {
+            self.timed.work += work;
+        }
+        Ok(outcome)
     }
 
-    /// Begins a run of the kind that is behind with its share of the work, from the start or as a branch of an earlier run.
-    fn begin_run(&mut self) -> Result<Turn, String> {
-        let seeds = self.powers.seeds;
+    /// Starts a timed or an untimed run, whichever kind has had less than its share of the work. The run may branch
+    /// from a snapshot of an earlier one.
+    fn begin_run(&mut self) -> Result<StepOutcome, String> {
+        let seeds = self.budget.seeds;
         if self.timed.work + self.untimed.work >= seeds * WORK_PER_SEED || self.runs() >= seeds * RUNS_PER_SEED {
-            return Ok(Turn::Ends);
+            return Ok(StepOutcome::Finished);
         }
-        let (powers, mut random) = (&self.powers, Random::stream(self.random.word(), 0));
-        // Most mistakes in a broadcast cost progress, and most in the other problems cost safety.
-        let (timed, untimed) = if powers.problem() == Problem::Broadcast { (4, 1) } else { (1, 2) };
-        let phase = if powers.ignores_time && self.untimed.work * timed < self.timed.work * untimed {
+        let budget = &self.budget;
+        let mut random = Random::stream(self.random.word(), 0);
+        // Most broadcast bugs violate liveness, which only timed runs test. Most other bugs violate safety.
+        let (timed_share, untimed_share) = if budget.problem() == Problem::Broadcast { (4, 1) } else { (1, 2) };
+        let phase = if budget.ignores_time && self.untimed.work * timed_share < self.timed.work * untimed_share {
             self.untimed.runs += 1;
-            Phase::Episodes(match self.untimed.novelty.branch_point(&mut random) {
-                Some(episodes) => episodes.branch(powers, random),
-                None => Episodes::new(powers, random)?,
+            Phase::Untimed(match self.untimed.coverage.branch_point(&mut random) {
+                Some(snapshot) => snapshot.branch(budget, random),
+                None => UntimedRun::new(budget, random)?,
             })
         } else {
             self.timed.runs += 1;
-            Phase::Storm(match self.timed.novelty.branch_point(&mut random) {
-                Some(storm) => storm.branch(powers, random),
-                None => Storm::new(powers, self.timed.runs <= SMALL_RUNS, random)?,
+            Phase::Faults(match self.timed.coverage.branch_point(&mut random) {
+                Some(snapshot) => snapshot.branch(budget, random),
+                None => FaultPhase::new(budget, self.timed.runs <= SMALL_RUNS, random)?,
             })
         };
-        (self.phase, self.work) = (Some(phase), 0);
-        Ok(Turn::Continues)
+        self.phase = Some(phase);
+        self.run_work = 0;
+        Ok(StepOutcome::Continue)
     }
 
-    /// Takes a step of the run under way. Also returns the number of its events after that.
-    fn play(&mut self) -> (u32, Turn) {
-        let goes_on = match &mut self.phase {
-            Some(Phase::Storm(storm)) => {
-                let goes_on = self.work < WORK_PER_STORM && storm.step(&self.powers);
-                self.timed.novelty.observe(&storm.run, storm);
-                goes_on
-            }
-            Some(Phase::Episodes(episodes)) => {
-                let goes_on = self.work < WORK_PER_STORM && episodes.step(&self.powers);
-                self.untimed.novelty.observe(&episodes.run, episodes);
-                goes_on
-            }
-            Some(Phase::Calm(calm)) => calm.step(&self.powers),
-            None => false,
-        };
-        let Some(run) = self.phase.as_ref().map(Phase::run) else { return (0, Turn::Continues) };
-        let (events, has_failed) = (run.world.events(), is_unsafe(&run.world) || run.is_stopped());
-        self.most_commands = self.most_commands.max(run.world.clients().history().len() as u64);
-        if goes_on && !has_failed && !run.nears_a_limit() {
-            return (events, Turn::Continues);
+    /// Advances the current run by one step. Returns the run's event count after the step, and the outcome.
+    fn step_run(&mut self) -> (u32, StepOutcome) {
+        let continues = self.step_phase();
+        let Some(run) = self.phase.as_ref().map(Phase::run) else { return (0, StepOutcome::Continue) };
+        let events = run.world.events();
+        let has_failed = is_unsafe(&run.world) || run.is_stopped();
+        self.max_commands = self.max_commands.max(run.world.clients().history().len() as u64);
+        if !has_failed && run.should_abandon() {
+            self.phase = None;
+            return (events, StepOutcome::Continue);
         }
-        let is_given_up = !has_failed && run.nears_a_limit();
-        let suspect = match self.phase.take() {
-            _ if is_given_up => None,
-            Some(Phase::Storm(Storm { run, .. }) | Phase::Episodes(Episodes { run, .. })) if has_failed => {
-                Some(run.suspect(&self.powers))
+        if continues && !has_failed {
+            return (events, StepOutcome::Continue);
+        }
+        match self.end_phase(has_failed) {
+            Some(suspect) => (events, StepOutcome::Suspect(Box::new(suspect))),
+            None => (events, StepOutcome::Continue),
+        }
+    }
+
+    /// Advances the current phase and records its coverage. Returns `false` if the phase is over.
+    fn step_phase(&mut self) -> bool {
+        let has_work_left = self.run_work < MAX_FAULT_WORK;
+        match &mut self.phase {
+            Some(Phase::Faults(faults)) => {
+                let continues = has_work_left && faults.step(&self.budget);
+                self.timed.coverage.observe(&faults.run, faults);
+                continues
             }
-            Some(Phase::Storm(storm)) => {
-                self.phase = Some(Phase::Calm(Calm::after(storm, &self.powers)));
+            Some(Phase::Untimed(untimed)) => {
+                let continues = has_work_left && untimed.step(&self.budget);
+                self.untimed.coverage.observe(&untimed.run, untimed);
+                continues
+            }
+            Some(Phase::Recovery(recovery)) => recovery.step(&self.budget),
+            None => false,
+        }
+    }
+
+    /// Ends the current phase, and returns the run if it is suspect. A fault phase without a failure is
+    /// followed by the recovery phase.
+    fn end_phase(&mut self, has_failed: bool) -> Option<Suspect> {
+        let budget = &self.budget;
+        match self.phase.take()? {
+            Phase::Untimed(untimed) if has_failed => Some(untimed.run.to_suspect(budget)),
+            Phase::Faults(faults) if has_failed => Some(faults.run.to_suspect(budget)),
+            Phase::Faults(faults) => {
+                self.phase = Some(Phase::Recovery(RecoveryPhase::after(faults, budget)));
                 None
             }
-            Some(Phase::Calm(calm)) if has_failed || calm.is_suspect(&self.powers) => Some(calm.suspect(&self.powers)),
+            Phase::Recovery(recovery) if has_failed || recovery.is_suspect(budget) => Some(recovery.to_suspect(budget)),
             _ => None,
-        };
-        (events, suspect.map_or(Turn::Continues, |suspect| Turn::Suspects(Box::new(suspect))))
+        }
     }
 
-    /// Says what was tried.
+    /// Summarises the runs for the verdict.
     pub fn sentence(&self) -> String {
         let untimed = match self.untimed.runs {
             0 => String::new(),
             runs => format!(" In {runs} further runs, timers fired at any moment, and only safety was tested."),
         };
-        let commands = match self.most_commands {
+        let commands = match self.max_commands {
             0 => String::new(),
             1 => " with one command".to_owned(),
-            most => format!(" with up to {most} commands"),
+            max => format!(" with up to {max} commands"),
         };
-        let progress = match self.powers.scenario.network.model {
+        let progress = match self.budget.scenario.network.model {
             Model::Asynchronous => String::new(),
             _ => format!(
                 "; each had at least {} ms after the last fault to make progress",
-                2 * self.powers.deadline_ms()
+                DEADLINE_FACTOR * self.budget.deadline_ms()
             ),
         };
-        let (runs, sizes, faults) = (self.timed.runs, self.powers.sizes_in_words(), self.powers.faults_in_words());
+        let runs = self.timed.runs;
+        let sizes = self.budget.describe_sizes();
+        let faults = self.budget.describe_faults();
         format!("Random runs: {runs} on {sizes}{commands}{faults}{progress}.{untimed}")
     }
 }
@@ -224,9 +267,9 @@ impl Adversary {
 impl Phase {
     fn run(&self) -> &Run {
         match self {
-            Phase::Storm(storm) => &storm.run,
-            Phase::Calm(calm) => &calm.run,
-            Phase::Episodes(episodes) => &episodes.run,
+            Phase::Faults(faults) => &faults.run,
+            Phase::Recovery(recovery) => &recovery.run,
+            Phase::Untimed(untimed) => &untimed.run,
         }
     }
 }

@@ -1,57 +1,50 @@
-//! What a handler has just done, as far as the adversary can tell without knowing the protocol.
+//! A protocol-independent summary of the last handler call. The adversary (the fuzzer for students' programs) uses it
+//! to time its faults and to measure coverage.
 
 use crate::cluster::{LastCall, Nodes};
 use crate::data::State;
 use crate::reply::{Action, Outcome};
 use consensus_engine::fingerprint::Digest;
 use consensus_engine::protocol::{Command, Effect, Fact, NodeId, NodeSet};
-use consensus_engine::simulation::{EventKind, World};
+use consensus_engine::simulation::{Event, EventKind, World};
 use std::hash::{Hash, Hasher};
 
 /// How much a handler has changed.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Weight {
-    /// It has left the disk and the view as they were, as a heartbeat does.
+pub enum Impact {
+    /// The disk, epoch, log and leadership are unchanged, as after a heartbeat.
     Routine,
-    /// It has written, or changed the epoch or the log.
+    /// The handler wrote to disk, or changed the epoch or the log.
     Change,
-    /// It has made its node the leader, or has committed, accepted or delivered.
+    /// The node became leader, or committed, accepted or delivered a command.
     Milestone,
 }
 
-/// A handler that has run.
+/// What the adversary knows about a completed handler call.
 #[derive(Clone, Copy)]
-pub struct Moment {
+pub struct HandlerSummary {
     pub node: NodeId,
-    /// The sender of its message, or else the node.
+    /// The sender of the handled message, or `node` itself if the input was not a message.
     pub peer: NodeId,
-    pub weight: Weight,
-    /// Whether it has an effect before its last write, so that a crash can separate the two. The handler of a message to
-    /// the node itself continues the one that has sent it.
-    pub is_divisible: bool,
-    /// Whether it has sent a message to every other node.
+    pub impact: Impact,
+    /// Whether a crash during a disk write could leave the handler partly done, because an effect precedes its last
+    /// write. Also true for a message from a node to itself, whose handler continues the one that sent it.
+    pub is_interruptible: bool,
+    /// Whether the handler sent a message to every other node.
     pub is_broadcast: bool,
-    /// The ballot and the command that it has reported as accepted.
+    /// The ballot and command that the handler reported as accepted.
     pub accepted: Option<(u64, Command)>,
-    /// Stands for the path through the program: the input, the fields that have changed, and the kinds of the effects.
-    pub path: u64,
+    /// Approximates the code path taken: a hash of the kind of input, the changed fields and the kinds of effects.
+    pub path_hash: u64,
 }
 
-impl Moment {
-    /// Returns the moment of the last event, if a handler has returned in it.
-    pub fn of(world: &World) -> Option<Moment> {
+impl HandlerSummary {
+    /// Summarises the last event of `world`. Returns `None` if it ran no handler, or if the handler failed.
+    pub fn of(world: &World) -> Option<HandlerSummary> {
         let event = world.trace().events.last().filter(|event| event.runs_handler())?;
         let call = Nodes::of(world)?.last.as_ref()?;
         let Outcome::Done(state, actions) = &call.reply.outcome else { return None };
-        let mut path = Digest::default();
-        (event.kind, if event.kind == EventKind::Ask { 0 } else { event.aux }, call.reply.handler).hash(&mut path);
-        trace_change(call, state, &mut path);
-        let mut marks: Vec<(u8, u8)> = actions.iter().map(mark).collect();
-        marks.dedup();
-        marks.hash(&mut path);
-        let before_last_write = actions.iter().rposition(|action| matches!(action, Action::Persist(_))).unwrap_or(0);
-        let lasts =
-            |action: &Action| !matches!(action, Action::Other(Effect::SetTimer { .. } | Effect::CancelTimer(_)));
+        let last_write = actions.iter().rposition(|action| matches!(action, Action::Persist(_))).unwrap_or(0);
         let accepted = |action: &Action| match *action {
             Action::Other(Effect::Observe(Fact::Accepts { ballot, command, .. })) => Some((ballot, command)),
             _ => None,
@@ -59,25 +52,44 @@ impl Moment {
         let receiver = |action: &Action| if let Action::Send(to, _) = action { Some(*to) } else { None };
         let receivers: NodeSet = actions.iter().filter_map(receiver).chain([event.node]).collect();
         let is_own_message = event.kind == EventKind::Arrive && event.peer == event.node;
-        Some(Moment {
+        Some(HandlerSummary {
             node: event.node,
             peer: event.peer,
-            weight: actions.iter().map(weight).max().unwrap_or(Weight::Routine),
-            is_divisible: is_own_message || actions[..before_last_write].iter().any(lasts),
+            impact: actions.iter().map(impact).max().unwrap_or(Impact::Routine),
+            is_interruptible: is_own_message || actions[..last_write].iter().any(survives_crash),
             is_broadcast: receivers.len() >= usize::from(world.scenario().nodes),
             accepted: actions.iter().find_map(accepted),
-            path: path.finish(),
+            path_hash: hash_path(event, call, state, actions),
         })
     }
 }
 
-/// Adds to `path` how the handler has changed the state, and how old its message was.
-fn trace_change(call: &LastCall, after: &State, path: &mut Digest) {
+/// Returns whether an action outlasts a crash of its node. Timers do not.
+fn survives_crash(action: &Action) -> bool {
+    !matches!(action, Action::Other(Effect::SetTimer { .. } | Effect::CancelTimer(_)))
+}
+
+/// Computes [`HandlerSummary::path_hash`].
+fn hash_path(event: &Event, call: &LastCall, after: &State, actions: &[Action]) -> u64 {
+    let mut path = Digest::default();
+    // `aux` identifies the message kind or the timer. Client requests are not distinguished.
+    let input_kind = if event.kind == EventKind::Ask { 0 } else { event.aux };
+    (event.kind, input_kind, call.reply.handler).hash(&mut path);
+    hash_state_change(call, after, &mut path);
+    let mut tags: Vec<(u8, u8)> = actions.iter().map(action_tag).collect();
+    tags.dedup();
+    tags.hash(&mut path);
+    path.finish()
+}
+
+/// Hashes how the handler changed the state, and how the epoch of the message's sender compares to the receiver's.
+fn hash_state_change(call: &LastCall, after: &State, path: &mut Digest) {
     let Some(before) = &call.before else { return };
     for (name, _) in after.fields.iter().filter(|field| !before.fields.contains(field)) {
         name.hash(path);
     }
-    let (before, after) = (&before.view, &after.view);
+    let before = &before.view;
+    let after = &after.view;
     let growth = (after.log.len() as i64 - before.log.len() as i64).clamp(-2, 2);
     (before.kind, after.kind, after.epoch.cmp(&before.epoch), growth).hash(path);
     if let Some(message) = &call.message {
@@ -85,8 +97,8 @@ fn trace_change(call: &LastCall, after: &State, path: &mut Digest) {
     }
 }
 
-/// Returns the kind of an action.
-fn mark(action: &Action) -> (u8, u8) {
+/// Returns a category and a detail that classify an action. The numbers are only hashed, so they just have to differ.
+fn action_tag(action: &Action) -> (u8, u8) {
     match action {
         Action::Send(_, message) => (u8::from(message.positive), message.kind),
         Action::Persist(keys) => (2, keys.len() as u8),
@@ -99,13 +111,13 @@ fn mark(action: &Action) -> (u8, u8) {
     }
 }
 
-fn weight(action: &Action) -> Weight {
+fn impact(action: &Action) -> Impact {
     match action {
         Action::Other(Effect::Deliver { .. })
         | Action::Other(Effect::Observe(Fact::Leads { .. } | Fact::Commits { .. } | Fact::Accepts { .. })) => {
-            Weight::Milestone
+            Impact::Milestone
         }
-        Action::Persist(_) | Action::Other(Effect::Observe(_)) => Weight::Change,
-        _ => Weight::Routine,
+        Action::Persist(_) | Action::Other(Effect::Observe(_)) => Impact::Change,
+        _ => Impact::Routine,
     }
 }

@@ -1,82 +1,93 @@
-//! The points at which runs have reached something new: another path through the program, or another relation between the
-//! nodes. Later runs branch off there, the more often the rarer it is.
+//! Coverage guidance for random runs, as in a coverage-guided fuzzer.
+//!
+//! A *feature* is a code path through a handler, or an abstract state of the cluster. When a run reaches a new feature,
+//! a snapshot of the run is saved. Later runs branch from the snapshots, and prefer those with rare features.
 
-use super::moment::Weight;
-use super::relations::Relations;
+use super::moment::Impact;
+use super::relations::AbstractState;
 use super::run::Run;
 use consensus_engine::erased::table::Index;
 use consensus_engine::fingerprint;
 use consensus_engine::simulation::Random;
 
-/// The most points that are kept.
-const POINTS: usize = 1_000;
-/// The number of points that compete for a branch.
-const RIVALS: usize = 6;
+const MAX_SNAPSHOTS: usize = 1_000;
+/// A run branches from the best of this many randomly chosen snapshots.
+const TOURNAMENT_SIZE: usize = 6;
+/// One in this many runs starts from scratch, even if there are enough snapshots.
+const FRESH_START_ONE_IN: u64 = 3;
+/// This many script steps add one point to a snapshot's penalty.
+const STEPS_PER_PENALTY: u32 = 24;
 
-/// A run at the moment at which it has shown a feature for the first time.
-struct Point<Play> {
-    play: Play,
-    /// The number of the feature.
+/// A run, saved when it was the first to reach a feature.
+struct Snapshot<S> {
+    state: S,
+    /// An index into `Coverage::counts`.
     feature: u32,
+    /// The number of runs that have branched from here.
     branches: u32,
-    /// The length of its script.
-    steps: u32,
-    tension: u32,
+    script_len: u32,
+    /// See [`AbstractState::risk`].
+    risk: u32,
 }
 
-/// The features that runs have shown.
-pub struct Novelty<Play> {
+/// The features reached so far, and their snapshots. `S` is the state from which a run can be resumed.
+pub struct Coverage<S> {
+    /// Maps the hash of a feature to its index in `counts`.
     features: Index,
-    /// By feature: how often it was seen.
+    /// How often each feature was reached.
     counts: Vec<u32>,
-    points: Vec<Point<Play>>,
+    snapshots: Vec<Snapshot<S>>,
 }
 
-impl<Play: Clone> Novelty<Play> {
-    /// Creates the record before the first run.
+impl<S: Clone> Coverage<S> {
     pub fn new() -> Self {
-        Novelty { features: Index::default(), counts: Vec::new(), points: Vec::new() }
+        Coverage { features: Index::default(), counts: Vec::new(), snapshots: Vec::new() }
     }
 
-    /// Counts the features of the last handler of `run`, and keeps its `play` if one is new.
-    pub fn observe(&mut self, run: &Run, play: &Play) {
-        let Some(moment) = run.moment else { return };
-        let relations = (moment.weight > Weight::Routine).then(|| Relations::of(run));
-        let features = relations.iter().map(fingerprint::of).chain([moment.path]);
-        let mut new = None;
-        for feature in features {
-            let number = self.features.get_or_add(feature, self.counts.len() as u32);
-            match self.counts.get_mut(number as usize) {
+    /// Counts the features of the last handler call in `run`, and saves a copy of `state` if one of them is new.
+    pub fn observe(&mut self, run: &Run, state: &S) {
+        let Some(handler) = run.last_handler else { return };
+        let cluster = if handler.impact > Impact::Routine { Some(AbstractState::of(run)) } else { None };
+        let mut new_feature = None;
+        for hash in cluster.iter().map(fingerprint::of).chain([handler.path_hash]) {
+            let index = self.features.get_or_add(hash, self.counts.len() as u32);
+            match self.counts.get_mut(index as usize) {
                 Some(count) => *count += 1,
                 None => {
                     self.counts.push(1);
-                    new = Some(number);
+                    new_feature = Some(index);
                 }
             }
         }
-        let Some(feature) = new.filter(|_| run.has_room()) else { return };
-        if self.points.len() == POINTS {
-            let commonest = (0..POINTS).max_by_key(|at| self.wear(*at)).unwrap_or(0);
-            self.points.swap_remove(commonest);
+        let Some(feature) = new_feature else { return };
+        if !run.can_branch() {
+            return;
         }
-        let (steps, tension) = (run.world.scenario().script.len() as u32, relations.map_or(0, |it| it.tension()));
-        self.points.push(Point { play: play.clone(), feature, branches: 0, steps, tension });
+        if self.snapshots.len() == MAX_SNAPSHOTS {
+            let worst = (0..MAX_SNAPSHOTS).max_by_key(|index| self.penalty(*index)).unwrap_or(0);
+            self.snapshots.swap_remove(worst);
+        }
+        let script_len = run.world.scenario().script.len() as u32;
+        let risk = cluster.map_or(0, |cluster| cluster.risk());
+        self.snapshots.push(Snapshot { state: state.clone(), feature, branches: 0, script_len, risk });
     }
 
-    /// Draws the point at which the next run begins, or `None` for a run from the start.
-    pub fn branch_point(&mut self, random: &mut Random) -> Option<&Play> {
-        if self.points.len() < 2 * RIVALS || random.below(3) == 0 {
+    /// Chooses the snapshot from which the next run branches, or returns `None` if it should start from scratch.
+    pub fn branch_point(&mut self, random: &mut Random) -> Option<&S> {
+        if self.snapshots.len() < 2 * TOURNAMENT_SIZE || random.below(FRESH_START_ONE_IN) == 0 {
             return None;
         }
-        let rivals = (0..RIVALS).map(|_| random.below(self.points.len() as u64) as usize);
-        let rarest = rivals.min_by_key(|at| self.wear(*at))?;
-        self.points[rarest].branches += 1;
-        Some(&self.points[rarest].play)
+        let candidates = (0..TOURNAMENT_SIZE).map(|_| random.below(self.snapshots.len() as u64) as usize);
+        let best = candidates.min_by_key(|index| self.penalty(*index))?;
+        self.snapshots[best].branches += 1;
+        Some(&self.snapshots[best].state)
     }
 
-    /// Returns how little a point promises: its feature is common, it has had branches, or its run is long and without tension.
-    fn wear(&self, at: usize) -> i64 {
-        let Point { feature, branches, steps, tension, .. } = self.points[at];
-        i64::from(self.counts[feature as usize].ilog2() / 2 + branches + steps / 24) - i64::from(2 * tension)
+    /// Scores a snapshot; lower is better. A common feature, earlier branches and a long script raise the penalty, and
+    /// a risky cluster state lowers it.
+    fn penalty(&self, index: usize) -> i64 {
+        let Snapshot { feature, branches, script_len, risk, .. } = self.snapshots[index];
+        let frequency = self.counts[feature as usize].ilog2() / 2;
+        i64::from(frequency + branches + script_len / STEPS_PER_PENALTY) - i64::from(2 * risk)
     }
 }

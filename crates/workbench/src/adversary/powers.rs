@@ -1,6 +1,10 @@
-//! What an exercise allows its adversary to do: the field `random`, and what the other tests of the file take for granted.
+//! The faults, requests and cluster sizes that an exercise allows in its random runs.
+//!
+//! They come from the field `random` of the exercise file, with defaults derived from the file's other tests. The
+//! adversary, which generates the runs, stays within them. *Timed* runs use simulated time; in *untimed* runs, the
+//! adversary fires timers and delivers messages in any order.
 
-use super::draw::Odds;
+use super::draw::Chance;
 use crate::description::Description;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
@@ -29,9 +33,10 @@ const FIELDS: &[&str] = &[
     "untimed",
 ];
 
-/// The default end of the faults.
-const UNTIL_MS: u64 = 2_000;
-const MOST_REQUESTS: u64 = 100;
+/// The default time at which fault injection ends.
+const DEFAULT_UNTIL_MS: u64 = 2_000;
+const MAX_REQUESTS: u64 = 100;
+const MAX_FAULTS: u64 = 100;
 
 /// What `"clients": {}` means in a scenario.
 const NO_CLIENTS: Clients = Clients {
@@ -44,7 +49,7 @@ const NO_CLIENTS: Clients = Clients {
     asks_all: false,
 };
 
-/// A kind of fault.
+/// A kind of fault that an exercise can allow.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Fault {
     Crash,
@@ -56,7 +61,7 @@ pub enum Fault {
     Delay,
 }
 
-/// In the order of the enum.
+/// The name of each fault in the exercise file. Indexed by `Fault as usize`, so it must keep the order of the enum.
 const FAULTS: &[(&str, Fault)] = &[
     ("crash", Fault::Crash),
     ("pause", Fault::Pause),
@@ -67,49 +72,49 @@ const FAULTS: &[(&str, Fault)] = &[
     ("delay", Fault::Delay),
 ];
 
-/// What the fixed runs, the searches and the walks of an exercise take for granted.
+/// The settings of an exercise's fixed runs, searches and random walks, which serve as defaults for its random runs.
 pub struct OtherTests {
-    /// The sizes of their clusters.
+    /// The cluster sizes that these tests use.
     pub sizes: Vec<u8>,
-    /// Whether one of them fires timers at any moment.
-    pub skip_time: bool,
-    /// The bound on the events of a run.
-    pub events: u64,
+    /// Whether any of these tests fires timers regardless of their deadlines.
+    pub ignores_time: bool,
+    /// The event limit of a run.
+    pub max_events: u64,
 }
 
 /// The limits of the random runs of an exercise.
 #[derive(Clone)]
-pub struct Powers {
-    /// The amount of testing.
+pub struct FaultBudget {
+    /// Scales the amount of testing: each seed adds a fixed allowance of computation and of runs.
     pub seeds: u64,
-    /// Timed runs have the script and the clients of this scenario, and at most its losses and its slowness of the disk.
+    /// The base scenario. Timed runs use its script and clients, and never exceed its loss rate or disk latency.
     pub scenario: Scenario,
     pub description: &'static Description,
     /// The sizes of the cluster, ascending.
     pub sizes: Vec<u8>,
     faults: Vec<Fault>,
-    pub most_faults: u64,
-    /// The bound on the events of a usual run.
-    pub events: u64,
+    pub max_faults: u64,
+    /// The event limit of a typical run. It is scaled up for longer or busier runs.
+    pub max_events: u64,
     /// The time by which all faults end.
     pub until_ms: u64,
-    /// The most commands in addition to those of the scenario.
+    /// The maximum number of commands in addition to those of the scenario.
     pub requests: u64,
-    /// The most nodes that stay crashed.
+    /// The maximum number of nodes that stay crashed.
     down: u64,
-    /// Whether the exercise has a goal or an `expect` step, which holds only for its own times, nodes and commands.
-    pub is_exact: bool,
+    /// Whether the exercise has a goal or an `expect` step. These apply only to its own times, nodes and commands.
+    pub has_specific_goal: bool,
     /// What must hold at the end of a timed run.
     pub goal: Option<Condition>,
     /// What must hold at every moment after the deadline.
     pub stays: Option<Condition>,
-    /// Whether safety must hold although timers fire at any moment.
+    /// Whether to include untimed runs, because safety must not depend on timing.
     pub ignores_time: bool,
-    /// Whether clients read.
+    /// Whether the adversary sends reads as well as writes.
     pub has_reads: bool,
 }
 
-impl Powers {
+impl FaultBudget {
     /// Reads the field `random` of an exercise, whose runs build on `scenario`.
     pub fn read(
         json: &Value,
@@ -117,59 +122,64 @@ impl Powers {
         scenario: Scenario,
         program: Loaded,
         others: &OtherTests,
-    ) -> Result<Powers, String> {
+    ) -> Result<FaultBudget, String> {
         let object = Object::open(json, path, "random", FIELDS)?;
         if scenario.network.scheduler != Scheduler::Random {
             return Err(object.says("scenario", "random runs need the scheduler random"));
         }
         let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
-        let faults = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
+        let read_faults = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
         let seeds = object.required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
         let faults: Vec<Fault> =
-            object.required("faults", format!("an array with some of {}", list(&names)), faults)?;
-        let given = cluster_sizes(&object)?;
-        let smallest = given.as_ref().map_or(scenario.nodes, |sizes| *sizes.start());
+            object.required("faults", format!("an array with some of {}", list(&names)), read_faults)?;
+
+        let size_range = cluster_sizes(&object)?;
+        let smallest = size_range.as_ref().map_or(scenario.nodes, |sizes| *sizes.start());
         let condition = |field| {
             let condition = object.get(field).map(|json| Condition::from_json(&json.to_string(), smallest));
             condition.transpose().map_err(|sentence| object.says(field, sentence))
         };
-        let (goal, stays) = (condition("goal")?, condition("stays")?);
-        let is_exact = goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
+        let goal = condition("goal")?;
+        let stays = condition("stays")?;
+        let has_specific_goal =
+            goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
         let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.checked();
-        let mut sizes: Vec<u8> = match given {
+        let mut sizes: Vec<u8> = match size_range {
             Some(sizes) => {
                 with_size(smallest).map_err(|sentence| object.says("nodes", sentence))?;
                 sizes.collect()
             }
-            None if is_exact || stays.is_some() => vec![scenario.nodes],
+            None if has_specific_goal || stays.is_some() => vec![scenario.nodes],
             None => {
                 others.sizes.iter().copied().filter(|nodes| with_size(*nodes).is_ok()).chain([scenario.nodes]).collect()
             }
         };
         sizes.sort_unstable();
         sizes.dedup();
-        let (network, info) = (scenario.network, scenario.protocol);
-        // Rounds and connections have no meaning without time.
-        let can_skip_time = network.model != Model::Synchronous && network.links == Links::AnyOrder;
-        let skips_time = others.skip_time || network.model == Model::Asynchronous;
+        let largest = sizes[sizes.len() - 1];
+
+        let network = scenario.network;
+        // Synchronous rounds and connection-based links cannot be simulated without time.
+        let supports_untimed = network.model != Model::Synchronous && network.links == Links::AnyOrder;
+        let untimed_by_default = others.ignores_time || network.model == Model::Asynchronous;
         let untimed = object.given("untimed", "true or false", Value::as_bool)?;
-        if untimed == Some(true) && !can_skip_time {
+        if untimed == Some(true) && !supports_untimed {
             return Err(
                 object.says("untimed", "untimed runs need links in any order, and a model that is not synchronous")
             );
         }
-        let is_linearizable = info.promises.contains(&Name::Linearizability.text());
-        Ok(Powers {
+        let is_linearizable = scenario.protocol.promises.contains(&Name::Linearizability.text());
+        Ok(FaultBudget {
             seeds,
-            events: others.events,
+            max_events: others.max_events,
             description: program.description(),
-            most_faults: object.integer("most_faults", "a number", 1, 100)?.unwrap_or(100),
-            until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(UNTIL_MS),
-            requests: object.integer("requests", "a number", 0, MOST_REQUESTS)?.unwrap_or(0),
-            down: object.integer("down", "a number of nodes", 0, u64::from(sizes[sizes.len() - 1]) - 1)?.unwrap_or(0),
-            ignores_time: untimed.unwrap_or(skips_time && can_skip_time),
-            has_reads: is_linearizable && !is_exact && program.answers_reads(scenario.nodes),
-            is_exact,
+            max_faults: object.integer("most_faults", "a number", 1, MAX_FAULTS)?.unwrap_or(MAX_FAULTS),
+            until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(DEFAULT_UNTIL_MS),
+            requests: object.integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
+            down: object.integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
+            ignores_time: untimed.unwrap_or(untimed_by_default && supports_untimed),
+            has_reads: is_linearizable && !has_specific_goal && program.answers_reads(scenario.nodes),
+            has_specific_goal,
             sizes,
             faults,
             goal,
@@ -178,12 +188,12 @@ impl Powers {
         })
     }
 
-    /// Returns whether the exercise names this fault.
+    /// Returns whether the exercise lists `fault` in `random.faults`.
     pub fn allows(&self, fault: Fault) -> bool {
         self.faults.contains(&fault)
     }
 
-    /// Returns the problem.
+    /// Returns the problem that the program must solve: consensus, broadcast or replication.
     pub fn problem(&self) -> Problem {
         self.scenario.protocol.problem
     }
@@ -193,24 +203,24 @@ impl Powers {
         self.scenario.protocol.restarts
     }
 
-    /// Returns the time within which progress is due.
+    /// Returns the time after the last fault within which the program must make progress.
     pub fn deadline_ms(&self) -> u64 {
         self.scenario.protocol.liveness_bound.0
     }
 
-    /// Draws the cluster and the state machine of a run. Its script is empty, and it does not end by itself.
+    /// Returns a scenario with a random cluster size, seed and state machine. It has no script and no time limit.
     pub fn draw_scenario(&self, random: &mut Random) -> Scenario {
         let mut scenario = Scenario {
             title: "Random faults".to_owned(),
             watch: String::new(),
-            nodes: if Odds(4).hit(random) { self.sizes[0] } else { random.one_of(&self.sizes) },
+            nodes: if Chance::in_16(4).occurs(random) { self.sizes[0] } else { random.one_of(&self.sizes) },
             seed: random.below(1_000_000),
             script: Vec::new(),
             opens_at_us: None,
             stop: Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false },
             ..self.scenario.clone()
         };
-        if self.has_reads && Odds(10).hit(random) {
+        if self.has_reads && Chance::in_16(10).occurs(random) {
             let clients = scenario.clients.get_or_insert(NO_CLIENTS);
             if clients.state_machine == StateMachine::Log {
                 clients.state_machine = StateMachine::Register;
@@ -219,55 +229,62 @@ impl Powers {
         scenario
     }
 
-    /// Returns the most commands of an untimed run, which has neither the script nor the clients of the scenario.
-    pub fn untimed_commands(&self) -> u64 {
+    /// Returns the maximum number of commands in an untimed run. Such a run uses neither the scenario's script nor its
+    /// clients, so their commands are added to the adversary's.
+    pub fn max_untimed_commands(&self) -> u64 {
         let steps = self.scenario.script.iter();
         let proposals =
             steps.filter(|step| matches!(step.verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })).count();
         let clients = self.scenario.clients.map(|clients| u64::from(clients.count) * u64::from(clients.operations));
-        (self.requests + proposals as u64 + clients.unwrap_or(0)).min(MOST_REQUESTS)
+        (self.requests + proposals as u64 + clients.unwrap_or(0)).min(MAX_REQUESTS)
     }
 
-    /// Returns whether a client may send a command to `node` in an untimed run. If only the script sends commands, it names the
-    /// nodes.
-    pub fn may_ask(&self, node: NodeId) -> bool {
-        // `leader` and `follower` are numbers beyond the cluster.
-        let names = |other: NodeId| other == node || other.index() >= MAX_NODES;
-        let is_named = |step: &Step| matches!(step.verb, Verb::Propose { node, .. } | Verb::ProposeOnce { node, .. } if names(node));
+    /// Returns whether a client may send a command to `node` in an untimed run. If all commands of the exercise come
+    /// from its script, only the script's target nodes qualify.
+    pub fn may_send_request(&self, node: NodeId) -> bool {
+        let proposes_to_node = |step: &Step| match step.verb {
+            Verb::Propose { node: target, .. } | Verb::ProposeOnce { node: target, .. } => {
+                // The targets `leader` and `follower` are encoded as out-of-range ids, and can mean any node.
+                target == node || target.index() >= MAX_NODES
+            }
+            _ => false,
+        };
         self.requests > 0
-            || self.scenario.clients.is_some_and(|it| it.count > 0)
-            || self.scenario.script.iter().any(is_named)
+            || self.scenario.clients.is_some_and(|clients| clients.count > 0)
+            || self.scenario.script.iter().any(proposes_to_node)
     }
 
-    /// Returns how many of `nodes` nodes the adversary may leave crashed, in addition to those that the script does.
-    pub fn most_down(&self, nodes: u8) -> u64 {
-        let has_goals = self.is_exact || self.stays.is_some();
-        let spare = match self.scenario.protocol.liveness_condition {
+    /// Returns how many nodes the adversary may leave crashed in a cluster of size `nodes`, in addition to those that
+    /// the script leaves crashed.
+    pub fn max_down(&self, nodes: u8) -> u64 {
+        let has_goals = self.has_specific_goal || self.stays.is_some();
+        let tolerated = match self.scenario.protocol.liveness_condition {
             LivenessCondition::Majority if self.restarts() || has_goals => (nodes - 1) / 2,
             LivenessCondition::AllNodes if has_goals => 0,
             _ => nodes - 1,
         };
-        let scripted = self.scenario.script.iter().fold(0, |down: u64, step| match step.verb {
+        let down_by_script = self.scenario.script.iter().fold(0, |down: u64, step| match step.verb {
             Verb::Crash { .. } => down + 1,
             Verb::Restart { .. } => down.saturating_sub(1),
             _ => down,
         });
-        self.down.min(u64::from(spare).saturating_sub(scripted))
+        self.down.min(u64::from(tolerated).saturating_sub(down_by_script))
     }
 
-    /// Names the sizes of the cluster: "3 to 5 nodes".
-    pub fn sizes_in_words(&self) -> String {
-        let (least, most) = (self.sizes[0], self.sizes[self.sizes.len() - 1]);
+    /// Describes the cluster sizes, for example "3 to 5 nodes".
+    pub fn describe_sizes(&self) -> String {
+        let min = self.sizes[0];
+        let max = self.sizes[self.sizes.len() - 1];
         match self.sizes.len() {
-            1 if least == 1 => "one node".to_owned(),
-            1 => format!("{least} nodes"),
-            count if count > 2 && count == usize::from(most - least) + 1 => format!("{least} to {most} nodes"),
+            1 if min == 1 => "one node".to_owned(),
+            1 => format!("{min} nodes"),
+            count if count > 2 && count == usize::from(max - min) + 1 => format!("{min} to {max} nodes"),
             _ => format!("{} nodes", english::or(&self.sizes)),
         }
     }
 
-    /// Returns a clause about the faults, if there are any.
-    pub fn faults_in_words(&self) -> String {
+    /// Returns a clause for the verdict that lists the possible faults, or an empty string if there are none.
+    pub fn describe_faults(&self) -> String {
         let can_happen = |fault: &&Fault| **fault != Fault::Crash || self.restarts() || self.down > 0;
         let names: Vec<&str> = self.faults.iter().filter(can_happen).map(|fault| FAULTS[*fault as usize].0).collect();
         if names.is_empty() {

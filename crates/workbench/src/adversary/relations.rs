@@ -1,4 +1,5 @@
-//! The state of a cluster in outline. Runs that differ only in names and numbers have the same outline.
+//! An abstraction of the cluster's state, whose hash measures the coverage of random runs. It omits node ids and exact
+//! epochs, indices and values, so that similar states count as one.
 
 use super::run::Run;
 use crate::cluster::Nodes;
@@ -10,99 +11,116 @@ use std::cmp::Ordering;
 /// A log with more committed entries than these may need several batches.
 const LONG_LOG: usize = 8;
 
-/// How the nodes stand to each other, without their names and with few numbers.
+/// How the nodes' roles, logs and accepted values compare to each other.
 #[derive(Hash)]
-pub struct Relations {
+pub struct AbstractState {
     nodes: usize,
-    standings: Vec<Standing>,
+    /// Sorted and deduplicated, so that node ids do not matter.
+    node_states: Vec<AbstractNode>,
     /// The accepted values, in the order of their ballots.
-    values: Vec<Holding>,
+    values: Vec<AcceptedValue>,
     /// Whether a node has accepted a ballot after a higher one.
-    goes_back: bool,
-    has_leaders: bool,
+    has_ballot_regression: bool,
+    has_had_leader: bool,
     has_delivered: bool,
     has_long_log: bool,
     has_read: bool,
 }
 
-/// How a node stands to the others.
+/// The state of one node relative to the others.
 #[derive(Hash, PartialEq, Eq, PartialOrd, Ord)]
-struct Standing {
+struct AbstractNode {
     leads: bool,
-    /// Whether it leads, and has led before.
-    is_back: bool,
+    /// Whether the node is leader, and was also leader earlier in the run.
+    is_reelected: bool,
     has_old_epoch: bool,
-    /// Whether it does nothing unless another node or a client prompts it.
+    /// Whether the node has no timer or write pending, so that only a message or a request can make it act.
     is_idle: bool,
-    /// How its log relates to the one that ends latest, and to the committed entries.
+    /// Whether its log has an entry that differs from the most up-to-date log.
     conflicts: bool,
+    /// The length of its log compared to the most up-to-date log.
     length: Ordering,
+    /// Whether its log reaches the highest commit index of any node.
     has_all_commits: bool,
 }
 
-/// An accepted value.
+/// A value that one or more nodes have accepted most recently.
 #[derive(Hash)]
-struct Holding {
+struct AcceptedValue {
     holders: usize,
     has_several_ballots: bool,
     is_chosen: bool,
 }
 
-impl Relations {
-    /// Returns the relations at the present moment of a run.
-    pub fn of(run: &Run) -> Relations {
+impl AbstractState {
+    /// Abstracts the current state of `run`.
+    pub fn of(run: &Run) -> AbstractState {
         let world = &run.world;
         let members = Nodes::of(world).map_or(&[][..], |nodes| &nodes.members);
         let views = || run.nodes().zip(members).filter_map(|(node, member)| Some((node, &member.last_state()?.view)));
-        let newest = views().map(|(_, view)| view).max_by_key(|view| view.end()).map_or(&[][..], |view| &view.log);
-        let epoch = views().map(|(_, view)| view.epoch).max().unwrap_or(0);
-        let committed = views().map(|(_, view)| view.committed).max().unwrap_or(0);
-        let standing = |(node, view): (NodeId, &View)| {
+        let latest_log =
+            views().map(|(_, view)| view).max_by_key(|view| view.log_recency()).map_or(&[][..], |view| &view.log);
+        let max_epoch = views().map(|(_, view)| view.epoch).max().unwrap_or(0);
+        let max_committed = views().map(|(_, view)| view.committed).max().unwrap_or(0);
+        let abstract_node = |(node, view): (NodeId, &View)| {
             let leads = world.leadership(node).is_some();
-            Standing {
+            AbstractNode {
                 leads,
-                is_back: leads && world.leaderships().iter().filter(|it| it.node == node).count() > 1,
+                is_reelected: leads
+                    && world.leaderships().iter().filter(|leadership| leadership.node == node).count() > 1,
                 is_idle: run.is_idle(node),
-                has_old_epoch: view.has_log && view.epoch < epoch,
-                conflicts: view.log.iter().zip(newest).any(|(own, other)| own != other),
-                length: view.log.len().cmp(&newest.len()),
-                has_all_commits: view.log.len() >= committed,
+                has_old_epoch: view.has_log && view.epoch < max_epoch,
+                conflicts: view.log.iter().zip(latest_log).any(|(own, other)| own != other),
+                length: view.log.len().cmp(&latest_log.len()),
+                has_all_commits: view.log.len() >= max_committed,
             }
         };
-        let mut standings: Vec<Standing> = views().map(standing).collect();
-        standings.sort_unstable();
-        standings.dedup();
-        Relations {
+        let mut node_states: Vec<AbstractNode> = views().map(abstract_node).collect();
+        node_states.sort_unstable();
+        node_states.dedup();
+        let operations = world.clients().history();
+        AbstractState {
             nodes: members.len(),
-            standings,
-            values: holdings(&run.accepted),
-            goes_back: run.accepted.iter().any(|all| !all.is_sorted_by_key(|(ballot, _)| *ballot)),
-            has_leaders: !world.leaderships().is_empty(),
+            node_states,
+            values: accepted_values(&run.accepted),
+            has_ballot_regression: run.accepted.iter().any(|history| !history.is_sorted_by_key(|(ballot, _)| *ballot)),
+            has_had_leader: !world.leaderships().is_empty(),
             has_delivered: world.frontier() > 0,
-            has_long_log: committed > LONG_LOG,
-            has_read: world.clients().history().iter().any(|it| matches!(it.answered, Some((_, _, Reply::Read(_))))),
+            has_long_log: max_committed > LONG_LOG,
+            has_read: operations.iter().any(|operation| matches!(operation.answered, Some((_, _, Reply::Read(_))))),
         }
     }
 
-    /// Counts the things that a protocol must take care of here.
-    pub fn tension(&self) -> u32 {
-        let any = |has: fn(&Standing) -> bool| self.standings.iter().any(has);
-        // If the leader fails, an idle node will not take over.
-        let idles = self.has_leaders && any(|it| it.is_idle);
-        let causes = [idles, any(|it| it.conflicts), any(|it| it.is_back), self.values.len() > 1, self.goes_back];
-        causes.into_iter().map(u32::from).sum()
+    /// Counts the conditions in this state that tend to expose bugs, such as conflicting logs.
+    pub fn risk(&self) -> u32 {
+        let conditions = [
+            // If the leader fails, an idle node will not take over.
+            self.has_had_leader && self.node_states.iter().any(|node| node.is_idle),
+            self.node_states.iter().any(|node| node.conflicts),
+            self.node_states.iter().any(|node| node.is_reelected),
+            self.values.len() > 1,
+            self.has_ballot_regression,
+        ];
+        conditions.into_iter().map(u32::from).sum()
     }
 }
 
-/// Returns the values that the nodes have accepted last. `accepted` has all acceptances of each node.
-fn holdings(accepted: &[Vec<(u64, Command)>]) -> Vec<Holding> {
-    let mut held: Vec<(u64, Command)> = accepted.iter().filter_map(|all| all.last().copied()).collect();
-    held.sort_unstable_by_key(|(ballot, _)| *ballot);
-    let is_chosen = |one: &(u64, Command)| accepted.iter().filter(|all| all.contains(one)).count() > accepted.len() / 2;
-    let holding = |same: &[(u64, Command)]| Holding {
-        holders: same.len(),
-        has_several_ballots: same[0].0 < same[same.len() - 1].0,
-        is_chosen: accepted.iter().flatten().any(|one| one.1 == same[0].1 && is_chosen(one)),
+/// Sorts the nodes' latest acceptances by ballot, and groups adjacent ones with the same command. `histories` holds
+/// every `(ballot, command)` that each node has accepted.
+fn accepted_values(histories: &[Vec<(u64, Command)>]) -> Vec<AcceptedValue> {
+    let mut latest: Vec<(u64, Command)> = histories.iter().filter_map(|history| history.last().copied()).collect();
+    latest.sort_unstable_by_key(|(ballot, _)| *ballot);
+    let has_majority = |proposal: &(u64, Command)| {
+        histories.iter().filter(|history| history.contains(proposal)).count() > histories.len() / 2
     };
-    held.chunk_by(|one, next| one.1 == next.1).map(holding).collect()
+    let summarize = |group: &[(u64, Command)]| {
+        let (first_ballot, command) = group[0];
+        let (last_ballot, _) = group[group.len() - 1];
+        AcceptedValue {
+            holders: group.len(),
+            has_several_ballots: first_ballot < last_ballot,
+            is_chosen: histories.iter().flatten().any(|proposal| proposal.1 == command && has_majority(proposal)),
+        }
+    };
+    latest.chunk_by(|(_, command), (_, next)| command == next).map(summarize).collect()
 }

@@ -1,8 +1,9 @@
-//! A world whose script is written while it is played.
+//! A simulation that is driven by the adversary, the fuzzer for students' programs. Each of its actions is appended to
+//! the scenario's script, merged with the exercise's own steps, so that a failing run can be replayed.
 
-use super::draw::Odds;
-use super::moment::Moment;
-use super::powers::{Fault, Powers};
+use super::draw::Chance;
+use super::moment::HandlerSummary;
+use super::powers::{Fault, FaultBudget};
 use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
@@ -16,14 +17,15 @@ use std::collections::VecDeque;
 /// A millisecond in µs.
 pub const MS: u64 = 1000;
 
-/// The bound of an exercise on events is meant for a run of at most this length, and with at most this many commands.
-const USUAL_MS: u64 = 12_000;
-const USUAL_COMMANDS: u64 = 5;
+/// The duration and command count of a typical run, for which the exercise's event limit is meant.
+const TYPICAL_MS: u64 = 12_000;
+const TYPICAL_COMMANDS: u64 = 5;
 
-/// The most steps of a script. They have to fit into a link.
-const STEPS: usize = 600;
+/// Fault injection stops at this script length, because the script must fit into a shareable link.
+const MAX_STEPS: usize = 600;
 
-/// The letters of the adversary's values. The page colours a value by its letter, and the clients of a scenario begin at "a".
+/// The first letters of generated values ("p1", "q1", …). The web page colours a value by its letter, and the
+/// scenario's own clients start at "a".
 const LETTERS: [char; 8] = ['p', 'q', 'r', 's', 't', 'u', 'v', 'w'];
 
 /// A message in flight between two nodes.
@@ -35,49 +37,51 @@ pub struct Message {
     pub kind: u8,
 }
 
-/// A run under way.
+/// A random run in progress.
 #[derive(Clone)]
 pub struct Run {
     pub world: World,
-    /// The time up to which the adversary has waited, µs. The time of the world is that of its last event.
+    /// The time until which the adversary has waited. The simulated clock stops at the last event, so it can lag.
     waited_us: u64,
     /// The steps of the exercise's own script that are not due yet. Each has a time.
-    planned: VecDeque<Step>,
-    /// What the adversary does next, without waiting.
-    pub agenda: VecDeque<Action>,
-    /// The handler of the last call of [`Run::advance`], if one ran.
-    pub moment: Option<Moment>,
-    /// By node: the ballots and commands that it has reported as accepted.
+    exercise_steps: VecDeque<Step>,
+    /// The actions that the adversary performs next, without letting time pass.
+    pub queue: VecDeque<Action>,
+    /// The handler that ran in the last call of [`Run::advance`], if any.
+    pub last_handler: Option<HandlerSummary>,
+    /// For each node, the ballots and commands that it has reported as accepted.
     pub accepted: Vec<Vec<(u64, Command)>>,
     /// The id of the first message that [`Run::new_messages`] has not returned.
-    unseen: u32,
-    /// The number of the adversary's commands and faults.
+    first_unseen_id: u32,
+    /// The number of commands that the adversary has generated.
     pub commands: u64,
+    /// The number of faults that the adversary has attempted.
     faults: u64,
 }
 
 impl Run {
-    /// Begins a run of `scenario`, which has no script. `planned` are the steps of the exercise. An error is one sentence.
-    pub fn new(scenario: Scenario, planned: &[Step]) -> Result<Run, String> {
-        let mut last = 0;
+    /// Starts a run of `scenario`, whose script must be empty. `exercise_steps` are added as they become due.
+    pub fn new(scenario: Scenario, exercise_steps: &[Step]) -> Result<Run, String> {
+        // A step without a time inherits that of the previous step.
+        let mut last_us = 0;
         let with_time = |step: &Step| {
-            last = step.at_us.unwrap_or(last);
-            Step { at_us: Some(last), ..step.clone() }
+            last_us = step.at_us.unwrap_or(last_us);
+            Step { at_us: Some(last_us), ..step.clone() }
         };
         Ok(Run {
             accepted: vec![Vec::new(); scenario.nodes.into()],
             world: Session::start(Recording::new(scenario))?,
             waited_us: 0,
-            planned: planned.iter().map(with_time).collect(),
-            agenda: VecDeque::new(),
-            moment: None,
-            unseen: 0,
+            exercise_steps: exercise_steps.iter().map(with_time).collect(),
+            queue: VecDeque::new(),
+            last_handler: None,
+            first_unseen_id: 0,
             commands: 0,
             faults: 0,
         })
     }
 
-    /// Returns the present time, µs.
+    /// Returns the current time in µs.
     pub fn now(&self) -> u64 {
         self.world.now().max(self.waited_us)
     }
@@ -87,12 +91,12 @@ impl Run {
         self.world.scenario().nodes
     }
 
-    /// Returns all nodes.
+    /// Returns the ids of all nodes, including crashed ones.
     pub fn nodes(&self) -> impl Iterator<Item = NodeId> + Clone + use<> {
         NodeId::all(self.size().into())
     }
 
-    /// Returns the nodes that believe that they lead, the one with the highest epoch last.
+    /// Returns the nodes that consider themselves leader, in ascending order of epoch.
     pub fn leaders(&self) -> Vec<NodeId> {
         let epoch = |node: &NodeId| self.world.leadership(*node).map(|leadership| leadership.epoch);
         let mut leaders: Vec<NodeId> = self.nodes().filter(|node| epoch(node).is_some()).collect();
@@ -105,7 +109,7 @@ impl Run {
         self.world.up().contains(node) && !self.world.writing(node) && self.world.timers(node).next().is_none()
     }
 
-    /// Returns the messages that are in flight and `wanted`, the oldest first.
+    /// Returns the in-flight messages between different nodes that satisfy `wanted`, oldest first.
     pub fn in_flight(&self, wanted: impl Fn(&InFlight) -> bool) -> Vec<Message> {
         let flights = self.world.oldest_first(|flight| flight.from != flight.to && wanted(flight));
         flights.map(|(_, &InFlight { id, from, to, kind, .. })| Message { id, from, to, kind }).collect()
@@ -114,61 +118,63 @@ impl Run {
     /// Returns the messages in flight that were sent since the last call.
     pub fn new_messages(&mut self) -> Vec<Message> {
         let sent = self.world.trace().messages.len() as u32;
-        let first = std::mem::replace(&mut self.unseen, sent);
+        let first = std::mem::replace(&mut self.first_unseen_id, sent);
         if sent > first { self.in_flight(|flight| flight.id >= first) } else { Vec::new() }
     }
 
-    /// Draws the next command, which goes to `node`. A read is most likely to be stale at a leader that was deposed.
-    pub fn next_command(&mut self, node: NodeId, powers: &Powers, random: &mut Random) -> String {
+    /// Generates the next command for `node`: either "read" or a new value to write.
+    pub fn next_command(&mut self, node: NodeId, budget: &FaultBudget, random: &mut Random) -> String {
         self.commands += 1;
-        let has_register = powers.has_reads && self.world.clients().machine() == StateMachine::Register;
+        let has_register = budget.has_reads && self.world.clients().machine() == StateMachine::Register;
         let is_deposed = self.leaders().split_last().is_some_and(|(_, older)| older.contains(&node));
-        let reads = has_register && self.commands > 1 && Odds(if is_deposed { 14 } else { 8 }).hit(random);
-        let (round, letter) = ((self.commands - 1) / LETTERS.len() as u64, (self.commands - 1) % LETTERS.len() as u64);
-        match (reads, LETTERS[letter as usize]) {
-            (true, _) => "read".to_owned(),
-            (false, letter) => format!("{letter}{}", round + 1),
+        // A deposed leader is the most likely to return a stale read.
+        let read_chance = if is_deposed { Chance::in_16(14) } else { Chance::HALF };
+        if has_register && self.commands > 1 && read_chance.occurs(random) {
+            return "read".to_owned();
         }
+        let index = (self.commands - 1) as usize;
+        let letter = LETTERS[index % LETTERS.len()];
+        format!("{letter}{}", index / LETTERS.len() + 1)
     }
 
-    /// Counts a fault, unless the exercise allows no further one. Returns whether it does.
-    pub fn count_fault(&mut self, powers: &Powers) -> bool {
+    /// Counts an attempted fault, and returns whether it is still within the budget.
+    pub fn try_spend_fault(&mut self, budget: &FaultBudget) -> bool {
         self.faults += 1;
-        self.faults <= powers.most_faults
+        self.faults <= budget.max_faults
     }
 
     /// Returns whether a crash can now come between the effects of a handler of `node`.
-    pub fn may_tear(&self, node: NodeId, powers: &Powers) -> bool {
-        self.world.writing(node) && self.agenda.is_empty() && powers.allows(Fault::Crash)
+    pub fn can_crash_in_write(&self, node: NodeId, budget: &FaultBudget) -> bool {
+        self.world.writing(node) && self.queue.is_empty() && budget.allows(Fault::Crash)
     }
 
-    /// Executes the next event if it comes by `until_us`. Otherwise waits until then, and returns `false`.
+    /// Executes the next event if it is due by `until_us`. Otherwise waits until then, and returns `false`.
     pub fn advance(&mut self, until_us: u64) -> bool {
-        self.moment = None;
+        self.last_handler = None;
         let next = self.world.next_at().unwrap_or(u64::MAX);
-        let is_due = self.add_planned(next.min(until_us)) > 0 || next <= until_us;
+        let is_due = self.add_exercise_steps(next.min(until_us)) > 0 || next <= until_us;
         if !is_due || !self.world.step() {
             self.waited_us = self.waited_us.max(until_us);
             return false;
         }
-        self.moment = Moment::of(&self.world);
-        if let Some(Moment { node, accepted: Some((ballot, command)), .. }) = self.moment {
+        self.last_handler = HandlerSummary::of(&self.world);
+        if let Some(HandlerSummary { node, accepted: Some((ballot, command)), .. }) = self.last_handler {
             self.accepted[node.index()].push((ballot, command));
         }
         true
     }
 
-    /// Executes the next event of the present instant, if there is one.
-    pub fn finish_instant(&mut self) -> bool {
+    /// Executes the next event if it is due now. Returns whether there was one.
+    pub fn step_if_due(&mut self) -> bool {
         self.advance(self.now())
     }
 
-    /// Puts a step on the agenda.
-    pub fn plan(&mut self, verb: Verb) {
-        self.agenda.push_back(Action::Step(verb));
+    /// Queues a script step as one of the adversary's next actions.
+    pub fn enqueue(&mut self, verb: Verb) {
+        self.queue.push_back(Action::Step(verb));
     }
 
-    /// Adds the step of an action, which comes right after the events of the present instant.
+    /// Appends `action` to the script, timed to follow the events that are due now.
     pub fn perform(&mut self, action: &Action) {
         let Some(verb) = action.as_verb(&self.world) else { return };
         // A step at a whole millisecond would come before the other events of its instant.
@@ -176,24 +182,24 @@ impl Run {
         self.add_at(next + u64::from(next.is_multiple_of(MS)), verb);
     }
 
-    /// Adds a step at a time after the present.
+    /// Appends a step at the future time `at_us`, after any earlier steps of the exercise.
     pub fn add_at(&mut self, at_us: u64, verb: Verb) {
-        self.add_planned(at_us - 1);
+        self.add_exercise_steps(at_us - 1);
         self.waited_us = self.waited_us.max(at_us);
-        // Once steps are removed from a failing run, others can become impossible.
+        // The step is optional, because it can become impossible when shrinking removes other steps.
         append_step(&mut self.world, Step { at_us: Some(at_us), verb, optional: true });
     }
 
     /// Adds the steps of the exercise that are due by `until_us`, and returns their number.
-    pub fn add_planned(&mut self, until_us: u64) -> usize {
-        let due = self.planned.iter().take_while(|step| step.at_us <= Some(until_us)).count();
-        self.planned.drain(..due).for_each(|step| append_step(&mut self.world, step));
+    pub fn add_exercise_steps(&mut self, until_us: u64) -> usize {
+        let due = self.exercise_steps.iter().take_while(|step| step.at_us <= Some(until_us)).count();
+        self.exercise_steps.drain(..due).for_each(|step| append_step(&mut self.world, step));
         due
     }
 
-    /// Returns the time of the exercise's last step that is not due yet, µs.
-    pub fn last_planned_us(&self) -> Option<u64> {
-        self.planned.back()?.at_us
+    /// Returns the time of the exercise's last step, or `None` if all its steps have been added.
+    pub fn last_exercise_step_us(&self) -> Option<u64> {
+        self.exercise_steps.back()?.at_us
     }
 
     /// Returns whether a step of the exercise's script has ended the run.
@@ -201,44 +207,52 @@ impl Run {
         self.world.ended().is_some_and(|reason| *reason != EndReason::Idle)
     }
 
-    /// Returns whether the run has had as many steps and as much fuel as its faults may take.
-    pub fn is_long(&self) -> bool {
+    /// Returns whether fault injection must stop, because the script is too long or the handlers have used too much
+    /// fuel (the interpreter's unit of execution cost).
+    pub fn is_too_long(&self) -> bool {
         let fuel = Nodes::of(&self.world).map_or(0, |nodes| nodes.fuel);
-        self.world.scenario().script.len() >= STEPS || fuel > limits::RUN_FUEL / 4
+        self.world.scenario().script.len() >= MAX_STEPS || fuel > limits::RUN_FUEL / 4
     }
 
-    /// Returns whether the run is short enough for a branch.
-    pub fn has_room(&self) -> bool {
-        self.world.scenario().script.len() < STEPS / 3 && self.now() < USUAL_MS * MS / 2
+    /// Returns whether the run is still short enough for other runs to branch from it.
+    pub fn can_branch(&self) -> bool {
+        self.world.scenario().script.len() < MAX_STEPS / 3 && self.now() < TYPICAL_MS * MS / 2
     }
 
-    /// Returns how many times as long and as busy as a usual run this one is.
-    fn load(&self, powers: &Powers) -> u64 {
+    /// Estimates how many times more events this run needs than a typical one.
+    fn load_factor(&self, budget: &FaultBudget) -> u64 {
         let commands = self.world.clients().history().len() as u64;
-        let nodes = u64::from(self.world.scenario().nodes).pow(2).div_ceil(u64::from(powers.scenario.nodes).pow(2));
-        self.now().div_ceil(USUAL_MS * MS).max(1) * commands.div_ceil(USUAL_COMMANDS).max(1) * nodes
+        let time_factor = self.now().div_ceil(TYPICAL_MS * MS).max(1);
+        let command_factor = commands.div_ceil(TYPICAL_COMMANDS).max(1);
+        // The number of messages can grow quadratically with the cluster size.
+        let size_factor = u64::from(self.size()).pow(2).div_ceil(u64::from(budget.scenario.nodes).pow(2));
+        time_factor * command_factor * size_factor
     }
 
-    /// Returns whether the run is about to exceed a limit of programs, only because it is longer or busier than usual, or has
-    /// skipped time. Such a run is given up: a program that keeps every repeated request, or backs off, is not wrong.
-    pub fn nears_a_limit(&self) -> bool {
+    /// Returns whether the run is close to a resource limit only because it is unusually long or busy, or because its
+    /// timers fire early. That is not a bug: a correct program may store every retried request, or back off.
+    pub fn should_abandon(&self) -> bool {
         let Some(nodes) = Nodes::of(&self.world) else { return false };
-        let is_usual = self.now() <= USUAL_MS * MS && self.world.clients().history().len() as u64 <= USUAL_COMMANDS;
-        !is_usual && (nodes.fuel > limits::RUN_FUEL / 2 || nodes.has_large_data)
-            || self.world.network().manual() && nodes.has_long_timeout
+        let commands = self.world.clients().history().len() as u64;
+        let is_typical = self.now() <= TYPICAL_MS * MS && commands <= TYPICAL_COMMANDS;
+        let is_near_limit = nodes.fuel > limits::RUN_FUEL / 2 || nodes.has_large_data;
+        let is_untimed = self.world.network().manual();
+        (!is_typical && is_near_limit) || (is_untimed && nodes.has_long_timeout)
     }
 
-    /// Returns the run up to its present event.
-    pub fn suspect(&self, powers: &Powers) -> Suspect {
-        let at_us = (!self.world.network().manual()).then(|| (self.now() / MS + 1) * MS);
-        let events = at_us.is_none().then_some(bounds::EVENTS);
-        let scenario =
-            Scenario { stop: Stop { at_us, events, quiescent: false }, ..Scenario::clone(self.world.scenario()) };
-        Suspect { scenario, ending: Ending::default(), events: self.most_events(powers) }
+    /// Returns a scenario that replays the run up to its current event, for the caller to check.
+    pub fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
+        let stop = if self.world.network().manual() {
+            Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false }
+        } else {
+            Stop { at_us: Some((self.now() / MS + 1) * MS), events: None, quiescent: false }
+        };
+        let scenario = Scenario { stop, ..Scenario::clone(self.world.scenario()) };
+        Suspect { scenario, ending: Ending::default(), max_events: self.max_events(budget) }
     }
 
-    /// Returns the number of events at which the run counts as a flood of messages.
-    pub fn most_events(&self, powers: &Powers) -> u64 {
-        (powers.events * self.load(powers)).min(bounds::EVENTS)
+    /// Returns the number of events at which the run fails for sending too many messages.
+    pub fn max_events(&self, budget: &FaultBudget) -> u64 {
+        (budget.max_events * self.load_factor(budget)).min(bounds::EVENTS)
     }
 }

@@ -1,4 +1,7 @@
-//! The local rules that only runs are judged by, because they need more than the states of one step.
+//! Checks the rules of an exercise that depend on the history of a run, such as which nodes a leader has heard from.
+//!
+//! [`RunRule`] defines them. They apply only to simulated runs, because the model checker does not keep that history.
+//! Each `check_` method returns a description of the violation, or `None` if the rule holds.
 
 use super::{LastCall, Nodes};
 use crate::command;
@@ -13,19 +16,20 @@ use std::sync::Arc;
 /// The primary of [`RunRule::BackupsKeepDeliveries`].
 const PRIMARY: NodeId = NodeId(0);
 
-/// What a message tells the rules about its sender.
+/// Metadata about a message's sender, which the program cannot see.
 #[derive(Clone, Default)]
 pub struct Stamp {
-    /// The epoch that the sender has shown after its handler.
+    /// The sender's epoch after the handler that sent the message.
     pub epoch: u64,
-    /// The causal past of that handler, as long as rules apply.
-    pub past: Option<Past>,
+    /// The vector clock of that handler; `None` if no rules are being checked.
+    pub clock: Option<VectorClock>,
 }
 
-/// By node: the number of its last handler in a causal past. The handlers of a run are numbered from 1.
-type Past = Arc<[u32]>;
+/// For each node, the sequence number of its latest handler call in the causal past. The calls of all nodes are
+/// numbered together, from 1.
+type VectorClock = Arc<[u32]>;
 
-/// A reported acceptance.
+/// A node's report that it has accepted a command in a ballot.
 #[derive(Clone, Copy)]
 struct Acceptance {
     node: NodeId,
@@ -35,15 +39,15 @@ struct Acceptance {
     is_pending: bool,
 }
 
-/// What the rules remember of a run.
+/// The history that the rules need.
 #[derive(Clone)]
 pub struct RunObserver {
-    handlers: u32,
-    /// By node: the causal past of its last handler.
-    pasts: Vec<Past>,
-    /// Each read with the first handler that it has reached.
+    call_count: u32,
+    /// For each node, the vector clock of its last handler call.
+    clocks: Vec<VectorClock>,
+    /// Each read, with the sequence number of the first handler call that received it.
     reads: Vec<(Command, u32)>,
-    /// By receiver and sender: the highest epoch in which the sender has sent a message that has arrived.
+    /// `heard[receiver][sender]` is the highest sender's epoch among the messages that have arrived.
     heard: Vec<Vec<u64>>,
     /// The commands that the primary has delivered.
     delivered: Vec<Command>,
@@ -54,8 +58,8 @@ impl RunObserver {
     /// Creates the observer of a run with `nodes` nodes.
     pub fn new(nodes: usize) -> RunObserver {
         RunObserver {
-            handlers: 0,
-            pasts: vec![vec![0; nodes].into(); nodes],
+            call_count: 0,
+            clocks: vec![vec![0; nodes].into(); nodes],
             reads: Vec::new(),
             heard: vec![vec![0; nodes]; nodes],
             delivered: Vec::new(),
@@ -63,34 +67,39 @@ impl RunObserver {
         }
     }
 
-    /// Returns the causal past of the last handler of `node`.
-    pub fn past(&self, node: NodeId) -> Past {
-        self.pasts[node.index()].clone()
+    /// Returns the vector clock of the last handler call of `node`.
+    pub fn clock(&self, node: NodeId) -> VectorClock {
+        self.clocks[node.index()].clone()
     }
 
-    /// Records a handler before its effects.
-    pub fn note_call(&mut self, call: &LastCall) {
-        self.handlers += 1;
-        let own = Arc::make_mut(&mut self.pasts[call.node.index()]);
-        for (known, told) in own.iter_mut().zip(call.stamp.past.iter().flat_map(|past| past.iter())) {
-            *known = (*known).max(*told);
+    /// Advances the node's vector clock, and records a new read. Call this before stamping the handler's messages.
+    pub fn record_call(&mut self, call: &LastCall) {
+        self.call_count += 1;
+        let own = Arc::make_mut(&mut self.clocks[call.node.index()]);
+        for (known, received) in own.iter_mut().zip(call.stamp.clock.iter().flat_map(|clock| clock.iter())) {
+            *known = (*known).max(*received);
         }
-        own[call.node.index()] = self.handlers;
-        let is_new = |read: &Command| self.reads.iter().all(|(known, _)| known != read);
-        self.reads.extend(call.read.filter(is_new).map(|read| (read, self.handlers)));
+        own[call.node.index()] = self.call_count;
+        if let Some(read) = call.read
+            && self.reads.iter().all(|(known, _)| *known != read)
+        {
+            self.reads.push((read, self.call_count));
+        }
     }
 
     /// Records that `node` has completed all its writes.
-    pub fn note_written(&mut self, node: NodeId) {
-        self.acceptances.iter_mut().filter(|it| it.node == node).for_each(|it| it.is_pending = false);
+    pub fn record_written(&mut self, node: NodeId) {
+        for acceptance in self.acceptances.iter_mut().filter(|acceptance| acceptance.node == node) {
+            acceptance.is_pending = false;
+        }
     }
 
-    /// Records a crash.
-    pub fn note_crash(&mut self, node: NodeId) {
-        self.acceptances.retain(|it| it.node != node || !it.is_pending);
+    /// Forgets the acceptances that `node` had not yet written to disk when it crashed.
+    pub fn record_crash(&mut self, node: NodeId) {
+        self.acceptances.retain(|acceptance| acceptance.node != node || !acceptance.is_pending);
     }
 
-    /// Says how a handler has broken `rule`, if it has. `from` is the sender of its message.
+    /// Checks `call` against `rule`, and describes the violation, if any. `from` is the sender of the call's message.
     pub fn observe(
         &mut self,
         rule: RunRule,
@@ -100,17 +109,25 @@ impl RunObserver {
     ) -> Option<String> {
         let Outcome::Done(_, actions) = &call.reply.outcome else { return None };
         match rule {
-            RunRule::LeadersHaveAMajority => self.election(call, from, actions, nodes),
-            RunRule::BackupsKeepDeliveries => self.backups(call.node, actions, nodes),
-            RunRule::ReadsAreConfirmed => self.answers(call.node, actions),
-            RunRule::ChosenValuesStay => self.acceptances(call.node, actions, nodes),
+            RunRule::LeadersHaveAMajority => self.check_election(call, from, actions, nodes),
+            RunRule::BackupsKeepDeliveries => self.check_backups(call.node, actions, nodes),
+            RunRule::ReadsAreConfirmed => self.check_reads(call.node, actions),
+            RunRule::ChosenValuesStay => self.check_acceptances(call.node, actions, nodes),
         }
     }
 
-    fn election(&mut self, call: &LastCall, from: Option<NodeId>, actions: &[Action], nodes: &Nodes) -> Option<String> {
-        let (node, heard) = (call.node, &mut self.heard[call.node.index()]);
+    /// Checks that a new leader has heard from a majority in its epoch.
+    fn check_election(
+        &mut self,
+        call: &LastCall,
+        from: Option<NodeId>,
+        actions: &[Action],
+        nodes: &Nodes,
+    ) -> Option<String> {
+        let node = call.node;
+        let heard = &mut self.heard[call.node.index()];
         if let Some(from) = from {
-            // A node that shows no epoch may be in any.
+            // A sender that reports no epoch counts for every epoch.
             let epoch = if call.stamp.epoch == 0 { u64::MAX } else { call.stamp.epoch };
             heard[from.index()] = heard[from.index()].max(epoch);
         }
@@ -118,64 +135,81 @@ impl RunObserver {
             Action::Other(Effect::Observe(Fact::Leads { epoch })) => Some(*epoch),
             _ => None,
         })?;
-        let others: NodeSet = NodeId::all(heard.len()).filter(|it| *it != node && heard[it.index()] >= epoch).collect();
-        (others.len() + 1 < majority(heard.len())).then(|| {
-            let voters = only(others);
-            let (word, all) = (nodes.epoch_word(), heard.len());
-            format!("{node} leads {word} {epoch} among {all} nodes, but it has heard from {voters} in that {word}")
-        })
+        let size = heard.len();
+        let others: NodeSet = NodeId::all(size).filter(|peer| *peer != node && heard[peer.index()] >= epoch).collect();
+        let supporters = others.len() + 1;
+        if supporters >= majority(size) {
+            return None;
+        }
+        let voters = describe_peers(others);
+        let word = nodes.epoch_word();
+        Some(format!("{node} leads {word} {epoch} among {size} nodes, but it has heard from {voters} in that {word}"))
     }
 
-    fn answers(&self, node: NodeId, actions: &[Action]) -> Option<String> {
-        let past = &self.pasts[node.index()];
+    /// Checks that when `node` answers a read, the nodes that it has not heard from since the read began
+    /// are not a majority.
+    fn check_reads(&self, node: NodeId, actions: &[Action]) -> Option<String> {
+        let clock = &self.clocks[node.index()];
         actions.iter().find_map(|action| {
             let Action::Other(Effect::Answer(read)) = action else { return None };
             let (_, began) = self.reads.iter().find(|(known, _)| known == read)?;
+            let size = clock.len();
             let others: NodeSet =
-                NodeId::all(past.len()).filter(|it| *it != node && past[it.index()] >= *began).collect();
-            (past.len() - others.len() > majority(past.len())).then(|| {
-                let (heard, all) = (only(others), past.len());
-                format!(
-                    "{node} answers a read, but among {all} nodes it has news from {heard} since the read began; the \
-                     others could have completed a write"
-                )
-            })
+                NodeId::all(size).filter(|peer| *peer != node && clock[peer.index()] >= *began).collect();
+            let unheard = size - others.len() - 1;
+            if unheard < majority(size) {
+                return None;
+            }
+            let heard = describe_peers(others);
+            Some(format!(
+                "{node} answers a read, but among {size} nodes it has news from {heard} since the read began; the \
+                 others could have completed a write"
+            ))
         })
     }
 
-    fn acceptances(&mut self, node: NodeId, actions: &[Action], nodes: &Nodes) -> Option<String> {
-        let (known, is_pending) = (self.acceptances.len(), nodes.members[node.index()].is_writing());
+    /// Records the acceptances in `actions`, and checks that no higher ballot contradicts a chosen value.
+    fn check_acceptances(&mut self, node: NodeId, actions: &[Action], nodes: &Nodes) -> Option<String> {
+        let old_len = self.acceptances.len();
+        let is_pending = nodes.members[node.index()].is_writing();
         self.acceptances.extend(actions.iter().filter_map(|action| match *action {
             Action::Other(Effect::Observe(Fact::Accepts { ballot, command, .. })) => {
                 Some(Acceptance { node, ballot, command, is_pending })
             }
             _ => None,
         }));
-        self.acceptances.get(known)?;
+        if self.acceptances.len() == old_len {
+            return None;
+        }
         let all = &self.acceptances;
         all.iter().find_map(|chosen| {
-            let other = all.iter().find(|it| it.ballot > chosen.ballot && it.command.value != chosen.command.value)?;
-            let is_same = |it: &&Acceptance| (it.ballot, it.command.value) == (chosen.ballot, chosen.command.value);
-            let acceptors: NodeSet = all.iter().filter(is_same).map(|it| it.node).collect();
-            let named = |it: &Acceptance| format!("{} in ballot {}", command::write(it.command), it.ballot);
-            (acceptors.len() >= majority(nodes.members.len())).then(|| {
-                let majority = names(acceptors);
-                format!(
-                    "{majority} have accepted {}, so it is chosen, but {} has accepted {}",
-                    named(chosen),
-                    other.node,
-                    named(other)
-                )
-            })
+            let value = chosen.command.value;
+            let conflict = all.iter().find(|other| other.ballot > chosen.ballot && other.command.value != value)?;
+            let matching = all.iter().filter(|other| other.ballot == chosen.ballot && other.command.value == value);
+            let acceptors: NodeSet = matching.map(|acceptance| acceptance.node).collect();
+            if acceptors.len() < majority(nodes.members.len()) {
+                return None;
+            }
+            let describe = |acceptance: &Acceptance| {
+                format!("{} in ballot {}", command::encode(acceptance.command), acceptance.ballot)
+            };
+            Some(format!(
+                "{} have accepted {}, so it is chosen, but {} has accepted {}",
+                names(acceptors),
+                describe(chosen),
+                conflict.node,
+                describe(conflict)
+            ))
         })
     }
 
-    fn backups(&mut self, node: NodeId, actions: &[Action], nodes: &mut Nodes) -> Option<String> {
+    /// Checks that the backups durably store every command that the primary has delivered.
+    fn check_backups(&mut self, node: NodeId, actions: &[Action], nodes: &mut Nodes) -> Option<String> {
         if node != PRIMARY {
-            let (command, lacks) = lacking(node, &self.delivered, nodes)?;
-            return Some(format!("{PRIMARY} has delivered {command}, but now {node} {lacks}"));
+            let (command, phrase) = first_missing(node, &self.delivered, nodes)?;
+            return Some(format!("{PRIMARY} has delivered {command}, but now {node} {phrase}"));
         }
-        let known = self.delivered.len();
+        let old_len = self.delivered.len();
         for action in actions {
             if let Action::Other(Effect::Deliver { command, .. }) = action
                 && !command.is_noop()
@@ -185,28 +219,33 @@ impl RunObserver {
             }
         }
         NodeId::all(nodes.members.len()).skip(1).find_map(|backup| {
-            let (command, lacks) = lacking(backup, &self.delivered[known..], nodes)?;
-            Some(format!("{PRIMARY} delivers {command}, but {backup} {lacks}"))
+            let (command, phrase) = first_missing(backup, &self.delivered[old_len..], nodes)?;
+            Some(format!("{PRIMARY} delivers {command}, but {backup} {phrase}"))
         })
     }
 }
 
 /// Returns "only n1" or "no other node".
-fn only(others: NodeSet) -> String {
+fn describe_peers(others: NodeSet) -> String {
     if others.is_empty() { "no other node".to_owned() } else { format!("only {}", names(others)) }
 }
 
-/// Returns the first of `commands` that `node` lacks in memory or on its disk, and the words for that.
-fn lacking(node: NodeId, commands: &[Command], nodes: &mut Nodes) -> Option<(String, &'static str)> {
-    commands.first()?;
+/// Returns the first of `commands` that `node` lacks in memory or on disk, and a phrase that says how it is missing.
+fn first_missing(node: NodeId, commands: &[Command], nodes: &mut Nodes) -> Option<(String, &'static str)> {
+    if commands.is_empty() {
+        return None;
+    }
     let missing = |state: &State| {
         let is_missing = |command: &&Command| state.view.log.iter().all(|entry| entry.command != **command);
-        commands.iter().find(is_missing).copied().map(command::write)
+        commands.iter().find(is_missing).copied().map(command::encode)
     };
-    let in_memory = nodes.state(node).and_then(|state| Some((missing(&state)?, "does not have it in its log")));
-    in_memory.or_else(|| {
-        let words =
-            if nodes.state(node).is_some() { "would not have it after a restart" } else { "has lost it in its crash" };
-        Some((missing(&*nodes.restarted(node)?)?, words))
-    })
+    let state = nodes.state(node);
+    if let Some(state) = &state
+        && let Some(command) = missing(state)
+    {
+        return Some((command, "does not have it in its log"));
+    }
+    let phrase = if state.is_some() { "would not have it after a restart" } else { "has lost it in its crash" };
+    let restarted = nodes.restarted(node)?;
+    Some((missing(&restarted)?, phrase))
 }

@@ -1,140 +1,203 @@
-//! The end of a timed run: the faults end, and progress is due.
+//! The second phase of a timed random run: the injected faults are repaired, and the program must make progress.
 //!
-//! A run gets twice the time of its task before it fails, because a correct program can be unlucky with its random timeouts
-//! in one of hundreds of runs.
+//! The exercise can add two conditions: `goal` must hold at the deadline, and `stays` must hold from then on.
 
-use super::storm::Storm;
-use crate::adversary::draw::{Odds, any_of};
-use crate::adversary::powers::{Fault, Powers};
+use super::storm::FaultPhase;
+use crate::adversary::draw::{Chance, choose};
+use crate::adversary::powers::{Fault, FaultBudget};
 use crate::adversary::run::{MS, Run};
 use crate::adversary::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::progress::{deadline_ms, missing_progress};
 use consensus_engine::evaluation::holds;
 use consensus_engine::properties::Status;
-use consensus_engine::protocol::{NodeSet, Problem};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::condition::Time;
 use consensus_engine::scenario::{Condition, Step, Stop, Verb};
 use consensus_engine::simulation::Random;
 
-/// The time between two looks at what is pending.
-const LOOK_MS: u64 = 200;
+/// The interval at which the run is polled to see whether it can end early.
+const POLL_INTERVAL_MS: u64 = 200;
+/// A run gets this multiple of the exercise's deadline, because a correct program can be unlucky with its random
+/// timeouts in one of hundreds of runs.
+pub const DEADLINE_FACTOR: u64 = 2;
 
-/// Returns a proposal at a node that stays up, if consensus would not be owed without one: a restart forgets a proposal.
-fn last_proposal(run: &mut Run, down: NodeSet, powers: &Powers, random: &mut Random) -> Option<Verb> {
-    let (members, running) = (&Nodes::of(&run.world)?.members, run.nodes().filter(|node| !down.contains(*node)));
-    let is_asked = running.clone().any(|node| members[node.index()].was_asked);
-    let is_needed = powers.problem() == Problem::Consensus && !is_asked && run.commands < powers.requests;
-    let node = any_of(random, running).filter(|_| is_needed)?;
-    Some(Verb::Propose { node, value: run.next_command(node, powers, random) })
-}
-
-/// A run after its faults.
-pub struct Calm {
+/// A timed run after fault injection has ended.
+pub struct RecoveryPhase {
     pub run: Run,
-    /// The number of steps that end the faults, and of the exercise's steps after them.
-    kept: usize,
-    /// The times of the next look, of the deadline, and of the end of the run, µs.
-    look_us: u64,
-    due_us: u64,
+    /// The number of final script steps that shrinking must keep: the repairs, and the exercise's steps after them.
+    kept_steps: usize,
+    next_poll_us: u64,
+    /// The time by which progress is required.
+    deadline_us: u64,
+    /// The end of the run. It is after the deadline if there is a `stays` condition to watch.
     end_us: u64,
     /// Whether the run ends as soon as nothing is pending.
     ends_early: bool,
-    /// Whether the run has missed its goal `stays`, or has reached its bound on events.
-    has_lapsed: bool,
+    /// Whether the run has violated the `stays` condition, or has reached its event limit.
+    has_failed: bool,
+    /// Whether the run has ended early, with all required progress made.
     is_settled: bool,
 }
 
-impl Calm {
-    /// Ends the faults of a storm. Some crashed nodes may stay down.
-    pub fn after(Storm { mut run, mut random, shape, crashed, paused, has_cut, .. }: Storm, powers: &Powers) -> Calm {
-        let (up, most) = (run.world.up(), powers.most_down(run.size()));
-        let most = if Odds(8).hit(&mut random) { most } else { random.within(0, most) } as usize;
-        let mut lasting: NodeSet = run.nodes().filter(|node| !up.contains(*node)).take(most).collect();
-        // With no more nodes than it needs, a program cannot do without the one that is stuck.
-        let is_spare = lasting.len() < most && powers.allows(Fault::Crash) && Odds(8).hit(&mut random);
-        let leader = run.leaders().pop().filter(|_| Odds(8).hit(&mut random));
-        let victim = leader.or_else(|| any_of(&mut random, up.iter().filter(|node| !run.is_idle(*node))));
-        let victim = victim.or_else(|| any_of(&mut random, up.iter())).filter(|_| is_spare && run.count_fault(powers));
-        lasting.extend(victim);
-        let restarted = crashed.difference(lasting).iter().filter(|_| powers.restarts());
-        let ends: Vec<Verb> = (has_cut.then_some(Verb::Heal).into_iter())
-            .chain(paused.iter().map(|node| Verb::Resume { node }))
-            .chain(restarted.map(|node| Verb::Restart { node, disk_lost: false }))
-            .chain(last_proposal(&mut run, lasting, powers, &mut random))
-            .collect();
-        let calm_us = (run.now() + 1).next_multiple_of(MS).max(if powers.is_exact { powers.until_ms * MS } else { 0 });
-        let last_us = run.last_planned_us().unwrap_or(0).next_multiple_of(MS);
-        let mut kept = ends.len();
-        run.add_planned(calm_us - 1);
-        let crash = victim.map(|node| Verb::Crash { node });
-        crash.into_iter().chain(ends).for_each(|verb| run.add_at(calm_us, verb));
-        kept += run.add_planned(u64::MAX);
+impl RecoveryPhase {
+    /// Schedules the repair of the injected faults, and sets the deadline. Some crashed nodes may stay down.
+    pub fn after(mut faults: FaultPhase, budget: &FaultBudget) -> RecoveryPhase {
+        let (stay_down, victim) = choose_permanent_crashes(&mut faults.run, budget, &mut faults.random);
+        let mut repairs = repair_steps(&faults, stay_down, budget);
+        let FaultPhase { mut run, mut random, profile, .. } = faults;
+        repairs.extend(final_proposal(&mut run, stay_down, budget, &mut random));
 
-        let mut stable_us = calm_us.max(last_us).max(run.world.scenario().network.gst_us);
-        let mut allowed_ms = powers.deadline_ms();
-        if powers.goal.is_none() {
-            let late_us = run.world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
-            stable_us = stable_us.max(late_us.next_multiple_of(MS));
+        let earliest_repair_us = if budget.has_specific_goal { budget.until_ms * MS } else { 0 };
+        let repair_us = (run.now() + 1).next_multiple_of(MS).max(earliest_repair_us);
+        let last_step_us = run.last_exercise_step_us().unwrap_or(0).next_multiple_of(MS);
+        let mut kept_steps = repairs.len();
+        run.add_exercise_steps(repair_us - 1);
+        if let Some(node) = victim {
+            run.add_at(repair_us, Verb::Crash { node });
+        }
+        for verb in repairs {
+            run.add_at(repair_us, verb);
+        }
+        kept_steps += run.add_exercise_steps(u64::MAX);
+
+        let mut stable_us = repair_us.max(last_step_us).max(run.world.scenario().network.gst_us);
+        let mut allowed_ms = budget.deadline_ms();
+        if budget.goal.is_none() {
+            // Without an explicit goal, allow extra time for delayed messages and for many commands.
+            let last_arrival_us = run.world.in_flight().map(|(_, flight)| flight.arrives_at).max().unwrap_or(0);
+            stable_us = stable_us.max(last_arrival_us.next_multiple_of(MS));
             allowed_ms = deadline_ms(&run.world);
         }
-        let due_us = stable_us + 2 * allowed_ms * MS;
-        Calm {
+        let deadline_us = stable_us + DEADLINE_FACTOR * allowed_ms * MS;
+        let watch_us = if budget.stays.is_some() { budget.deadline_ms() * MS } else { 0 };
+        RecoveryPhase {
             run,
-            kept,
-            look_us: stable_us + LOOK_MS * MS,
-            due_us,
-            end_us: due_us + if powers.stays.is_some() { powers.deadline_ms() * MS } else { 0 },
-            ends_early: !shape.has_quiet_ending && powers.goal.is_none(),
-            has_lapsed: false,
+            kept_steps,
+            next_poll_us: stable_us + POLL_INTERVAL_MS * MS,
+            deadline_us,
+            end_us: deadline_us + watch_us,
+            ends_early: !profile.runs_to_deadline && budget.goal.is_none(),
+            has_failed: false,
             is_settled: false,
         }
     }
 
-    /// Executes one event, or looks at the run. Returns `false` if the run is over.
-    pub fn step(&mut self, powers: &Powers) -> bool {
-        let until_us = self.look_us.min(self.end_us);
+    /// Executes one event, or polls the run if no event is due before the next poll. Returns `false` if
+    /// the run is over.
+    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+        let until_us = self.next_poll_us.min(self.end_us);
         let stepped = self.run.advance(until_us);
         let world = &self.run.world;
-        let stays = || powers.stays.as_ref().is_none_or(|stays| holds(stays, world));
+        let stays_holds = || budget.stays.as_ref().is_none_or(|condition| holds(condition, world));
         let now = if stepped { world.now() } else { until_us };
-        self.has_lapsed = now >= self.due_us && !stays() || u64::from(world.events()) >= self.run.most_events(powers);
+        let violates_stays = now >= self.deadline_us && !stays_holds();
+        self.has_failed = violates_stays || u64::from(world.events()) >= self.run.max_events(budget);
         if !stepped {
-            let is_done = |status: &Status| matches!(status, Status::Holds | Status::NotPromised { .. });
-            let owes_nothing = || world.owed_properties().iter().all(|it| !it.liveness || is_done(&it.status));
-            self.is_settled = self.ends_early && world.clients().all_answered() && stays() && owes_nothing();
-            self.look_us += LOOK_MS * MS;
+            self.is_settled =
+                self.ends_early && world.clients().all_answered() && stays_holds() && self.liveness_holds();
+            self.next_poll_us += POLL_INTERVAL_MS * MS;
         }
-        !self.has_lapsed && !self.is_settled && (stepped || until_us < self.end_us)
+        let has_time_left = stepped || until_us < self.end_us;
+        !self.has_failed && !self.is_settled && has_time_left
     }
 
-    /// Returns whether the run, which is over, has to be judged.
-    pub fn is_suspect(&self, powers: &Powers) -> bool {
-        // The world does not know that it has waited after its last event, so it may not see that it is late.
-        let is_late = || missing_progress(&self.run.world).is_some() || self.run.world.now() < self.due_us;
-        !self.is_settled && (self.has_lapsed || powers.goal.is_some() || is_late())
+    /// Returns whether every promised liveness property is already satisfied.
+    fn liveness_holds(&self) -> bool {
+        let properties = self.run.world.owed_properties();
+        properties
+            .iter()
+            .filter(|property| property.liveness)
+            .all(|property| matches!(property.status, Status::Holds | Status::NotPromised { .. }))
     }
 
-    /// Returns the whole run with its goals.
-    pub fn suspect(&self, powers: &Powers) -> Suspect {
-        let ending = Ending { kept: self.kept, has_general_goals: !powers.is_exact };
-        let mut suspect = Suspect { ending, ..self.run.suspect(powers) };
-        let stays = powers.stays.clone().map(|condition| Condition::Over {
+    /// Returns whether the finished run may have failed, and must be replayed and checked.
+    pub fn is_suspect(&self, budget: &FaultBudget) -> bool {
+        if self.is_settled {
+            return false;
+        }
+        let world = &self.run.world;
+        // The simulated clock stops at the last event. If that is before the deadline, a missed deadline
+        // goes unnoticed.
+        let stopped_early = world.now() < self.deadline_us;
+        self.has_failed || budget.goal.is_some() || missing_progress(world).is_some() || stopped_early
+    }
+
+    /// Returns a scenario that replays the whole run, and checks `goal` and `stays` in `expect` steps.
+    pub fn to_suspect(&self, budget: &FaultBudget) -> Suspect {
+        let ending = Ending { kept_steps: self.kept_steps, has_general_goals: !budget.has_specific_goal };
+        let mut suspect = Suspect { ending, ..self.run.to_suspect(budget) };
+        let stays = budget.stays.clone().map(|condition| Condition::Over {
             time: Time::Always,
             condition: Box::new(condition),
-            from_us: self.due_us,
+            from_us: self.deadline_us,
             to_us: None,
         });
-        for (at_us, condition) in [(self.due_us, powers.goal.clone()), (self.end_us, stays)] {
-            let step = condition.map(|condition| Step {
-                at_us: Some(at_us),
-                verb: Verb::Expect { condition },
-                optional: false,
-            });
-            suspect.ending.kept += usize::from(step.is_some());
-            suspect.scenario.script.extend(step);
+        for (at_us, condition) in [(self.deadline_us, budget.goal.clone()), (self.end_us, stays)] {
+            let Some(condition) = condition else { continue };
+            let step = Step { at_us: Some(at_us), verb: Verb::Expect { condition }, optional: false };
+            suspect.scenario.script.push(step);
+            suspect.ending.kept_steps += 1;
         }
         suspect.scenario.stop = Stop { at_us: Some(self.end_us), events: None, quiescent: false };
         suspect
     }
+}
+
+/// Chooses the nodes that stay down for the rest of the run. Also returns the one among them that has yet to be
+/// crashed, if any.
+fn choose_permanent_crashes(run: &mut Run, budget: &FaultBudget, random: &mut Random) -> (NodeSet, Option<NodeId>) {
+    let up = run.world.up();
+    let max_down = budget.max_down(run.size());
+    let count = if Chance::HALF.occurs(random) { max_down } else { random.within(0, max_down) } as usize;
+    let mut stay_down: NodeSet = run.nodes().filter(|node| !up.contains(*node)).take(count).collect();
+
+    // Crash a spare node, so that the quorum depends on the remaining ones. This exposes a node that is stuck.
+    let crashes_another = stay_down.len() < count && budget.allows(Fault::Crash) && Chance::HALF.occurs(random);
+    if let Some(victim) = choose_victim(run, random)
+        && crashes_another
+        && run.try_spend_fault(budget)
+    {
+        stay_down.insert(victim);
+        return (stay_down, Some(victim));
+    }
+    (stay_down, None)
+}
+
+/// Chooses a running node to crash: the leader half of the time, and otherwise preferably a node that is not idle.
+fn choose_victim(run: &Run, random: &mut Random) -> Option<NodeId> {
+    if let Some(leader) = run.leaders().pop()
+        && Chance::HALF.occurs(random)
+    {
+        return Some(leader);
+    }
+    let up = run.world.up();
+    let active = up.iter().filter(|node| !run.is_idle(*node));
+    choose(random, active).or_else(|| choose(random, up.iter()))
+}
+
+/// Returns the steps that heal the network, resume paused nodes, and restart crashed nodes other than `stay_down`.
+fn repair_steps(faults: &FaultPhase, stay_down: NodeSet, budget: &FaultBudget) -> Vec<Verb> {
+    let mut steps = Vec::new();
+    if faults.has_cut {
+        steps.push(Verb::Heal);
+    }
+    steps.extend(faults.paused.iter().map(|node| Verb::Resume { node }));
+    if budget.restarts() {
+        steps.extend(faults.crashed.difference(stay_down).iter().map(|node| Verb::Restart { node, disk_lost: false }));
+    }
+    steps
+}
+
+/// Returns a proposal for a node that stays up, if none of these nodes has one. A node forgets its proposal in a crash,
+/// and consensus need not terminate without a proposal.
+fn final_proposal(run: &mut Run, stay_down: NodeSet, budget: &FaultBudget, random: &mut Random) -> Option<Verb> {
+    let members = &Nodes::of(&run.world)?.members;
+    let running = run.nodes().filter(|node| !stay_down.contains(*node));
+    let has_proposal = running.clone().any(|node| members[node.index()].has_request);
+    let node = choose(random, running)?;
+    if budget.problem() != Problem::Consensus || has_proposal || run.commands >= budget.requests {
+        return None;
+    }
+    Some(Verb::Propose { node, value: run.next_command(node, budget, random) })
 }

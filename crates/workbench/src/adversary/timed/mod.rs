@@ -1,8 +1,14 @@
-//! Timed runs, in which messages and timers take virtual time. They test safety and progress.
+//! Timed random runs, in which messages and timers take simulated time. They test safety and liveness.
 //!
-//! - `shape`: what one run uses of the exercise's powers;
-//! - `storm`: when the adversary strikes; `moves`: what it does; `noise`: what happens to single messages in between;
-//! - `calm`: the end of the run, in which progress is due.
+//! A run injects faults in its [`FaultPhase`]. Its [`RecoveryPhase`] then repairs them and requires progress.
+//!
+//! | module | purpose |
+//! |---|---|
+//! | `shape` | the random parameters of one run |
+//! | `storm` | the fault phase, which decides when to act |
+//! | `moves` | crashes, pauses, partitions, repairs and client requests |
+//! | `noise` | the loss, delay and duplication of individual messages |
+//! | `calm` | the recovery phase |
 
 mod calm;
 mod moves;
@@ -10,5 +16,5 @@ mod noise;
 mod shape;
 mod storm;
 
-pub use calm::Calm;
-pub use storm::Storm;
+pub use calm::{DEADLINE_FACTOR, RecoveryPhase};
+pub use storm::FaultPhase;

@@ -1,136 +1,154 @@
-//! The moves of a timed run. Most of them aim at the node that has just acted, the leader, or a node that is recovering.
+//! Turns each move of a timed random run (a fault, a repair or a burst of requests) into script steps. Most moves
+//! target the node that has just acted, the leader, or a node that is recovering.
 
 use super::shape::{FEW_COMMANDS, Move};
-use super::storm::Storm;
-use crate::adversary::draw::{Odds, any_of};
-use crate::adversary::powers::{Fault, Powers};
+use super::storm::FaultPhase;
+use crate::adversary::draw::{Chance, choose};
+use crate::adversary::powers::{Fault, FaultBudget};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Action, Verb};
 
-/// The most messages that one move drops.
-const LOST: usize = 12;
+/// The maximum number of messages that one move drops.
+const MAX_DROPPED: usize = 12;
 
-impl Storm {
-    /// Draws a target, and puts the steps of a move on the agenda.
-    pub(super) fn make(&mut self, next: Move, powers: &Powers) {
-        let aimed = match self.random.below(8) {
-            0..=2 => self.last.map(|moment| moment.node),
+impl FaultPhase {
+    /// Chooses a target node, and queues the steps of a move against it.
+    pub(super) fn make_move(&mut self, kind: Move, budget: &FaultBudget) {
+        let preferred = match self.random.below(8) {
+            0..=2 => self.last_active.map(|handler| handler.node),
             3 => self.run.leaders().pop(),
             4 => self.recovering,
             _ => None,
         };
-        let node = aimed.unwrap_or_else(|| self.any_node());
-        self.strike(next, node, powers);
+        let node = preferred.unwrap_or_else(|| self.random_node());
+        self.apply_move(kind, node, budget);
     }
 
-    /// Puts the steps of a move against `node` on the agenda. A move that is impossible now has none.
-    pub(super) fn strike(&mut self, next: Move, node: NodeId, powers: &Powers) {
-        if next.is_fault() && !self.run.count_fault(powers) {
+    /// Queues the steps of a move against `node`. Does nothing if the move is impossible or exceeds the fault budget.
+    pub(super) fn apply_move(&mut self, kind: Move, node: NodeId, budget: &FaultBudget) {
+        if kind.is_fault() && !self.run.try_spend_fault(budget) {
             return;
         }
         let up = self.run.world.up();
-        match next {
-            Move::Request => self.request(node, powers),
-            Move::Recover => self.recover(powers),
-            Move::Crash => self.crash(node, powers),
-            Move::Bounce | Move::Blackout => {
-                let nodes = if next == Move::Bounce { up.intersection(NodeSet::of(node)) } else { up };
-                nodes.iter().for_each(|node| self.crash(node, powers));
-                nodes.iter().filter(|_| powers.restarts()).for_each(|node| self.restart(node));
+        match kind {
+            Move::Request => self.request(node, budget),
+            Move::Recover => self.recover(budget),
+            Move::Crash => self.crash(node, budget),
+            Move::Reboot | Move::RebootAll => {
+                let nodes = if kind == Move::Reboot { up.intersection(NodeSet::of(node)) } else { up };
+                nodes.iter().for_each(|node| self.crash(node, budget));
+                if budget.restarts() {
+                    nodes.iter().for_each(|node| self.restart(node));
+                }
             }
             Move::Pause if up.contains(node) && !self.run.world.paused(node) => {
                 self.paused.insert(node);
-                self.run.plan(Verb::Pause { node });
+                self.run.enqueue(Verb::Pause { node });
             }
             Move::Pause => {}
             Move::Partition => self.partition(node),
             Move::Cut => self.cut(node),
-            Move::Lose => self.lose(node),
+            Move::DropMessages => self.drop_messages(node),
         }
     }
 
-    fn any_node(&mut self) -> NodeId {
+    fn random_node(&mut self) -> NodeId {
         NodeId(self.random.below(self.run.size().into()) as u8)
     }
 
-    fn request(&mut self, target: NodeId, powers: &Powers) {
-        let aimed = match powers.problem() {
-            Problem::Broadcast => self.shape.sender.or(Some(target)),
+    /// Sends a burst of client commands to one node. Only a broadcast uses `target`; replication prefers a leader.
+    fn request(&mut self, target: NodeId, budget: &FaultBudget) {
+        let preferred = match budget.problem() {
+            Problem::Broadcast => self.profile.sender.or(Some(target)),
             Problem::Consensus => None,
-            Problem::Replication if Odds(6).hit(&mut self.random) => None,
-            Problem::Replication => any_of(&mut self.random, self.run.leaders().into_iter()),
+            Problem::Replication if Chance::in_16(6).occurs(&mut self.random) => None,
+            Problem::Replication => choose(&mut self.random, self.run.leaders().into_iter()),
         };
-        let (node, all) = (aimed.unwrap_or_else(|| self.any_node()), self.shape.commands);
-        let burst = self.random.within(1, if all > FEW_COMMANDS { all * 2 / 3 } else { all.div_ceil(3).max(1) });
-        for _ in 0..burst.min(all.saturating_sub(self.run.commands)) {
-            let value = self.run.next_command(node, powers, &mut self.random);
-            self.run.plan(Verb::Propose { node, value });
+        let node = preferred.unwrap_or_else(|| self.random_node());
+        let total = self.profile.commands;
+        let max_burst = if total > FEW_COMMANDS { total * 2 / 3 } else { total.div_ceil(3).max(1) };
+        let burst = self.random.within(1, max_burst);
+        let remaining = total.saturating_sub(self.run.commands);
+        for _ in 0..burst.min(remaining) {
+            let value = self.run.next_command(node, budget, &mut self.random);
+            self.run.enqueue(Verb::Propose { node, value });
         }
     }
 
-    fn crash(&mut self, node: NodeId, powers: &Powers) {
-        let (up, size) = (self.run.world.up(), self.run.size());
-        let is_spare = powers.restarts() || u64::from(size) - (up.len() as u64) < powers.most_down(size);
-        if up.contains(node) && is_spare {
+    /// Crashes `node`, unless that would leave too many nodes down permanently.
+    fn crash(&mut self, node: NodeId, budget: &FaultBudget) {
+        let up = self.run.world.up();
+        let size = self.run.size();
+        let may_crash = budget.restarts() || u64::from(size) - (up.len() as u64) < budget.max_down(size);
+        if up.contains(node) && may_crash {
             self.crashed.insert(node);
-            self.run.plan(Verb::Crash { node });
-            // Its last messages may have reached only some nodes.
-            if powers.allows(Fault::Drop) && Odds(8).hit(&mut self.random) {
-                self.lose(node);
+            self.run.enqueue(Verb::Crash { node });
+            // Simulate a crash during a broadcast, which reaches only some nodes.
+            if budget.allows(Fault::Drop) && Chance::HALF.occurs(&mut self.random) {
+                self.drop_messages(node);
             }
         }
     }
 
     fn restart(&mut self, node: NodeId) {
         self.recovering = Some(node);
-        self.run.plan(Verb::Restart { node, disk_lost: false });
+        self.run.enqueue(Verb::Restart { node, disk_lost: false });
     }
 
-    fn lose(&mut self, sender: NodeId) {
-        let odds = Odds(self.random.one_of(&[8, 12, 16]));
-        let newest = self.run.in_flight(|flight| flight.from == sender).into_iter().rev().take(LOST);
-        let lost = newest.filter(|_| odds.hit(&mut self.random));
-        self.run.agenda.extend(lost.map(|message| Action::DropMessage { id: message.id }));
+    /// Drops a random subset of the newest in-flight messages from `sender`.
+    fn drop_messages(&mut self, sender: NodeId) {
+        let loss = Chance::in_16(self.random.one_of(&[8, 12, 16]));
+        let messages = self.run.in_flight(|flight| flight.from == sender);
+        for message in messages.into_iter().rev().take(MAX_DROPPED) {
+            if loss.occurs(&mut self.random) {
+                self.run.queue.push_back(Action::DropMessage { id: message.id });
+            }
+        }
     }
 
+    /// Separates a random group that contains `node` from the other nodes. Occasionally isolates each of those too.
     fn partition(&mut self, node: NodeId) {
-        let most = u64::from(self.run.size() - 1).max(1);
-        let size = if Odds(5).hit(&mut self.random) { 1 } else { self.random.within(1, most) };
+        let max_size = u64::from(self.run.size() - 1).max(1);
+        let size = if Chance::in_16(5).occurs(&mut self.random) { 1 } else { self.random.within(1, max_size) };
         let mut side = NodeSet::of(node);
         while (side.len() as u64) < size {
-            side.insert(self.any_node());
+            side.insert(self.random_node());
         }
-        (self.cut_off, self.has_cut) = (Some(node), true);
-        let alone = self.run.nodes().filter(|other| !side.contains(*other)).map(NodeSet::of);
-        let groups = if Odds(2).hit(&mut self.random) { alone.chain([side]).collect() } else { vec![side] };
-        self.run.plan(Verb::Partition { groups });
+        self.cut_off = Some(node);
+        self.has_cut = true;
+        let singletons = self.run.nodes().filter(|other| !side.contains(*other)).map(NodeSet::of);
+        let groups =
+            if Chance::in_16(2).occurs(&mut self.random) { singletons.chain([side]).collect() } else { vec![side] };
+        self.run.enqueue(Verb::Partition { groups });
     }
 
     /// Cuts one direction of a link of `node`, or of all its links.
     fn cut(&mut self, node: NodeId) {
-        let only = Odds(8).hit(&mut self.random).then(|| self.any_node());
-        let is_outgoing = Odds(8).hit(&mut self.random);
-        for other in self.run.nodes().filter(|other| *other != node && only.is_none_or(|only| only == *other)) {
+        let only_peer = if Chance::HALF.occurs(&mut self.random) { Some(self.random_node()) } else { None };
+        let is_outgoing = Chance::HALF.occurs(&mut self.random);
+        for other in self.run.nodes().filter(|other| *other != node && only_peer.is_none_or(|peer| peer == *other)) {
             let (from, to) = if is_outgoing { (node, other) } else { (other, node) };
-            (self.cut_off, self.has_cut) = (Some(node), true);
-            self.run.plan(Verb::Cut { from, to });
+            self.cut_off = Some(node);
+            self.has_cut = true;
+            self.run.enqueue(Verb::Cut { from, to });
         }
     }
 
-    fn recover(&mut self, powers: &Powers) {
+    /// Repairs one random fault: resumes a paused node, restarts a crashed one, or heals the network.
+    fn recover(&mut self, budget: &FaultBudget) {
         let world = &self.run.world;
-        let is_down = |node: NodeId| powers.restarts() && !world.up().contains(node);
-        let absent =
+        let is_down = |node: NodeId| budget.restarts() && !world.up().contains(node);
+        let faulty =
             self.run.nodes().filter(|node| world.paused(*node) || is_down(*node) || self.cut_off == Some(*node));
-        let Some(node) = any_of(&mut self.random, absent) else { return };
+        let Some(node) = choose(&mut self.random, faulty) else { return };
         self.recovering = Some(node);
         if world.paused(node) {
-            self.run.plan(Verb::Resume { node });
+            self.run.enqueue(Verb::Resume { node });
         } else if is_down(node) {
             self.restart(node);
         } else {
             self.cut_off = None;
-            self.run.plan(Verb::Heal);
+            self.run.enqueue(Verb::Heal);
         }
     }
 }

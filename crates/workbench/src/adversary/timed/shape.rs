@@ -1,114 +1,122 @@
-//! The shape of a timed run. Each run leaves out some of what the exercise allows, because one kind of fault often hides
-//! another: a node that crashes all the time never gets a long log.
+//! The random parameters of one timed run: which faults and requests the adversary (the fuzzer) injects, and how often.
+//!
+//! Each run omits some of the faults that the exercise allows, because one kind of fault often masks another. For
+//! example, a node that crashes all the time never gets a long log.
 
-use crate::adversary::draw::{Kinds, Odds};
-use crate::adversary::powers::{Fault, Powers};
+use crate::adversary::draw::{Chance, KindSet};
+use crate::adversary::powers::{Fault, FaultBudget};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Random;
 
-/// Runs with more commands than these have neither a long absence nor a quiet ending, which would take too long.
+/// A run with more commands than this has no long outage and ends as early as it can. It would be too slow otherwise.
 pub const FEW_COMMANDS: u64 = 8;
 
-/// The shortest long absence.
-pub const LONG_MS: u64 = 4_000;
+/// The minimum duration of a long outage.
+pub const LONG_OUTAGE_MS: u64 = 4_000;
 
-/// A move.
+/// An action of the adversary: a fault, a repair or a burst of requests.
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Move {
     /// Clients send commands.
     Request,
-    /// A fault ends.
+    /// One earlier fault is repaired.
     Recover,
     Crash,
     /// A node crashes, and restarts at once.
-    Bounce,
-    /// All nodes do.
-    Blackout,
+    Reboot,
+    /// All running nodes crash, and restart at once.
+    RebootAll,
     Pause,
     Partition,
+    /// One or all links of a node fail in one direction.
     Cut,
-    /// Messages of a node that are under way do not arrive.
-    Lose,
+    /// In-flight messages from one node are dropped.
+    DropMessages,
 }
 
 impl Move {
-    /// Returns the moves that the exercise allows, and how often each is made.
-    pub fn weights(powers: &Powers) -> impl Iterator<Item = (Move, usize)> {
-        let restarts = powers.allows(Fault::Crash) && powers.restarts();
+    /// Returns the moves that the exercise allows, with their relative frequencies.
+    pub fn weights(budget: &FaultBudget) -> impl Iterator<Item = (Move, usize)> {
+        let restarts = budget.allows(Fault::Crash) && budget.restarts();
         let all = [
-            (Move::Request, 8, powers.requests > 0),
+            (Move::Request, 8, budget.requests > 0),
             (Move::Recover, 4, true),
-            (Move::Crash, 4, powers.allows(Fault::Crash)),
-            (Move::Bounce, 3, restarts),
-            (Move::Blackout, 1, restarts),
-            (Move::Pause, 1, powers.allows(Fault::Pause)),
-            (Move::Partition, 5, powers.allows(Fault::Partition)),
-            (Move::Cut, 3, powers.allows(Fault::Cut)),
-            (Move::Lose, 3, powers.allows(Fault::Drop)),
+            (Move::Crash, 4, budget.allows(Fault::Crash)),
+            (Move::Reboot, 3, restarts),
+            (Move::RebootAll, 1, restarts),
+            (Move::Pause, 1, budget.allows(Fault::Pause)),
+            (Move::Partition, 5, budget.allows(Fault::Partition)),
+            (Move::Cut, 3, budget.allows(Fault::Cut)),
+            (Move::DropMessages, 3, budget.allows(Fault::Drop)),
         ];
-        all.into_iter().filter_map(|(next, weight, is_allowed)| is_allowed.then_some((next, weight)))
+        all.into_iter().filter_map(|(kind, weight, is_allowed)| is_allowed.then_some((kind, weight)))
     }
 
-    /// Returns whether it counts as a fault.
+    /// Returns whether the move counts towards the exercise's limit on faults.
     pub fn is_fault(self) -> bool {
         !matches!(self, Move::Request | Move::Recover)
     }
 }
 
-/// The habits of the adversary in one run, or in one branch of it.
+/// The parameters of one run. A run that branches from another draws new ones.
 #[derive(Clone)]
-pub struct Shape {
+pub struct Profile {
+    /// The number of moves to make.
     pub moves: u64,
-    /// Each move as often as it has weight.
+    /// The moves to draw from, each repeated according to its weight.
     pub choices: Vec<Move>,
+    /// The maximum number of client commands.
     pub commands: u64,
-    /// The node that gets all commands of a broadcast.
+    /// If set, all commands of a broadcast protocol go to this node.
     pub sender: Option<NodeId>,
     /// Whether a fault lasts for many seconds.
-    pub has_long_absence: bool,
-    /// Whether the run is watched until its deadline and beyond, although nothing is pending.
-    pub has_quiet_ending: bool,
-    /// That a node crashes between the effects of a handler.
-    pub torn_handlers: Odds,
-    /// The kinds of messages that are lost, late or duplicated.
-    pub troubled: Kinds,
-    pub loss: Odds,
-    pub lateness: Odds,
-    pub duplication: Odds,
+    pub has_long_outage: bool,
+    /// Whether the run continues to its deadline even if nothing is pending.
+    pub runs_to_deadline: bool,
+    /// The probability that a node crashes between the effects of a handler.
+    pub crash_in_write: Chance,
+    /// The message kinds to which `loss`, `delay` and `duplication` apply.
+    pub affected_kinds: KindSet,
+    pub loss: Chance,
+    pub delay: Chance,
+    pub duplication: Chance,
     /// Whether the copy of a message arrives much later than the original.
     pub delays_copies: bool,
 }
 
-impl Shape {
-    /// Draws a shape for `nodes` nodes. A small one has a few moves and commands.
-    pub fn draw(powers: &Powers, nodes: u8, is_small: bool, random: &mut Random) -> Shape {
+impl Profile {
+    /// Draws a profile for a cluster of size `nodes`. With `is_small`, it has only a few moves and commands.
+    pub fn draw(budget: &FaultBudget, nodes: u8, is_small: bool, random: &mut Random) -> Profile {
         let commands = match random.below(16) {
             _ if is_small => random.within(1, 3),
-            0 => random.within(powers.requests / 3, powers.requests),
+            0 => random.within(budget.requests / 3, budget.requests),
             1..=4 => random.within(4, FEW_COMMANDS),
             _ => random.within(1, 4),
         };
         let mut choices = Vec::new();
-        for (next, weight) in Move::weights(powers) {
-            let factor = if next.is_fault() { random.one_of(&[0, 1, 1, 2]) } else { random.one_of(&[1, 1, 2]) };
-            choices.extend(std::iter::repeat_n(next, weight * factor));
+        for (kind, weight) in Move::weights(budget) {
+            // A factor of 0 disables the fault for this run.
+            let factor = if kind.is_fault() { random.one_of(&[0, 1, 1, 2]) } else { random.one_of(&[1, 1, 2]) };
+            choices.extend(std::iter::repeat_n(kind, weight * factor));
         }
-        let troubled = Kinds::draw(random, powers.description.kinds.len());
-        let noise = if troubled == Kinds::ALL { [0, 0, 0, 1, 2, 4] } else { [0, 0, 0, 4, 8, 12] };
-        let is_light = commands <= FEW_COMMANDS;
-        Shape {
+        let affected_kinds = KindSet::draw(random, budget.description.kinds.len());
+        // In sixteenths. The rates are higher if only one message kind is affected.
+        let fault_rates = if affected_kinds == KindSet::ALL { [0, 0, 0, 1, 2, 4] } else { [0, 0, 0, 4, 8, 12] };
+        let has_few_commands = commands <= FEW_COMMANDS;
+        Profile {
             moves: if is_small { random.within(2, 4) } else { random.within(2, 12) },
             choices,
-            commands: commands.min(powers.requests),
-            sender: Odds(5).hit(random).then(|| NodeId(random.below(nodes.into()) as u8)),
-            has_long_absence: is_light && powers.until_ms > LONG_MS && Odds(2).hit(random),
-            has_quiet_ending: is_light && Odds(if powers.stays.is_some() { 4 } else { 1 }).hit(random),
-            torn_handlers: Odds::among(random, powers.allows(Fault::Crash), &[0, 0, 4]),
-            troubled,
-            loss: Odds::among(random, powers.allows(Fault::Drop), &noise),
-            lateness: Odds::among(random, powers.allows(Fault::Delay), &noise),
-            duplication: Odds::among(random, powers.allows(Fault::Duplicate), &noise),
-            delays_copies: powers.allows(Fault::Delay) && Odds(12).hit(random),
+            commands: commands.min(budget.requests),
+            sender: if Chance::in_16(5).occurs(random) { Some(NodeId(random.below(nodes.into()) as u8)) } else { None },
+            has_long_outage: has_few_commands && budget.until_ms > LONG_OUTAGE_MS && Chance::in_16(2).occurs(random),
+            runs_to_deadline: has_few_commands
+                && Chance::in_16(if budget.stays.is_some() { 4 } else { 1 }).occurs(random),
+            crash_in_write: Chance::draw_if(random, budget.allows(Fault::Crash), &[0, 0, 4]),
+            affected_kinds,
+            loss: Chance::draw_if(random, budget.allows(Fault::Drop), &fault_rates),
+            delay: Chance::draw_if(random, budget.allows(Fault::Delay), &fault_rates),
+            duplication: Chance::draw_if(random, budget.allows(Fault::Duplicate), &fault_rates),
+            delays_copies: budget.allows(Fault::Delay) && Chance::in_16(12).occurs(random),
         }
     }
 }

@@ -1,155 +1,187 @@
-//! The part of a timed run that has faults: the adversary waits for a moment, makes a move, and waits again.
+//! The first phase of a timed random run, in which the adversary (the fuzzer) injects faults. It alternates between
+//! waiting and making a *move*: a fault, a repair or a burst of client requests.
 
-use super::noise::Noise;
-use super::shape::{LONG_MS, Move, Shape};
-use crate::adversary::draw::Odds;
-use crate::adversary::moment::{Moment, Weight};
-use crate::adversary::powers::Powers;
+use super::noise::MessageFaults;
+use super::shape::{LONG_OUTAGE_MS, Move, Profile};
+use crate::adversary::draw::Chance;
+use crate::adversary::moment::{HandlerSummary, Impact};
+use crate::adversary::powers::FaultBudget;
 use crate::adversary::run::{MS, Run};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::Random;
 
-/// The longest wait for a moment, and the time without a change that counts as a lull.
-const PATIENCE_MS: u64 = 1_500;
-const LULL_MS: u64 = 900;
-/// The longest of the short waits.
-const SOON_MS: u64 = 150;
+/// The maximum duration of an ordinary wait.
+const MAX_WAIT_MS: u64 = 1_500;
+/// The cluster counts as quiet after this long without a change.
+const QUIET_MS: u64 = 900;
+/// The maximum duration of a short wait.
+const SHORT_WAIT_MS: u64 = 150;
 
-/// What ends the wait for the next move before its time.
+/// What can end a wait early.
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Cue {
+enum Trigger {
     None,
-    /// A handler at any node, or at this one. The more it changes, the more likely it ends the wait.
-    Moment(Option<NodeId>),
-    /// A time without changes.
-    Lull,
+    /// A handler runs at the given node, or at any node if `None`. The more it changes, the more likely the wait ends.
+    Handler(Option<NodeId>),
+    /// Nothing changes for [`QUIET_MS`].
+    Quiet,
 }
 
-/// A timed run while the adversary acts.
+/// A timed run during fault injection.
 #[derive(Clone)]
-pub struct Storm {
+pub struct FaultPhase {
     pub run: Run,
-    pub(super) shape: Shape,
+    pub(super) profile: Profile,
     pub(super) random: Random,
-    noise: Noise,
-    /// The wait for the next move, and the time of its end, µs.
-    wait: Option<(Cue, u64)>,
+    message_faults: MessageFaults,
+    /// The current wait: its trigger, and the time in µs at which it ends at the latest.
+    wait: Option<(Trigger, u64)>,
+    /// The number of moves made so far.
     moves: u64,
-    /// The last handler that has changed something, and the time since which nothing has changed, µs.
-    pub(super) last: Option<Moment>,
-    quiet_since: u64,
-    /// The node whose fault has ended last.
+    /// The last handler that changed something or ended a wait.
+    pub(super) last_active: Option<HandlerSummary>,
+    /// The time of the last change, or the start of the current wait if that is later.
+    quiet_since_us: u64,
+    /// The node that was most recently restarted, resumed or reconnected.
     pub(super) recovering: Option<NodeId>,
-    /// A node whose links are cut at present.
+    /// The target of the latest partition or link failure, until the network is healed.
     pub(super) cut_off: Option<NodeId>,
-    /// The nodes that have crashed or were paused at some time, and whether a link was ever cut.
+    /// The nodes that the adversary has ever crashed.
     pub(super) crashed: NodeSet,
+    /// The nodes that the adversary has ever paused.
     pub(super) paused: NodeSet,
+    /// Whether the adversary has ever cut a link or partitioned the network.
     pub(super) has_cut: bool,
 }
 
-impl Storm {
-    /// Begins a run. An error is one sentence.
-    pub fn new(powers: &Powers, is_small: bool, mut random: Random) -> Result<Storm, String> {
-        let mut scenario = powers.draw_scenario(&mut random);
-        if scenario.network.gst_us > 0 && Odds(12).hit(&mut random) {
+impl FaultPhase {
+    /// Starts a run from scratch. With `is_small`, it has only a few moves and commands.
+    pub fn new(budget: &FaultBudget, is_small: bool, mut random: Random) -> Result<FaultPhase, String> {
+        let mut scenario = budget.draw_scenario(&mut random);
+        // Most runs use a reliable network, so that all faults are explicit steps of the script.
+        if scenario.network.gst_us > 0 && Chance::in_16(12).occurs(&mut random) {
             let network = &mut scenario.network;
-            (network.gst_us, network.loss_ppm, network.duplication_ppm) = (0, 0, 0);
+            network.gst_us = 0;
+            network.loss_ppm = 0;
+            network.duplication_ppm = 0;
         }
-        let mut storm = Storm {
-            shape: Shape::draw(powers, scenario.nodes, is_small, &mut random),
-            run: Run::new(scenario, &powers.scenario.script)?,
+        let mut phase = FaultPhase {
+            profile: Profile::draw(budget, scenario.nodes, is_small, &mut random),
+            run: Run::new(scenario, &budget.scenario.script)?,
             random,
-            noise: Noise::default(),
+            message_faults: MessageFaults::default(),
             wait: None,
             moves: 0,
-            last: None,
-            quiet_since: 0,
+            last_active: None,
+            quiet_since_us: 0,
             recovering: None,
             cut_off: None,
             crashed: NodeSet::default(),
             paused: NodeSet::default(),
             has_cut: false,
         };
-        storm.draw_wait(powers);
-        Ok(storm)
+        phase.draw_wait(budget);
+        Ok(phase)
     }
 
-    /// Returns a run with the same past, and with another shape from here on.
-    pub fn branch(&self, powers: &Powers, mut random: Random) -> Storm {
-        let mut shape = Shape::draw(powers, self.run.size(), true, &mut random);
-        shape.moves = self.moves + random.within(0, 4);
-        shape.commands = (self.run.commands + random.within(0, 2)).max(1).min(powers.requests);
-        Storm { shape, random, wait: None, ..self.clone() }
+    /// Returns a copy of this run that continues for a few more moves with new random parameters.
+    pub fn branch(&self, budget: &FaultBudget, mut random: Random) -> FaultPhase {
+        let mut profile = Profile::draw(budget, self.run.size(), true, &mut random);
+        profile.moves = self.moves + random.within(0, 4);
+        profile.commands = (self.run.commands + random.within(0, 2)).max(1).min(budget.requests);
+        FaultPhase { profile, random, wait: None, ..self.clone() }
     }
 
-    /// Executes one event, or makes one decision. Returns `false` if the storm is over.
-    pub fn step(&mut self, powers: &Powers) -> bool {
-        let end_us = powers.until_ms * MS - 1;
-        let has_time = self.run.now() + 2 < end_us && !self.run.is_long();
-        let goes_on = self.run.finish_instant() || has_time && self.act(powers, end_us);
-        if let Some(moment) = self.run.moment {
-            self.react(moment, powers);
+    /// Executes one event, or makes one decision. Returns `false` if the phase is over.
+    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+        let end_us = budget.until_ms * MS - 1;
+        // `Run::perform` schedules an action up to 2 µs ahead.
+        let has_time = self.run.now() + 2 < end_us && !self.run.is_too_long();
+        let continues = self.run.step_if_due() || (has_time && self.act(budget, end_us));
+        if let Some(handler) = self.run.last_handler {
+            self.react(handler, budget);
         }
-        goes_on
+        continues
     }
 
-    fn act(&mut self, powers: &Powers, end_us: u64) -> bool {
-        if let Some(action) = self.noise.next(&mut self.run, &self.shape, end_us, &mut self.random) {
+    /// Performs a pending action, continues to wait, or makes the next move. Returns `false` if nothing is left to do.
+    fn act(&mut self, budget: &FaultBudget, end_us: u64) -> bool {
+        if let Some(action) = self.message_faults.next_fault(&mut self.run, &self.profile, end_us, &mut self.random) {
             self.run.perform(&action);
-        } else if let Some(action) = self.run.agenda.pop_front() {
+        } else if let Some(action) = self.run.queue.pop_front() {
             self.run.perform(&action);
-        } else if let Some((cue, until_us)) = self.wait {
-            let lull_us = if cue == Cue::Lull { self.quiet_since + LULL_MS * MS } else { u64::MAX };
-            let waits = self.run.advance(until_us.min(end_us).min(lull_us));
-            self.wait = self.wait.filter(|_| waits);
-        } else if self.moves < self.shape.moves && !self.shape.choices.is_empty() {
+        } else if let Some((trigger, until_us)) = self.wait {
+            let quiet_us = if trigger == Trigger::Quiet { self.quiet_since_us + QUIET_MS * MS } else { u64::MAX };
+            let stepped = self.run.advance(until_us.min(end_us).min(quiet_us));
+            if !stepped {
+                self.wait = None;
+            }
+        } else if self.moves < self.profile.moves && !self.profile.choices.is_empty() {
             self.moves += 1;
-            let next = self.random.one_of(&self.shape.choices);
-            self.make(next, powers);
-            self.draw_wait(powers);
-        } else if self.run.commands < self.shape.commands.div_ceil(2) {
-            self.make(Move::Request, powers);
+            let next = self.random.one_of(&self.profile.choices);
+            self.make_move(next, budget);
+            self.draw_wait(budget);
+        } else if self.run.commands < self.profile.commands.div_ceil(2) {
+            self.make_move(Move::Request, budget);
         } else {
             return false;
         }
         true
     }
 
-    /// Decides whether a handler is the moment for a move.
-    fn react(&mut self, moment: Moment, powers: &Powers) {
-        let node = moment.node;
-        if moment.weight > Weight::Routine {
-            (self.last, self.quiet_since) = (Some(moment), self.run.now());
+    /// Reacts to a handler that has just run: may crash its node during a disk write, and may end the current wait.
+    fn react(&mut self, handler: HandlerSummary, budget: &FaultBudget) {
+        let node = handler.node;
+        if handler.impact > Impact::Routine {
+            self.last_active = Some(handler);
+            self.quiet_since_us = self.run.now();
         }
-        if moment.is_divisible && self.run.may_tear(node, powers) && self.shape.torn_handlers.hit(&mut self.random) {
-            let next = self.random.one_of(&[Move::Crash, Move::Bounce]);
-            self.strike(next, node, powers);
-        }
-        if let Some((Cue::Moment(place), _)) = self.wait
-            && place.is_none_or(|place| place == node)
-            && Odds([1, 4, 8][moment.weight as usize]).hit(&mut self.random)
+        if handler.is_interruptible
+            && self.run.can_crash_in_write(node, budget)
+            && self.profile.crash_in_write.occurs(&mut self.random)
         {
-            (self.last, self.wait) = (Some(moment), None);
+            let next = self.random.one_of(&[Move::Crash, Move::Reboot]);
+            self.apply_move(next, node, budget);
+        }
+        let trigger_chance = match handler.impact {
+            Impact::Routine => Chance::in_16(1),
+            Impact::Change => Chance::in_16(4),
+            Impact::Milestone => Chance::HALF,
+        };
+        if let Some((Trigger::Handler(watched), _)) = self.wait
+            && watched.is_none_or(|watched| watched == node)
+            && trigger_chance.occurs(&mut self.random)
+        {
+            self.last_active = Some(handler);
+            self.wait = None;
         }
     }
 
-    fn draw_wait(&mut self, powers: &Powers) {
-        let patience_ms = PATIENCE_MS.min(powers.until_ms / 4).max(SOON_MS);
-        let (random, now) = (&mut self.random, self.run.now());
-        let is_absent = self.cut_off.is_some() || self.run.world.up().len() < self.run.size().into();
-        let (cue, ms) = match random.below(16) {
-            _ if self.shape.has_long_absence && is_absent && self.run.commands >= self.shape.commands.min(1) => {
-                self.shape.has_long_absence = false;
-                (Cue::None, random.within(LONG_MS, 2 * LONG_MS) << random.below(4))
+    /// Chooses how long to wait before the next move, and what may end the wait early.
+    fn draw_wait(&mut self, budget: &FaultBudget) {
+        let max_wait_ms = MAX_WAIT_MS.min(budget.until_ms / 4).max(SHORT_WAIT_MS);
+        let random = &mut self.random;
+        let now = self.run.now();
+        let has_outage = self.cut_off.is_some() || self.run.world.up().len() < self.run.size().into();
+        let has_sent_commands = self.run.commands >= self.profile.commands.min(1);
+        let (trigger, wait_ms) = match random.below(16) {
+            _ if self.profile.has_long_outage && has_outage && has_sent_commands => {
+                // Once per run, let an outage last 1 to 16 times `LONG_OUTAGE_MS`.
+                self.profile.has_long_outage = false;
+                (Trigger::None, random.within(LONG_OUTAGE_MS, 2 * LONG_OUTAGE_MS) << random.below(4))
             }
-            0..=2 => (Cue::None, 0),
-            // A second fault is worst while the nodes recover from the first.
-            3..=8 => (Cue::Moment(self.recovering.filter(|_| random.below(2) == 0)), patience_ms),
-            9..=10 => (Cue::None, random.within(1, SOON_MS)),
-            11..=13 => (Cue::None, random.within(SOON_MS, patience_ms)),
-            _ => (Cue::Lull, 2 * patience_ms),
+            0..=2 => (Trigger::None, 0),
+            3..=8 => {
+                // A second fault is most harmful while a node recovers from the first.
+                let watches_recovery = self.recovering.is_some() && random.below(2) == 0;
+                let watched = if watches_recovery { self.recovering } else { None };
+                (Trigger::Handler(watched), max_wait_ms)
+            }
+            9..=10 => (Trigger::None, random.within(1, SHORT_WAIT_MS)),
+            11..=13 => (Trigger::None, random.within(SHORT_WAIT_MS, max_wait_ms)),
+            _ => (Trigger::Quiet, 2 * max_wait_ms),
         };
-        (self.wait, self.quiet_since) = (Some((cue, now + ms * MS)), now);
+        self.wait = Some((trigger, now + wait_ms * MS));
+        self.quiet_since_us = now;
     }
 }

@@ -1,81 +1,96 @@
-//! The nodes of an episode.
+//! Chooses the nodes that take part in an episode of an untimed random run.
+//!
+//! In an *episode*, one node, the *actor*, gets timeouts and requests, and messages are delivered only within a group
+//! around it. The choice favours bare quorums that overlap little with the previous group, which exposes safety bugs.
+//! In the lists passed to `one_of`, a value is repeated to make it more likely.
 
-use crate::adversary::draw::{Odds, any_of};
+use crate::adversary::draw::{Chance, choose};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};
 use consensus_engine::simulation::Random;
 
-/// The node that acts in an episode, and the nodes that reach each other.
+/// The actor and the group of one episode.
 #[derive(Clone, Copy)]
-pub struct Cast {
+pub struct Participants {
     pub actor: NodeId,
-    /// It includes the actor.
+    /// The nodes that can exchange messages, including the actor.
     pub group: NodeSet,
 }
 
-impl Cast {
-    /// Draws the cast of the episode after `earlier` ones. `was_interrupted`: the last one has ended in the middle of its work.
-    pub fn draw(run: &Run, earlier: &[Cast], was_interrupted: bool, random: &mut Random) -> Cast {
+impl Participants {
+    /// Draws the participants of the next episode, given those of the `earlier` ones and whether the
+    /// last one was interrupted.
+    pub fn draw(run: &Run, earlier: &[Participants], was_interrupted: bool, random: &mut Random) -> Participants {
         let size = usize::from(run.size());
         let quorum = run.world.quorum().max(majority(size));
         let Some(&last) = earlier.last() else {
             // Most runs begin with the same nodes, so that their first calls are already in the cache.
-            let first = if Odds(12).hit(random) { 0 } else { random.below(size as u64) as usize };
-            let members = random.one_of(&[quorum, quorum, quorum, quorum, quorum, size, size, quorum - 1]).max(1);
-            let group = (first..first + members).map(|node| NodeId((node % size) as u8)).collect();
-            return Cast { actor: NodeId(first as u8), group };
+            let first = if Chance::in_16(12).occurs(random) { 0 } else { random.below(size as u64) as usize };
+            let group_size = random.one_of(&[quorum, quorum, quorum, quorum, quorum, size, size, quorum - 1]).max(1);
+            let group = (first..first + group_size).map(|node| NodeId((node % size) as u8)).collect();
+            return Participants { actor: NodeId(first as u8), group };
         };
-        if Odds(if was_interrupted { 8 } else { 3 }).hit(random) {
-            // The same actor goes on, mostly with fewer nodes than it needs.
-            let members = random.one_of(&[1, 1, 2.min(quorum - 1), quorum - 1, quorum - 1, quorum]);
-            let preferred = if members < quorum && Odds(8).hit(random) { last.group } else { NodeSet::all(size) };
-            return Cast::around(last.actor, members, &[preferred], size, random);
+        if Chance::in_16(if was_interrupted { 8 } else { 3 }).occurs(random) {
+            // Keep the same actor, usually with less than a quorum.
+            let group_size = random.one_of(&[1, 1, 2.min(quorum - 1), quorum - 1, quorum - 1, quorum]);
+            let preferred =
+                if group_size < quorum && Chance::HALF.occurs(random) { last.group } else { NodeSet::all(size) };
+            return Participants::around(last.actor, group_size, &[preferred], size, random);
         }
         let all = NodeSet::all(size);
-        if let Some(leader) = run.leaders().pop().filter(|_| Odds(4).hit(random)) {
-            // The leader meets nodes that have missed what it did.
-            let members = random.one_of(&[2, quorum, quorum, size]);
-            return Cast::around(leader, members, &[all.difference(last.group)], size, random);
+        if let Some(leader) = run.leaders().pop()
+            && Chance::in_16(4).occurs(random)
+        {
+            // Connect the leader to nodes that missed the last episode.
+            let group_size = random.one_of(&[2, quorum, quorum, size]);
+            return Participants::around(leader, group_size, &[all.difference(last.group)], size, random);
         }
-        // A node seldom gets anywhere with nodes whose logs are ahead of its own.
-        let is_promising = Odds(13).hit(random);
-        let supporters = |node| if is_promising { not_ahead_of(run, node) } else { all };
-        let actor = next_actor(run, earlier, last, &|node| supporters(node).len() >= quorum, random);
-        let members = random.one_of(&[quorum, quorum, quorum, quorum, quorum, quorum, quorum - 1, size]);
-        let supporters = supporters(actor);
-        let (outsiders, bystanders) =
-            (supporters.difference(last.group), supporters.difference(NodeSet::of(last.actor)));
-        let preferred = [outsiders, bystanders, supporters];
-        Cast::around(actor, members, &preferred[random.one_of(&[0, 0, 0, 0, 1, 2, 2, 2])..], size, random)
+        // Nodes with more up-to-date logs would probably reject the actor, so usually avoid them.
+        let compares_logs = Chance::in_16(13).occurs(random);
+        let supporters_of = |node| if compares_logs { not_ahead_of(run, node) } else { all };
+        let actor = next_actor(run, earlier, last, &|node| supporters_of(node).len() >= quorum, random);
+        let group_size = random.one_of(&[quorum, quorum, quorum, quorum, quorum, quorum, quorum - 1, size]);
+        let supporters = supporters_of(actor);
+        // From the least to the most overlap with the last episode.
+        let preferred = [supporters.difference(last.group), supporters.difference(NodeSet::of(last.actor)), supporters];
+        let skipped: usize = random.one_of(&[0, 0, 0, 0, 1, 2, 2, 2]);
+        Participants::around(actor, group_size, &preferred[skipped..], size, random)
     }
 
-    /// Draws a group of `members` nodes, from each of the `preferred` sets in turn, and then from all `size` nodes.
-    fn around(actor: NodeId, members: usize, preferred: &[NodeSet], size: usize, random: &mut Random) -> Cast {
+    /// Builds a group of `group_size` nodes around `actor`. Draws from each `preferred` set in turn, and
+    /// then from the whole cluster.
+    fn around(
+        actor: NodeId,
+        group_size: usize,
+        preferred: &[NodeSet],
+        size: usize,
+        random: &mut Random,
+    ) -> Participants {
         let mut group = NodeSet::of(actor);
         for nodes in preferred.iter().chain([&NodeSet::all(size)]) {
-            while group.len() < members
-                && let Some(node) = any_of(random, nodes.difference(group).iter())
+            while group.len() < group_size
+                && let Some(node) = choose(random, nodes.difference(group).iter())
             {
                 group.insert(node);
             }
         }
-        Cast { actor, group }
+        Participants { actor, group }
     }
 }
 
-/// Returns the nodes whose logs do not end later than that of `node`.
+/// Returns the nodes whose logs are no more up to date than that of `node`.
 fn not_ahead_of(run: &Run, node: NodeId) -> NodeSet {
-    let end = |node: NodeId| Some(Nodes::of(&run.world)?.members[node.index()].last_state()?.view.end());
-    run.nodes().filter(|other| end(*other) <= end(node)).collect()
+    let recency = |node: NodeId| Some(Nodes::of(&run.world)?.members[node.index()].last_state()?.view.log_recency());
+    run.nodes().filter(|other| recency(*other) <= recency(node)).collect()
 }
 
-/// Draws a node that has missed the last episode, an earlier actor that returns, or any node.
+/// Draws the next actor. Prefers a node that missed the last episode, or the actor of an earlier one.
 fn next_actor(
     run: &Run,
-    earlier: &[Cast],
-    last: Cast,
-    has_chance: &dyn Fn(NodeId) -> bool,
+    earlier: &[Participants],
+    last: Participants,
+    can_win_quorum: &dyn Fn(NodeId) -> bool,
     random: &mut Random,
 ) -> NodeId {
     let world = &run.world;
@@ -84,14 +99,14 @@ fn next_actor(
         Problem::Consensus => world.application(*node).delivered.is_empty(),
         Problem::Replication => world.timers(*node).next().is_some() || world.leadership(*node).is_some(),
     };
-    let able: NodeSet =
-        run.nodes().filter(can_act).filter(|node| has_chance(*node) || world.leadership(*node).is_some()).collect();
-    let others = able.difference(NodeSet::of(last.actor));
+    let eligible: NodeSet =
+        run.nodes().filter(can_act).filter(|node| can_win_quorum(*node) || world.leadership(*node).is_some()).collect();
+    let others = eligible.difference(NodeSet::of(last.actor));
     let preferred = match random.below(8) {
         0..=2 => others.difference(last.group),
-        3..=5 => others.intersection(earlier.iter().map(|cast| cast.actor).collect()),
+        3..=5 => others.intersection(earlier.iter().map(|episode| episode.actor).collect()),
         6 => others,
-        _ => able,
+        _ => eligible,
     };
-    [preferred, others, able].into_iter().find_map(|nodes| any_of(random, nodes.iter())).unwrap_or(last.actor)
+    [preferred, others, eligible].into_iter().find_map(|nodes| choose(random, nodes.iter())).unwrap_or(last.actor)
 }

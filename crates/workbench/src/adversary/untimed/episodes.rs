@@ -1,11 +1,16 @@
-//! An untimed run, episode by episode.
+//! Drives an untimed random run, in which the adversary (the fuzzer) fires every timer and delivers every message.
+//!
+//! The run is a series of *episodes*. In each, one node, the *actor*, is *prompted* with client requests or timeouts.
+//! Messages are delivered within a group around the actor; the others are withheld, and may arrive much later. The
+//! actor *advances* when a message makes it lead, commit, accept, deliver or broadcast, and the episode may be
+//! interrupted at that point. In the lists passed to `one_of`, a value is repeated to make it more likely.
 
-use super::cast::Cast;
-use super::mail::Mail;
-use super::shape::Shape;
-use crate::adversary::draw::{Kinds, Odds, any_of};
-use crate::adversary::moment::{Moment, Weight};
-use crate::adversary::powers::Powers;
+use super::cast::Participants;
+use super::mail::MessagePool;
+use super::shape::Profile;
+use crate::adversary::draw::{Chance, KindSet, choose};
+use crate::adversary::moment::{HandlerSummary, Impact};
+use crate::adversary::powers::FaultBudget;
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};
@@ -14,233 +19,270 @@ use consensus_engine::simulation::Random;
 
 /// The duration of a write, which only has to outlast a few steps.
 const WRITE_US: u64 = 200;
-/// The most deliveries after one prompt. Some programs never stop talking.
-const DELIVERIES: u64 = 100;
-/// The most prompts that an actor with a quorum gets to reach the next stage of its work.
-const ATTEMPTS: u64 = 3;
+/// The maximum number of deliveries after one prompt, because some programs never stop sending.
+const MAX_DELIVERIES: u64 = 100;
+/// The maximum number of prompts that an actor with a quorum gets in order to advance.
+const MAX_ATTEMPTS: u64 = 3;
 
-/// An untimed run.
+/// An untimed run, and the state of its current episode.
 #[derive(Clone)]
-pub struct Episodes {
+pub struct UntimedRun {
     pub run: Run,
-    shape: Shape,
+    profile: Profile,
     random: Random,
-    mail: Mail,
-    /// The casts so far, and the number of episodes that are still to begin.
-    casts: Vec<Cast>,
-    episodes: u64,
-    /// What is left of the present episode: the prompts until the actor reaches the next stage of its work, and those after
-    /// that. A prompt is a request or a timeout.
-    attempts: u64,
-    prompts: u64,
-    deliveries: u64,
-    /// The further timeouts of the present prompt, and the times that the actor gets withheld answers after it.
-    timeouts: u64,
-    temptations: u64,
+    messages: MessagePool,
+    /// The participants of every episode so far. The last element belongs to the current episode.
+    history: Vec<Participants>,
+    episodes_left: u64,
+    /// The remaining prompts for making the actor advance.
+    attempts_left: u64,
+    /// The remaining prompts after those. Only a leader or the sender of a broadcast gets them.
+    extra_prompts_left: u64,
+    deliveries_left: u64,
+    /// How many more times the actor times out before any message is delivered.
+    timeouts_left: u64,
+    /// How many more times an actor without a quorum receives withheld replies.
+    stale_rounds_left: u64,
     /// Whether withheld messages may arrive when no others are left.
     may_release: bool,
+    /// Whether the current episode ends before its remaining messages are delivered.
     is_interrupted: bool,
 }
 
-impl Episodes {
-    /// Begins a run. An error is one sentence.
-    pub fn new(powers: &Powers, mut random: Random) -> Result<Episodes, String> {
-        let mut scenario = powers.draw_scenario(&mut random);
+impl UntimedRun {
+    /// Starts a run from scratch, with the manual scheduler and without the scenario's own clients.
+    pub fn new(budget: &FaultBudget, mut random: Random) -> Result<UntimedRun, String> {
+        let mut scenario = budget.draw_scenario(&mut random);
         scenario.network = Network::asynchronous(0, Scheduler::Manual);
         scenario.disk = Disk { min_us: WRITE_US, max_us: WRITE_US };
         scenario.clients =
             scenario.clients.map(|clients| Clients { count: 0, operations: 0, partitioned: false, ..clients });
-        Ok(Episodes {
+        Ok(UntimedRun {
             run: Run::new(scenario, &[])?,
-            shape: Shape::draw(powers, &mut random),
-            episodes: random.within(2, 4),
+            profile: Profile::draw(budget, &mut random),
+            episodes_left: random.within(2, 4),
             random,
-            mail: Mail::default(),
-            casts: Vec::new(),
-            prompts: 0,
-            attempts: 0,
-            deliveries: 0,
-            timeouts: 0,
-            temptations: 0,
+            messages: MessagePool::default(),
+            history: Vec::new(),
+            extra_prompts_left: 0,
+            attempts_left: 0,
+            deliveries_left: 0,
+            timeouts_left: 0,
+            stale_rounds_left: 0,
             may_release: false,
             is_interrupted: false,
         })
     }
 
-    /// Returns a run with the same past, and with another shape from here on.
-    pub fn branch(&self, powers: &Powers, mut random: Random) -> Episodes {
-        let (shape, episodes) = (Shape::draw(powers, &mut random), random.one_of(&[1, 1, 1, 2, 2, 3]));
-        Episodes { shape, episodes, is_interrupted: Odds(10).hit(&mut random), random, ..self.clone() }
+    /// Returns a copy of this run that continues for a few more episodes with new random parameters.
+    pub fn branch(&self, budget: &FaultBudget, mut random: Random) -> UntimedRun {
+        let profile = Profile::draw(budget, &mut random);
+        let episodes_left = random.one_of(&[1, 1, 1, 2, 2, 3]);
+        UntimedRun {
+            profile,
+            episodes_left,
+            is_interrupted: Chance::in_16(10).occurs(&mut random),
+            random,
+            ..self.clone()
+        }
     }
 
     /// Executes one event, or makes one decision. Returns `false` if the run is over.
-    pub fn step(&mut self, powers: &Powers) -> bool {
-        let goes_on = self.run.finish_instant() || !self.run.is_long() && self.act(powers);
-        if let Some(moment) = self.run.moment {
-            self.react(moment, powers);
+    pub fn step(&mut self, budget: &FaultBudget) -> bool {
+        let continues = self.run.step_if_due() || (!self.run.is_too_long() && self.act(budget));
+        if let Some(handler) = self.run.last_handler {
+            self.react(handler, budget);
         }
-        goes_on
+        continues
     }
 
-    fn act(&mut self, powers: &Powers) -> bool {
-        let is_about_to_crash = matches!(self.run.agenda.front(), Some(Action::Step(Verb::Crash { .. })));
-        if !self.shape.overlaps_writes && !is_about_to_crash && self.finish_write(powers) {
+    /// Takes the first applicable action of the episode, or begins the next episode. Returns `false` if
+    /// the run is over.
+    fn act(&mut self, budget: &FaultBudget) -> bool {
+        let is_about_to_crash = matches!(self.run.queue.front(), Some(Action::Step(Verb::Crash { .. })));
+        if !self.profile.overlaps_writes && !is_about_to_crash && self.finish_write(budget) {
             return true;
         }
-        if let Some(action) = self.run.agenda.pop_front() {
+        if let Some(action) = self.run.queue.pop_front() {
             self.run.perform(&action);
             return true;
         }
-        let Some(&cast) = self.casts.last().filter(|_| !self.is_interrupted) else { return self.begin_episode(powers) };
-        if self.timeouts > 0 {
-            self.timeouts -= 1;
-            self.mail.withhold_all(&mut self.run);
-            self.fire(cast.actor);
-        } else if self.deliveries > 0 && self.mail.deliver_next(&mut self.run, cast, &self.shape, &mut self.random) {
-            self.deliveries -= 1;
-        } else if self.finish_write(powers) {
-            // The effects that have waited for it come first.
-        } else if self.temptations > 0 && !self.has_quorum(cast) {
-            self.temptations -= 1;
-            self.mail.tempt(&mut self.run, cast.actor, &self.shape, &mut self.random);
-        } else if std::mem::take(&mut self.may_release) {
-            self.release(cast);
-        } else if self.attempts > 0 {
-            self.attempts -= 1;
-            self.prompt(cast, powers);
-        } else if self.prompts > 0
-            && (self.run.world.leadership(cast.actor).is_some() || powers.problem() == Problem::Broadcast)
+        if self.is_interrupted {
+            return self.begin_episode(budget);
+        }
+        let Some(&episode) = self.history.last() else { return self.begin_episode(budget) };
+        if self.timeouts_left > 0 {
+            self.timeouts_left -= 1;
+            self.messages.withhold_all(&mut self.run);
+            self.fire_random_timer(episode.actor);
+        } else if self.deliveries_left > 0
+            && self.messages.deliver_next(&mut self.run, episode, &self.profile, &mut self.random)
         {
-            self.prompts -= 1;
-            self.prompt(cast, powers);
+            self.deliveries_left -= 1;
+        } else if self.finish_write(budget) {
+            // The write may have released messages, which the next calls deliver.
+        } else if self.stale_rounds_left > 0 && !self.has_quorum(episode) {
+            self.stale_rounds_left -= 1;
+            self.messages.deliver_stale_replies(&mut self.run, episode.actor, &self.profile, &mut self.random);
+        } else if std::mem::take(&mut self.may_release) {
+            self.release(episode);
+        } else if self.attempts_left > 0 {
+            self.attempts_left -= 1;
+            self.prompt(episode, budget);
+        } else if self.extra_prompts_left > 0
+            && (self.run.world.leadership(episode.actor).is_some() || budget.problem() == Problem::Broadcast)
+        {
+            self.extra_prompts_left -= 1;
+            self.prompt(episode, budget);
         } else {
-            return self.begin_episode(powers);
+            return self.begin_episode(budget);
         }
         true
     }
 
-    /// Returns `false` if the run has had its episodes.
-    fn begin_episode(&mut self, powers: &Powers) -> bool {
-        let Some(left) = self.episodes.checked_sub(1) else { return false };
-        let (last, was_interrupted) = (self.casts.last().copied(), std::mem::take(&mut self.is_interrupted));
-        let cast = Cast::draw(&self.run, &self.casts, was_interrupted, &mut self.random);
-        let continues = last.is_some_and(|last| last.actor == cast.actor);
-        if self.casts.iter().any(|earlier| earlier.actor == cast.actor) && Odds(7).hit(&mut self.random) {
-            self.mail.resume(&mut self.run, cast);
+    /// Chooses the participants of the next episode and resets the counters. Returns `false` if no episode is left.
+    fn begin_episode(&mut self, budget: &FaultBudget) -> bool {
+        let Some(left) = self.episodes_left.checked_sub(1) else { return false };
+        let last = self.history.last().copied();
+        let was_interrupted = std::mem::take(&mut self.is_interrupted);
+        let episode = Participants::draw(&self.run, &self.history, was_interrupted, &mut self.random);
+        let same_actor = last.is_some_and(|last| last.actor == episode.actor);
+        if self.history.iter().any(|earlier| earlier.actor == episode.actor)
+            && Chance::in_16(7).occurs(&mut self.random)
+        {
+            self.messages.resume(&mut self.run, episode);
         }
-        self.casts.push(cast);
-        (self.episodes, self.deliveries, self.may_release) = (left, DELIVERIES, true);
-        (self.timeouts, self.temptations) = (0, self.random.below(2));
-        self.prompts = self.random.one_of(&[0, 1, 1, 2]);
-        self.attempts = match (continues && was_interrupted, self.has_quorum(cast)) {
-            (true, _) => u64::from(Odds(5).hit(&mut self.random)),
-            (false, true) => ATTEMPTS,
+        self.history.push(episode);
+        self.episodes_left = left;
+        self.deliveries_left = MAX_DELIVERIES;
+        self.may_release = true;
+        self.timeouts_left = 0;
+        self.stale_rounds_left = self.random.below(2);
+        self.extra_prompts_left = self.random.one_of(&[0, 1, 1, 2]);
+        self.attempts_left = match (same_actor && was_interrupted, self.has_quorum(episode)) {
+            (true, _) => u64::from(Chance::in_16(5).occurs(&mut self.random)),
+            (false, true) => MAX_ATTEMPTS,
             (false, false) => self.random.within(1, 2),
         };
-        for node in cast.group.iter().filter(|_| last.is_some()) {
-            // An actor that restarts seldom does what it had been about to do.
-            let is_spared = node == cast.actor && Odds(10).hit(&mut self.random);
-            if !is_spared && self.shape.bounces.hit(&mut self.random) && self.run.count_fault(powers) {
-                self.bounce(node);
-            }
+        if last.is_some() {
+            self.reboot_some(episode, budget);
         }
         true
     }
 
-    fn has_quorum(&self, cast: Cast) -> bool {
-        cast.group.len() >= self.run.world.quorum().max(majority(self.run.size().into()))
+    /// Crashes and restarts random nodes of the group.
+    fn reboot_some(&mut self, episode: Participants, budget: &FaultBudget) {
+        for node in episode.group.iter() {
+            // Usually spare the actor, because a restart would make it abandon its work in progress.
+            let is_spared = node == episode.actor && Chance::in_16(10).occurs(&mut self.random);
+            if !is_spared && self.profile.reboot.occurs(&mut self.random) && self.run.try_spend_fault(budget) {
+                self.reboot(node);
+            }
+        }
     }
 
-    /// Makes the actor do something, and perhaps a rival too.
-    fn prompt(&mut self, cast: Cast, powers: &Powers) {
-        let has_fired = self.prompt_node(cast.actor, powers);
-        // A node that hears nothing for a while gets far ahead of the others.
-        if has_fired && self.run.world.leadership(cast.actor).is_none() && Odds(1).hit(&mut self.random) {
-            self.timeouts = self.random.one_of(&[1, 1, 1, 2, 2, 9]);
-        }
-        self.temptations = self.random.one_of(&[0, 0, 1, 1, 2]);
-        if self.shape.rivalry.hit(&mut self.random) {
-            let rival = any_of(&mut self.random, cast.group.iter()).unwrap_or(cast.actor);
-            self.prompt_node(rival, powers);
-        }
-        if Odds(8).hit(&mut self.random) {
-            self.release(cast);
-        }
-        (self.deliveries, self.may_release) = (DELIVERIES, true);
+    fn has_quorum(&self, episode: Participants) -> bool {
+        episode.group.len() >= self.run.world.quorum().max(majority(self.run.size().into()))
     }
 
-    /// Sends requests to a node, or fires one of its timers. Returns whether it is a timer.
-    fn prompt_node(&mut self, node: NodeId, powers: &Powers) -> bool {
+    /// Prompts the actor, and sometimes a competing node of its group.
+    fn prompt(&mut self, episode: Participants, budget: &FaultBudget) {
+        let has_fired = self.prompt_node(episode.actor, budget);
+        // Occasionally let the actor time out repeatedly in isolation, so that its epoch gets far ahead of the others.
+        if has_fired && self.run.world.leadership(episode.actor).is_none() && Chance::in_16(1).occurs(&mut self.random)
+        {
+            self.timeouts_left = self.random.one_of(&[1, 1, 1, 2, 2, 9]);
+        }
+        self.stale_rounds_left = self.random.one_of(&[0, 0, 1, 1, 2]);
+        if self.profile.contention.occurs(&mut self.random) {
+            let rival = choose(&mut self.random, episode.group.iter()).unwrap_or(episode.actor);
+            self.prompt_node(rival, budget);
+        }
+        if Chance::HALF.occurs(&mut self.random) {
+            self.release(episode);
+        }
+        self.deliveries_left = MAX_DELIVERIES;
+        self.may_release = true;
+    }
+
+    /// Either sends requests to `node` and returns `false`, or fires one of its timers and returns `true`.
+    fn prompt_node(&mut self, node: NodeId, budget: &FaultBudget) -> bool {
         let world = &self.run.world;
         let has_timer = world.timers(node).next().is_some();
-        let was_asked = Nodes::of(world).is_some_and(|nodes| nodes.members[node.index()].was_asked);
+        let has_request = Nodes::of(world).is_some_and(|nodes| nodes.members[node.index()].has_request);
         let leads = world.leadership(node).is_some();
-        let (requests, burst) = match powers.problem() {
-            Problem::Consensus => (Odds(if was_asked { 1 } else { 15 }), 1),
-            Problem::Replication if !leads => (Odds(u64::from(self.random.below(2) == 0)), 1),
-            Problem::Replication | Problem::Broadcast => (Odds(11), self.shape.burst),
+        let (request_chance, burst) = match budget.problem() {
+            Problem::Consensus => (Chance::in_16(if has_request { 1 } else { 15 }), 1),
+            Problem::Replication if !leads => (Chance::in_16(u64::from(self.random.below(2) == 0)), 1),
+            Problem::Replication | Problem::Broadcast => (Chance::in_16(11), self.profile.burst),
         };
-        let spare = powers.untimed_commands().saturating_sub(self.run.commands);
-        if spare > 0 && powers.may_ask(node) && (!has_timer || requests.hit(&mut self.random)) {
-            for _ in 0..self.random.within(burst.div_ceil(2), burst).min(spare) {
-                let value = self.run.next_command(node, powers, &mut self.random);
-                self.run.plan(Verb::ProposeOnce { node, value });
+        let commands_left = budget.max_untimed_commands().saturating_sub(self.run.commands);
+        if commands_left > 0 && budget.may_send_request(node) && (!has_timer || request_chance.occurs(&mut self.random))
+        {
+            for _ in 0..self.random.within(burst.div_ceil(2), burst).min(commands_left) {
+                let value = self.run.next_command(node, budget, &mut self.random);
+                self.run.enqueue(Verb::ProposeOnce { node, value });
             }
             return false;
         }
-        self.fire(node);
+        self.fire_random_timer(node);
         true
     }
 
-    fn fire(&mut self, node: NodeId) {
+    fn fire_random_timer(&mut self, node: NodeId) {
         let timers: Vec<u8> = self.run.world.timers(node).map(|(timer, ..)| timer).collect();
-        if let Some(timer) = any_of(&mut self.random, timers.into_iter()) {
-            self.run.plan(Verb::Fire { node, timer });
+        if let Some(timer) = choose(&mut self.random, timers.into_iter()) {
+            self.run.enqueue(Verb::Fire { node, timer });
         }
     }
 
-    /// May let withheld messages arrive, at the actor or at the other nodes of its group.
-    fn release(&mut self, Cast { actor, group }: Cast) {
-        let (actor, kinds) = (NodeSet::of(actor), Kinds::ALL.without(self.shape.spreading));
-        for (receivers, wanted) in [(actor, kinds), (group.difference(actor), kinds.without(self.shape.replies))] {
-            if self.shape.old_messages.hit(&mut self.random) {
-                self.mail.release(&mut self.run, receivers, wanted, &mut self.random);
+    /// Randomly delivers some withheld messages within the group. Only the actor receives replies.
+    fn release(&mut self, Participants { actor, group }: Participants) {
+        let actor = NodeSet::of(actor);
+        let actor_kinds = KindSet::ALL.without(self.profile.hidden_kinds);
+        let other_kinds = actor_kinds.without(self.profile.replies);
+        for (receivers, wanted) in [(actor, actor_kinds), (group.difference(actor), other_kinds)] {
+            if self.profile.stale_delivery.occurs(&mut self.random) {
+                self.messages.release(&mut self.run, receivers, wanted, &mut self.random);
             }
         }
     }
 
-    fn bounce(&mut self, node: NodeId) {
-        self.run.plan(Verb::Crash { node });
-        self.run.plan(Verb::Restart { node, disk_lost: false });
+    fn reboot(&mut self, node: NodeId) {
+        self.run.enqueue(Verb::Crash { node });
+        self.run.enqueue(Verb::Restart { node, disk_lost: false });
     }
 
-    /// Crashes a node that is writing, with the odds of the shape, so that the rest of its handler never happens.
-    fn tear(&mut self, node: NodeId, powers: &Powers) {
-        if self.run.may_tear(node, powers)
-            && self.shape.torn_handlers.hit(&mut self.random)
-            && self.run.count_fault(powers)
+    /// Sometimes reboots `node` during a disk write, so that the remaining effects of its handler are lost.
+    fn maybe_crash_in_write(&mut self, node: NodeId, budget: &FaultBudget) {
+        if self.run.can_crash_in_write(node, budget)
+            && self.profile.crash_in_write.occurs(&mut self.random)
+            && self.run.try_spend_fault(budget)
         {
-            self.bounce(node);
+            self.reboot(node);
         }
     }
 
     /// Completes a write, and returns whether there was one.
-    fn finish_write(&mut self, powers: &Powers) -> bool {
+    fn finish_write(&mut self, budget: &FaultBudget) -> bool {
         let Some(node) = self.run.nodes().find(|node| self.run.world.writing(*node)) else { return false };
         let next = self.run.world.next_at();
         let has_stepped = next.is_some_and(|at| self.run.advance(at));
-        self.tear(node, powers);
+        self.maybe_crash_in_write(node, budget);
         has_stepped
     }
 
-    fn react(&mut self, moment: Moment, powers: &Powers) {
-        if moment.is_divisible {
-            self.tear(moment.node, powers);
+    /// Reacts to a handler that has just run: may crash its node, and may interrupt the episode if the actor advanced.
+    fn react(&mut self, handler: HandlerSummary, budget: &FaultBudget) {
+        if handler.is_interruptible {
+            self.maybe_crash_in_write(handler.node, budget);
         }
-        let is_actor = self.casts.last().is_some_and(|cast| cast.actor == moment.node);
-        if is_actor && moment.peer != moment.node && (moment.weight == Weight::Milestone || moment.is_broadcast) {
-            self.attempts = 0;
-            self.is_interrupted |= self.episodes > 0 && self.shape.interruption.hit(&mut self.random);
+        let is_actor = self.history.last().is_some_and(|episode| episode.actor == handler.node);
+        let has_advanced =
+            handler.peer != handler.node && (handler.impact == Impact::Milestone || handler.is_broadcast);
+        if is_actor && has_advanced {
+            self.attempts_left = 0;
+            self.is_interrupted |= self.episodes_left > 0 && self.profile.interruption.occurs(&mut self.random);
         }
     }
 }

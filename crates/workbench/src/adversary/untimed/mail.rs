@@ -1,8 +1,11 @@
-//! The messages of an untimed run. One that does not arrive stays in flight, and can arrive at a worse moment.
+//! Decides which messages of an untimed random run are delivered, and which are withheld.
+//!
+//! At any time one node, the *actor*, drives the protocol, and only a *group* of nodes around it can communicate. A
+//! withheld message stays in flight, so that it can be delivered later, when it is stale.
 
-use super::cast::Cast;
-use super::shape::Shape;
-use crate::adversary::draw::{Kinds, Odds, any_of};
+use super::cast::Participants;
+use super::shape::Profile;
+use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::run::{Message, Run};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Action;
@@ -11,101 +14,112 @@ use std::collections::VecDeque;
 
 /// The messages in flight.
 #[derive(Clone, Default)]
-pub struct Mail {
-    /// The messages whose fate is open.
-    fresh: VecDeque<Message>,
+pub struct MessagePool {
+    /// The messages that have been neither delivered nor withheld yet.
+    pending: VecDeque<Message>,
     withheld: Vec<Message>,
-    /// The ids of the messages that were withheld and have never arrived, unlike a copy.
-    stranded: Vec<u32>,
-    /// Whether the next new message is a copy that is to be withheld.
+    /// The ids of the withheld messages that [`MessagePool::resume`] may pick. Excludes duplicates and
+    /// hidden decisions.
+    resumable: Vec<u32>,
+    /// Whether a message has just been duplicated, and its copy must be withheld.
     awaits_copy: bool,
 }
 
-impl Mail {
-    /// Plans the delivery of withheld answers to `actor`: of each kind, one from each sender. An actor that lacks a quorum
-    /// must not make one out of these.
-    pub fn tempt(&mut self, run: &mut Run, actor: NodeId, shape: &Shape, random: &mut Random) {
+impl MessagePool {
+    /// Queues the delivery of withheld replies to `actor`, one per kind and sender. This exposes a program that counts
+    /// stale or duplicate replies towards a quorum.
+    pub fn deliver_stale_replies(&mut self, run: &mut Run, actor: NodeId, profile: &Profile, random: &mut Random) {
         self.collect(run);
-        let takes_newest = Odds(10).hit(random);
-        for (kind, from) in
-            shape.replies.iter().flat_map(|kind| run.nodes().map(move |from| (kind, from))).collect::<Vec<_>>()
-        {
-            let mut places = (0..self.withheld.len()).filter(|at| {
-                let message = self.withheld[*at];
-                (message.kind, message.from, message.to) == (kind, from, actor)
-            });
-            let place = if takes_newest { places.next_back() } else { any_of(random, places) };
-            run.agenda.extend(place.map(|place| Action::DeliverMessage { id: self.withheld.remove(place).id }));
+        let takes_newest = Chance::in_16(10).occurs(random);
+        for kind in profile.replies.iter() {
+            for from in run.nodes() {
+                let mut matching = (0..self.withheld.len()).filter(|index| {
+                    let message = self.withheld[*index];
+                    (message.kind, message.from, message.to) == (kind, from, actor)
+                });
+                let chosen = if takes_newest { matching.next_back() } else { choose(random, matching) };
+                if let Some(index) = chosen {
+                    run.queue.push_back(Action::DeliverMessage { id: self.withheld.remove(index).id });
+                }
+            }
         }
     }
 
+    /// Adds the messages that were sent since the last call.
     fn collect(&mut self, run: &mut Run) {
         let mut new = run.new_messages().into_iter();
         if std::mem::take(&mut self.awaits_copy) {
             self.withheld.extend(new.next());
         }
-        self.fresh.extend(new);
+        self.pending.extend(new);
     }
 
-    /// Plans the delivery of the next message within `group`, and returns whether there is one. Others are withheld.
+    /// Queues the delivery of the next message within `group`, and withholds the messages that it skips. Returns
+    /// `false` if there is none to deliver.
     pub fn deliver_next(
         &mut self,
         run: &mut Run,
-        Cast { actor, group }: Cast,
-        shape: &Shape,
+        Participants { actor, group }: Participants,
+        profile: &Profile,
         random: &mut Random,
     ) -> bool {
         self.collect(run);
         loop {
-            let place = if shape.shuffles { random.below(self.fresh.len().max(1) as u64) as usize } else { 0 };
-            let Some(message @ Message { id, from, to, kind }) = self.fresh.remove(place) else { return false };
-            let is_hidden = shape.spreading.has(kind) && !(shape.actors_learn && to == actor);
-            let is_late = is_hidden || shape.troubled.has(kind) && shape.lateness.hit(random);
+            let index = if profile.shuffles { random.below(self.pending.len().max(1) as u64) as usize } else { 0 };
+            let Some(message @ Message { id, from, to, kind }) = self.pending.remove(index) else { return false };
+            let is_hidden = profile.hidden_kinds.contains(kind) && !(profile.actors_learn && to == actor);
+            let is_late = is_hidden || (profile.affected_kinds.contains(kind) && profile.delay.occurs(random));
             if is_late || !group.contains(from) || !group.contains(to) {
                 self.withheld.push(message);
-                self.stranded.extend((!is_hidden).then_some(id));
+                if !is_hidden {
+                    self.resumable.push(id);
+                }
                 continue;
             }
-            self.awaits_copy = shape.duplicates;
-            run.agenda.extend(self.awaits_copy.then_some(Action::DuplicateMessage { id }));
-            run.agenda.push_back(Action::DeliverMessage { id });
+            self.awaits_copy = profile.duplicates;
+            if profile.duplicates {
+                run.queue.push_back(Action::DuplicateMessage { id });
+            }
+            run.queue.push_back(Action::DeliverMessage { id });
             return true;
         }
     }
 
-    /// Sends the last messages from and to the actor on their way again, so that it goes on where it was interrupted.
-    pub fn resume(&mut self, run: &mut Run, Cast { actor, group }: Cast) {
+    /// Makes the latest withheld messages between the actor and its group deliverable again, so that the actor
+    /// continues where it was interrupted.
+    pub fn resume(&mut self, run: &mut Run, Participants { actor, group }: Participants) {
         self.collect(run);
-        let is_wanted = |it: &&Message| {
-            let is_within = group.contains(it.from) && group.contains(it.to);
-            is_within && [it.from, it.to].contains(&actor) && self.stranded.contains(&it.id)
+        let is_wanted = |message: &&Message| {
+            let is_within = group.contains(message.from) && group.contains(message.to);
+            is_within && [message.from, message.to].contains(&actor) && self.resumable.contains(&message.id)
         };
         let resumed: Vec<Message> =
             self.withheld.iter().rev().filter(is_wanted).take(2 * group.len()).copied().collect();
-        self.withheld.retain(|message| resumed.iter().all(|it| it.id != message.id));
-        self.fresh.extend(resumed.into_iter().rev());
+        self.withheld.retain(|message| resumed.iter().all(|other| other.id != message.id));
+        self.pending.extend(resumed.into_iter().rev());
     }
 
-    /// Withholds all messages that are under way.
+    /// Withholds every message in flight.
     pub fn withhold_all(&mut self, run: &mut Run) {
         self.collect(run);
-        self.withheld.extend(self.fresh.drain(..));
+        self.withheld.extend(self.pending.drain(..));
     }
 
-    /// Plans the delivery of a few withheld messages to `receivers`. They have one of the `wanted` kinds.
-    pub fn release(&mut self, run: &mut Run, receivers: NodeSet, wanted: Kinds, random: &mut Random) {
+    /// Queues the delivery of a few withheld messages to `receivers`, all of one kind drawn from `wanted`.
+    pub fn release(&mut self, run: &mut Run, receivers: NodeSet, wanted: KindSet, random: &mut Random) {
         self.collect(run);
-        let waiting = self.withheld.iter().filter(|message| receivers.contains(message.to) && wanted.has(message.kind));
+        let waiting =
+            self.withheld.iter().filter(|message| receivers.contains(message.to) && wanted.contains(message.kind));
         // Each kind has the same chance, so that heartbeats do not crowd out a vote.
-        let kinds: Kinds = waiting.clone().map(|message| message.kind).collect();
-        let kind = any_of(random, kinds.iter());
+        let kinds: KindSet = waiting.clone().map(|message| message.kind).collect();
+        let kind = choose(random, kinds.iter());
         let mut waiting: Vec<Message> = waiting.filter(|message| Some(message.kind) == kind).copied().collect();
-        let takes_newest = Odds(6).hit(random);
+        let takes_newest = Chance::in_16(6).occurs(random);
         for _ in 0..random.one_of(&[1, 2, 4]).min(waiting.len()) {
-            let place = if takes_newest { waiting.len() - 1 } else { random.below(waiting.len() as u64) as usize };
-            let id = waiting.remove(place).id;
+            let index = if takes_newest { waiting.len() - 1 } else { random.below(waiting.len() as u64) as usize };
+            let id = waiting.remove(index).id;
             self.withheld.retain(|message| message.id != id);
-            run.agenda.push_back(Action::DeliverMessage { id });
+            run.queue.push_back(Action::DeliverMessage { id });
         }
     }
 }

@@ -1,16 +1,20 @@
-//! Untimed runs, in which the adversary fires every timer and delivers every message. They spend no work on heartbeats, and
-//! test safety alone.
+//! Untimed random runs, in which the adversary (the fuzzer) fires every timer and delivers every message. They waste no
+//! computation on periodic heartbeats, and test safety only.
 //!
-//! Safety rests on quorums that overlap, so a run is a series of *episodes*. In each, one node acts while it reaches only some
-//! of the others, often a bare quorum or one node too few. An episode can end in the middle of its work. What it has not
-//! delivered arrives in a later one, or never.
+//! Safety depends on overlapping quorums, so a run is a series of *episodes* with different groups of nodes. In each,
+//! one node drives the protocol and can reach only its group, often a bare quorum or one node less. An episode can be
+//! interrupted midway. Its undelivered messages arrive in a later episode, or never.
 //!
-//! - `shape`: what one run uses of the exercise's powers; `cast`: the nodes of an episode;
-//! - `episodes`: the run; `mail`: its messages.
+//! | module | purpose |
+//! |---|---|
+//! | `shape` | the random parameters of one run |
+//! | `cast` | chooses the nodes of an episode |
+//! | `episodes` | drives the run |
+//! | `mail` | delivers or withholds each message |
 
 mod cast;
 mod episodes;
 mod mail;
 mod shape;
 
-pub use episodes::Episodes;
+pub use episodes::UntimedRun;
