@@ -25,3 +25,5 @@ pub mod persistent_map;
 pub mod persistent_vec;
 pub mod protocol;
 pub mod protocols;
+
+mod released;

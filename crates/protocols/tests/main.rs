@@ -11,6 +11,7 @@ mod multi_paxos;
 mod paxos;
 mod pbft;
 mod raft;
+mod settings;
 mod support;
 mod vr;
 mod zab;

@@ -5,32 +5,56 @@
 
 use flate2::bufread::MultiGzDecoder;
 use std::borrow::Cow;
-use std::fmt::{self, Display};
 use std::io::Read;
+use thiserror::Error;
 
 /// Why input was rejected. Each variant holds a one-sentence message for the user.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum InputError {
     /// The input is damaged, too large, or breaks the rules of its format.
+    #[error("{0}")]
     Unreadable(String),
     /// The input can be read, but what it asks for cannot be done.
+    #[error("{0}")]
     Refused(String),
 }
-
-impl Display for InputError {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let (InputError::Unreadable(message) | InputError::Refused(message)) = self;
-        f.write_str(message)
-    }
-}
-
-impl std::error::Error for InputError {}
 
 impl From<InputError> for String {
     fn from(error: InputError) -> String {
         error.to_string()
     }
+}
+
+/// Why a file cannot be read as text.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum FileError {
+    /// The file exceeds the size limit.
+    #[error("the file has {bytes} bytes; at most {max_bytes} are read")]
+    TooLarge { bytes: u64, max_bytes: usize },
+    /// The file exceeds the size limit after decompression.
+    #[error("the file has more than {max_bytes} bytes once it is unpacked")]
+    TooLargeUnpacked { max_bytes: usize },
+    #[error("the file is compressed with gzip, but damaged or incomplete")]
+    DamagedGzip,
+    #[error("the file is damaged UTF-16 text; save it again, in UTF-8")]
+    DamagedUtf16,
+    #[error("the file is a workbook, a document or a ZIP archive; save it as CSV or plain text, or unpack it")]
+    Zip,
+    #[error("the file is an Excel workbook or a Word document; save it as CSV or plain text")]
+    LegacyOffice,
+    #[error("the file is a PDF document; save it as CSV or plain text")]
+    Pdf,
+    #[error("the file is rich text (RTF); save it as plain text")]
+    RichText,
+    #[error("the file is compressed with gzip; unpack it first")]
+    Gzip,
+    #[error("the file is a tar archive; unpack it first")]
+    Tar,
+    /// The file contains a zero byte, and its format is not recognised.
+    #[error("the file is not text; save it as plain text in UTF-8")]
+    Binary,
 }
 
 /// The encoding in which a file was read.
@@ -56,13 +80,13 @@ const TAR_SIGNATURE_OFFSET: usize = 257;
 /// How many bytes at the start of a file are inspected to detect UTF-16.
 const UTF_16_SAMPLE_BYTES: usize = 512;
 
-/// The first bytes of file formats that users mistake for text, each with its error message.
-const NON_TEXT_SIGNATURES: &[(&[u8], &str)] = &[
-    (b"PK\x03\x04", "the file is a workbook, a document or a ZIP archive; save it as CSV or plain text, or unpack it"),
-    (b"\xD0\xCF\x11\xE0", "the file is an Excel workbook or a Word document; save it as CSV or plain text"),
-    (b"%PDF-", "the file is a PDF document; save it as CSV or plain text"),
-    (b"{\\rtf", "the file is rich text (RTF); save it as plain text"),
-    (GZIP, "the file is compressed with gzip; unpack it first"),
+/// The first bytes of file formats that users mistake for text, each with its error.
+const NON_TEXT_SIGNATURES: &[(&[u8], FileError)] = &[
+    (b"PK\x03\x04", FileError::Zip),
+    (b"\xD0\xCF\x11\xE0", FileError::LegacyOffice),
+    (b"%PDF-", FileError::Pdf),
+    (b"{\\rtf", FileError::RichText),
+    (GZIP, FileError::Gzip),
 ];
 
 /// The characters for the bytes 0x80 to 0x9F in Windows-1252. Every other byte equals its code point. An encoding
@@ -78,30 +102,25 @@ const BYTE_ORDER_MARK: char = '\u{feff}';
 const END_OF_FILE: char = '\u{1a}';
 
 /// Rejects a file larger than `max_bytes`. If the size is known in advance, call this before reading the file.
-pub fn check_size(bytes: u64, max_bytes: usize) -> Result<(), String> {
-    if bytes > max_bytes as u64 {
-        Err(format!("the file has {bytes} bytes; at most {max_bytes} are read"))
-    } else {
-        Ok(())
-    }
+pub fn try_check_size(bytes: u64, max_bytes: usize) -> Result<(), FileError> {
+    if bytes > max_bytes as u64 { Err(FileError::TooLarge { bytes, max_bytes }) } else { Ok(()) }
 }
 
 /// Decompresses a gzip file, and fails if the result exceeds `max_bytes`. Returns any other file unchanged.
-pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, InputError> {
+pub fn try_unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, FileError> {
     if !bytes.starts_with(GZIP) {
         return Ok(bytes);
     }
     let mut content = Vec::new();
-    let unreadable = |message: &str| InputError::Unreadable(message.to_owned());
     let size = MultiGzDecoder::new(&bytes[..])
         .take(max_bytes as u64 + 1)
         .read_to_end(&mut content)
-        .map_err(|_| unreadable("the file is compressed with gzip, but damaged or incomplete"))?;
+        .map_err(|_| FileError::DamagedGzip)?;
     if size > max_bytes {
-        return Err(unreadable(&format!("the file has more than {max_bytes} bytes once it is unpacked")));
+        return Err(FileError::TooLargeUnpacked { max_bytes });
     }
     if content.get(TAR_SIGNATURE_OFFSET..).is_some_and(|rest| rest.starts_with(TAR_SIGNATURE)) {
-        return Err(unreadable("the file is a tar archive; unpack it first"));
+        return Err(FileError::Tar);
     }
     Ok(content)
 }
@@ -109,12 +128,12 @@ pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, InputError>
 /// Decodes a file. If it is not text, the error says what it is instead.
 ///
 /// UTF-8 that needs no normalisation is borrowed. Decoding the result again does not change it.
-pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
-    decode(bytes).map(|(text, _)| text)
+pub fn try_text(bytes: &[u8]) -> Result<Cow<'_, str>, FileError> {
+    try_decode(bytes).map(|(text, _)| text)
 }
 
-/// Returns the text of a file, as [`text`] does, and its encoding.
-pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), String> {
+/// Returns the text of a file, as [`try_text`] does, and its encoding.
+pub fn try_decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), FileError> {
     let (text, encoding) = match (detect_utf_16(bytes), std::str::from_utf8(bytes)) {
         (Some(read_unit), _) => (decode_utf_16(bytes, read_unit)?.into(), Encoding::Utf16),
         (None, Ok(text)) => (text.into(), Encoding::Utf8),
@@ -134,10 +153,10 @@ pub fn has_plain_lines(bytes: &[u8]) -> bool {
     detect_utf_16(bytes).is_none() && !NON_TEXT_SIGNATURES.iter().any(|(signature, _)| bytes.starts_with(signature))
 }
 
-fn reject_non_text(bytes: &[u8]) -> Result<(), &'static str> {
+fn reject_non_text(bytes: &[u8]) -> Result<(), FileError> {
     match NON_TEXT_SIGNATURES.iter().find(|(signature, _)| bytes.starts_with(signature)) {
-        Some((_, message)) => Err(message),
-        None if bytes.contains(&0) => Err("the file is not text; save it as plain text in UTF-8"),
+        Some((_, error)) => Err(*error),
+        None if bytes.contains(&0) => Err(FileError::Binary),
         None => Ok(()),
     }
 }
@@ -156,12 +175,12 @@ fn detect_utf_16(bytes: &[u8]) -> Option<fn([u8; 2]) -> u16> {
     }
 }
 
-fn decode_utf_16(bytes: &[u8], read_unit: fn([u8; 2]) -> u16) -> Result<String, &'static str> {
+fn decode_utf_16(bytes: &[u8], read_unit: fn([u8; 2]) -> u16) -> Result<String, FileError> {
     let (units, rest) = bytes.as_chunks::<2>();
     let text: Result<String, _> = char::decode_utf16(units.iter().copied().map(read_unit)).collect();
     match text {
         Ok(text) if rest.is_empty() => Ok(text),
-        _ => Err("the file is damaged UTF-16 text; save it again, in UTF-8"),
+        _ => Err(FileError::DamagedUtf16),
     }
 }
 
@@ -193,4 +212,24 @@ fn normalize_lines(text: Cow<'_, str>) -> Cow<'_, str> {
         text.split_inclusive('\n').map(|line| line.trim_start_matches(BYTE_ORDER_MARK)).collect();
     normalized.truncate(normalized.trim_end_matches(END_OF_FILE).len());
     normalized.into()
+}
+
+/// Like [`try_check_size`], but returns the error as text.
+pub fn check_size(bytes: u64, max_bytes: usize) -> Result<(), String> {
+    try_check_size(bytes, max_bytes).map_err(|error| error.to_string())
+}
+
+/// Like [`try_unpacked`], but returns the error as text.
+pub fn unpacked(bytes: Vec<u8>, max_bytes: usize) -> Result<Vec<u8>, InputError> {
+    try_unpacked(bytes, max_bytes).map_err(|error| InputError::Unreadable(error.to_string()))
+}
+
+/// Like [`try_text`], but returns the error as text.
+pub fn text(bytes: &[u8]) -> Result<Cow<'_, str>, String> {
+    try_text(bytes).map_err(|error| error.to_string())
+}
+
+/// Like [`try_decode`], but returns the error as text.
+pub fn decode(bytes: &[u8]) -> Result<(Cow<'_, str>, Encoding), String> {
+    try_decode(bytes).map_err(|error| error.to_string())
 }

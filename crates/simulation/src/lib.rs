@@ -25,3 +25,5 @@ pub mod report;
 pub mod scenario;
 pub mod simulation;
 pub mod trace;
+
+mod released;

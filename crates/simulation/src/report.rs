@@ -329,13 +329,13 @@ pub const VIOLATED: &str = "violated";
 /// Returns a property's status label, the event that decided it, and the explanation.
 pub fn verdict(property: Property) -> (&'static str, Option<u32>, Option<String>) {
     let is_inconclusive = property.is_inconclusive();
-    let (status, event, why) = words(property.status);
+    let (status, event, why) = status_parts(property.status);
     (if is_inconclusive { INCONCLUSIVE } else { status }, event, why)
 }
 
 /// Returns the label, deciding event and explanation of `status`. Unlike [`verdict`], it reports an inconclusive check
 /// as "pending".
-pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
+pub fn status_parts(status: Status) -> (&'static str, Option<u32>, Option<String>) {
     match status {
         Status::Holds => ("holds", None, None),
         Status::Violated { event, why } => (VIOLATED, Some(event), Some(why)),
@@ -344,4 +344,9 @@ pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
         Status::NotPromised { counterexample: None } => ("not promised", None, None),
         Status::NotPromised { counterexample: Some((event, why)) } => ("not promised", Some(event), Some(why)),
     }
+}
+
+/// The released name of [`status_parts`].
+pub fn words(status: Status) -> (&'static str, Option<u32>, Option<String>) {
+    status_parts(status)
 }

@@ -2,6 +2,7 @@
 #![cfg(not(target_arch = "wasm32"))]
 
 mod common;
+mod errors;
 mod properties;
 mod scenario;
 mod simulation;

@@ -49,7 +49,7 @@ fn permuted_fingerprint<T: Clone + Hash>(
     permutation: Option<&NodePermutation>,
     permute: Option<fn(&mut T, &NodePermutation)>,
 ) -> u64 {
-    let (Some(permutation), Some(permute)) = (permutation, permute) else { return table.print(item) };
+    let (Some(permutation), Some(permute)) = (permutation, permute) else { return table.fingerprint(item) };
     let mut item = table.get(item).clone();
     permute(&mut item, permutation);
     fingerprint::of(&item)
@@ -162,12 +162,12 @@ struct Handlers<P: Protocol> {
 }
 
 /// Creates the handlers of `P`. Fails with the protocol's error message if a setting is invalid.
-pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
-    let config = P::configure(setup)?;
+pub fn try_build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
+    let config = P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
     Ok(Box::new(Handlers::<P> {
         symmetry: P::symmetry(&config),
         config,
-        liars: liars::Liars::read(setup)?.nodes,
+        liars: liars::ByzantineConfig::try_read(setup)?.nodes,
         checks_invariants: setup.variant == "correct",
         states: Table::default(),
         disks: Table::default(),
@@ -348,4 +348,9 @@ impl<P: Inspect + Reductions> ErasedProtocol for Handlers<P> {
         adopted.messages = slots.iter().map(|slot| self.messages.put(nodes.message(*slot).clone())).collect();
         Some(adopted)
     }
+}
+
+/// Like [`try_build`], but returns the error as text.
+pub fn build<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
+    try_build::<P>(setup).map_err(|error| error.to_string())
 }

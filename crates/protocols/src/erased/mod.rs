@@ -13,8 +13,8 @@ pub mod program;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod table;
 
-use crate::protocol::liars::Liars;
-use crate::protocol::two_faced::TwoFaced;
+use crate::protocol::liars::ByzantineConfig;
+use crate::protocol::two_faced::Twins;
 use crate::protocol::*;
 use cluster::Cluster;
 use handlers::ErasedProtocol;
@@ -42,26 +42,33 @@ enum Implementation {
 /// The entry points of a protocol written in Rust.
 struct Compiled {
     timers: fn() -> Vec<&'static str>,
-    configure: fn(&Setup<'_>) -> Result<(), String>,
-    cluster: fn(&Setup<'_>) -> Result<Box<dyn Cluster>, String>,
-    handlers: fn(&Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String>,
+    configure: fn(&Setup<'_>) -> Result<(), SettingsError>,
+    cluster: fn(&Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError>,
+    handlers: fn(&Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError>,
+}
+
+/// Checks the settings of `P`, and then those of the Byzantine nodes.
+fn check_settings<P: Protocol>(setup: &Setup<'_>) -> Result<(), SettingsError> {
+    P::configure(setup).map_err(|message| SettingsError::Configure { message })?;
+    ByzantineConfig::try_read(setup)?;
+    Ok(())
 }
 
 /// Creates the cluster of `P`. The constant condition keeps protocols without support for Byzantine nodes from being
 /// compiled twice.
-fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
+fn cluster_of<P: Inspect>(setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
     if const { P::INFO.allows_liars() } && setup.has_liars() {
-        return cluster::build::<TwoFaced<P>>(setup);
+        return cluster::try_build::<Twins<P>>(setup);
     }
-    cluster::build::<P>(setup)
+    cluster::try_build::<P>(setup)
 }
 
 /// Creates the handlers of `P`.
-fn handlers_of<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
+fn handlers_of<P: Inspect + Reductions>(setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
     if const { P::INFO.allows_liars() } && setup.has_liars() {
-        return handlers::build::<TwoFaced<P>>(&Setup { given: &liars::at_once(setup.given), ..*setup });
+        return handlers::try_build::<Twins<P>>(&Setup { given: &liars::at_once(setup.given), ..*setup });
     }
-    handlers::build::<P>(setup)
+    handlers::try_build::<P>(setup)
 }
 
 impl AnyProtocol {
@@ -75,7 +82,7 @@ impl AnyProtocol {
                 message_kinds: P::Message::KINDS,
                 implementation: Implementation::Compiled(Compiled {
                     timers: || P::Timer::ALL.iter().map(|(_, name)| *name).collect(),
-                    configure: |setup| P::configure(setup).and_then(|_| Liars::read(setup)).map(drop),
+                    configure: check_settings::<P>,
                     cluster: cluster_of::<P>,
                     handlers: handlers_of::<P>,
                 }),
@@ -155,7 +162,7 @@ impl AnyProtocol {
     }
 
     /// Checks the settings. Fails with the protocol's error message if a setting is invalid.
-    pub fn configure(&self, setup: &Setup<'_>) -> Result<(), String> {
+    pub fn try_configure(&self, setup: &Setup<'_>) -> Result<(), SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.configure)(setup),
             Implementation::Program(_) => Ok(()),
@@ -164,7 +171,7 @@ impl AnyProtocol {
 
     /// Returns a cluster for a simulated run, none of its nodes started. Fails with the protocol's error message if a
     /// setting is invalid.
-    pub fn cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
+    pub fn try_cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.cluster)(setup),
             Implementation::Program(program) => Ok(program.cluster(setup.nodes)),
@@ -172,7 +179,7 @@ impl AnyProtocol {
     }
 
     /// Returns the handlers for the checker. Fails with the protocol's error message if a setting is invalid.
-    pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
+    pub fn try_handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
         match &self.implementation {
             Implementation::Compiled(compiled) => (compiled.handlers)(setup),
             Implementation::Program(program) => Ok(program.handlers(setup.nodes)),

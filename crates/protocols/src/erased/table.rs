@@ -1,8 +1,8 @@
 //! Interning: a search stores each node state, disk and message once, and refers to it by an integer id.
 //!
 //! With several threads, the ids depend on scheduling, so results must not depend on them: order and fingerprints come
-//! from [`Table::print`], which depends on the content alone. Two items with the same fingerprint count as one, as two
-//! states of a search do; [`fingerprint`] says how unlikely that is.
+//! from [`Table::fingerprint`], which depends on the content alone. Two items with the same fingerprint count as one,
+//! as two states of a search do; [`fingerprint`] says how unlikely that is.
 
 use crate::fingerprint;
 use std::hash::Hash;
@@ -107,8 +107,14 @@ impl<T> Table<T> {
 
     /// Returns the fingerprint of the item with this `id`.
     #[inline]
-    pub fn print(&self, id: u32) -> u64 {
+    pub fn fingerprint(&self, id: u32) -> u64 {
         self.fingerprints[id as usize]
+    }
+
+    /// The released name of [`Self::fingerprint`].
+    #[inline]
+    pub fn print(&self, id: u32) -> u64 {
+        self.fingerprint(id)
     }
 
     /// Returns the number of items.

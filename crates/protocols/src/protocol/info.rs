@@ -1,6 +1,6 @@
 //! Static protocol metadata, used by the registry, the page, swarm testing and the property checks.
 
-use super::{MAX_NODES, NodeId};
+use super::{MAX_NODES, NodeId, SettingsError};
 use std::fmt::Debug;
 use std::ops::RangeInclusive;
 
@@ -141,13 +141,18 @@ impl Setup<'_> {
     }
 
     /// Returns the setting `interval` in microseconds, or an error unless it is below the lower bound of the setting
-    /// `timeout`. `harm` describes the consequence for the error message.
-    pub fn shorter_us(&self, interval: &str, timeout: &str, harm: &str) -> Result<u64, String> {
+    /// `timeout`. `consequence` says, for the error message, what would go wrong.
+    pub fn shorter_us(&self, interval: &str, timeout: &str, consequence: &str) -> Result<u64, String> {
         let us = self.us(interval);
         if us < self.timeout_us(timeout).0 {
             return Ok(us);
         }
-        Err(format!("{interval} must be less than the low end of {timeout}, or {harm}"))
+        let error = SettingsError::IntervalTooLong {
+            interval: interval.to_owned(),
+            timeout: timeout.to_owned(),
+            consequence: consequence.to_owned(),
+        };
+        Err(error.to_string())
     }
 
     /// Returns the rule that the variant leaves out, or `None` for the correct protocol.
@@ -158,8 +163,8 @@ impl Setup<'_> {
         if let Some(variant) = variants.iter().find(|variant| variant.id == self.variant) {
             return Ok(Some(variant.broken));
         }
-        let ids: Vec<&str> = variants.iter().map(|variant| variant.id).collect();
-        Err(format!("variant must be correct, {}, not {:?}", ids.join(", "), self.variant))
+        let known = variants.iter().map(|variant| variant.id).collect();
+        Err(SettingsError::UnknownVariant { found: self.variant.to_owned(), known }.to_string())
     }
 }
 

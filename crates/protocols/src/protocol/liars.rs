@@ -7,7 +7,8 @@
 
 use super::known_settings::INITIAL_MEMBERS;
 use super::{
-    Command, FaultModel, MAX_NODES, NodeId, NodeSet, ProtocolInfo, ProtocolModel, Setting, SettingValue, Setup,
+    Command, FaultModel, MAX_NODES, NodeId, NodeSet, ProtocolInfo, ProtocolModel, Setting, SettingValue, SettingsError,
+    Setup,
 };
 
 /// The number of Byzantine nodes.
@@ -45,7 +46,7 @@ pub fn at_once(given: &[(&'static str, SettingValue)]) -> Vec<(&'static str, Set
 /// The Byzantine nodes of a scenario.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
-pub struct Liars {
+pub struct ByzantineConfig {
     /// The nodes that equivocate.
     pub nodes: NodeSet,
     /// For each twin, the honest nodes that hear it.
@@ -54,25 +55,24 @@ pub struct Liars {
     pub from_us: u64,
 }
 
-impl Liars {
-    /// Reads the settings. A protocol that does not declare them has no Byzantine nodes. The error message names the
-    /// invalid setting.
-    pub fn read(setup: &Setup<'_>) -> Result<Liars, String> {
+impl ByzantineConfig {
+    /// Reads the settings. A protocol that does not declare them has no Byzantine nodes.
+    pub fn try_read(setup: &Setup<'_>) -> Result<ByzantineConfig, SettingsError> {
         if !setup.has_liars() {
-            return Ok(Liars::default());
+            return Ok(ByzantineConfig::default());
         }
         let count = setup.integer(LIARS.name) as usize;
         let n = setup.nodes;
         let first = setup.integer(FIRST_LIAR.name) as usize;
         let second_mask = setup.integer(SECOND_FACE.name);
         if count >= n {
-            return Err(format!("liars must be below the number of nodes, which is {n}"));
+            return Err(SettingsError::NoCorrectNode { setting: LIARS.name, nodes: n });
         }
         if first >= n {
-            return Err(format!("first_liar must be one of the {n} nodes, not node {first}"));
+            return Err(SettingsError::UnknownNode { setting: FIRST_LIAR.name, node: first as u64, nodes: n });
         }
         if second_mask >> n != 0 {
-            return Err(format!("second_face must name only the {n} nodes, and so be below {}", 1u64 << n));
+            return Err(SettingsError::UnknownNodeInMask { setting: SECOND_FACE.name, nodes: n });
         }
         // The engine keeps one application for each node and one list of members, so twins would overwrite each other's
         // snapshots and membership changes.
@@ -82,7 +82,7 @@ impl Liars {
             _ => false,
         };
         if let Some(name) = setup.given.iter().map(|(name, _)| *name).find(conflicts) {
-            return Err(format!("liars cannot be combined with {name}"));
+            return Err(SettingsError::Incompatible { setting: LIARS.name, other: name });
         }
         let nodes: NodeSet = (first..first + count).map(|node| NodeId((node % n) as u8)).collect();
         let honest = NodeSet::all(n).difference(nodes);
@@ -92,7 +92,7 @@ impl Liars {
             honest.intersection(NodeSet(second_mask as u32))
         };
         let audiences = [honest.difference(second_audience), second_audience];
-        Ok(Liars { nodes, audiences, from_us: setup.us(LIE_FROM_MS.name) })
+        Ok(ByzantineConfig { nodes, audiences, from_us: setup.us(LIE_FROM_MS.name) })
     }
 }
 
@@ -140,3 +140,6 @@ impl ProtocolInfo {
         ProtocolModel::implied_by(self).faults == FaultModel::Byzantine
     }
 }
+
+/// The released name of [`ByzantineConfig`].
+pub use ByzantineConfig as Liars;

@@ -14,6 +14,7 @@
 pub mod acceptance;
 mod contents;
 mod datum;
+mod error;
 mod fields;
 mod info;
 mod inspect;
@@ -30,6 +31,7 @@ mod types;
 
 pub use contents::*;
 pub use datum::*;
+pub use error::SettingsError;
 pub use fields::*;
 pub use info::*;
 pub use inspect::*;

@@ -6,13 +6,13 @@
 //! Neither delivers commands or answers clients, because the properties apply only to honest nodes.
 
 use super::acceptance::Acceptances;
-use super::liars::Liars;
+use super::liars::ByzantineConfig;
 use super::*;
 use std::hash::Hasher;
 
 /// A node of protocol `P`, either honest or Byzantine.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-pub struct TwoFaced<P> {
+pub struct Twins<P> {
     first: P,
     /// `None` while the node is honest.
     second: Option<P>,
@@ -25,7 +25,7 @@ pub struct TwoFaced<P> {
 #[derive(Clone, Debug)]
 pub struct Config<C> {
     inner: C,
-    liars: Liars,
+    liars: ByzantineConfig,
     /// Whether the protocol tolerates this many Byzantine nodes.
     is_tolerated: bool,
 }
@@ -83,14 +83,14 @@ struct Output<P: Protocol> {
     writes: Writes<P>,
 }
 
-impl<P: Protocol> TwoFaced<P> {
+impl<P: Protocol> Twins<P> {
     /// Returns the state of a twin, 0 or 1. An honest node has one state.
     pub fn face(&self, face: u8) -> &P {
         if face > 0 { self.second.as_ref().unwrap_or(&self.first) } else { &self.first }
     }
 
     /// Returns the twin that receives a message.
-    fn twin_for_message(&self, liars: &Liars, from: NodeId, message: &Faced<P::Message>) -> u8 {
+    fn twin_for_message(&self, liars: &ByzantineConfig, from: NodeId, message: &Faced<P::Message>) -> u8 {
         if self.second.is_none() {
             return 0;
         }
@@ -98,14 +98,20 @@ impl<P: Protocol> TwoFaced<P> {
     }
 
     /// Runs a handler on one twin, and forwards its effects.
-    fn run(&mut self, liars: &Liars, twin: u8, ctx: &mut Context<Self>, handler: impl FnOnce(&mut P, &mut Context<P>)) {
+    fn run(
+        &mut self,
+        liars: &ByzantineConfig,
+        twin: u8,
+        ctx: &mut Context<Self>,
+        handler: impl FnOnce(&mut P, &mut Context<P>),
+    ) {
         let state = if twin > 0 { self.second.as_mut().unwrap_or(&mut self.first) } else { &mut self.first };
         let ((), output) = capture_output(ctx, |inner| handler(state, inner));
         self.forward_effects(liars, twin, output, ctx);
     }
 
     /// Forwards a twin's effects to the node's context, dropping those that an equivocating node suppresses.
-    fn forward_effects(&mut self, liars: &Liars, twin: u8, output: Output<P>, ctx: &mut Context<Self>) {
+    fn forward_effects(&mut self, liars: &ByzantineConfig, twin: u8, output: Output<P>, ctx: &mut Context<Self>) {
         let Output { effects, mut messages, mut writes } = output;
         let equivocates = self.second.is_some();
         let own = usize::from(twin);
@@ -145,7 +151,7 @@ impl<P: Protocol> TwoFaced<P> {
 
 /// Runs a handler of the inner protocol, and returns its result and its buffered effects.
 fn capture_output<P: Protocol, T>(
-    ctx: &mut Context<TwoFaced<P>>,
+    ctx: &mut Context<Twins<P>>,
     handler: impl FnOnce(&mut Context<P>) -> T,
 ) -> (T, Output<P>) {
     let (mut effects, mut messages, mut writes) = Default::default();
@@ -155,7 +161,7 @@ fn capture_output<P: Protocol, T>(
     (result, Output { effects, messages, writes })
 }
 
-impl<P: Protocol> Protocol for TwoFaced<P> {
+impl<P: Protocol> Protocol for Twins<P> {
     type Config = Config<P::Config>;
     type Message = Faced<P::Message>;
     type Timer = P::Timer;
@@ -167,7 +173,7 @@ impl<P: Protocol> Protocol for TwoFaced<P> {
 
     fn configure(setup: &Setup<'_>) -> Result<Self::Config, String> {
         let inner = P::configure(setup)?;
-        let liars = Liars::read(setup)?;
+        let liars = ByzantineConfig::try_read(setup).map_err(|error| error.to_string())?;
         let is_tolerated =
             P::MODEL.faults == FaultModel::Byzantine && liars.nodes.len() <= liars::tolerable(setup.nodes);
         Ok(Config { inner, liars, is_tolerated })
@@ -175,7 +181,7 @@ impl<P: Protocol> Protocol for TwoFaced<P> {
 
     fn start(config: &Self::Config, me: NodeId, stable: &P::Stable, ctx: &mut Context<Self>) -> Self {
         let (first, mut output) = capture_output(ctx, |inner| P::start(&config.inner, me, stable, inner));
-        let mut node = TwoFaced { first, second: None, armed: [0; 2], is_byzantine: config.liars.nodes.contains(me) };
+        let mut node = Twins { first, second: None, armed: [0; 2], is_byzantine: config.liars.nodes.contains(me) };
         if node.is_byzantine && config.liars.from_us == 0 {
             // A Byzantine node delivers nothing, so drop the commands that the first twin replays from its disk.
             output.effects.retain(|effect| !matches!(effect, Effect::Deliver { .. } | Effect::DeliverUnchecked { .. }));
@@ -224,7 +230,7 @@ impl<P: Protocol> Protocol for TwoFaced<P> {
 }
 
 /// A Byzantine node reports the state of its first twin.
-impl<P: Inspect> Inspect for TwoFaced<P> {
+impl<P: Inspect> Inspect for Twins<P> {
     fn summary(&self, config: &Self::Config) -> NodeSummary {
         self.first.summary(&config.inner)
     }
@@ -311,7 +317,7 @@ impl<P: Inspect> Inspect for TwoFaced<P> {
 }
 
 /// Only the reductions that depend on a node's own state carry over. The others assume that all nodes are honest.
-impl<P: Reductions> Reductions for TwoFaced<P> {
+impl<P: Reductions> Reductions for Twins<P> {
     fn canonicalize(&mut self, config: &Self::Config) {
         self.first.canonicalize(&config.inner);
         if let Some(second) = &mut self.second {
@@ -323,3 +329,6 @@ impl<P: Reductions> Reductions for TwoFaced<P> {
         self.second.is_none() && !self.is_byzantine && self.first.is_obsolete(&config.inner, from, &message.message)
     }
 }
+
+/// The released name of [`Twins`].
+pub use Twins as TwoFaced;

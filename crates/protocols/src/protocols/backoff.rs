@@ -1,7 +1,7 @@
 //! Exponential back-off for proposers that preempt each other.
 
-use crate::protocol::Setup;
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
+use crate::protocol::{SettingsError, Setup};
 
 /// The range from which a wait is drawn. It doubles after each attempt, up to a bound.
 #[derive(Clone, Copy, Debug)]
@@ -17,8 +17,8 @@ impl Backoff {
     pub fn read(setup: &Setup<'_>, first: &str) -> Result<Backoff, String> {
         let backoff = Backoff { first: setup.timeout_us(first), longest: setup.us(BACKOFF_MAX_MS) };
         if backoff.longest < backoff.first.1 {
-            let ms = backoff.first.1 / 1000;
-            return Err(format!("backoff_max_ms must be at least the upper end of {first}, which is {ms}"));
+            let timeout_ms = backoff.first.1 / 1000;
+            return Err(SettingsError::BackoffTooShort { timeout: first.to_owned(), timeout_ms }.to_string());
         }
         Ok(backoff)
     }

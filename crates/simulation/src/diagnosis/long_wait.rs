@@ -32,7 +32,7 @@ fn synchronous_latency_us(world: &World) -> u64 {
     if world.scenario().protocol.timing != TimingModel::Synchronous {
         return 0;
     }
-    let Some(tolerated_faults) = world.faults() else { return 0 };
+    let Some(tolerated_faults) = world.tolerated_faults() else { return 0 };
     let timers = world.up().iter().flat_map(|node| world.timers(node));
     let round_us = timers.map(|(_, armed_at, fires_at)| fires_at - armed_at).max().unwrap_or(0);
     2 * (tolerated_faults as u64 + 1) * round_us

@@ -11,7 +11,7 @@ pub fn explain(world: &World, diagnosis: Option<Diagnosis>) -> Option<Diagnosis>
     let Some(retries) = world.final_retries() else { return diagnosis };
     let is_log = world.scenario().protocol.problem == Problem::Replication;
     let side_effect = if is_log { ", and each retry can add an entry to a log" } else { "" };
-    let remedy = if retries.of_proposal {
+    let remedy = if retries.includes_proposal {
         "To send a command only once, add \"retry\": false to its propose step."
     } else {
         "The clients of a workload always retry, so end the run earlier, or use propose steps with \"retry\": false."

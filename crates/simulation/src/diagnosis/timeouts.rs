@@ -66,7 +66,7 @@ pub(super) fn longest(world: &World) -> Option<Timeout> {
     let settings = world.scenario().protocol.settings.iter();
     let timeouts = settings.filter(|setting| matches!(setting.kind, SettingKind::Timeout { .. }));
     let read =
-        |&Setting { name, .. }| world.milliseconds(name).map(|(low_ms, high_ms)| Timeout { name, low_ms, high_ms });
+        |&Setting { name, .. }| world.setting_range_ms(name).map(|(low_ms, high_ms)| Timeout { name, low_ms, high_ms });
     timeouts.filter_map(read).max_by_key(|timeout| timeout.high_ms)
 }
 

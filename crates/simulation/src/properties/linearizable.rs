@@ -1,7 +1,7 @@
 //! Checks whether a complete client history, from a simulated run or from another system, is linearizable.
 //!
 //! A history is linearizable if each operation appears to take effect at one instant between its invocation and its
-//! response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*, 1990). [`parse`]
+//! response (Herlihy and Wing, *Linearizability: A Correctness Condition for Concurrent Objects*, 1990). [`try_parse`]
 //! reads a history file, and [`check`] returns the [`Verdict`]. A [`Judge`] runs the same check incrementally. Since
 //! linearizability is a local property (their theorem 1), each register is checked separately and the linearizations
 //! are merged. The search is in `search.rs`.
@@ -14,6 +14,7 @@
 //! `info`. Such appends are assigned the lengths that no client received, in invocation order.
 
 mod conventions;
+mod error;
 mod history;
 mod judge;
 mod memo;
@@ -31,10 +32,11 @@ mod states;
 mod why;
 
 pub use conventions::notes;
+pub use error::{EdnError, EntryError, HistoryError, Location};
 pub use history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, MAX_OPERATIONS, Notation};
 pub use judge::{Judge, Progress};
 pub use options::{Options, Order};
-pub use read::{entries, parse, parse_with};
+pub use read::{entries, parse, parse_with, try_entries, try_parse, try_parse_with};
 pub use record::{Effect, Record};
 
 use serde::Serialize;

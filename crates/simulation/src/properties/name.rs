@@ -218,7 +218,7 @@ impl Name {
 
     /// Returns the definition and citation for a protocol with these promises. State Machine Safety cites Raft's Figure
     /// 3 only if the protocol also promises Raft's Election Safety.
-    pub(crate) fn source_among(self, promised: NameSet, problem: Problem) -> &'static str {
+    pub(crate) fn source_for_promises(self, promised: NameSet, problem: Problem) -> &'static str {
         match self {
             StateMachineSafety if !promised.has(ElectionSafety) => {
                 "No two nodes apply different commands at the same position, and no node skips a position. \
@@ -262,7 +262,7 @@ impl NameSet {
     /// Returns the properties that are watched in a run with Byzantine nodes: those of the problem, and the promises
     /// that can be checked from the deliveries and elections of honest nodes alone.
     #[doc(hidden)]
-    pub fn among_liars(info: &ProtocolInfo) -> NameSet {
+    pub fn watched_with_byzantine_nodes(info: &ProtocolInfo) -> NameSet {
         let of_honest_nodes = NameSet::of(&[CommittedLogsAgree, ElectionSafety, Leadership, OnePrimaryPerView]);
         NameSet(NameSet::of_problem(info.problem).0 | (NameSet::promised(info).0 & of_honest_nodes.0))
     }

@@ -5,7 +5,8 @@
 //! (applied) the command x at index 3. `docs/file-formats.md` lists all of them.
 
 use super::bounds;
-use super::fields::{Object, array, keyword_for, list, unexpected};
+use super::error::ScenarioError;
+use super::fields::{FieldError, FieldProblem, Object, keyword_for, list, try_array};
 use super::json::Path;
 use super::node_name;
 use crate::properties::{Assumption, Name};
@@ -182,8 +183,9 @@ const FORMS: &[(&str, &[&str])] = &[
 
 impl Condition {
     /// Reads a condition on a run with `nodes` nodes. The error is one sentence.
-    pub fn from_json(text: &str, nodes: u8) -> Result<Condition, String> {
-        read(&super::json::parse(text.as_bytes())?, &Path::Root("the condition"), nodes)
+    pub fn try_from_json(text: &str, nodes: u8) -> Result<Condition, ScenarioError> {
+        let json = super::json::try_parse(text.as_bytes())?;
+        Ok(read(&json, &Path::Root("the condition"), nodes)?)
     }
 
     /// Wraps the condition in a [`Condition::Lasting`] of 1 µs, unless it already is a `Lasting`.
@@ -263,7 +265,7 @@ impl Condition {
 
 /// Reads a condition on a run with `nodes` nodes.
 #[doc(hidden)]
-pub fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, String> {
+pub fn read(json: &Value, path: &Path<'_>, nodes: u8) -> Result<Condition, FieldError> {
     Reader { nodes, remaining: bounds::CONDITIONS }.condition(json, path)
 }
 
@@ -275,25 +277,29 @@ struct Reader {
 }
 
 impl Reader {
-    fn condition(&mut self, json: &Value, path: &Path<'_>) -> Result<Condition, String> {
+    fn condition(&mut self, json: &Value, path: &Path<'_>) -> Result<Condition, FieldError> {
         self.remaining = self.remaining.checked_sub(1).ok_or_else(|| {
-            format!("{path}: expected at most {} conditions inside each other and side by side", bounds::CONDITIONS)
+            let expected = format!("at most {} conditions inside each other and side by side", bounds::CONDITIONS);
+            FieldError::expected(path, expected)
         })?;
-        let object = Object::raw(json, path)?;
+        let object = Object::try_raw(json, path)?;
         let quantity = QUANTITIES.iter().find(|(name, _)| object.get(name).is_some());
         // `epoch` on its own is a quantity. Next to `leader`, it is that leader's epoch.
         if let (Some((name, of)), None) = (quantity, object.get("leader")) {
-            object.check(&[name], || format!("unknown field; {name} has no other fields"))?;
+            if let Some(unknown) = object.unknown_field(&[name]) {
+                return Err(object.field_error(unknown, FieldProblem::NotAlone { other: name }));
+            }
             let (least, most) =
                 read_range(object.get(name).expect("a field that was found"), &Path::Field(path, name))?;
             return Ok(Condition::Number { of: *of, least, most });
         }
         let Some((form, other_fields)) = FORMS.iter().find(|(name, _)| object.get(name).is_some()) else {
             let names = FORMS.iter().map(|(name, _)| *name).chain(QUANTITIES.iter().map(|(name, _)| *name));
-            return Err(format!("{path}: expected a condition, which has one of {}", list(&names.collect::<Vec<_>>())));
+            let names = list(&names.collect::<Vec<_>>());
+            return Err(FieldError::expected(path, format_args!("a condition, which has one of {names}")));
         };
         let known: Vec<&str> = std::iter::once(*form).chain(other_fields.iter().copied()).collect();
-        object.check(&known, || format!("unknown field; {form} has {}", list(&known)))?;
+        object.try_check(form, &known)?;
         let json = object.get(form).expect("a field that was found");
         let path = &Path::Field(path, form);
         Ok(match *form {
@@ -301,33 +307,35 @@ impl Reader {
             "any" => Condition::Any(self.conditions(json, path)?),
             "not" => Condition::Not(Box::new(self.condition(json, path)?)),
             "leader" => Condition::Leader {
-                node: object.required("leader", self.expected_node(), |json| self.node(json))?,
-                epoch: object.integer("epoch", "a number", 0, u64::MAX)?,
+                node: object.try_required("leader", self.expected_node(), |json| self.node(json))?,
+                epoch: object.try_integer("epoch", "a number", 0, u64::MAX)?,
             },
             "node" => self.node_condition(&object)?,
-            "lists" => Condition::Lists(object.required_word("lists", LIST_RELATIONS)?),
+            "lists" => Condition::Lists(object.try_required_word("lists", LIST_RELATIONS)?),
             "property" => {
                 let names: Vec<_> = Name::ALL.iter().map(|name| (name.text(), *name)).collect();
                 let statuses: Vec<_> = STATUSES.iter().map(|status| (*status, *status)).collect();
                 Condition::Property {
-                    name: object.required_word("property", &names)?,
-                    status: object.required_word("is", &statuses)?,
+                    name: object.try_required_word("property", &names)?,
+                    status: object.try_required_word("is", &statuses)?,
                 }
             }
-            "network" => Condition::Network { whole: object.required_word("network", NETWORK_STATES)? },
+            "network" => Condition::Network { whole: object.try_required_word("network", NETWORK_STATES)? },
             "stalled" => {
-                let cause = object.required("stalled", "a cause as in the report, or \"any\"", Value::as_str)?;
+                let cause = object.try_required("stalled", "a cause as in the report, or \"any\"", Value::as_str)?;
                 Condition::Stalled(if cause == "any" { None } else { Some(cause.to_owned()) })
             }
             "broken" => {
                 let names = Assumption::names().map(|(assumption, name)| (name, Some(assumption)));
-                Condition::Broken(object.required_word("broken", &names.chain([("any", None)]).collect::<Vec<_>>())?)
+                Condition::Broken(
+                    object.try_required_word("broken", &names.chain([("any", None)]).collect::<Vec<_>>())?,
+                )
             }
-            "possible" => {
-                Condition::Possible(object.required("possible", "a value", |json| json.as_str().map(str::to_owned))?)
-            }
+            "possible" => Condition::Possible(
+                object.try_required("possible", "a value", |json| json.as_str().map(str::to_owned))?,
+            ),
             "at_ms" => {
-                let at_ms = object.integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+                let at_ms = object.try_integer("at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
                 Condition::at(at_ms * 1000)
             }
             operator => self.temporal_condition(operator, &object, json, path)?,
@@ -341,14 +349,14 @@ impl Reader {
         object: &Object<'_>,
         inner: &Value,
         path: &Path<'_>,
-    ) -> Result<Condition, String> {
-        let from_ms = object.integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
-        let to_ms = object.integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
-        let for_ms = object.integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
+    ) -> Result<Condition, FieldError> {
+        let from_ms = object.try_integer("from_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+        let to_ms = object.try_integer("to_ms", "a number of milliseconds", from_ms, bounds::AT_MS)?;
+        let for_ms = object.try_integer("for_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
         if let (Some(to_ms), Some(for_ms)) = (to_ms, for_ms) {
-            let window = to_ms - from_ms;
-            if for_ms > window {
-                return Err(object.says("for_ms", format_args!("from_ms and to_ms leave only {window} ms for it")));
+            let window_ms = to_ms - from_ms;
+            if for_ms > window_ms {
+                return Err(object.field_error("for_ms", FieldProblem::ExceedsWindow { window_ms }));
             }
         }
         let &(_, time) = TIMES.iter().find(|(name, _)| *name == operator).expect("a form with a reader");
@@ -361,24 +369,24 @@ impl Reader {
         })
     }
 
-    fn conditions(&mut self, json: &Value, path: &Path<'_>) -> Result<Vec<Condition>, String> {
-        let items = array(json, path, "an array of conditions")?;
+    fn conditions(&mut self, json: &Value, path: &Path<'_>) -> Result<Vec<Condition>, FieldError> {
+        let items = try_array(json, path, "an array of conditions")?;
         (0..).zip(items).map(|(i, item)| self.condition(item, &Path::Index(path, i))).collect()
     }
 
     /// Reads a condition on either a node's state or one of its lists of commands.
-    fn node_condition(&self, object: &Object<'_>) -> Result<Condition, String> {
-        let node = object.required("node", self.expected_node(), |json| self.node(json))?;
+    fn node_condition(&self, object: &Object<'_>) -> Result<Condition, FieldError> {
+        let node = object.try_required("node", self.expected_node(), |json| self.node(json))?;
         let given: Vec<_> = COMMAND_LISTS.iter().filter(|(name, _)| object.get(name).is_some()).collect();
-        match (object.word("is", STATES)?, &given[..]) {
+        match (object.try_word("is", STATES)?, &given[..]) {
             (Some(state), []) if object.get("position").is_none() => Ok(Condition::Node { node, state }),
             (None, [(name, list)]) => Ok(Condition::Has {
                 node,
                 list: *list,
-                value: object.required(name, "a value", |json| json.as_str().map(str::to_owned))?,
-                position: object.integer("position", "a position", 1, u64::MAX)?,
+                value: object.try_required(name, "a value", |json| json.as_str().map(str::to_owned))?,
+                position: object.try_integer("position", "a position", 1, u64::MAX)?,
             }),
-            _ => Err(object.says("node", "expected one more field: is, delivered, decided or logged")),
+            _ => Err(object.expected("node", "one more field: is, delivered, decided or logged")),
         }
     }
 
@@ -394,16 +402,16 @@ impl Reader {
 }
 
 /// Reads an inclusive range from an exact number, or from an object with `at_least`, `at_most` or both.
-fn read_range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), String> {
+fn read_range(json: &Value, path: &Path<'_>) -> Result<(u64, u64), FieldError> {
     if let Some(number) = json.as_u64() {
         return Ok((number, number));
     }
     if !json.is_object() {
-        return Err(unexpected(path, "a number, or an object with at_least, at_most or both", json));
+        return Err(FieldError::unexpected(path, "a number, or an object with at_least, at_most or both", json));
     }
-    let object = Object::open(json, path, "a number", &["at_least", "at_most"])?;
-    let min = object.integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
-    let max = object.integer("at_most", "a number", min, u64::MAX)?.unwrap_or(u64::MAX);
+    let object = Object::try_open(json, path, "a number", &["at_least", "at_most"])?;
+    let min = object.try_integer("at_least", "a number", 0, u64::MAX)?.unwrap_or(0);
+    let max = object.try_integer("at_most", "a number", min, u64::MAX)?.unwrap_or(u64::MAX);
     Ok((min, max))
 }
 

@@ -1,21 +1,19 @@
 //! Helpers that read and validate JSON objects field by field. Every error message starts with the path of the field,
 //! as in `nodes: expected a number from 1 to 25, found 0`.
 
+pub use super::field_error::{FieldError, FieldProblem};
+
 use super::bounds;
+use super::field_error::join_or_none;
 use super::json::{Path, found, is_word, unsigned};
 use serde_json::{Map, Value};
 use std::fmt::Display;
 
-/// Formats the error message for a value of the wrong type or range.
-pub fn unexpected(path: &Path<'_>, expected: impl Display, value: &Value) -> String {
-    format!("{path}: expected {expected}, found {}", found(value))
-}
-
 /// Returns the elements of `json`, or an error if it is not an array.
-pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], String> {
+pub fn try_array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], FieldError> {
     match json {
         Value::Array(items) => Ok(items),
-        other => Err(unexpected(path, expected, other)),
+        other => Err(FieldError::unexpected(path, expected, other)),
     }
 }
 
@@ -27,26 +25,35 @@ pub struct Object<'a> {
 
 impl<'a> Object<'a> {
     /// Wraps `json` without checking its fields. Fails if it is not an object.
-    pub fn raw(json: &'a Value, path: &'a Path<'a>) -> Result<Self, String> {
+    pub fn try_raw(json: &'a Value, path: &'a Path<'a>) -> Result<Self, FieldError> {
         match json {
             Value::Object(fields) => Ok(Object { path, fields }),
-            other => Err(unexpected(path, "an object", other)),
+            other => Err(FieldError::unexpected(path, "an object", other)),
         }
     }
 
     /// Wraps `json` and rejects any field that is not in `known`. The error message calls the object `object_name`.
-    pub fn open(json: &'a Value, path: &'a Path<'a>, object_name: &str, known: &[&str]) -> Result<Self, String> {
-        let object = Object::raw(json, path)?;
-        object.check(known, || format!("unknown field; {object_name} has {}", list(known)))?;
+    pub fn try_open(
+        json: &'a Value,
+        path: &'a Path<'a>,
+        object_name: &str,
+        known: &[&str],
+    ) -> Result<Self, FieldError> {
+        let object = Object::try_raw(json, path)?;
+        object.try_check(object_name, known)?;
         Ok(object)
     }
 
-    /// Rejects the first field that is not in `known`.
-    pub fn check(&self, known: &[&str], error_message: impl Fn() -> String) -> Result<(), String> {
-        match self.fields.keys().find(|name| !known.contains(&name.as_str())) {
-            Some(name) => Err(self.says(name, error_message())),
-            None => Ok(()),
-        }
+    /// Rejects the first field that is not in `known`. The error message calls the object `object_name`.
+    pub fn try_check(&self, object_name: &str, known: &[&str]) -> Result<(), FieldError> {
+        let Some(name) = self.unknown_field(known) else { return Ok(()) };
+        let known = known.iter().copied().map(str::to_owned).collect();
+        Err(self.field_error(name, FieldProblem::Unknown { object: object_name.to_owned(), known }))
+    }
+
+    /// Returns the name of the first field that is not in `known`.
+    pub fn unknown_field(&self, known: &[&str]) -> Option<&'a str> {
+        self.fields.keys().map(String::as_str).find(|name| !known.contains(name))
     }
 
     /// Returns the unvalidated value of a field, if it is present.
@@ -55,39 +62,39 @@ impl<'a> Object<'a> {
     }
 
     /// Reads an optional field. If `read` returns `None`, the value is invalid, and the error says what was `expected`.
-    pub fn given<T>(
+    pub fn try_optional<T>(
         &self,
         name: &str,
         expected: impl Display,
         read: impl FnOnce(&'a Value) -> Option<T>,
-    ) -> Result<Option<T>, String> {
+    ) -> Result<Option<T>, FieldError> {
         let Some(json) = self.get(name) else { return Ok(None) };
-        read(json).map(Some).ok_or_else(|| unexpected(&Path::Field(self.path, name), expected, json))
+        read(json).map(Some).ok_or_else(|| FieldError::unexpected(&Path::Field(self.path, name), expected, json))
     }
 
-    /// Reads a field like [`Object::given`], but fails if it is missing.
-    pub fn required<T>(
+    /// Reads a field like [`Object::try_optional`], but fails if it is missing.
+    pub fn try_required<T>(
         &self,
         name: &str,
         expected: impl Display,
         read: impl FnOnce(&'a Value) -> Option<T>,
-    ) -> Result<T, String> {
-        self.given(name, &expected, read)?.ok_or_else(|| self.says(name, format_args!("missing; expected {expected}")))
+    ) -> Result<T, FieldError> {
+        self.try_optional(name, &expected, read)?.ok_or_else(|| self.missing(name, &expected))
     }
 
     /// Reads an optional integer within `min..=max`. `what` describes it in the error message.
-    pub fn integer(&self, name: &str, what: &str, min: u64, max: u64) -> Result<Option<u64>, String> {
-        self.given(name, format_args!("{what} from {min} to {max}"), |json| unsigned(json, min, max))
+    pub fn try_integer(&self, name: &str, what: &str, min: u64, max: u64) -> Result<Option<u64>, FieldError> {
+        self.try_optional(name, format_args!("{what} from {min} to {max}"), |json| unsigned(json, min, max))
     }
 
     /// Reads an optional field that must be one of `keywords`, and returns the value paired with that keyword.
-    pub fn word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<Option<T>, String> {
-        self.given(name, one_of(keywords), |json| pick(json, keywords))
+    pub fn try_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<Option<T>, FieldError> {
+        self.try_optional(name, one_of(keywords), |json| pick(json, keywords))
     }
 
-    /// Reads a keyword like [`Object::word`], but fails if the field is missing.
-    pub fn required_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<T, String> {
-        self.required(name, one_of(keywords), |json| pick(json, keywords))
+    /// Reads a keyword like [`Object::try_word`], but fails if the field is missing.
+    pub fn try_required_word<T: Copy>(&self, name: &str, keywords: &[(&str, T)]) -> Result<T, FieldError> {
+        self.try_required(name, one_of(keywords), |json| pick(json, keywords))
     }
 
     /// Returns the path of the field `name`.
@@ -95,9 +102,24 @@ impl<'a> Object<'a> {
         Path::Field(self.path, name)
     }
 
-    /// Formats an error about the field `name`, by prefixing `message` with the field's path.
-    pub fn says(&self, name: &str, message: impl Display) -> String {
-        format!("{}: {message}", Path::Field(self.path, name))
+    /// Attaches the path of the field `name` to `cause`.
+    pub fn field_error<C>(&self, name: &str, cause: C) -> FieldError<C> {
+        FieldError::new(&self.path_of(name), cause)
+    }
+
+    /// Creates a [`FieldProblem::Invalid`] error for the field `name`.
+    pub fn invalid(&self, name: &str, expected: impl Display, found: impl Display) -> FieldError {
+        FieldError::invalid(&self.path_of(name), expected, found)
+    }
+
+    /// Creates a [`FieldProblem::Missing`] error for the field `name`.
+    pub fn missing(&self, name: &str, expected: impl Display) -> FieldError {
+        FieldError::missing(&self.path_of(name), expected)
+    }
+
+    /// Creates a [`FieldProblem::Expected`] error for the field `name`.
+    pub fn expected(&self, name: &str, expected: impl Display) -> FieldError {
+        FieldError::expected(&self.path_of(name), expected)
     }
 }
 
@@ -120,7 +142,7 @@ fn one_of<T>(keywords: &[(&str, T)]) -> String {
 
 /// Joins `names` with commas, or returns "none" if there are none.
 pub fn list(names: &[&str]) -> String {
-    if names.is_empty() { "none".to_string() } else { names.join(", ") }
+    join_or_none(names)
 }
 
 /// Returns the keyword that is paired with `value`, or an empty string if there is none.
@@ -130,19 +152,29 @@ pub(super) fn keyword_for<T: Copy + PartialEq>(keywords: &[(&'static str, T)], v
 
 /// Reads a probability as parts per million; a missing field is 0. More than six decimal places are rejected, not
 /// rounded.
-pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, String> {
+pub(super) fn probability(object: &Object<'_>, name: &str) -> Result<u32, FieldError> {
     let Some(json) = object.get(name) else { return Ok(0) };
     let read_fraction = |json: &Value| json.as_f64().filter(|number| (0.0..=1.0).contains(number));
-    let number = object.required(name, "a number from 0 to 1", read_fraction)?;
+    let number = object.try_required(name, "a number from 0 to 1", read_fraction)?;
     let ppm = (number * f64::from(bounds::MILLION)).round() as u32;
     if as_probability(ppm) == number {
         Ok(ppm)
     } else {
-        Err(object.says(name, format_args!("expected at most six decimal places, found {}", found(json))))
+        Err(object.invalid(name, "at most six decimal places", found(json)))
     }
 }
 
 /// Converts parts per million to a probability from 0 to 1, as files store it.
 pub(super) fn as_probability(ppm: u32) -> f64 {
     f64::from(ppm) / f64::from(bounds::MILLION)
+}
+
+/// Like [`FieldError::unexpected`], but returns the error as text.
+pub fn unexpected(path: &Path<'_>, expected: impl Display, value: &Value) -> String {
+    FieldError::unexpected(path, expected, value).to_string()
+}
+
+/// Like [`try_array`], but returns the error as text.
+pub fn array<'a>(json: &'a Value, path: &Path<'_>, expected: impl Display) -> Result<&'a [Value], String> {
+    try_array(json, path, expected).map_err(|error| error.to_string())
 }

@@ -1,7 +1,9 @@
 //! Parses and formats JSON on top of `serde_json`. The parser rejects duplicate fields and explains syntax errors. The
 //! formatter writes scenario files with one line per field and per script step.
 
-use super::json_mistakes;
+pub use super::json_mistakes::JsonError;
+
+use super::json_mistakes::{self, DUPLICATE_SUFFIX};
 use crate::input;
 use serde::Serialize;
 use serde::de::{DeserializeSeed, Deserializer, Error, MapAccess, SeqAccess, Visitor};
@@ -42,13 +44,11 @@ impl Display for Path<'_> {
 }
 
 /// Parses JSON in any text encoding that [`input`] supports. The error message locates the mistake.
-pub fn parse(text: &[u8]) -> Result<Value, String> {
-    let text = input::text(text)?;
+pub fn try_parse(text: &[u8]) -> Result<Value, JsonError> {
+    let text = input::try_text(text)?;
     let mut deserializer = serde_json::Deserializer::from_str(&text);
     let value = StrictValue(&Path::Root("the text")).deserialize(&mut deserializer);
-    value
-        .and_then(|value| deserializer.end().map(|()| value))
-        .map_err(|error| if error.is_data() { error.to_string() } else { json_mistakes::explain(&text, &error) })
+    value.and_then(|value| deserializer.end().map(|()| value)).map_err(|error| json_mistakes::explain(&text, &error))
 }
 
 /// Returns whether `text` starts like a JSON object, or like a comment or code fence that may precede one.
@@ -114,7 +114,7 @@ impl<'de> Visitor<'de> for StrictValue<'_> {
         while let Some(name) = fields.next_key::<String>()? {
             let path = Path::Field(self.0, &name);
             if object.contains_key(&name) {
-                return Err(Error::custom(format_args!("{path}: given twice")));
+                return Err(Error::custom(format_args!("{path}{DUPLICATE_SUFFIX}")));
             }
             let value = fields.next_value_seed(StrictValue(&path))?;
             object.insert(name, value);
@@ -195,4 +195,9 @@ impl Formatter for OneLine {
     fn begin_object_value<W: ?Sized + Write>(&mut self, writer: &mut W) -> io::Result<()> {
         writer.write_all(b": ")
     }
+}
+
+/// Like [`try_parse`], but returns the error as text.
+pub fn parse(text: &[u8]) -> Result<Value, String> {
+    try_parse(text).map_err(|error| error.to_string())
 }

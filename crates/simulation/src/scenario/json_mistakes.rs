@@ -1,6 +1,35 @@
 //! Turns `serde_json` syntax errors into advice on common mistakes in hand-written JSON, such as comments or single
 //! quotes.
 
+use crate::input::FileError;
+use thiserror::Error;
+
+/// Why a text cannot be parsed as JSON. Lines and columns start at 1.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum JsonError {
+    /// The bytes are not text.
+    #[error(transparent)]
+    File(#[from] FileError),
+    #[error("not JSON: the text is empty")]
+    Empty,
+    #[error("not JSON: the text ends at line {line}, before all brackets and quotes are closed")]
+    UnexpectedEnd { line: usize },
+    #[error("not JSON: a string on line {line} has a line break or a tab; close it, or write \\n or \\t")]
+    ControlCharacter { line: usize },
+    /// A mistake with a known fix, such as a comment or a trailing comma.
+    #[error("not JSON: {mistake} at line {line} column {column}; {advice}")]
+    CommonMistake { line: usize, column: usize, mistake: &'static str, advice: &'static str },
+    /// Any other syntax error, with the message of `serde_json`.
+    #[error("not JSON: {message} at line {line} column {column}")]
+    Parser { line: usize, column: usize, message: String },
+    #[error("{path}: given twice at line {line} column {column}")]
+    DuplicateField { path: String, line: usize, column: usize },
+}
+
+/// Follows the path in the error for a duplicate field, which can pass through `serde` only as text.
+pub const DUPLICATE_SUFFIX: &str = ": given twice";
+
 /// Each entry holds the prefixes that identify a mistake at the error's location, its description, and how to fix it.
 const MISTAKES: &[(&[&str], &str, &str)] = &[
     (&["//", "/*", "#"], "a comment", "JSON allows no comments, so remove it"),
@@ -17,20 +46,23 @@ const MISTAKES: &[(&[&str], &str, &str)] = &[
     (&["```"], "a code fence", "keep only the text between the fences"),
 ];
 
-/// Returns a user-facing message for a syntax error in `text`.
-pub fn explain(text: &str, error: &serde_json::Error) -> String {
+/// Identifies the mistake in `text` that caused `error`.
+pub fn explain(text: &str, error: &serde_json::Error) -> JsonError {
     let (line_number, column) = (error.line(), error.column());
+    let message = error.to_string();
+    if let Some((path, _)) = message.rsplit_once(DUPLICATE_SUFFIX) {
+        return JsonError::DuplicateField { path: path.to_owned(), line: line_number, column };
+    }
     if text.trim().is_empty() {
-        return "not JSON: the text is empty".to_owned();
+        return JsonError::Empty;
     }
     if error.is_eof() {
-        return format!("not JSON: the text ends at line {line_number}, before all brackets and quotes are closed");
+        return JsonError::UnexpectedEnd { line: line_number };
     }
     // The parser counts bytes, and an editor counts characters.
     let line = text.split('\n').nth(line_number.saturating_sub(1)).unwrap_or_default();
     let (before, rest) = line.split_at(line.floor_char_boundary(column.saturating_sub(1)));
-    let location = format!("at line {line_number} column {}", before.chars().count() + 1);
-    let message = error.to_string();
+    let char_column = before.chars().count() + 1;
     let message = message.rsplit_once(" at line ").map_or(message.as_str(), |(message, _)| message);
     let known_mistake = MISTAKES.iter().find(|(prefixes, ..)| prefixes.iter().any(|prefix| rest.starts_with(prefix)));
     let starts_word = rest.starts_with(char::is_alphabetic);
@@ -39,9 +71,7 @@ pub fn explain(text: &str, error: &serde_json::Error) -> String {
         _ if message.starts_with("control character") => {
             // Column 0 means that the parser has just consumed the line break, so the string is on the previous line.
             let line = if column == 0 { line_number - 1 } else { line_number };
-            return format!(
-                "not JSON: a string on line {line} has a line break or a tab; close it, or write \\n or \\t"
-            );
+            return JsonError::ControlCharacter { line };
         }
         (Some((_, mistake, advice)), _) => (*mistake, *advice),
         (_, "trailing comma") => ("a trailing comma before the bracket", "remove the comma"),
@@ -50,7 +80,7 @@ pub fn explain(text: &str, error: &serde_json::Error) -> String {
         {
             ("a word without quotes", "put it between double quotes")
         }
-        _ => return format!("not JSON: {message} {location}"),
+        _ => return JsonError::Parser { line: line_number, column: char_column, message: message.to_owned() },
     };
-    format!("not JSON: {mistake} {location}; {advice}")
+    JsonError::CommonMistake { line: line_number, column: char_column, mistake, advice }
 }

@@ -3,6 +3,7 @@
 //! A *broken variant* is a protocol with one rule deliberately removed or changed. Each file in `www/scenarios/bugs`
 //! demonstrates how one such variant fails.
 
+use super::error::ScenarioError;
 use super::format::Scenario;
 
 /// A scenario that comes with the playground.
@@ -16,13 +17,13 @@ pub struct Shipped {
 
 impl Shipped {
     /// Parses the embedded file.
-    pub fn scenario(&self) -> Result<Scenario, String> {
-        Scenario::from_json(self.json)
+    pub fn try_scenario(&self) -> Result<Scenario, ScenarioError> {
+        Scenario::try_from_json(self.json)
     }
 
     /// Returns the scenario's title, or `None` if the file does not parse.
     pub fn title(&self) -> Option<String> {
-        self.scenario().ok().map(|scenario| scenario.title)
+        self.try_scenario().ok().map(|scenario| scenario.title)
     }
 }
 
@@ -134,10 +135,10 @@ const ENDINGS: &[Shipped] = library!["endings/raft-figure-8"];
 /// Returns `scenario` with its alternative ending, if its script is that of a built-in scenario that has one.
 #[doc(hidden)]
 pub fn second_ending(scenario: &Scenario) -> Option<Scenario> {
-    let original_of = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.scenario().ok();
+    let original_of = |ending: &Shipped| find(ending.stem.strip_prefix("endings/")?)?.try_scenario().ok();
     let ending =
         ENDINGS.iter().find(|ending| original_of(ending).is_some_and(|original| original.script == scenario.script))?;
-    Some(Scenario { script: ending.scenario().ok()?.script, ..scenario.clone() })
+    Some(Scenario { script: ending.try_scenario().ok()?.script, ..scenario.clone() })
 }
 
 /// A group of featured scenarios that show the same kind of failure.

@@ -9,6 +9,7 @@
 //! Links are untrusted input. [`find`] extracts them from surrounding text, the checksum detects accidental damage, and
 //! the content is validated like a scenario file.
 
+use super::error::RecordingError;
 use super::format::bounds;
 use super::json;
 use super::link_text::CRC_32;
@@ -57,18 +58,21 @@ impl Display for Notice {
 }
 
 /// Encodes a recording as a link. Fails if the recording is invalid or the link is too long.
-pub fn encode(recording: &Recording) -> Result<String, String> {
-    let link = carry(recording)?;
-    if link.len() > bounds::LINK_BYTES { Err(too_long(link.len(), bounds::LINK_BYTES)) } else { Ok(link) }
+pub fn try_encode(recording: &Recording) -> Result<String, RecordingError> {
+    let link = encode_for_worker(recording)?;
+    if link.len() > bounds::LINK_BYTES {
+        return Err(RecordingError::LinkTooLong { len: link.len(), max_len: bounds::LINK_BYTES });
+    }
+    Ok(link)
 }
 
 /// Encodes a recording without the length limit, for transfer between the web page and its worker. Decode the result
-/// with [`carried`].
-pub fn carry(recording: &Recording) -> Result<String, String> {
+/// with [`decode_from_worker`].
+pub fn encode_for_worker(recording: &Recording) -> Result<String, RecordingError> {
     let json = write::recording(recording);
     let round_tripped = parse::recording(&json, Lookup::Named(&|_| Ok(recording.scenario.protocol)))?;
     if round_tripped != *recording {
-        return Err("the recording holds a time that is not a whole number of milliseconds".to_string());
+        return Err(RecordingError::FractionalTime);
     }
     Ok(pack(&json))
 }
@@ -91,12 +95,12 @@ pub fn unpack(link: &Found) -> Option<Value> {
 }
 
 /// Decodes a link, or the first intact link in a URL or other text.
-pub fn decode(link: &str) -> Result<(Recording, Option<Notice>), String> {
+pub fn try_decode(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
     decode_with_limit(link, bounds::LINK_BYTES)
 }
 
-/// Decodes a link like [`decode`], but with the higher length limit that the output of [`carry`] needs.
-pub fn carried(link: &str) -> Result<(Recording, Option<Notice>), String> {
+/// Decodes a link like [`try_decode`], but with the higher length limit that [`encode_for_worker`] needs.
+pub fn decode_from_worker(link: &str) -> Result<(Recording, Option<Notice>), RecordingError> {
     decode_with_limit(link, bounds::CARRIED_BYTES)
 }
 
@@ -114,74 +118,88 @@ pub fn in_file(text: &str) -> bool {
 
 impl Recording {
     /// Reads a file that contains either a scenario or a link.
-    pub fn from_file(bytes: &[u8]) -> Result<(Recording, Option<Notice>), String> {
-        input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
-        let text = input::text(bytes)?;
+    pub fn try_from_file(bytes: &[u8]) -> Result<(Recording, Option<Notice>), RecordingError> {
+        input::try_check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
+        let text = input::try_text(bytes)?;
         if !in_file(&text) {
-            return Ok((Recording::new(Scenario::from_json(bytes)?), None));
+            return Ok((Recording::new(Scenario::try_from_json(bytes)?), None));
         }
-        decode(&text)
+        try_decode(&text)
     }
 }
 
 /// Returns the JSON in a link of at most `max_len` characters, counted from its `#`.
-pub(super) fn decode_json(link: &str, max_len: usize) -> Result<Value, String> {
+pub(super) fn decode_json(link: &str, max_len: usize) -> Result<Value, RecordingError> {
     let link = best(link).map(|found| found.run).unwrap_or_default();
     if link.len() > max_len {
-        return Err(too_long(link.len(), max_len));
+        return Err(RecordingError::LinkTooLong { len: link.len(), max_len });
     }
     if let Some(payload) = link.strip_prefix(PREFIX) {
         return inflate(&decode_payload(payload)?);
     }
     if let Some(payload) = link.strip_prefix(PREFIX_V1) {
         let bytes = decode_payload(payload)?;
-        return link_v1::recording(&bytes).ok_or_else(|| "the link does not hold a recording".to_owned());
+        return link_v1::recording(&bytes).ok_or(RecordingError::NoRecording);
     }
     let version = link.strip_prefix("#v").and_then(|rest| rest.split_once('.')?.0.parse::<u32>().ok());
     if version.is_some_and(|version| version > VERSION) {
-        return Err(format!("the link is of a later version; this playground reads those that begin with {PREFIX}"));
+        return Err(RecordingError::LaterVersion { prefix: PREFIX });
     }
-    Err(format!("this is not a link to a run, which begins with {PREFIX}"))
+    Err(RecordingError::NotALink { prefix: PREFIX })
 }
 
 /// Reads a link of at most `max_len` characters, counted from its `#`.
-fn decode_with_limit(link: &str, max_len: usize) -> Result<(Recording, Option<Notice>), String> {
+fn decode_with_limit(link: &str, max_len: usize) -> Result<(Recording, Option<Notice>), RecordingError> {
     let json = decode_json(link, max_len)?;
-    let add_engine_hint = |message: String| match json["engine"].as_u64() {
+    let add_engine_hint = |error| match json["engine"].as_u64() {
         Some(other) if other != u64::from(ENGINE) => {
-            format!("{message} (the link was made by engine {other}, this is engine {ENGINE})")
+            RecordingError::OtherEngine { source: Box::new(error), made_by: other, current: ENGINE }
         }
-        _ => message,
+        _ => RecordingError::Scenario(error),
     };
     let recording = parse::recording(&json, Lookup::Named(&loader::installed)).map_err(add_engine_hint)?;
     let notice = (recording.engine != ENGINE).then_some(Notice::OtherEngine { made_by: recording.engine });
     Ok((recording, notice))
 }
 
-fn too_long(len: usize, max_len: usize) -> String {
-    format!("the link has {len} characters; at most {max_len} are allowed")
-}
-
 /// Decodes base64url, verifies the trailing checksum, and returns the bytes before it.
-fn decode_payload(text: &str) -> Result<Vec<u8>, &'static str> {
-    let mut bytes = BASE64URL.decode(text).map_err(|_| "the link is damaged: some of it is missing or changed")?;
+fn decode_payload(text: &str) -> Result<Vec<u8>, RecordingError> {
+    let mut bytes = BASE64URL.decode(text).map_err(|_| RecordingError::InvalidBase64)?;
     let is_intact = bytes
         .split_last_chunk::<CHECKSUM_BYTES>()
         .is_some_and(|(body, checksum)| CRC_32.checksum(body).to_le_bytes() == *checksum);
     if !is_intact {
-        return Err("the link is damaged: its checksum does not match");
+        return Err(RecordingError::ChecksumMismatch);
     }
     bytes.truncate(bytes.len() - CHECKSUM_BYTES);
     Ok(bytes)
 }
 
 /// Decompresses and parses JSON. The output size is limited to guard against decompression bombs.
-fn inflate(bytes: &[u8]) -> Result<Value, String> {
+fn inflate(bytes: &[u8]) -> Result<Value, RecordingError> {
     let text = decompress_to_vec_with_limit(bytes, bounds::RECORDING_BYTES).map_err(|error| match error.status {
-        TINFLStatus::HasMoreOutput => {
-            format!("the link holds more than {} bytes, which is the limit", bounds::RECORDING_BYTES)
-        }
-        _ => "the link does not hold a recording".to_string(),
+        TINFLStatus::HasMoreOutput => RecordingError::ContentTooLarge { max_bytes: bounds::RECORDING_BYTES },
+        _ => RecordingError::NoRecording,
     })?;
-    json::parse(&text)
+    Ok(json::try_parse(&text)?)
+}
+
+/// Like [`try_encode`], but returns the error as text.
+pub fn encode(recording: &Recording) -> Result<String, String> {
+    try_encode(recording).map_err(|error| error.to_string())
+}
+
+/// Like [`encode_for_worker`], but returns the error as text.
+pub fn carry(recording: &Recording) -> Result<String, String> {
+    encode_for_worker(recording).map_err(|error| error.to_string())
+}
+
+/// Like [`try_decode`], but returns the error as text.
+pub fn decode(link: &str) -> Result<(Recording, Option<Notice>), String> {
+    try_decode(link).map_err(|error| error.to_string())
+}
+
+/// Like [`decode_from_worker`], but returns the error as text.
+pub fn carried(link: &str) -> Result<(Recording, Option<Notice>), String> {
+    decode_from_worker(link).map_err(|error| error.to_string())
 }

@@ -2,7 +2,7 @@
 //!
 //! This crate has no interpreter, so the host supplies a [`Loader`] that turns the source code into a protocol.
 
-use super::fields::Object;
+use super::fields::{FieldError, Object};
 use super::json::{is_word, unsigned};
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::erased::program::{JAVASCRIPT, Source};
@@ -52,8 +52,9 @@ pub(super) fn has_program(scenario: &Object<'_>) -> bool {
 }
 
 /// Reads the source of a program.
-pub(super) fn source(scenario: &Object<'_>) -> Result<Source, String> {
-    scenario.given("interface", "1, the version of the interface", |json| unsigned(json, INTERFACE, INTERFACE))?;
-    let code = scenario.required("code", "the program as a string", Value::as_str)?;
+pub(super) fn source(scenario: &Object<'_>) -> Result<Source, FieldError> {
+    scenario
+        .try_optional("interface", "1, the version of the interface", |json| unsigned(json, INTERFACE, INTERFACE))?;
+    let code = scenario.try_required("code", "the program as a string", Value::as_str)?;
     Ok(Source::new(code.to_owned(), scenario.get("contract").cloned()))
 }

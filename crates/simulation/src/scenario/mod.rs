@@ -15,6 +15,8 @@ pub mod condition;
 #[doc(hidden)]
 pub mod condition_words;
 mod defaults;
+mod error;
+mod field_error;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod fields;
 pub mod format;
@@ -39,10 +41,13 @@ mod write;
 
 pub use condition::Condition;
 pub use defaults::{default_clients, default_model, default_network, default_scenario};
+pub use error::{RecordingError, ScenarioError};
+pub use field_error::{FieldError, FieldProblem};
 pub use format::{
     Clients, Count, Disk, FOLLOWER, LEADER, Lateness, Links, Model, Network, Pattern, Scenario, Scheduler,
     StateMachine, Step, Stop, Verb,
 };
+pub use json_mistakes::JsonError;
 pub use names::Names;
 pub use recording::{Action, ENGINE, Intervention, Recording};
 pub use write::interventions_to_json;

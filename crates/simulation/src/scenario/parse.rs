@@ -4,7 +4,8 @@
 #[doc(hidden)]
 pub use super::script::moment;
 
-use super::fields::{Object, keyword_for, list, probability};
+use super::error::ScenarioError;
+use super::fields::{Object, keyword_for, probability};
 use super::format::{Clients, Disk, Links, Model, Network, Scenario, Scheduler, StateMachine, Step, Stop, bounds};
 use super::json::{self, Path, unsigned};
 use super::loader::Lookup;
@@ -59,31 +60,32 @@ pub(super) const STATE_MACHINES: &[(&str, StateMachine)] =
 
 impl Scenario {
     /// Reads a scenario file. The error is one sentence that begins with the field's path.
-    pub fn from_json(text: impl AsRef<[u8]>) -> Result<Scenario, String> {
+    pub fn try_from_json(text: impl AsRef<[u8]>) -> Result<Scenario, ScenarioError> {
         let text = text.as_ref();
-        crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        scenario(&json::parse(text)?)
+        crate::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+        scenario(&json::try_parse(text)?)
     }
 }
 
 impl Action {
     /// Reads an intervention in a run of `scenario`, such as `{"do": "crash", "node": 0}`. `manual` says whether
     /// messages wait for a manual delivery at this point of the run. The error is one sentence.
-    pub fn from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, String> {
+    pub fn try_from_json(text: &str, scenario: &Scenario, manual: bool) -> Result<Action, ScenarioError> {
         let names = Names::of(scenario.protocol);
         let context =
             script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
-        script::action(&json::parse(text.as_bytes())?, &Path::Root("the intervention"), &context)
+        script::action(&json::try_parse(text.as_bytes())?, &Path::Root("the intervention"), &context)
     }
 }
 
 /// Reads a recording from the decoded JSON of a link.
-pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, String> {
+pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, ScenarioError> {
     let root = Path::Root("the recording");
     let object =
-        Object::open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
-    let engine = object.required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
-    let scenario = scenario_of(object.required("scenario", "a scenario", Some)?, lookup)?;
+        Object::try_open(json, &root, "a recording", &["engine", "scenario", "interventions", "cursor", "left_at_us"])?;
+    let engine =
+        object.try_required("engine", "the version of the engine", |json| unsigned(json, 0, u32::MAX.into()))?;
+    let scenario = scenario_of(object.try_required("scenario", "a scenario", Some)?, lookup)?;
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
     let context = script::Context { nodes: scenario.nodes, names: &names, values: scenario.protocol.values, manual };
@@ -91,14 +93,14 @@ pub(super) fn recording(json: &Value, lookup: Lookup<'_>) -> Result<Recording, S
         Some(json) => script::interventions(json, &Path::Field(&root, "interventions"), &context)?,
         None => Vec::new(),
     };
-    let cursor = object.integer("cursor", "an event", 0, bounds::EVENTS)?;
-    let left_at_us = object.integer("left_at_us", "a number of microseconds", 0, bounds::AT_MS * 1000)?;
+    let cursor = object.try_integer("cursor", "an event", 0, bounds::EVENTS)?;
+    let left_at_us = object.try_integer("left_at_us", "a number of microseconds", 0, bounds::AT_MS * 1000)?;
     Ok(Recording { scenario, interventions, cursor, left_at_us, engine: engine as u32 })
 }
 
 /// Reads script steps, and validates them against the nodes and the protocol of `scenario`.
 #[doc(hidden)]
-pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, String> {
+pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<Step>, ScenarioError> {
     let names = Names::of(scenario.protocol);
     let manual = scenario.network.scheduler != Scheduler::Random;
     let values = scenario.protocol.values;
@@ -107,20 +109,20 @@ pub fn steps(json: &Value, path: &Path<'_>, scenario: &Scenario) -> Result<Vec<S
 
 /// Reads a scenario. If it embeds a protocol in JavaScript, this thread's loader loads that protocol.
 #[doc(hidden)]
-pub fn scenario(json: &Value) -> Result<Scenario, String> {
+pub fn scenario(json: &Value) -> Result<Scenario, ScenarioError> {
     scenario_of(json, Lookup::Named(&loader::installed))
 }
 
 /// Reads a scenario, and resolves its protocol through `lookup`.
-pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, String> {
+pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, ScenarioError> {
     let root = Path::Root("the scenario");
-    let object = Object::raw(json, &root)?;
+    let object = Object::try_raw(json, &root)?;
     // The version comes first: a file of a later version may have fields that this version does not know.
-    object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
+    object.try_required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
     let is_program = loader::has_program(&object);
     let fields = [FIELDS, if is_program { loader::FIELDS } else { &[] }].concat();
-    object.check(&fields, || format!("unknown field; a scenario has {}", list(&fields)))?;
-    object.given("$schema", "a string", Value::as_str)?;
+    object.try_check("a scenario", &fields)?;
+    object.try_optional("$schema", "a string", Value::as_str)?;
 
     let title = read_text(&object, "title", bounds::TITLE_CHARS)?;
     let watch = read_text(&object, "watch", bounds::WATCH_CHARS)?;
@@ -128,8 +130,8 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
     let variant = read_variant(&object, protocol)?;
     let max = MAX_NODES as u64;
     let nodes =
-        object.required("nodes", format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))? as u8;
-    let seed = object.integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(DEFAULT_SEED);
+        object.try_required("nodes", format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))? as u8;
+    let seed = object.try_integer("seed", "an integer", 0, u64::MAX)?.unwrap_or(DEFAULT_SEED);
     let settings = read_settings(&object, protocol)?;
     let network = read_network(&object)?;
     let disk = read_disk(&object)?;
@@ -141,7 +143,8 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         Some(json) => script::steps(json, &Path::Field(&root, "script"), &context)?,
         None => Vec::new(),
     };
-    let opens_at_us = object.integer("opens_at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.map(|ms| ms * 1000);
+    let opens_at_us =
+        object.try_integer("opens_at_ms", "a number of milliseconds", 0, bounds::AT_MS)?.map(|ms| ms * 1000);
     let stop = read_stop(&object)?;
     let scenario = Scenario {
         title,
@@ -158,65 +161,69 @@ pub(super) fn scenario_of(json: &Value, lookup: Lookup<'_>) -> Result<Scenario, 
         opens_at_us,
         stop,
     };
-    protocol.configure(&scenario.setup()).map_err(|message| object.says("settings", message))?;
+    protocol.try_configure(&scenario.setup()).map_err(ScenarioError::Settings)?;
     Ok(scenario)
 }
 
 /// Reads a string of limited length. A missing field is an empty string.
-fn read_text(scenario: &Object<'_>, name: &str, max_chars: usize) -> Result<String, String> {
+fn read_text(scenario: &Object<'_>, name: &str, max_chars: usize) -> Result<String, ScenarioError> {
     let expected = format_args!("a string of at most {max_chars} characters");
-    let text = scenario.given(name, expected, |json| json.as_str().filter(|text| text.chars().count() <= max_chars))?;
+    let text =
+        scenario.try_optional(name, expected, |json| json.as_str().filter(|text| text.chars().count() <= max_chars))?;
     Ok(text.unwrap_or_default().to_string())
 }
 
-fn read_protocol(scenario: &Object<'_>, lookup: Lookup<'_>) -> Result<&'static AnyProtocol, String> {
+fn read_protocol(scenario: &Object<'_>, lookup: Lookup<'_>) -> Result<&'static AnyProtocol, ScenarioError> {
     match lookup {
         Lookup::Given(protocol) => Ok(protocol),
         Lookup::Named(load) if loader::has_program(scenario) => {
-            load(&loader::source(scenario)?).map_err(|message| scenario.says("code", message))
+            load(&loader::source(scenario)?).map_err(|message| ScenarioError::Loader { message })
         }
         Lookup::Named(_) => {
             let built_in: Vec<_> = registry::ALL.iter().map(|protocol| (protocol.id, *protocol)).collect();
-            scenario.required_word("protocol", &built_in)
+            Ok(scenario.try_required_word("protocol", &built_in)?)
         }
     }
 }
 
 /// Reads which variant of the protocol to run: the correct one, or a deliberately broken one.
-fn read_variant(scenario: &Object<'_>, protocol: &'static AnyProtocol) -> Result<&'static str, String> {
+fn read_variant(scenario: &Object<'_>, protocol: &'static AnyProtocol) -> Result<&'static str, ScenarioError> {
     let mut variants = vec![("correct", "correct")];
     variants.extend(protocol.variants.iter().map(|variant| (variant.id, variant.id)));
-    Ok(scenario.word("variant", &variants)?.unwrap_or("correct"))
+    Ok(scenario.try_word("variant", &variants)?.unwrap_or("correct"))
 }
 
 /// Reads the protocol's settings. An explicit value overrides that of the preset, a named group of settings.
 fn read_settings(
     scenario: &Object<'_>,
     protocol: &'static AnyProtocol,
-) -> Result<Vec<(&'static str, SettingValue)>, String> {
+) -> Result<Vec<(&'static str, SettingValue)>, ScenarioError> {
     let Some(json) = scenario.get("settings") else { return Ok(Vec::new()) };
     let path = Path::Field(&Path::Root("the scenario"), "settings");
-    let object = Object::raw(json, &path)?;
+    let object = Object::try_raw(json, &path)?;
     let presets: Vec<_> = Preset::of(protocol.id).map(|preset| (preset.id, preset)).collect();
     let mut names: Vec<_> =
         protocol.settings.iter().chain(protocol.model().lists).map(|setting| setting.name).collect();
     if !presets.is_empty() {
         names.push("preset");
     }
-    object.check(&names, || format!("{} has no such setting; it has {}", protocol.id, list(&names)))?;
-    let preset = if presets.is_empty() { None } else { object.word("preset", &presets)? };
+    if let Some(name) = object.unknown_field(&names) {
+        let path = object.path_of(name).to_string();
+        return Err(ScenarioError::UnknownSetting { path, protocol: protocol.id, known: names });
+    }
+    let preset = if presets.is_empty() { None } else { object.try_word("preset", &presets)? };
     let mut settings = Vec::new();
     for setting in protocol.settings {
         let value = match setting.kind {
             SettingKind::Flag { .. } => {
-                object.given(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
+                object.try_optional(setting.name, "true or false", Value::as_bool)?.map(SettingValue::Flag)
             }
             SettingKind::Integer { min, max, .. } => {
-                object.integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
+                object.try_integer(setting.name, "an integer", min, max)?.map(SettingValue::Integer)
             }
             SettingKind::Timeout { min, max, .. } => {
                 let expected = format_args!("[low, high] with {min} <= low <= high <= {max}");
-                object.given(setting.name, expected, |json| read_range(json, min, max))?
+                object.try_optional(setting.name, expected, |json| read_range(json, min, max))?
             }
         };
         let value = value.or_else(|| preset?.value(protocol, setting.name));
@@ -225,7 +232,7 @@ fn read_settings(
     for setting in protocol.model().lists {
         let SettingKind::Integer { min, max, .. } = setting.kind else { continue };
         let expected = format_args!("a list of up to {} integers from {min} to {max}", bounds::LIST_ITEMS);
-        let items = object.given(setting.name, expected, |json| read_integers(json, min, max))?;
+        let items = object.try_optional(setting.name, expected, |json| read_integers(json, min, max))?;
         settings.extend(items.into_iter().flatten().map(|item| (setting.name, SettingValue::Integer(item))));
     }
     Ok(settings)
@@ -254,22 +261,23 @@ const MODEL_FIELDS: &[(&str, &[Model])] = &[
 const NETWORK_FIELDS: &[&str] =
     &["model", "min_ms", "delta_ms", "gst_ms", "drift_ppm", "loss", "duplication", "scheduler", "links"];
 
-fn read_network(scenario: &Object<'_>) -> Result<Network, String> {
+fn read_network(scenario: &Object<'_>) -> Result<Network, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "network");
-    let json = scenario.required("network", "an object with a model", Some)?;
-    let object = Object::open(json, &path, "network", NETWORK_FIELDS)?;
-    let model = object.required_word("model", MODELS)?;
+    let json = scenario.try_required("network", "an object with a model", Some)?;
+    let object = Object::try_open(json, &path, "network", NETWORK_FIELDS)?;
+    let model = object.try_required_word("model", MODELS)?;
     for (name, models) in MODEL_FIELDS {
         if object.get(name).is_some() && !models.contains(&model) {
-            let supported: Vec<_> = models.iter().map(|&model| keyword_for(MODELS, model)).collect();
-            let supported = supported.join(" and ");
+            let supported = models.iter().map(|&model| keyword_for(MODELS, model)).collect();
             let model = keyword_for(MODELS, model);
-            return Err(object.says(name, format_args!("the {model} model does not use it; it is for {supported}")));
+            return Err(ScenarioError::UnusedByModel { field: name, model, supported });
         }
     }
     let delta_ms = match model {
         Model::Asynchronous => 0,
-        _ => object.integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS),
+        _ => {
+            object.try_integer("delta_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.unwrap_or(DEFAULT_DELTA_MS)
+        }
     };
     let (upper_limit, default) = match model {
         Model::Synchronous => (delta_ms, DEFAULT_SYNCHRONOUS_MIN_DELAY_MS),
@@ -280,9 +288,9 @@ fn read_network(scenario: &Object<'_>) -> Result<Network, String> {
         Model::Asynchronous => "a number of milliseconds",
         _ => "a number of milliseconds (no more than delta_ms)",
     };
-    let min_ms = object.integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default);
-    let gst_ms = object.integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
-    let drift = object.integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
+    let min_ms = object.try_integer("min_ms", expected, 0, upper_limit)?.unwrap_or(default);
+    let gst_ms = object.try_integer("gst_ms", "a number of milliseconds", 0, bounds::AT_MS)?.unwrap_or(0);
+    let drift = object.try_integer("drift_ppm", "parts per million", 0, u64::from(bounds::DRIFT_PPM))?.unwrap_or(0);
     Ok(Network {
         model,
         min_us: min_ms * 1000,
@@ -296,54 +304,52 @@ fn read_network(scenario: &Object<'_>) -> Result<Network, String> {
     })
 }
 
-fn read_links(network: &Object<'_>) -> Result<Links, String> {
-    let links = network.word("links", LINKS)?.unwrap_or_default();
+fn read_links(network: &Object<'_>) -> Result<Links, ScenarioError> {
+    let links = network.try_word("links", LINKS)?.unwrap_or_default();
     if links == Links::InOrder {
-        if network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random) != Scheduler::Random {
-            return Err(network.says("links", "only the random scheduler keeps messages in order"));
+        if network.try_word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random) != Scheduler::Random {
+            return Err(ScenarioError::OrderedLinksNeedRandomScheduler);
         }
         if probability(network, "duplication")? > 0 {
-            return Err(network.says("duplication", "links in order deliver each message once"));
+            return Err(ScenarioError::DuplicationOnOrderedLinks);
         }
     }
     Ok(links)
 }
 
-fn read_scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, String> {
-    let scheduler = network.word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random);
-    let message = match (scheduler, model) {
-        (Scheduler::Random, _) => return Ok(scheduler),
-        (Scheduler::Manual, Model::PartiallySynchronous | Model::Asynchronous) => return Ok(scheduler),
-        (Scheduler::Manual, Model::Synchronous) => {
-            "the synchronous model enforces its own delays; manual is for partially-synchronous and asynchronous"
+fn read_scheduler(network: &Object<'_>, model: Model) -> Result<Scheduler, ScenarioError> {
+    let scheduler = network.try_word("scheduler", SCHEDULERS)?.unwrap_or(Scheduler::Random);
+    match (scheduler, model) {
+        (Scheduler::Manual, Model::Synchronous) => Err(ScenarioError::ManualSchedulerInSynchronousModel),
+        (Scheduler::Adversary, Model::Synchronous | Model::PartiallySynchronous) => {
+            Err(ScenarioError::AdversaryNeedsAsynchronousModel)
         }
-        (Scheduler::Adversary, Model::Asynchronous) => return Ok(scheduler),
-        (Scheduler::Adversary, _) => "only the asynchronous model allows an adversary; use random",
-    };
-    Err(network.says("scheduler", message))
+        _ => Ok(scheduler),
+    }
 }
 
 /// Reads the range of disk write times. If only one end is given, the other's default is clamped to keep `min <= max`.
-fn read_disk(scenario: &Object<'_>) -> Result<Disk, String> {
+fn read_disk(scenario: &Object<'_>) -> Result<Disk, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "disk");
     let default = Disk::default();
     let Some(json) = scenario.get("disk") else { return Ok(default) };
-    let object = Object::open(json, &path, "disk", &["min_us", "max_us"])?;
-    let min_us = object.integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
+    let object = Object::try_open(json, &path, "disk", &["min_us", "max_us"])?;
+    let min_us = object.try_integer("min_us", "a number of microseconds", 0, bounds::DISK_US)?;
     let lower_limit = min_us.unwrap_or(0);
-    let max_us = object.integer("max_us", "a number of microseconds", lower_limit, bounds::DISK_US)?;
+    let max_us = object.try_integer("max_us", "a number of microseconds", lower_limit, bounds::DISK_US)?;
     let max_us = max_us.unwrap_or(default.max_us.max(lower_limit));
     Ok(Disk { min_us: min_us.unwrap_or(default.min_us.min(max_us)), max_us })
 }
 
-fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
+fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "clients");
     let Some(json) = scenario.get("clients") else { return Ok(None) };
     let fields = &["count", "operations", "state_machine", "think_ms", "timeout_ms", "partitioned", "asks_all"];
-    let object = Object::open(json, &path, "clients", fields)?;
-    let number =
-        |name, max: u64| object.required(name, format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max));
-    let milliseconds = |name, min| object.integer(name, "a number of milliseconds", min, bounds::CLIENT_MS);
+    let object = Object::try_open(json, &path, "clients", fields)?;
+    let number = |name, max: u64| {
+        object.try_required(name, format_args!("a number from 1 to {max}"), |json| unsigned(json, 1, max))
+    };
+    let milliseconds = |name, min| object.try_integer(name, "a number of milliseconds", min, bounds::CLIENT_MS);
     // If neither field is given, there is no workload, and only `propose` steps use the state machine.
     let (count, operations) = match object.get("count").or(object.get("operations")) {
         Some(_) => (number("count", bounds::CLIENTS.into())?, number("operations", bounds::OPERATIONS.into())?),
@@ -352,24 +358,24 @@ fn read_clients(scenario: &Object<'_>) -> Result<Option<Clients>, String> {
     Ok(Some(Clients {
         count: count as u16,
         operations: operations as u32,
-        state_machine: object.word("state_machine", STATE_MACHINES)?.unwrap_or(StateMachine::Log),
+        state_machine: object.try_word("state_machine", STATE_MACHINES)?.unwrap_or(StateMachine::Log),
         think_us: milliseconds("think_ms", 0)?.unwrap_or(DEFAULT_THINK_MS) * 1000,
         timeout_us: milliseconds("timeout_ms", 1)?.unwrap_or(DEFAULT_CLIENT_TIMEOUT_MS) * 1000,
-        partitioned: object.given("partitioned", "true or false", Value::as_bool)?.unwrap_or(false),
-        asks_all: object.given("asks_all", "true or false", Value::as_bool)?.unwrap_or(false),
+        partitioned: object.try_optional("partitioned", "true or false", Value::as_bool)?.unwrap_or(false),
+        asks_all: object.try_optional("asks_all", "true or false", Value::as_bool)?.unwrap_or(false),
     }))
 }
 
-fn read_stop(scenario: &Object<'_>) -> Result<Stop, String> {
+fn read_stop(scenario: &Object<'_>) -> Result<Stop, ScenarioError> {
     let path = Path::Field(&Path::Root("the scenario"), "stop");
     let expected = "at least one of at_ms, events and quiescent";
-    let json = scenario.required("stop", format_args!("an object with {expected}"), Some)?;
-    let object = Object::open(json, &path, "stop", &["at_ms", "events", "quiescent"])?;
-    let at_ms = object.integer("at_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
-    let events = object.integer("events", "a number", 1, bounds::EVENTS)?;
-    let quiescent = object.given("quiescent", "true or false", Value::as_bool)?.unwrap_or(false);
+    let json = scenario.try_required("stop", format_args!("an object with {expected}"), Some)?;
+    let object = Object::try_open(json, &path, "stop", &["at_ms", "events", "quiescent"])?;
+    let at_ms = object.try_integer("at_ms", "a number of milliseconds", 1, bounds::AT_MS)?;
+    let events = object.try_integer("events", "a number", 1, bounds::EVENTS)?;
+    let quiescent = object.try_optional("quiescent", "true or false", Value::as_bool)?.unwrap_or(false);
     if at_ms.is_none() && events.is_none() && !quiescent {
-        return Err(scenario.says("stop", format_args!("expected {expected}, found none of them")));
+        return Err(scenario.invalid("stop", expected, "none of them").into());
     }
     Ok(Stop { at_us: at_ms.map(|ms| ms * 1000), events, quiescent })
 }

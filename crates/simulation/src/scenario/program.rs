@@ -3,15 +3,15 @@
 //!
 //! The script of such a scenario refers to messages and timers that only the code declares, so parsing it has to run
 //! the code. Code runs only through a *loader*, which turns source into a protocol: either the one passed to
-//! [`Recording::with_loader`], or the one installed with [`set_loader`]. [`peek`], the `with_protocol` functions and
-//! serialisation never run code.
+//! [`Recording::try_with_loader`], or the one installed with [`set_loader`]. [`peek`], the `try_with_protocol`
+//! functions and serialisation never run code.
 
+use super::error::{RecordingError, ScenarioError};
 use super::fields::Object;
 use super::json::{self, Path};
 pub use super::loader::{INTERFACE, Loader, NO_INTERPRETER, set_loader};
 use super::loader::{Lookup, has_program, source};
 use super::{Recording, Scenario, bounds, link, parse};
-use crate::input::InputError;
 use consensus_protocols::erased::AnyProtocol;
 pub use consensus_protocols::erased::program::Source;
 use serde_json::{Value, json};
@@ -20,7 +20,7 @@ use serde_json::{Value, json};
 pub fn peek(text: &str) -> Option<Source> {
     let recording = recording(text).ok()?;
     let root = Path::Root("the scenario");
-    let scenario = Object::raw(&recording["scenario"], &root).ok()?;
+    let scenario = Object::try_raw(&recording["scenario"], &root).ok()?;
     if !has_program(&scenario) {
         return None;
     }
@@ -29,32 +29,32 @@ pub fn peek(text: &str) -> Option<Source> {
 
 /// Returns the unvalidated JSON of the recording in a link. A scenario file becomes a recording without user actions.
 #[doc(hidden)]
-pub fn recording(text: &str) -> Result<Value, String> {
+pub fn recording(text: &str) -> Result<Value, RecordingError> {
     if link::in_file(text) {
         return link::decode_json(text, bounds::CARRIED_BYTES);
     }
-    crate::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
-    Ok(json!({ "engine": super::ENGINE, "scenario": json::parse(text.as_bytes())? }))
+    crate::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    Ok(json!({ "engine": super::ENGINE, "scenario": json::try_parse(text.as_bytes())? }))
 }
 
 impl Scenario {
     /// Reads a scenario from JSON, using `protocol` instead of the one that the scenario names.
-    pub fn with_protocol(json: &Value, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+    pub fn try_with_protocol(json: &Value, protocol: &'static AnyProtocol) -> Result<Scenario, ScenarioError> {
         parse::scenario_of(json, Lookup::Given(protocol))
     }
 }
 
 impl Recording {
     /// Reads a link or a scenario file. An embedded program is passed to `loader`, which can reject it with a message.
-    pub fn with_loader(
+    pub fn try_with_loader(
         text: &str,
         loader: &dyn Fn(&Source) -> Result<&'static AnyProtocol, String>,
-    ) -> Result<Recording, InputError> {
-        recording(text).and_then(|json| parse::recording(&json, Lookup::Named(loader))).map_err(InputError::Unreadable)
+    ) -> Result<Recording, RecordingError> {
+        Ok(parse::recording(&recording(text)?, Lookup::Named(loader))?)
     }
 
     /// Reads a link or a scenario file, with `protocol` in place of the one that it names.
-    pub fn with_protocol(text: &str, protocol: &'static AnyProtocol) -> Result<Recording, String> {
-        parse::recording(&recording(text)?, Lookup::Given(protocol))
+    pub fn try_with_protocol(text: &str, protocol: &'static AnyProtocol) -> Result<Recording, RecordingError> {
+        Ok(parse::recording(&recording(text)?, Lookup::Given(protocol))?)
     }
 }

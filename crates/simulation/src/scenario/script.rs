@@ -4,7 +4,8 @@
 //! fields.
 
 use super::condition;
-use super::fields::{Object, array, list, pick, probability, unexpected};
+use super::error::ScenarioError;
+use super::fields::{FieldError, Object, list, pick, probability, try_array};
 use super::format::{Count, Lateness, Pattern, Step, Verb, bounds};
 use super::json::{Path, is_word, unsigned};
 use super::names::Names;
@@ -80,29 +81,32 @@ const ACTIONS: &[Syntax] = &[
 ];
 
 /// Reads a script.
-pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Step>, String> {
-    let items = array(json, path, "an array of steps")?;
+pub fn steps(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Step>, ScenarioError> {
+    let items = try_array(json, path, "an array of steps")?;
     if items.len() > bounds::STEPS {
-        return Err(format!("{path}: expected at most {} steps, found {}", bounds::STEPS, items.len()));
+        let expected = format_args!("at most {} steps", bounds::STEPS);
+        return Err(FieldError::invalid(path, expected, items.len()).into());
     }
     let mut steps = Vec::with_capacity(items.len());
     let mut earliest_us = 0;
     for (i, item) in items.iter().enumerate() {
         let path = Path::Index(path, i);
         let (object, syntax) = open_step(item, &path, &["at_ms", "optional"], &[VERBS, EXPECT])?;
-        let at_us = object.given("at_ms", ExpectedTime { earliest_us }, |json| read_time_us(json, earliest_us))?;
+        let at_us =
+            object.try_optional("at_ms", ExpectedTime { earliest_us }, |json| read_time_us(json, earliest_us))?;
         earliest_us = at_us.unwrap_or(earliest_us);
-        let optional = object.given("optional", "true or false", Value::as_bool)?.unwrap_or(false);
+        let optional = object.try_optional("optional", "true or false", Value::as_bool)?.unwrap_or(false);
         steps.push(Step { at_us, verb: Reader { object, path: &path, context }.verb(syntax)?, optional });
     }
     Ok(steps)
 }
 
 /// Reads the interventions of a recording.
-pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Intervention>, String> {
-    let items = array(json, path, "an array of interventions")?;
+pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Vec<Intervention>, ScenarioError> {
+    let items = try_array(json, path, "an array of interventions")?;
     if items.len() > bounds::STEPS {
-        return Err(format!("{path}: expected at most {} interventions, found {}", bounds::STEPS, items.len()));
+        let expected = format_args!("at most {} interventions", bounds::STEPS);
+        return Err(FieldError::invalid(path, expected, items.len()).into());
     }
     let mut interventions = Vec::with_capacity(items.len());
     let mut earliest = 0;
@@ -112,7 +116,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
         let path = Path::Index(path, i);
         let (object, syntax) = open_step(item, &path, &["event"], &[VERBS, ACTIONS])?;
         let expected = format_args!("an event from {earliest} to {} (they do not decrease)", bounds::EVENTS);
-        earliest = object.required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
+        earliest = object.try_required("event", expected, |json| unsigned(json, earliest, bounds::EVENTS))?;
         let action = Reader { object, path: &path, context: &context }.action(syntax)?;
         context.manual |= matches!(action, Action::TakeOver { .. });
         interventions.push(Intervention { event: earliest, action });
@@ -121,7 +125,7 @@ pub fn interventions(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Re
 }
 
 /// Reads one intervention without its event.
-pub fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, String> {
+pub fn action(json: &Value, path: &Path<'_>, context: &Context<'_>) -> Result<Action, ScenarioError> {
     let (object, syntax) = open_step(json, path, &[], &[VERBS, ACTIONS])?;
     Reader { object, path, context }.action(syntax)
 }
@@ -145,8 +149,8 @@ fn read_time_us(json: &Value, earliest_us: u64) -> Option<u64> {
 
 /// Reads a time in milliseconds with at most three decimal places, as µs.
 #[doc(hidden)]
-pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, String> {
-    object.given(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
+pub fn moment(object: &Object<'_>, name: &str) -> Result<Option<u64>, FieldError> {
+    object.try_optional(name, ExpectedTime { earliest_us: 0 }, |json| read_time_us(json, 0))
 }
 
 /// Describes the valid times of a step in an error message.
@@ -167,19 +171,19 @@ fn open_step<'a>(
     path: &'a Path<'a>,
     common: &[&'static str],
     tables: &[&'static [Syntax]],
-) -> Result<(Object<'a>, &'static Syntax), String> {
-    let object = Object::raw(json, path)?;
+) -> Result<(Object<'a>, &'static Syntax), FieldError> {
+    let object = Object::try_raw(json, path)?;
     let all_verbs = || tables.iter().flat_map(|table| table.iter());
     let syntax = object.get("do").and_then(|verb| all_verbs().find(|syntax| is_word(verb, syntax.name)));
     let Some(syntax) = syntax else {
         let names: Vec<_> = all_verbs().map(|syntax| syntax.name).collect();
         // This always fails, with the usual message for a missing or an invalid field.
-        return object.required("do", format_args!("one of {}", list(&names)), |_| None);
+        return object.try_required("do", format_args!("one of {}", list(&names)), |_| None);
     };
     // The error lists the fields in the order in which files have them: the time or event comes before `do`.
     let (leading, trailing) = common.split_at(common.len().min(1));
     let known = [leading, &["do"], syntax.fields, trailing].concat();
-    object.check(&known, || format!("unknown field; {} has {}", syntax.name, list(&known)))?;
+    object.try_check(syntax.name, &known)?;
     Ok((object, syntax))
 }
 
@@ -191,10 +195,9 @@ struct Reader<'a> {
 }
 
 impl Reader<'_> {
-    fn action(&self, syntax: &'static Syntax) -> Result<Action, String> {
-        let number = |field, what: &str| {
-            Ok::<_, String>(self.object.required(field, what, |json| unsigned(json, 0, u32::MAX.into()))? as u32)
-        };
+    fn action(&self, syntax: &'static Syntax) -> Result<Action, ScenarioError> {
+        let number =
+            |field, what: &str| self.object.try_required(field, what, |json| u32::try_from(json.as_u64()?).ok());
         let id = || number("id", "the number of a message");
         Ok(match syntax.name {
             "deliver-message" => Action::DeliverMessage { id: id()? },
@@ -208,17 +211,17 @@ impl Reader<'_> {
         })
     }
 
-    fn verb(&self, syntax: &'static Syntax) -> Result<Verb, String> {
+    fn verb(&self, syntax: &'static Syntax) -> Result<Verb, ScenarioError> {
         if syntax.manual && !self.context.manual {
-            let message = format_args!("{} needs the scheduler \"manual\" or \"adversary\"", syntax.name);
-            return Err(self.object.says("do", message));
+            let path = self.object.path_of("do").to_string();
+            return Err(ScenarioError::NeedsManualScheduler { path, verb: syntax.name });
         }
         let node = || self.node("node");
         Ok(match syntax.name {
             "propose" => {
                 let node = node()?;
                 let value = self.value()?;
-                match self.object.given("retry", "true or false", Value::as_bool)? {
+                match self.object.try_optional("retry", "true or false", Value::as_bool)? {
                     Some(false) => Verb::ProposeOnce { node, value },
                     _ => Verb::Propose { node, value },
                 }
@@ -244,44 +247,46 @@ impl Reader<'_> {
             "fire" => Verb::Fire { node: node()?, timer: self.timer()? },
             "settle" => Verb::Settle,
             "expect" => {
-                let json = self.object.required("that", "a condition", Some)?;
+                let json = self.object.try_required("that", "a condition", Some)?;
                 Verb::Expect { condition: condition::read(json, &Path::Field(self.path, "that"), self.context.nodes)? }
             }
             other => unreachable!("the verb {other} has a syntax and no reader"),
         })
     }
 
-    fn node(&self, name: &str) -> Result<NodeId, String> {
+    fn node(&self, name: &str) -> Result<NodeId, FieldError> {
         let nodes = self.context.nodes;
-        self.object.required(name, ExpectedNode(nodes), |json| node_name::read(json, nodes))
+        self.object.try_required(name, ExpectedNode(nodes), |json| node_name::read(json, nodes))
     }
 
-    fn value(&self) -> Result<String, String> {
+    fn value(&self) -> Result<String, FieldError> {
         let values = self.context.values;
         if !values.is_empty() {
             let expected = format_args!("one of {}", list(values));
             let is_valid = |text: &&str| values.contains(text);
-            return self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string));
+            return self
+                .object
+                .try_required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string));
         }
         let expected = format_args!("a string of at most {} bytes", bounds::VALUE_BYTES);
         let is_valid = |text: &&str| text.len() <= bounds::VALUE_BYTES;
-        self.object.required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string))
+        self.object.try_required("value", expected, |json| json.as_str().filter(is_valid).map(str::to_string))
     }
 
-    fn disk_lost(&self) -> Result<bool, String> {
-        Ok(self.object.word("disk", &[("kept", false), ("lost", true)])?.unwrap_or(false))
+    fn disk_lost(&self) -> Result<bool, FieldError> {
+        Ok(self.object.try_word("disk", &[("kept", false), ("lost", true)])?.unwrap_or(false))
     }
 
     /// Reads the extra delay in `by_ms`, which must be at least `min` milliseconds, and converts it to µs.
-    fn delay_us(&self, min: u64) -> Result<u64, String> {
+    fn delay_us(&self, min: u64) -> Result<u64, FieldError> {
         let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
-        self.object.required("by_ms", expected, |json| unsigned(json, min, bounds::DELAY_MS)).map(|ms| ms * 1000)
+        self.object.try_required("by_ms", expected, |json| unsigned(json, min, bounds::DELAY_MS)).map(|ms| ms * 1000)
     }
 
-    fn lateness(&self) -> Result<Lateness, String> {
+    fn lateness(&self) -> Result<Lateness, FieldError> {
         let milliseconds = |name, min: u64| {
             let expected = format_args!("a number of milliseconds from {min} to {}", bounds::DELAY_MS);
-            self.object.required(name, expected, |json| unsigned(json, min, bounds::DELAY_MS))
+            self.object.try_required(name, expected, |json| unsigned(json, min, bounds::DELAY_MS))
         };
         let min_ms = milliseconds("min_ms", 1)?;
         let max_ms = milliseconds("max_ms", min_ms)?;
@@ -293,29 +298,29 @@ impl Reader<'_> {
     }
 
     /// Reads the groups of a partition, which must be disjoint and not empty.
-    fn groups(&self) -> Result<Vec<NodeSet>, String> {
+    fn groups(&self) -> Result<Vec<NodeSet>, FieldError> {
         let path = Path::Field(self.path, "groups");
-        let json = self.object.required("groups", "an array of groups of nodes", Some)?;
-        let items = array(json, &path, "an array of groups of nodes")?;
+        let json = self.object.try_required("groups", "an array of groups of nodes", Some)?;
+        let items = try_array(json, &path, "an array of groups of nodes")?;
         if items.is_empty() {
-            return Err(format!("{path}: expected at least one group"));
+            return Err(FieldError::expected(&path, "at least one group"));
         }
         let mut seen = NodeSet::default();
         let mut groups = Vec::new();
         for (i, item) in items.iter().enumerate() {
             let path = Path::Index(&path, i);
             let mut group = NodeSet::default();
-            for (j, json) in array(item, &path, "an array of nodes")?.iter().enumerate() {
+            for (j, json) in try_array(item, &path, "an array of nodes")?.iter().enumerate() {
                 let path = Path::Index(&path, j);
                 let node = node_name::read(json, self.context.nodes)
-                    .ok_or_else(|| unexpected(&path, ExpectedNode(self.context.nodes), json))?;
+                    .ok_or_else(|| FieldError::unexpected(&path, ExpectedNode(self.context.nodes), json))?;
                 if !seen.insert(node) {
-                    return Err(format!("{path}: expected each node once, found {json} again"));
+                    return Err(FieldError::invalid(&path, "each node once", format_args!("{json} again")));
                 }
                 group.insert(node);
             }
             if group.is_empty() {
-                return Err(format!("{path}: expected at least one node"));
+                return Err(FieldError::expected(&path, "at least one node"));
             }
             groups.push(group);
         }
@@ -323,18 +328,18 @@ impl Reader<'_> {
     }
 
     /// Reads the two ends of a directed link from the fields `from_field` and `to`.
-    fn link(&self, from_field: &'static str) -> Result<(NodeId, NodeId), String> {
+    fn link(&self, from_field: &'static str) -> Result<(NodeId, NodeId), FieldError> {
         let from = self.node(from_field)?;
         let to = self.node("to")?;
         if from == to {
-            let message = format!("expected a node other than {from_field}, found {}", node_name::write(&to));
-            return Err(self.object.says("to", message));
+            let expected = format_args!("a node other than {from_field}");
+            return Err(self.object.invalid("to", expected, node_name::write(&to)));
         }
         Ok((from, to))
     }
 
     /// Reads a `slow` step, which applies to one directed link if `to` is given, and to the whole node otherwise.
-    fn slow(&self) -> Result<Verb, String> {
+    fn slow(&self) -> Result<Verb, FieldError> {
         let by_us = self.delay_us(0)?;
         if self.object.get("to").is_some() {
             let (from, to) = self.link("node")?;
@@ -343,23 +348,24 @@ impl Reader<'_> {
         Ok(Verb::Slow { node: self.node("node")?, by_us })
     }
 
-    fn pattern(&self) -> Result<Pattern, String> {
+    fn pattern(&self) -> Result<Pattern, FieldError> {
         let path = Path::Field(self.path, "match");
         let Some(json) = self.object.get("match") else { return Ok(Pattern::default()) };
-        let object = Object::open(json, &path, "match", &["from", "to", "kind", "skip"])?;
+        let object = Object::try_open(json, &path, "match", &["from", "to", "kind", "skip"])?;
         let nodes = self.context.nodes;
         let kinds = &self.context.names.kinds;
         Ok(Pattern {
-            from: object.given("from", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
-            to: object.given("to", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
-            kind: object.given("kind", format_args!("one of {}", list(kinds)), |json| index_of_name(json, kinds))?,
-            skip: object.integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
+            from: object.try_optional("from", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            to: object.try_optional("to", ExpectedNode(nodes), |json| node_name::read(json, nodes))?,
+            kind: object
+                .try_optional("kind", format_args!("one of {}", list(kinds)), |json| index_of_name(json, kinds))?,
+            skip: object.try_integer("skip", "a number", 0, bounds::COUNT.into())?.unwrap_or(0) as u32,
         })
     }
 
-    fn count(&self) -> Result<Count, String> {
+    fn count(&self) -> Result<Count, FieldError> {
         let expected = format_args!("a number from 1 to {} or \"all\"", bounds::COUNT);
-        let count = self.object.given("count", expected, |json| {
+        let count = self.object.try_optional("count", expected, |json| {
             if is_word(json, "all") {
                 Some(Count::All)
             } else {
@@ -369,23 +375,23 @@ impl Reader<'_> {
         Ok(count.unwrap_or(Count::Number(1)))
     }
 
-    fn skew(&self) -> Result<Verb, String> {
+    fn skew(&self) -> Result<Verb, FieldError> {
         let signed = |name, what, max: i64| {
-            self.object.given(name, format_args!("{what} from {} to {max}", -max), |json| {
+            self.object.try_optional(name, format_args!("{what} from {} to {max}", -max), |json| {
                 json.as_i64().filter(|number| (-max..=max).contains(number))
             })
         };
         let by_ms = signed("by_ms", "a number of milliseconds", bounds::AT_MS as i64)?;
         let ppm = signed("ppm", "parts per million", i64::from(bounds::DRIFT_PPM))?;
         if by_ms.is_none() && ppm.is_none() {
-            return Err(format!("{}: expected by_ms, ppm or both", self.path));
+            return Err(FieldError::expected(self.path, "by_ms, ppm or both"));
         }
         Ok(Verb::Skew { node: self.node("node")?, by_us: by_ms.unwrap_or(0) * 1000, ppm: ppm.unwrap_or(0) as i32 })
     }
 
-    fn timer(&self) -> Result<u8, String> {
+    fn timer(&self) -> Result<u8, FieldError> {
         let timers = &self.context.names.timers;
-        self.object.required("timer", format_args!("one of {}", list(timers)), |json| index_of_name(json, timers))
+        self.object.try_required("timer", format_args!("one of {}", list(timers)), |json| index_of_name(json, timers))
     }
 }
 

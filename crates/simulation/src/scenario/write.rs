@@ -1,6 +1,7 @@
 //! Serialises scenarios and the user's recorded actions (*interventions*) as JSON that parses back to equal values.
 //! Most fields with default values are omitted, to keep files and shareable links short.
 
+use super::error::ScenarioError;
 use super::fields::{as_probability, keyword_for};
 use super::format::{
     Clients, Count, Disk, Links, Model, Network, Pattern, Scenario, Scheduler, Step, Stop, Verb, bounds,
@@ -15,8 +16,8 @@ use consensus_protocols::protocol::{NodeId, NodeSet, SettingValue};
 use serde_json::{Map, Value, json};
 
 impl Scenario {
-    /// Formats the scenario as a file that [`Scenario::from_json`] can read. Times are written in whole milliseconds,
-    /// except for those of script steps and disk writes.
+    /// Formats the scenario as a file that [`Scenario::try_from_json`] can read. Times are written in whole
+    /// milliseconds, except for those of script steps and disk writes.
     pub fn to_json(&self) -> String {
         json::file(&scenario_fields(self))
     }
@@ -38,7 +39,7 @@ impl Scenario {
 
     /// Validates the scenario by serialising it and parsing it again. An error starts with the path of the invalid
     /// field.
-    pub fn checked(&self) -> Result<Scenario, String> {
+    pub fn try_checked(&self) -> Result<Scenario, ScenarioError> {
         parse::scenario_of(&self.to_value(), loader::Lookup::Named(&|_| Ok(self.protocol)))
     }
 }

@@ -217,7 +217,7 @@ impl Network {
     }
 
     /// Returns whether there is neither a partition nor a cut.
-    pub fn whole(&self) -> bool {
+    pub fn is_fully_connected(&self) -> bool {
         self.partitioned_from.iter().chain(&self.cut).all(|set| set.is_empty())
     }
 
@@ -305,7 +305,7 @@ impl Network {
     }
 
     /// Records the arrival of message `id`. Returns whether a newer message of this link has arrived before it.
-    pub fn overtakes(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
+    pub fn record_arrival(&mut self, from: NodeId, to: NodeId, id: u32) -> bool {
         let Some(newest) = self.arrived.get_mut(from.index() * MAX_NODES + to.index()) else { return false };
         let was_overtaken = *newest > id;
         *newest = (*newest).max(id + 1);
@@ -365,9 +365,9 @@ mod tests {
         assert!(overtaken(false) > 20);
 
         let mut network = Network::new(config, 1, true);
-        let late: Vec<bool> = [3, 5, 4, 5, 6].map(|id| network.overtakes(a, b, id)).to_vec();
+        let late: Vec<bool> = [3, 5, 4, 5, 6].map(|id| network.record_arrival(a, b, id)).to_vec();
         assert_eq!(late, [false, false, true, true, false], "4 comes after 5, and 5 a second time");
-        assert!(!network.overtakes(b, a, 0), "the other direction is a link of its own");
-        assert!(!Network::new(config, 1, false).overtakes(a, b, 0));
+        assert!(!network.record_arrival(b, a, 0), "the other direction is a link of its own");
+        assert!(!Network::new(config, 1, false).record_arrival(a, b, 0));
     }
 }

@@ -56,7 +56,7 @@ pub(crate) struct Retries {
     pub first_event: u32,
     pub count: u32,
     /// Whether any of the retries came from the client of a `propose` step.
-    pub of_proposal: bool,
+    pub includes_proposal: bool,
 }
 
 /// The progress of the script.

@@ -6,6 +6,7 @@
 use super::types::Options;
 use super::world::{Adversary, Judge, World};
 use crate::scenario::{Action, Intervention, Scenario};
+use consensus_protocols::protocol::SettingsError;
 use std::rc::Rc;
 use std::sync::Arc;
 
@@ -117,17 +118,17 @@ impl Timeline {
     ///
     /// `adversary` picks the events if the scenario uses the adversary scheduler. `judge` evaluates the script's
     /// `expect` steps.
-    pub fn new(
+    pub fn try_new(
         scenario: Arc<Scenario>,
         interventions: Vec<Intervention>,
         options: Options,
         adversary: Option<Rc<dyn Adversary>>,
         judge: Option<Judge>,
-    ) -> Result<Self, String> {
+    ) -> Result<Self, SettingsError> {
         let interventions = Arc::new(interventions);
-        let mut world = World::new(scenario, interventions.clone(), options)?;
+        let mut world = World::try_new(scenario, interventions.clone(), options)?;
         if let Some(adversary) = adversary {
-            world.consult(adversary);
+            world.set_adversary(adversary);
         }
         if let Some(judge) = judge {
             world.judge_with(judge);

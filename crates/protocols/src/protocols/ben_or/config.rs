@@ -1,7 +1,9 @@
 //! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
-use crate::protocol::{LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
+use crate::protocol::{
+    LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, SettingsError, Setup, TimingModel, descriptions,
+};
 
 /// The validated settings of a cluster.
 #[derive(Clone, Debug)]
@@ -26,7 +28,7 @@ impl Config {
         let broken = setup.broken(&VARIANTS)?;
         let mut f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if 2 * f >= setup.nodes {
-            return Err(format!("f must be below half the number of nodes, which is {}", setup.nodes));
+            return Err(SettingsError::NoCorrectMajority { nodes: setup.nodes }.to_string());
         }
         if broken == Some(Broken::HalfMayFail) {
             f = setup.nodes.div_ceil(2).min(setup.nodes - 1);

@@ -41,7 +41,7 @@ use super::epoch_log::EpochLog;
 use super::links::Retransmit;
 use crate::protocol::{
     Command, Context, LivenessCondition, MAX_NODES, NodeId, NodeSet, Problem, Protocol, ProtocolInfo, Pseudocode,
-    Reductions, Setting, Setup, TimingModel, descriptions,
+    Reductions, Setting, SettingsError, Setup, TimingModel, descriptions,
 };
 use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use disk::Disk;
@@ -157,7 +157,7 @@ impl Protocol for BenOrLog {
         let broken = setup.broken(&VARIANTS)?;
         let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if 2 * f >= setup.nodes {
-            return Err(format!("f must be below half the number of nodes, which is {}", setup.nodes));
+            return Err(SettingsError::NoCorrectMajority { nodes: setup.nodes }.to_string());
         }
         Ok(Config { nodes: setup.nodes, f, retry: setup.timeout_us("retry_ms"), broken })
     }

@@ -1,7 +1,9 @@
 //! The protocol's settings and metadata.
 
 use super::variant::{Broken, VARIANTS};
-use crate::protocol::{LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
+use crate::protocol::{
+    LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, SettingsError, Setup, TimingModel, descriptions,
+};
 use crate::protocols::flooding::{self, ROUND_MS};
 
 /// The validated settings of a cluster.
@@ -23,7 +25,7 @@ impl Config {
         let broken = setup.broken(&VARIANTS)?;
         let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if f >= setup.nodes {
-            return Err(format!("f must be below the number of nodes, which is {}", setup.nodes));
+            return Err(SettingsError::NoCorrectNode { setting: "f", nodes: setup.nodes }.to_string());
         }
         let rounds = match broken {
             Some(Broken::OneRoundLess) => f.max(1),

@@ -28,8 +28,8 @@ use super::flooding::{self, Disk, ROUND_MS, Round, Rounds, Set};
 
 use crate::protocol::{
     Command, Context, Datum, Fact, Inspect, LivenessCondition, LogEntry, MAX_NODES, NodeId, NodeRole, NodeSet,
-    NodeSummary, Problem, Protocol, ProtocolInfo, Pseudocode, Reductions, Setting, Setup, TimerPurpose, TimingModel,
-    Value, Variable, descriptions,
+    NodeSummary, Problem, Protocol, ProtocolInfo, Pseudocode, Reductions, Setting, SettingsError, Setup, TimerPurpose,
+    TimingModel, Value, Variable, descriptions,
 };
 use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
@@ -168,7 +168,7 @@ impl Protocol for FloodSetLog {
         let broken = setup.broken(&VARIANTS)?;
         let f = INFO.faults(setup.nodes, setup.given).unwrap_or(0);
         if f >= setup.nodes {
-            return Err(format!("f must be below the number of nodes, which is {}", setup.nodes));
+            return Err(SettingsError::NoCorrectNode { setting: "f", nodes: setup.nodes }.to_string());
         }
         let rounds = if broken == Some(Broken::OneRoundLess) { f.max(1) } else { f + 1 };
         Ok(Config { n: setup.nodes as u8, rounds: rounds as u32, round_us: flooding::round_us(setup), broken })

@@ -5,7 +5,8 @@ use super::owners::Owners;
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::known_settings::BACKOFF_MAX_MS;
 use crate::protocol::{
-    LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions, majority,
+    LivenessCondition, MAX_NODES, Problem, ProtocolInfo, Setting, SettingsError, Setup, TimingModel, descriptions,
+    majority,
 };
 use crate::protocols::backoff::Backoff;
 
@@ -30,14 +31,14 @@ impl Config {
     /// Reads and validates the settings.
     pub fn read(setup: &Setup<'_>) -> Result<Config, String> {
         if !(1..=MAX_NODES).contains(&setup.nodes) {
-            return Err(format!("nodes must be 1 to {MAX_NODES}, not {}", setup.nodes));
+            return Err(SettingsError::ClusterSize { nodes: setup.nodes, max_nodes: MAX_NODES }.to_string());
         }
         let broken = setup.broken(&VARIANTS)?;
         Ok(Config {
             n: setup.nodes as u8,
             quorum: majority(setup.nodes),
             retry: Backoff::read(setup, "retry_ms")?,
-            owners: Owners::read(setup)?,
+            owners: Owners::read(setup).map_err(|error| error.to_string())?,
             distinguished_learner: setup.flag("distinguished_learner"),
             broken,
         })

@@ -4,7 +4,7 @@
 //! ballots that are assigned to it. Above that one, the usual rule of [`Ballot`] applies.
 
 use super::ballot::Ballot;
-use crate::protocol::{MAX_NODES, NodeId, Setting, Setup};
+use crate::protocol::{MAX_NODES, NodeId, Setting, SettingsError, Setup};
 
 const BALLOTS: Setting = Setting::integer("ballots", 1, 1..=1_000_000_000_000).about(
     "The first ballots of the run, in ascending order. A proposer takes its lowest one above all ballots that it has \
@@ -27,19 +27,17 @@ pub struct Owners {
 
 impl Owners {
     /// Reads the settings `ballots` and `proposers`. Returns a one-sentence error if they are invalid.
-    pub fn read(setup: &Setup<'_>) -> Result<Owners, String> {
+    pub fn read(setup: &Setup<'_>) -> Result<Owners, SettingsError> {
         let ballots = setup.list(BALLOTS.name);
         let proposers = setup.list(PROPOSERS.name);
         if ballots.len() != proposers.len() {
-            let ballots = ballots.len();
-            let proposers = proposers.len();
-            return Err(format!("ballots and proposers must have the same length, not {ballots} and {proposers}"));
+            return Err(SettingsError::UnpairedBallots { ballots: ballots.len(), proposers: proposers.len() });
         }
         if let Some(pair) = ballots.windows(2).find(|pair| pair[0] >= pair[1]) {
-            return Err(format!("ballots must ascend, but {} follows {}", pair[1], pair[0]));
+            return Err(SettingsError::UnorderedBallots { previous: pair[0], next: pair[1] });
         }
         if let Some(node) = proposers.iter().find(|node| **node >= setup.nodes as u64) {
-            return Err(format!("proposers must be nodes from 0 to {}, not {node}", setup.nodes - 1));
+            return Err(SettingsError::UnknownProposer { node: *node, max_node: setup.nodes - 1 });
         }
         let assigned = ballots.into_iter().zip(proposers).map(|(ballot, node)| (Ballot(ballot), NodeId(node as u8)));
         Ok(Owners { nodes: setup.nodes as u8, assigned: assigned.collect() })

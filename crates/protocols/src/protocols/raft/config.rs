@@ -3,7 +3,9 @@
 use super::variant::{Broken, VARIANTS};
 use crate::protocol::known_settings::{CHECK_QUORUM, CLOCK_DRIFT_PPM, INITIAL_MEMBERS, LEASE_READS, PRE_VOTE};
 use crate::protocol::liars::{FIRST_LIAR, LIARS, LIE_FROM_MS, SECOND_FACE};
-use crate::protocol::{LivenessCondition, NodeSet, Problem, ProtocolInfo, Setting, Setup, TimingModel, descriptions};
+use crate::protocol::{
+    LivenessCondition, NodeSet, Problem, ProtocolInfo, Setting, SettingsError, Setup, TimingModel, descriptions,
+};
 use crate::protocol::{Preset, SettingValue};
 use crate::protocols::log_promises;
 
@@ -105,9 +107,7 @@ impl Config {
         let check_quorum = setup.flag(CHECK_QUORUM) && !is_disruptive;
         let lease = setup.flag(LEASE_READS).then(|| lease_duration(setup, broken));
         if lease.is_some() && !check_quorum {
-            return Err(
-                "lease_reads needs check_quorum: without it nodes that hear a leader vote for another".to_string()
-            );
+            return Err(SettingsError::LeaseWithoutCheckQuorum.to_string());
         }
         let consequence = "followers start elections against a healthy leader";
         Ok(Config {

@@ -35,8 +35,8 @@ use super::links::{LinkConfig, Links, RETRANSMIT, RETRANSMIT_MS, Retransmit};
 use crate::persistent_map::PersistentMap;
 use crate::protocol::{
     Command, Context, Datum, Inspect, LivenessCondition, MAX_NODES, NodeId, NodeSet, NodeSummary, Problem, Protocol,
-    ProtocolInfo, Pseudocode, Reductions, Setting, Setup, TimerPurpose, TimingModel, Value, Variable, Wait, braced,
-    descriptions,
+    ProtocolInfo, Pseudocode, Reductions, Setting, SettingsError, Setup, TimerPurpose, TimingModel, Value, Variable,
+    Wait, braced, descriptions,
 };
 use crate::protocol::{FaultModel, LeaderModel, ProtocolModel};
 use pseudocode as rule;
@@ -215,7 +215,10 @@ impl Protocol for Sequencer {
         let sequencer = setup.integer("sequencer");
         match NodeId::all(setup.nodes).find(|node| u64::from(node.0) == sequencer) {
             Some(sequencer) => Ok(Config { nodes: setup.nodes, sequencer, links: LinkConfig::read(setup), broken }),
-            None => Err(format!("sequencer must be one of the {} nodes, not node {sequencer}", setup.nodes)),
+            None => {
+                let error = SettingsError::UnknownNode { setting: "sequencer", node: sequencer, nodes: setup.nodes };
+                Err(error.to_string())
+            }
         }
     }
 

@@ -29,7 +29,7 @@ impl Zab {
     /// Appends a transaction to the history. It is on the disk before any message about it is sent.
     fn append(&mut self, txn: Txn, ctx: &mut Context<Self>) {
         let last = self.history.last();
-        self.history.replace_behind(last, &[txn]);
+        self.history.replace_after(last, &[txn]);
         ctx.persist(Write { txns: Some((last, [txn].into())), ..Write::default() });
         self.observe_appends_after(last, ctx);
     }
@@ -42,7 +42,7 @@ impl Zab {
     }
 
     pub(super) fn on_ack(&mut self, from: NodeId, zxid: Zxid, ctx: &mut Context<Self>) {
-        let index = self.history.place_of(zxid);
+        let index = self.history.last_index_up_to(zxid);
         let State::Leading(leadership) = &mut self.state else { return };
         let acked = &mut leadership.peers[from.index()].acked;
         *acked = index.max(*acked);

@@ -81,7 +81,7 @@ impl Zab {
             ctx.report(applied_rule, (epoch, self.promised_to));
         }
         let promise = self.promised_to == Some(leader) || promises_twice;
-        let history = self.history.behind(0);
+        let history = self.history.after(0);
         self.send_to_leader(Body::AckEpoch { current_epoch: self.current_epoch, history, promise }, ctx);
     }
 

@@ -68,7 +68,7 @@ impl History {
     }
 
     /// Returns the last index whose zxid is at most `zxid`. Zxids ascend along a history.
-    pub fn place_of(&self, zxid: Zxid) -> Index {
+    pub fn last_index_up_to(&self, zxid: Zxid) -> Index {
         self.txns.partition_point(|txn| txn.zxid <= zxid) as Index
     }
 
@@ -78,12 +78,12 @@ impl History {
     }
 
     /// Returns the transactions after `index`.
-    pub fn behind(&self, index: Index) -> Txns {
+    pub fn after(&self, index: Index) -> Txns {
         (index + 1..=self.last()).filter_map(|index| self.get(index).copied()).collect()
     }
 
     /// Replaces all transactions after `index` by `txns`.
-    pub fn replace_behind(&mut self, index: Index, txns: &[Txn]) {
+    pub fn replace_after(&mut self, index: Index, txns: &[Txn]) {
         debug_assert!(index <= self.last(), "a history has no gap");
         self.txns.truncate(index as usize);
         for txn in txns {

@@ -25,7 +25,7 @@ impl Zab {
 
     /// Returns the index of the transaction `zxid`, or 0 if it is no longer in the history.
     fn index_of(&self, zxid: Zxid) -> u64 {
-        let index = self.history.place_of(zxid);
+        let index = self.history.last_index_up_to(zxid);
         if self.history.zxid(index) == zxid { index.into() } else { 0 }
     }
 }
@@ -108,7 +108,7 @@ impl Inspect for Zab {
         let mut fields = vec![
             Variable::durable("acceptedEpoch", format!("{}{promised}", self.accepted_epoch)),
             Variable::durable("currentEpoch", self.current_epoch),
-            Variable::durable("history", format_history(&self.history.behind(0), value)),
+            Variable::durable("history", format_history(&self.history.after(0), value)),
             Variable::volatile("committed", self.history.zxid(self.committed)),
             Variable::volatile("state", self.mode().name()),
         ];

@@ -54,7 +54,7 @@ impl Stable for ZabStable {
             self.current_epoch = epoch;
         }
         if let Some((index, txns)) = &write.txns {
-            self.history.replace_behind(*index, txns);
+            self.history.replace_after(*index, txns);
         }
     }
 }

@@ -17,7 +17,7 @@ impl Zab {
         ctx: &mut Context<Self>,
     ) {
         let last = self.history.last();
-        self.history.replace_behind(keep, txns);
+        self.history.replace_after(keep, txns);
         self.current_epoch = epoch;
         if keep < last {
             ctx.report(rule::DROP_TAIL, (keep, last));
@@ -74,7 +74,7 @@ impl Zab {
             let included = indices.filter(|index| *index < first || *index > last);
             included.filter_map(|index| self.history.get(index).copied()).collect()
         } else {
-            self.history.behind(after)
+            self.history.after(after)
         };
         let missing = self.history.last() - after;
         if (txns.len() as Index) < missing {
@@ -128,7 +128,7 @@ impl Zab {
 
     /// Handles ACK-LD of a follower in the quorum (step ℓ.2.2), or of one that joins later (step ℓ.3.4).
     pub(super) fn on_ack_leader(&mut self, config: &Config, from: NodeId, zxid: Zxid, ctx: &mut Context<Self>) {
-        let index = self.history.place_of(zxid);
+        let index = self.history.last_index_up_to(zxid);
         let State::Leading(leadership) = &mut self.state else { return };
         leadership.peers[from.index()].acked = index;
         if leadership.phase != Phase::Broadcast {
@@ -180,7 +180,7 @@ impl Zab {
         if config.broken == Some(Broken::HoleInDiff) {
             self.omitted_range = (following.synced_to.unwrap_or(0) + 1, self.history.last());
         }
-        self.deliver_up_to(self.history.place_of(zxid), ctx);
+        self.deliver_up_to(self.history.last_index_up_to(zxid), ctx);
     }
 
     /// Delivers the committed transactions up to `index`.

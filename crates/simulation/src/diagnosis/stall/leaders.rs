@@ -62,7 +62,7 @@ fn view_of_quorum(world: &World) -> Option<u64> {
 /// Finds a leader without a quorum whose heartbeats keep the other nodes from replacing it.
 pub fn old_leader(world: &World) -> Option<RootCause> {
     // In an all-to-all protocol, backups time out on pending commands, so heartbeats do not prevent a view change.
-    if world.network().whole() || world.scenario().protocol.model().all_to_all {
+    if world.network().is_fully_connected() || world.scenario().protocol.model().all_to_all {
         return None;
     }
     available_without_leader(world)?;

@@ -3,6 +3,7 @@
 //! An *entry* is one invocation or completion, and its *position* is its number in that order, starting at 1.
 //! [`History`] validates the entries, pairs them into operations, and interns their keys and values.
 
+use super::error::{EntryError, HistoryError, Location};
 use indexmap::IndexMap;
 use serde::{Deserialize, Deserializer};
 use serde_json::Value as Json;
@@ -28,11 +29,6 @@ pub const MAX_OPERATIONS: usize = 1_000_000;
 pub const MAX_LINES: usize = 4_000_000;
 /// The maximum size of an entry in bytes.
 pub const MAX_LINE_BYTES: usize = 64 * 1024;
-
-/// The end of each error message about an unsupported data type.
-pub(super) const ONLY_REGISTERS: &str = "this data type is not supported, only registers are";
-
-const CAS_FORMS: &str = "a cas needs [old, new] as its value, or [key [old new]] with a key";
 
 /// The type of an entry: an invocation, or one of three kinds of completion.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Deserialize)]
@@ -153,8 +149,8 @@ pub(super) struct Operation {
     pub end: End,
 }
 
-/// A history: operations in the order in which they were invoked. [`parse`](super::parse) reads one, and
-/// [`History::push`] adds a line.
+/// A history: operations in the order in which they were invoked. [`try_parse`](super::try_parse) reads one, and
+/// [`History::try_push`] adds a line.
 #[derive(Clone, Debug, Default)]
 pub struct History {
     pub(super) operations: Vec<Operation>,
@@ -185,7 +181,7 @@ impl History {
         History { notation, ..History::default() }
     }
 
-    pub(super) fn set_initial(&mut self, initial: Json) -> Result<(), String> {
+    pub(super) fn set_initial(&mut self, initial: Json) -> Result<(), EntryError> {
         if !initial.is_null() {
             self.initial = self.intern_value(initial)?;
         }
@@ -220,12 +216,12 @@ impl History {
     }
 
     /// Adds the next line. An error is one sentence that names the line, and leaves the history unchanged.
-    pub fn push(&mut self, entry: Entry) -> Result<(), String> {
+    pub fn try_push(&mut self, entry: Entry) -> Result<(), HistoryError> {
         let line = self.lines.last().map_or(1, |last| last + 1);
-        self.push_at(line, entry).map_err(|message| format!("line {line}: {message}"))
+        self.push_at(line, entry).map_err(|error| error.at_line(line as usize))
     }
 
-    pub(super) fn push_at(&mut self, line: u32, entry: Entry) -> Result<(), String> {
+    pub(super) fn push_at(&mut self, line: u32, entry: Entry) -> Result<(), EntryError> {
         let position = self.lines.len() as u32 + 1;
         match entry.kind {
             Kind::Invoke => self.invoke(entry, position)?,
@@ -245,34 +241,34 @@ impl History {
         self.file_indices.get(index).copied().unwrap_or(index)
     }
 
-    /// Names the entry at `position`: "line 7", or "line 1, entry 7" if it shares its line with others.
-    pub(super) fn location(&self, position: u32) -> String {
+    /// Returns where the entry at `position` is in the file.
+    pub(super) fn location(&self, position: u32) -> Location {
         let line = self.line(position);
         let first = self.lines.partition_point(|other| *other < line);
         let entries_per_record = if self.whole_operations { 2 } else { 1 };
         if self.lines.get(first + entries_per_record) != Some(&line) {
-            return format!("line {line}");
+            return Location { line, entry: None };
         }
-        format!("line {line}, entry {}", (self.index_in_file(position) - first) / entries_per_record + 1)
+        Location { line, entry: Some((self.index_in_file(position) - first) / entries_per_record + 1) }
     }
 
     pub(super) fn is_blank(&self, value: ValueId) -> bool {
         matches!(self.values.get(value as usize), Some(Datum::Text(text)) if text.is_empty())
     }
 
-    fn invoke(&mut self, entry: Entry, position: u32) -> Result<(), String> {
+    fn invoke(&mut self, entry: Entry, position: u32) -> Result<(), EntryError> {
         let process = entry.process;
         if let Some(&open) = self.open.get(&process) {
-            let since = self.location(self.operations[open as usize].invoked);
-            return Err(format!("process {process} invokes while its operation of {since} is open"));
+            let invoked = self.location(self.operations[open as usize].invoked);
+            return Err(EntryError::AlreadyInvoked { process, invoked });
         }
         if self.operations.len() == MAX_OPERATIONS {
-            return Err(format!("a history has at most {MAX_OPERATIONS} operations"));
+            return Err(EntryError::TooManyOperations { max_operations: MAX_OPERATIONS });
         }
         if entry.result.is_some() {
-            return Err("result belongs to the completion of a cas".into());
+            return Err(EntryError::UnexpectedResult);
         }
-        let function = entry.f.ok_or("an invoke names its f")?;
+        let function = entry.f.ok_or(EntryError::MissingFunction)?;
         let action = self.invoked_action(function, entry.value)?;
         let key = self.intern_key(entry.key);
         self.open.insert(process, self.operations.len() as u32);
@@ -281,57 +277,50 @@ impl History {
     }
 
     /// Returns the action of an invocation, without its result.
-    fn invoked_action(&mut self, function: Function, value: Option<Json>) -> Result<Action, String> {
+    fn invoked_action(&mut self, function: Function, value: Option<Json>) -> Result<Action, EntryError> {
         match function {
             Function::Read | Function::Get => match value {
                 None | Some(Json::Null) => Ok(Action::Read(NULL)),
-                Some(_) => Err("a read is invoked without a value".into()),
+                Some(_) => Err(EntryError::ReadInvokedWithValue),
             },
             Function::Write | Function::Put => {
-                let value = value.ok_or("a write needs the value that it writes")?;
+                let value = value.ok_or(EntryError::WriteWithoutValue)?;
                 Ok(Action::Write(self.intern_value(value)?))
             }
             Function::Append => match value {
                 Some(Json::String(text)) => Ok(Action::Append(self.intern_value(Json::String(text))?)),
-                _ => Err(format!("an append needs a string as its value, or it appends to a list; {ONLY_REGISTERS}")),
+                _ => Err(EntryError::AppendWithoutString),
             },
             Function::Cas => match value {
                 Some(Json::Array(pair)) => {
-                    let [old, new] = <[Json; 2]>::try_from(pair).map_err(|_| CAS_FORMS)?;
+                    let [old, new] = <[Json; 2]>::try_from(pair).map_err(|_| EntryError::CasWithoutPair)?;
                     Ok(Action::Cas { old: self.intern_value(old)?, new: self.intern_value(new)?, swapped: true })
                 }
-                _ => Err(CAS_FORMS.into()),
+                _ => Err(EntryError::CasWithoutPair),
             },
         }
     }
 
-    fn complete(&mut self, entry: Entry, position: u32) -> Result<(), String> {
+    fn complete(&mut self, entry: Entry, position: u32) -> Result<(), EntryError> {
         let process = entry.process;
-        let index = *self.open.get(&process).ok_or_else(|| format!("process {process} completes without an invoke"))?;
+        let index = *self.open.get(&process).ok_or(EntryError::NotInvoked { process })?;
         let operation = self.operations[index as usize];
         if entry.f.is_some_and(|f| f != operation.function) {
-            return Err(format!(
-                "completes with a different f than was invoked in {}",
-                self.location(operation.invoked)
-            ));
+            return Err(EntryError::FunctionMismatch { invoked: self.location(operation.invoked) });
         }
         if entry.key.is_some() && entry.key != self.keys[operation.key as usize] {
-            return Err(format!(
-                "completes on a different key than was invoked in {}",
-                self.location(operation.invoked)
-            ));
+            return Err(EntryError::KeyMismatch { invoked: self.location(operation.invoked) });
         }
         let cas_ok = operation.function == Function::Cas && entry.kind == Kind::Ok;
         match entry.result {
-            Some(_) if !cas_ok => return Err("result belongs to the completion of a cas".into()),
-            None if cas_ok => return Err("a cas completes with a result, true or false".into()),
+            Some(_) if !cas_ok => return Err(EntryError::UnexpectedResult),
+            None if cas_ok => return Err(EntryError::CasWithoutResult),
             _ => {}
         }
         let mut action = operation.action;
         match (&mut action, entry.kind) {
             (Action::Read(returned), Kind::Ok) => {
-                *returned =
-                    self.intern_value(entry.value.ok_or("a read completes with the value that it returned")?)?;
+                *returned = self.intern_value(entry.value.ok_or(EntryError::ReadCompletedWithoutValue)?)?;
                 let is_porcupine = self.notation != Notation::Json || self.whole_operations;
                 if operation.function == Function::Get && is_porcupine && self.is_blank(*returned) {
                     action = Action::ReadBlank(*returned);
@@ -342,10 +331,7 @@ impl History {
                 if !matches!(entry.value, None | Some(Json::Null))
                     && self.invoked_action(operation.function, entry.value)? != *written
                 {
-                    return Err(format!(
-                        "completes with a different value than was invoked in {}",
-                        self.location(operation.invoked)
-                    ));
+                    return Err(EntryError::ValueMismatch { invoked: self.location(operation.invoked) });
                 }
             }
         }
@@ -372,7 +358,7 @@ impl History {
         id
     }
 
-    fn intern_value(&mut self, value: Json) -> Result<ValueId, String> {
+    fn intern_value(&mut self, value: Json) -> Result<ValueId, EntryError> {
         if self.values.is_empty() {
             Arc::make_mut(&mut self.values).push(Datum::Null);
             self.value_ids.insert(Datum::Null, NULL);
@@ -383,11 +369,9 @@ impl History {
         let datum = match value {
             Json::Null => return Ok(NULL),
             Json::Bool(flag) => Datum::Bool(flag),
-            Json::Number(number) => Datum::Integer(integer(&number).ok_or("a number is an integer of 64 bits")?),
+            Json::Number(number) => Datum::Integer(integer(&number).ok_or(EntryError::UnsupportedNumber)?),
             Json::String(text) => Datum::Text(text.into()),
-            Json::Array(_) | Json::Object(_) => {
-                return Err("a value is null, true, false, an integer or a string; lists, sets and other data types are not supported".into());
-            }
+            Json::Array(_) | Json::Object(_) => return Err(EntryError::UnsupportedValue),
         };
         if let Some(&id) = self.value_ids.get(&datum) {
             return Ok(id);

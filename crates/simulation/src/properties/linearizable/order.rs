@@ -4,6 +4,7 @@
 //! file order is the true one. Other tools group their output by client or by operation, so only the timestamps give
 //! the real-time order.
 
+use super::error::HistoryError;
 use super::history::{End, History, Operation};
 use super::options::Order;
 use indexmap::IndexMap;
@@ -82,22 +83,28 @@ pub(super) struct TimeField {
 
 /// Puts the entries of a history into real-time order, and adds a notice if the file order and the timestamps disagree.
 /// Fails if `requested` is [`Order::Time`] but the timestamps are unusable.
-pub(super) fn arrange(history: &mut History, timestamps: &Timestamps, requested: Option<Order>) -> Result<(), String> {
+pub(super) fn arrange(
+    history: &mut History,
+    timestamps: &Timestamps,
+    requested: Option<Order>,
+) -> Result<(), HistoryError> {
     let location = |entry: usize| history.location(entry as u32 + 1);
-    let missing =
-        timestamps.times.iter().position(Option::is_none).map(|entry| (entry, "has no time that can be read"));
-    let unusable_entry = missing.or_else(|| {
-        Some((timestamps.first_out_of_process_order()?, "has an earlier time than the last one of its process"))
-    });
-    if let (Some((entry, problem)), Some(Order::Time)) = (unusable_entry, requested) {
-        return Err(format!("{}: the entry {problem}, so the times give no order", location(entry)));
+    let time_error = match timestamps.times.iter().position(Option::is_none) {
+        Some(entry) => Some(HistoryError::MissingTime { location: location(entry) }),
+        None => timestamps
+            .first_out_of_process_order()
+            .map(|entry| HistoryError::DecreasingTime { location: location(entry) }),
+    };
+    let has_unusable_time = time_error.is_some();
+    if let (Some(error), Some(Order::Time)) = (time_error, requested) {
+        return Err(error);
     }
     let is_ambiguous = timestamps.field.as_ref().is_some_and(|field| !field.is_certain);
     // An ambiguous field that decreases within a process, or that some entries lack, probably holds durations.
-    let holds_durations = is_ambiguous && unusable_entry.is_some();
+    let holds_durations = is_ambiguous && has_unusable_time;
     let out_of_order = if holds_durations { None } else { timestamps.first_out_of_order() };
     let by_time = match requested {
-        _ if unusable_entry.is_some() => false,
+        _ if has_unusable_time => false,
         Some(order) => order == Order::Time,
         None if is_ambiguous => false,
         None => {

@@ -11,6 +11,7 @@ mod json;
 mod other_fields;
 mod porcupine;
 
+use super::error::{EntryError, HistoryError};
 use super::history::{Entry, Function, History, Kind, MAX_BYTES, MAX_LINE_BYTES, MAX_LINES, Notation};
 use super::options::Options;
 use super::order::{self, Time, Timestamps};
@@ -43,20 +44,14 @@ impl Notation {
 }
 
 /// Reads a history file in any [`Notation`]. The error is one sentence that names the line.
-pub fn parse(text: &str) -> Result<History, String> {
-    parse_history(text, &Options::default())
+pub fn try_parse(text: &str) -> Result<History, HistoryError> {
+    try_parse_with(text, &Options::default())
 }
 
-/// Reads a history file as [`parse`] does, with options.
-pub fn parse_with(text: &str, options: &Options) -> Result<History, InputError> {
-    parse_history(text, options).map_err(InputError::Unreadable)
-}
-
-fn parse_history(text: &str, options: &Options) -> Result<History, String> {
+/// Reads a history file as [`try_parse`] does, with options.
+pub fn try_parse_with(text: &str, options: &Options) -> Result<History, HistoryError> {
     let mut history = History::with_notation(Notation::of(text));
-    history
-        .set_initial(options.initial.clone())
-        .map_err(|cause| format!("the first value of the registers: {cause}"))?;
+    history.set_initial(options.initial.clone()).map_err(HistoryError::InitialValue)?;
     let mut timestamps = Timestamps::default();
     let features = read(text, &mut |line, entry, time, is_whole| {
         history.whole_operations |= is_whole;
@@ -82,20 +77,20 @@ fn parse_history(text: &str, options: &Options) -> Result<History, String> {
 
 /// Calls `each` with the line number and content of every client entry, in file order. Errors, including those from
 /// `each`, are prefixed with the line number.
-pub fn entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), String> {
-    read(text, &mut |line, entry, _, _| each(line, entry)).map(drop)
+pub fn try_entries(text: &str, mut each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), HistoryError> {
+    read(text, &mut |line, entry, _, _| each(line, entry).map_err(|message| EntryError::Callback { message })).map(drop)
 }
 
 /// Receives a line number, an entry, its timestamp, and whether the entry was split from a whole-operation record.
-type EntryCallback<'a> = dyn FnMut(u32, Entry, Option<Time>, bool) -> Result<(), String> + 'a;
+type EntryCallback<'a> = dyn FnMut(u32, Entry, Option<Time>, bool) -> Result<(), EntryError> + 'a;
 
-fn read(text: &str, each: &mut EntryCallback<'_>) -> Result<FileFeatures, String> {
+fn read(text: &str, each: &mut EntryCallback<'_>) -> Result<FileFeatures, HistoryError> {
     let text = text.trim_start_matches(BYTE_ORDER_MARK);
     if text.len() > MAX_BYTES {
-        return Err(format!("a history has at most {} MiB", MAX_BYTES >> 20));
+        return Err(HistoryError::TooLarge { max_bytes: MAX_BYTES });
     }
     if text.lines().count() > MAX_LINES {
-        return Err(format!("line {}: a history has at most {MAX_LINES} lines", MAX_LINES + 1));
+        return Err(HistoryError::TooManyLines { max_lines: MAX_LINES });
     }
     let mut decoder = EntryDecoder::default();
     let mut on_fields = |line, fields: Fields| {
@@ -154,9 +149,7 @@ impl Fields {
         let [process, kind, f] = [(); 3].map(|()| columns.next().unwrap_or_default());
         let fields = Fields { process, kind, f, value: columns.next(), ..Fields::default() };
         if count > 4 && !fields.ignores_value() {
-            let cause =
-                "expected a row [process type f value]; with a key, the value is [key value] or [key [old new]]";
-            return Err(Malformed::Syntax(cause.to_owned(), 0));
+            return Err(Malformed::Syntax(EntryError::TooManyColumns, 0));
         }
         Ok(fields)
     }
@@ -183,18 +176,22 @@ fn begins_with_row(text: &str) -> bool {
 }
 
 /// Receives the fields of an entry with its line.
-type FieldsCallback<'a> = dyn FnMut(u32, Fields) -> Result<(), String> + 'a;
+type FieldsCallback<'a> = dyn FnMut(u32, Fields) -> Result<(), EntryError> + 'a;
 
 /// The reason why an entry cannot be parsed.
 enum Malformed {
     /// The text ends in the middle of the entry.
     Unfinished,
     /// The cause, and the number of line breaks before it.
-    Syntax(String, usize),
+    Syntax(EntryError, usize),
 }
 
 /// Parses JSON or EDN entries one at a time, so that an enclosing array is never built in memory.
-fn read_entries(text: &str, notation: Notation, on_fields: &mut FieldsCallback<'_>) -> Result<OtherFields, String> {
+fn read_entries(
+    text: &str,
+    notation: Notation,
+    on_fields: &mut FieldsCallback<'_>,
+) -> Result<OtherFields, HistoryError> {
     let parse_entry = if notation == Notation::Json { json::parse_entry } else { edn::parse_entry };
     let mut other_fields = OtherFields::default();
     let mut rest = text;
@@ -213,7 +210,7 @@ fn read_entries(text: &str, notation: Notation, on_fields: &mut FieldsCallback<'
         let length = match (rest.chars().next(), closing) {
             (None, None) => return Ok(other_fields),
             (None, Some((bracket, opened))) => {
-                return Err(format!("line {opened}: the closing {bracket} is missing; the file may be incomplete"));
+                return Err(EntryError::UnclosedArray { bracket }.at_line(opened));
             }
             (Some(opening @ ('[' | '(')), None) if !is_row => {
                 closing = Some((if opening == '[' { ']' } else { ')' }, line));
@@ -226,9 +223,11 @@ fn read_entries(text: &str, notation: Notation, on_fields: &mut FieldsCallback<'
             (Some(start), _) if is_row || matches!(start, '{' | '#') => {
                 let window = &rest[..rest.floor_char_boundary(MAX_LINE_BYTES)];
                 let (mut fields, length) = parse_entry(window).map_err(|malformed| match malformed {
-                    Malformed::Unfinished if window.len() < rest.len() => too_long_error(line),
-                    Malformed::Unfinished => format!("line {line}: the file ends within this entry"),
-                    Malformed::Syntax(cause, breaks) => format!("line {}: {cause}", line + breaks),
+                    Malformed::Unfinished if window.len() < rest.len() => {
+                        EntryError::TooLong { max_bytes: MAX_LINE_BYTES }.at_line(line)
+                    }
+                    Malformed::Unfinished => EntryError::UnexpectedEndOfFile.at_line(line),
+                    Malformed::Syntax(cause, breaks) => cause.at_line(line + breaks),
                 })?;
                 if keyword(&fields.process).as_deref() != Some("nemesis") {
                     other_fields.add(&window[..length], notation, &mut fields);
@@ -236,18 +235,14 @@ fn read_entries(text: &str, notation: Notation, on_fields: &mut FieldsCallback<'
                 let invokes = keyword(&fields.kind).as_deref() == Some("invoke");
                 on_fields(line as u32, fields).map_err(|cause| {
                     let format_error = if invokes { None } else { porcupine::unsupported_error(&window[..length]) };
-                    format!("line {line}: {}", format_error.unwrap_or(cause))
+                    format_error.unwrap_or(cause).at_line(line)
                 })?;
                 length
             }
-            _ => return Err(format!("line {line}: expected an entry in braces, found {}", quoted(rest))),
+            _ => return Err(EntryError::NotAnEntry { found: quoted(rest) }.at_line(line)),
         };
         rest = &rest[length..];
     }
-}
-
-fn too_long_error(line: usize) -> String {
-    format!("line {line}: an entry has at most {MAX_LINE_BYTES} bytes")
 }
 
 /// Skips white space, commas and the comments of EDN.
@@ -290,7 +285,7 @@ struct EntryDecoder {
 
 impl EntryDecoder {
     /// Converts `fields` into an entry. Returns `None` if they describe an injected fault.
-    fn entry(&mut self, fields: Fields) -> Result<Option<Entry>, String> {
+    fn entry(&mut self, fields: Fields) -> Result<Option<Entry>, EntryError> {
         let Some(process) = parse_process(&fields).transpose() else { return Ok(None) };
         // Skip the data type check for completions, whose value can be an error of any shape.
         let is_open = process.as_ref().is_ok_and(|process| self.open.contains_key(process));
@@ -302,10 +297,10 @@ impl EntryDecoder {
         let kind = kind.ok_or_else(|| field_error("type", "invoke, ok, fail or info", &fields.kind))?;
         let f = match &fields.f {
             Json::Null => None,
-            name => Some(keyword(name).and_then(|word| parse_function(&word)).ok_or_else(|| {
-                let found = field_error("f", "an operation on a register (read, write, cas, get, put or append)", name);
-                format!("{found}; other data types are not supported")
-            })?),
+            name => {
+                let function = keyword(name).and_then(|word| parse_function(&word));
+                Some(function.ok_or_else(|| EntryError::UnsupportedFunction { found: excerpt(name) })?)
+            }
         };
         let mut result = match fields.result {
             Json::Null => None,
@@ -321,9 +316,7 @@ impl EntryDecoder {
                 self.features.keyless |= key.is_none() && !value_has_key;
                 self.features.flat_cas |= value_has_key && value.as_ref().is_some_and(|value| value.get(2).is_some());
                 if self.features.flat_cas && self.features.keyless {
-                    return Err("a cas with three values is [key old new], but another operation has no key; without \
-                                keys, a cas has [old new]"
-                        .to_owned());
+                    return Err(EntryError::AmbiguousCas);
                 }
                 (f, value_has_key)
             }
@@ -355,7 +348,7 @@ fn has_key(f: Function, value: Option<&Json>) -> bool {
 }
 
 /// Returns the number of the client, or `None` for a process that injects faults.
-fn parse_process(fields: &Fields) -> Result<Option<u64>, String> {
+fn parse_process(fields: &Fields) -> Result<Option<u64>, EntryError> {
     let name = keyword(&fields.process);
     let number = name.as_deref().map_or_else(|| fields.process.to_string(), str::to_owned);
     if let Ok(number) = number.strip_suffix(".0").unwrap_or(&number).parse() {
@@ -370,7 +363,7 @@ fn parse_process(fields: &Fields) -> Result<Option<u64>, String> {
     Err(field_error("process", "a number from 0, or nemesis", &fields.process))
 }
 
-fn parse_key(key: &Json) -> Result<Option<String>, String> {
+fn parse_key(key: &Json) -> Result<Option<String>, EntryError> {
     match key {
         Json::Null => Ok(None),
         Json::String(text) => Ok(Some(text.clone())),
@@ -406,16 +399,33 @@ fn parse_function(word: &str) -> Option<Function> {
     })
 }
 
-/// Formats the error message for a missing or invalid field.
-fn field_error(field: &str, wanted: &str, found: &Json) -> String {
+/// Returns the error for a missing or invalid field.
+fn field_error(field: &'static str, expected: &'static str, found: &Json) -> EntryError {
     match found {
-        Json::Null => format!("{field} is missing; expected {wanted}"),
-        Json::String(text) => format!("{field}: expected {wanted}, found {}", quoted(text)),
-        other => {
-            format!(
-                "{field}: expected {wanted}, found {}",
-                other.to_string().chars().take(MAX_QUOTED_CHARS).collect::<String>()
-            )
-        }
+        Json::Null => EntryError::MissingField { field, expected },
+        _ => EntryError::InvalidField { field, expected, found: excerpt(found) },
     }
+}
+
+/// Returns the beginning of `value`, for an error message.
+fn excerpt(value: &Json) -> String {
+    match value {
+        Json::String(text) => quoted(text),
+        other => other.to_string().chars().take(MAX_QUOTED_CHARS).collect(),
+    }
+}
+
+/// Like [`try_parse`], but returns the error as text.
+pub fn parse(text: &str) -> Result<History, String> {
+    try_parse(text).map_err(|error| error.to_string())
+}
+
+/// Like [`try_parse_with`], but returns the error as text.
+pub fn parse_with(text: &str, options: &Options) -> Result<History, InputError> {
+    try_parse_with(text, options).map_err(|error| InputError::Unreadable(error.to_string()))
+}
+
+/// Like [`try_entries`], but returns the error as text.
+pub fn entries(text: &str, each: impl FnMut(u32, Entry) -> Result<(), String>) -> Result<(), String> {
+    try_entries(text, each).map_err(|error| error.to_string())
 }

@@ -117,7 +117,7 @@ impl Findings {
     pub fn properties(&self, words: &Words<'_>) -> impl Iterator<Item = Property> {
         self.watched.iter().map(|name| Property {
             name: name.text(),
-            source: name.source_among(self.promised, self.problem),
+            source: name.source_for_promises(self.promised, self.problem),
             liveness: name.liveness(self.problem),
             status: self.status(name, words),
         })

@@ -68,8 +68,8 @@ impl Monitor {
 
     /// Creates a monitor for a cluster with Byzantine nodes. Of the protocol's internal invariants, it checks only that
     /// each epoch has at most one honest leader. The others depend on the logs and votes of all nodes.
-    pub(crate) fn among_liars(info: &'static ProtocolInfo, nodes: usize, byzantine: NodeSet) -> Self {
-        let findings = Findings::new(info, NameSet::among_liars(info));
+    pub(crate) fn with_byzantine_nodes(info: &'static ProtocolInfo, nodes: usize, byzantine: NodeSet) -> Self {
+        let findings = Findings::new(info, NameSet::watched_with_byzantine_nodes(info));
         Monitor { findings, ballots: None, byzantine, ..Monitor::new(info, nodes) }
     }
 
@@ -164,18 +164,18 @@ impl Monitor {
 
     /// Checks the liveness properties against the time bound in `conditions`, in O(n). Call this before
     /// [`Monitor::properties`], and periodically in a run that should stop at a violation.
-    pub fn judge(&mut self, moment: &Moment, conditions: &Conditions<'_>) {
-        self.judge_with(moment, conditions, Newcomers::default());
+    pub fn check_liveness(&mut self, moment: &Moment, conditions: &Conditions<'_>) {
+        self.check_liveness_with(moment, conditions, Newcomers::default());
     }
 
-    /// Checks liveness like [`Monitor::judge`], but does not require that `newcomers` are added to the cluster.
-    pub fn judge_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
-        self.judge_clients(moment, conditions, newcomers, &|_| None);
+    /// Checks liveness like [`Self::check_liveness`], but does not require that `newcomers` are added to the cluster.
+    pub fn check_liveness_with(&mut self, moment: &Moment, conditions: &Conditions<'_>, newcomers: Newcomers) {
+        self.check_liveness_for_clients(moment, conditions, newcomers, &|_| None);
     }
 
-    /// Checks liveness like [`Monitor::judge_with`], but exempts the requests of each client for which
+    /// Checks liveness like [`Monitor::check_liveness_with`], but exempts the requests of each client for which
     /// `unreachable_leader` returns a possible leader that the client cannot reach.
-    pub(crate) fn judge_clients(
+    pub(crate) fn check_liveness_for_clients(
         &mut self,
         moment: &Moment,
         conditions: &Conditions<'_>,

@@ -48,7 +48,7 @@ impl AdversaryScheduler {
 
 impl World {
     /// Lets `adversary` pick the events of this run. It has no effect unless the scenario's scheduler is `adversary`.
-    pub fn consult(&mut self, adversary: Rc<dyn Adversary>) {
+    pub fn set_adversary(&mut self, adversary: Rc<dyn Adversary>) {
         self.scheduler.adversary = Some(adversary);
     }
 

@@ -188,7 +188,7 @@ impl World {
         }
         self.check_delay(slot);
         self.traffic[slot].live = false;
-        if self.network.overtakes(from, to, id) {
+        if self.network.record_arrival(from, to, id) {
             self.break_assumption(Assumption::FifoLinks, "a message that overtook another");
         }
         self.traffic.counts_mut(kind).delivered += 1;

@@ -5,7 +5,7 @@ use super::{Judge, World};
 use crate::scenario::{Condition, Verb};
 use crate::simulation::step_failure::{StepError, StepFailure};
 use crate::simulation::types::EndReason;
-use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::{NodeId, SettingsError};
 
 impl World {
     /// Sets the function that evaluates `expect` steps. Without one they are skipped.
@@ -14,10 +14,10 @@ impl World {
     }
 
     /// Returns a copy of this run rewound to before its first event. The copy skips `expect` steps.
-    pub fn at_start(&self) -> Result<World, String> {
-        let mut world = World::new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
+    pub fn try_at_start(&self) -> Result<World, SettingsError> {
+        let mut world = World::try_new(self.scenario.clone(), self.interventions.all().clone(), self.options)?;
         if let Some(adversary) = self.adversary() {
-            world.consult(adversary);
+            world.set_adversary(adversary);
         }
         Ok(world)
     }

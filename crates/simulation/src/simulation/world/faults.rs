@@ -52,7 +52,7 @@ impl World {
         }
         // A node that restarted but no longer participates counts as down.
         let active = self.up().iter().filter(|node| self.cluster.role(*node) != Some(NodeRole::Stopped)).count();
-        if self.faults().is_some_and(|tolerated| self.nodes.len() - active > tolerated) {
+        if self.tolerated_faults().is_some_and(|tolerated| self.nodes.len() - active > tolerated) {
             self.break_assumption(Assumption::AtMostF, "crash");
         }
         self.check_honest_quorum(self.now);

@@ -144,7 +144,7 @@ impl World {
         if config.model == Model::Asynchronous {
             return None;
         }
-        if !self.network.whole() {
+        if !self.network.is_fully_connected() {
             return Some(LapseCause::Cut);
         }
         let nodes = || NodeId::all(self.nodes.len());

@@ -5,7 +5,7 @@
 
 use super::World;
 use crate::scenario::Scenario;
-use consensus_protocols::protocol::liars::Liars;
+use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
 /// Reports that a run has more Byzantine nodes than its protocol tolerates.
@@ -28,7 +28,7 @@ impl TooManyLiars {
     /// Returns the broken assumption if `scenario` configures more Byzantine nodes than its protocol tolerates.
     #[doc(hidden)]
     pub fn of(scenario: &Scenario) -> Option<TooManyLiars> {
-        let liars = Liars::read(&scenario.setup()).ok()?;
+        let liars = ByzantineConfig::try_read(&scenario.setup()).ok()?;
         TooManyLiars::check(scenario, liars.nodes.len(), liars.from_us)
     }
 
@@ -76,14 +76,14 @@ fn describe_byzantine_count(count: usize) -> String {
 #[derive(Clone)]
 pub(super) struct ByzantineNodes {
     /// Which nodes turn Byzantine, and when.
-    config: Liars,
+    config: ByzantineConfig,
     /// The nodes that are currently Byzantine: none before that time.
     nodes: NodeSet,
     no_honest_quorum: Option<NoHonestQuorum>,
 }
 
 impl ByzantineNodes {
-    pub fn new(config: Liars) -> Self {
+    pub fn new(config: ByzantineConfig) -> Self {
         ByzantineNodes { config, nodes: NodeSet::default(), no_honest_quorum: None }
     }
 
@@ -105,7 +105,7 @@ impl ByzantineNodes {
 
 impl World {
     /// Returns the scenario's configuration of Byzantine nodes, even before it takes effect.
-    pub fn liars(&self) -> &Liars {
+    pub fn liars(&self) -> &ByzantineConfig {
         &self.byzantine.config
     }
 

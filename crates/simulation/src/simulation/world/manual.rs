@@ -29,10 +29,10 @@ impl World {
     /// Counts the next event as a client retry, if the scheduler is manual and the script is finished.
     pub(super) fn note_retry(&mut self, client: u32) {
         if self.network.manual() && !self.network.adversarial() && !self.scripted() {
-            let initial = Retries { first_event: self.events, count: 0, of_proposal: false };
+            let initial = Retries { first_event: self.events, count: 0, includes_proposal: false };
             let retries = self.script.retries.get_or_insert(initial);
             retries.count += 1;
-            retries.of_proposal |= client >= FIRST_ONE_SHOT;
+            retries.includes_proposal |= client >= FIRST_ONE_SHOT;
         }
     }
 

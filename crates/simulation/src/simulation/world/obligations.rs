@@ -121,7 +121,7 @@ impl World {
                 SettingKind::Integer { default: default @ 1.., .. } if setting.name.ends_with("_ms") => default,
                 _ => return None,
             };
-            let (_, configured) = self.milliseconds(setting.name)?;
+            let (_, configured) = self.setting_range_ms(setting.name)?;
             Some(configured.div_ceil(default.max(1)))
         });
         let clients = if self.clients.tries_other_nodes() { self.scenario.clients } else { None };

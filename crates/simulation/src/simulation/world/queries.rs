@@ -95,7 +95,7 @@ impl World {
     }
 
     /// Returns the status of each property, considering only the nodes that are running and connected.
-    pub fn owed_properties(&self) -> Vec<Property> {
+    pub fn required_properties(&self) -> Vec<Property> {
         self.evaluate_properties(&self.conditions(None))
     }
 
@@ -107,7 +107,7 @@ impl World {
     pub(super) fn evaluated_monitor(&self, conditions: &Conditions<'_>) -> Monitor {
         let mut monitor = self.monitor.clone();
         let moment = Moment { event: self.events.saturating_sub(1), at: self.now };
-        monitor.judge_clients(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
+        monitor.check_liveness_for_clients(&moment, conditions, self.newcomers(), &|client| self.out_of_reach(client));
         monitor
     }
 
@@ -118,7 +118,7 @@ impl World {
     }
 
     /// Returns the number of faults that the protocol tolerates, if it has such a setting.
-    pub fn faults(&self) -> Option<usize> {
+    pub fn tolerated_faults(&self) -> Option<usize> {
         self.scenario.protocol.faults(self.nodes.len(), &self.scenario.settings)
     }
 

@@ -4,6 +4,7 @@
 use super::World;
 use crate::scenario::condition::NodeState;
 use crate::scenario::{FOLLOWER, LEADER, Verb};
+use crate::simulation::step_failure::{RoleError, VerbError};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 
 impl World {
@@ -11,34 +12,32 @@ impl World {
     ///
     /// A crashed node keeps the role that it had. If several nodes match, returns the leader with the highest epoch
     /// (term, ballot or view), or the follower with the lowest id.
-    pub fn node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, &'static str> {
+    pub fn try_node_named(&self, name: NodeId, state: NodeState) -> Result<NodeId, RoleError> {
         let mut candidates = NodeId::all(self.nodes.len()).filter(|node| match state {
             NodeState::Up => self.nodes[*node].up && (name == LEADER || !self.paused(*node)),
             NodeState::Crashed => !self.nodes[*node].up,
             NodeState::Paused => self.paused(*node),
         });
         let led_epoch = |node: &NodeId| self.nodes.led_epoch(*node);
-        let (no_leader, no_follower) = match state {
-            NodeState::Up => ("no node leads", "no running node follows"),
-            NodeState::Crashed => ("no leader has crashed", "no follower has crashed"),
-            NodeState::Paused => ("no leader is paused", "no follower is paused"),
-        };
         match name {
-            LEADER => candidates.filter(|node| led_epoch(node).is_some()).max_by_key(led_epoch).ok_or(no_leader),
-            FOLLOWER => candidates.find(|node| led_epoch(node).is_none()).ok_or(no_follower),
+            LEADER => candidates
+                .filter(|node| led_epoch(node).is_some())
+                .max_by_key(led_epoch)
+                .ok_or(RoleError::NoLeader(state)),
+            FOLLOWER => candidates.find(|node| led_epoch(node).is_none()).ok_or(RoleError::NoFollower(state)),
             id => Ok(id),
         }
     }
 
     /// Replaces the roles in a script instruction with node ids. Fails if no node has the role, or if the instruction
     /// then names a node twice.
-    pub(super) fn resolve_roles(&self, verb: &Verb) -> Result<Verb, String> {
+    pub(super) fn resolve_roles(&self, verb: &Verb) -> Result<Verb, VerbError> {
         let state = match verb {
             Verb::Restart { .. } => NodeState::Crashed,
             Verb::Resume { .. } => NodeState::Paused,
             _ => NodeState::Up,
         };
-        let verb = verb.map_nodes(|name| self.node_named(name, state))?;
+        let verb = verb.map_nodes(|name| self.try_node_named(name, state))?;
         let mut seen = NodeSet::default();
         let repeated = match &verb {
             Verb::Cut { from, to } | Verb::Join { from, to } | Verb::SlowLink { from, to, .. } if from == to => {
@@ -48,7 +47,7 @@ impl World {
             _ => None,
         };
         match repeated {
-            Some(node) => Err(format!("the step names {node} twice, by its number and by its role")),
+            Some(node) => Err(VerbError::RepeatedNode { node }),
             None => Ok(verb),
         }
     }

@@ -94,8 +94,8 @@ impl World {
     /// Returns the breach if the scenario leaves too little time for `deadline`.
     fn check_deadline(&self, deadline: Deadline) -> Option<TimingBreach> {
         let Deadline { setting, is_spread, what, messages, writes, interval } = deadline;
-        let (low, high) = self.milliseconds(setting)?;
-        let (interval_ms, _) = interval.map_or(Some((0, 0)), |name| self.milliseconds(name))?;
+        let (low, high) = self.setting_range_ms(setting)?;
+        let (interval_ms, _) = interval.map_or(Some((0, 0)), |name| self.setting_range_ms(name))?;
         let write_us = self.scenario.disk.max_us;
         let config = self.network.config();
         let disk_us = writes * write_us;
@@ -160,7 +160,7 @@ impl World {
             SettingKind::Integer { max, .. } if ms <= max => SettingValue::Integer(ms),
             _ => return None,
         };
-        let is_capped = self.milliseconds(BACKOFF_MAX_MS).is_some_and(|(cap, _)| cap < 2 * ms);
+        let is_capped = self.setting_range_ms(BACKOFF_MAX_MS).is_some_and(|(cap, _)| cap < 2 * ms);
         if is_capped && matches!(value, SettingValue::Range(..)) {
             return None;
         }
@@ -168,7 +168,7 @@ impl World {
     }
 
     /// Returns the minimum and maximum of a duration setting as configured in this run, in ms.
-    pub(crate) fn milliseconds(&self, name: &str) -> Option<(u64, u64)> {
+    pub(crate) fn setting_range_ms(&self, name: &str) -> Option<(u64, u64)> {
         let declared = self.scenario.protocol.settings.iter().find(|setting| setting.name == name)?;
         match self.configured_setting(name).unwrap_or_else(|| declared.default_value()) {
             SettingValue::Range(low, high) => Some((low, high)),

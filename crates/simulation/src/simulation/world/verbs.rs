@@ -10,7 +10,7 @@ use crate::scenario::{Action, Count, Model, Pattern, Verb};
 use crate::simulation::network::InFlight;
 use crate::simulation::queue::Due;
 use crate::simulation::script::*;
-use crate::simulation::step_failure::StepError;
+use crate::simulation::step_failure::{StepError, VerbError};
 use crate::simulation::trace::{EventKind, MilestoneKind};
 use consensus_protocols::fingerprint::Digest;
 use consensus_protocols::protocol::*;
@@ -71,10 +71,10 @@ impl World {
         if self.is_overridden(&step.verb) {
             return;
         }
-        if let Err(message) = self.perform(&step.verb)
+        if let Err(error) = self.perform(&step.verb)
             && !step.optional
         {
-            self.ended = Some(self.script.fail(index, StepError::Impossible(message)));
+            self.ended = Some(self.script.fail(index, StepError::Impossible(error)));
         }
     }
 
@@ -131,22 +131,22 @@ impl World {
     }
 
     /// Executes an instruction, or returns why it is impossible.
-    fn perform(&mut self, verb: &Verb) -> Result<(), String> {
+    fn perform(&mut self, verb: &Verb) -> Result<(), VerbError> {
         if matches!(verb, Verb::Deliver { .. } | Verb::Fire { .. } | Verb::Settle) && !self.network.manual() {
-            return Err("deliver, fire and settle are for the manual scheduler".to_owned());
+            return Err(VerbError::NeedsManualScheduler);
         }
         if (verb.changes_stability() || verb.changes_adversary()) && self.network.manual() {
-            return Err("destabilize, stabilize and the steps of the adversary are for the random scheduler".to_owned());
+            return Err(VerbError::NeedsRandomScheduler);
         }
         if verb.changes_adversary() && self.network.config().model != Model::Asynchronous {
-            return Err("only the asynchronous model allows an adversary".to_owned());
+            return Err(VerbError::NeedsAsynchronousModel);
         }
         match self.resolve_roles(verb)? {
             Verb::Propose { ref value, .. } | Verb::ProposeOnce { ref value, .. }
                 if !self.scenario.protocol.takes(value) =>
             {
                 let ProtocolInfo { id, values, .. } = **self.scenario.protocol;
-                return Err(format!("propose: {id} takes {}", values.join(", ")));
+                return Err(VerbError::UnsupportedValue { protocol: id, allowed: values });
             }
             Verb::Propose { node, ref value } => self.propose(node, value, true),
             Verb::ProposeOnce { node, ref value } => self.propose(node, value, false),
@@ -193,17 +193,17 @@ impl World {
             Verb::Deliver { pattern, count } => {
                 let messages = self.traffic.oldest_matching(pattern, count);
                 if messages.is_empty() {
-                    return Err(format!("deliver: {}", self.describe_no_match(pattern)));
+                    return Err(self.no_match_error("deliver", pattern));
                 }
                 self.script.delivering.extend(messages);
             }
             Verb::Fire { node, timer } => {
                 let name = self.scenario.protocol.timers().get(usize::from(timer)).copied().unwrap_or("no such");
                 if !self.nodes[node].timers[usize::from(timer)].is_armed {
-                    return Err(format!("fire: the {name} timer of {node} is not armed"));
+                    return Err(VerbError::TimerNotArmed { node, timer: name });
                 }
                 if self.nodes[node].paused {
-                    return Err(format!("fire: {node} is paused"));
+                    return Err(VerbError::TimerOfPausedNode { node });
                 }
                 self.fire_now(node, timer);
             }
@@ -228,19 +228,9 @@ impl World {
         self.note_blocked_links("partition");
     }
 
-    fn describe_no_match(&self, pattern: Pattern) -> String {
-        let mut text = String::from("no message in flight");
-        if let Some(kind) = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)))
-        {
-            text += &format!(" of kind {}", kind.name);
-        }
-        if let Some(from) = pattern.from {
-            text += &format!(" from {from}");
-        }
-        if let Some(to) = pattern.to {
-            text += &format!(" to {to}");
-        }
-        text
+    fn no_match_error(&self, verb: &'static str, pattern: Pattern) -> VerbError {
+        let kind = pattern.kind.and_then(|kind| self.scenario.protocol.message_kinds().get(usize::from(kind)));
+        VerbError::NoMatchingMessage { verb, kind: kind.map(|kind| kind.name), from: pattern.from, to: pattern.to }
     }
 
     /// Records a fault as an event and a milestone. Faults of the whole network pass node 0 as a placeholder.
@@ -275,12 +265,12 @@ impl World {
 
     /// Applies a fault to matching messages in flight. If there are too few, it also applies to messages that are sent
     /// later, except under a manual scheduler.
-    fn inject_message_fault(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), String> {
+    fn inject_message_fault(&mut self, pattern: Pattern, count: Count, fault: MessageFault) -> Result<(), VerbError> {
         let messages = self.traffic.oldest_matching(pattern, count);
         let manual = self.network.manual();
         let skipped = self.traffic.all_matching(pattern).take(pattern.skip as usize).count() as u32;
         if manual && messages.is_empty() {
-            return Err(format!("{}: {}", fault.verb(), self.describe_no_match(pattern)));
+            return Err(self.no_match_error(fault.verb(), pattern));
         }
         let matched = messages.len() as u32;
         self.script.follow_ups.extend(messages.into_iter().map(|(id, slot)| FollowUp::Fault { id, slot, fault }));

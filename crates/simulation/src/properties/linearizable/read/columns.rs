@@ -2,31 +2,29 @@
 //!
 //! In a log file, an entry may follow the logger's prefix. Lines without an entry are skipped.
 
+use super::super::error::{EntryError, HistoryError};
 use super::{
     Fields, FieldsCallback, MAX_LINE_BYTES, Malformed, begins_with_row, edn, parse_function, parse_kind, quoted,
-    too_long_error,
 };
 use serde_json::Value as Json;
 
 /// Passes each client entry to `on_fields`. Fails if the text is not blank but contains no entry.
-pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(), String> {
+pub(super) fn read(text: &str, on_fields: &mut FieldsCallback<'_>) -> Result<(), HistoryError> {
     let mut found_entry = false;
     for (line_number, line) in (1..).zip(text.lines()) {
         let Some(entry) = find_entry(line) else { continue };
         if entry.len() > MAX_LINE_BYTES {
-            return Err(too_long_error(line_number));
+            return Err(EntryError::TooLong { max_bytes: MAX_LINE_BYTES }.at_line(line_number));
         }
         found_entry = true;
         parse_fields(entry)
             .and_then(|fields| on_fields(line_number as u32, fields))
-            .map_err(|cause| format!("line {line_number}: {cause}"))?;
+            .map_err(|cause| cause.at_line(line_number))?;
     }
     match (1..).zip(text.lines()).find(|(_, line)| !line.trim().is_empty()) {
-        Some((line_number, line)) if !found_entry => Err(format!(
-            "line {line_number}: expected an operation as a JSON object, an EDN map or columns such as \
-             \"0 :invoke :read nil\", found {}",
-            quoted(line.trim())
-        )),
+        Some((line_number, line)) if !found_entry => {
+            Err(EntryError::UnknownNotation { found: quoted(line.trim()) }.at_line(line_number))
+        }
         _ => Ok(()),
     }
 }
@@ -59,9 +57,9 @@ fn find_entry(line: &str) -> Option<&str> {
 }
 
 /// Reads the first four columns. A fifth one describes an error.
-fn parse_fields(entry: &str) -> Result<Fields, String> {
+fn parse_fields(entry: &str) -> Result<Fields, EntryError> {
     let cause = |malformed| match malformed {
-        Malformed::Unfinished => "the line ends within the value".to_owned(),
+        Malformed::Unfinished => EntryError::UnexpectedEndOfLine,
         Malformed::Syntax(cause, _) => cause,
     };
     if begins_with_row(entry) {

@@ -2,6 +2,7 @@
 //!
 //! An entry is a map, such as `{:process 0 :type :ok :f :read :value 1}`, or a row, such as `[0 :ok :read 1]`.
 
+use super::super::error::{EdnError, EntryError};
 use super::{Fields, Malformed, forms};
 use clojure_reader::edn::{self, Edn};
 use clojure_reader::error::{Code, Error};
@@ -9,9 +10,6 @@ use serde_json::Value as Json;
 
 /// The maximum nesting depth of a meaningful value, which is a tagged `[key [old new]]`.
 const MAX_DEPTH: u8 = 4;
-
-const DUPLICATE_KEY: &str = "a map has the same key twice";
-const MALFORMED: &str = "a keyword, a tag or a character is malformed";
 
 /// Returns whether `text` begins with a record, such as `#jepsen.history.Op{…}`.
 pub(super) fn begins_with_tagged_map(text: &str) -> bool {
@@ -29,14 +27,14 @@ pub(super) fn parse_entry(text: &str) -> Result<(Fields, usize), Malformed> {
     else {
         // Run the full parser to get a precise error.
         edn::read(text).map_err(|error| convert_error(error, text))?;
-        return Err(Malformed::Syntax("expected a map".to_owned(), 0));
+        return Err(Malformed::Syntax(EntryError::NotAMap, 0));
     };
     let read = |form: &str| {
         let offset = form.as_ptr() as usize - text.as_ptr() as usize;
         let line_breaks = || text[..offset].matches('\n').count();
         value(form).map_err(|malformed| match malformed {
             Malformed::Syntax(cause, within) => Malformed::Syntax(cause, line_breaks() + within),
-            Malformed::Unfinished => Malformed::Syntax(format!("not valid EDN: {MALFORMED}"), line_breaks()),
+            Malformed::Unfinished => Malformed::Syntax(EdnError::InvalidToken.into(), line_breaks()),
         })
     };
     let (mut fields, value) = if is_row {
@@ -50,7 +48,7 @@ pub(super) fn parse_entry(text: &str) -> Result<(Fields, usize), Malformed> {
         let form = |name: &str| {
             let mut matching = forms.chunks(2).filter(|pair| pair[0] == name);
             match (matching.next(), matching.next()) {
-                (_, Some(_)) => Err(Malformed::Syntax(format!("not valid EDN: {DUPLICATE_KEY}"), 0)),
+                (_, Some(_)) => Err(Malformed::Syntax(EdnError::DuplicateKey.into(), 0)),
                 (pair, None) => Ok(pair.map(|pair| pair[1])),
             }
         };
@@ -107,16 +105,16 @@ fn to_json(form: &Edn<'_>, depth: u8) -> Json {
 fn convert_error(error: Error, text: &str) -> Malformed {
     let cause = match error.code {
         // The parser reports a key without a value in the same way, at the closing brace.
-        Code::UnexpectedEOF if error.ptr.is_some_and(|at| at < text.len()) => "a key of a map has no value".to_owned(),
+        Code::UnexpectedEOF if error.ptr.is_some_and(|at| at < text.len()) => EdnError::KeyWithoutValue,
         Code::UnexpectedEOF => return Malformed::Unfinished,
-        Code::HashMapDuplicateKey => DUPLICATE_KEY.to_owned(),
-        Code::SetDuplicateKey => "a set has the same element twice".to_owned(),
-        Code::InvalidEscape => r#"a string has an escape other than \t, \r, \n, \\ and \""#.to_owned(),
-        Code::InvalidNumber | Code::InvalidRadix(_) => "a number is malformed or has more than 64 bits".to_owned(),
-        Code::UnmatchedDelimiter(bracket) => format!("{bracket} closes no bracket"),
-        _ => MALFORMED.to_owned(),
+        Code::HashMapDuplicateKey => EdnError::DuplicateKey,
+        Code::SetDuplicateKey => EdnError::DuplicateElement,
+        Code::InvalidEscape => EdnError::InvalidEscape,
+        Code::InvalidNumber | Code::InvalidRadix(_) => EdnError::InvalidNumber,
+        Code::UnmatchedDelimiter(bracket) => EdnError::UnmatchedBracket { bracket },
+        _ => EdnError::InvalidToken,
     };
     // Count the lines here, because the parser treats a lone carriage return as a line break.
     let line_breaks = text.bytes().take(error.ptr.unwrap_or(0)).filter(|byte| *byte == b'\n').count();
-    Malformed::Syntax(format!("not valid EDN: {cause}"), line_breaks)
+    Malformed::Syntax(cause.into(), line_breaks)
 }

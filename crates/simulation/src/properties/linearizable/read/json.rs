@@ -1,5 +1,6 @@
 //! Parses history entries in JSON: either an object, or a row of the form `[process, type, f, value]`.
 
+use super::super::error::EntryError;
 use super::{Fields, Malformed, forms};
 use serde::de::DeserializeOwned;
 
@@ -27,7 +28,7 @@ fn parse_strict<T: DeserializeOwned>(text: &str) -> Result<(T, usize), Malformed
         Some(Err(error)) if !error.is_eof() => {
             let message = error.to_string();
             let cause = message.rsplit_once(" at line ").map_or(message.as_str(), |(cause, _)| cause);
-            Err(Malformed::Syntax(format!("not valid JSON: {cause}"), error.line().saturating_sub(1)))
+            Err(Malformed::Syntax(EntryError::JsonParser { message: cause.to_owned() }, error.line().saturating_sub(1)))
         }
         _ => Err(Malformed::Unfinished),
     }

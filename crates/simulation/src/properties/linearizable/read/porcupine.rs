@@ -3,6 +3,7 @@
 //! The only supported format is the `Operation` of Porcupine, a linearizability checker for Go, with its key-value
 //! model. Similar formats are recognised so that they can be rejected with a helpful message.
 
+use super::super::error::EntryError;
 use super::super::order::Time;
 use super::Fields;
 use serde_json::Value as Json;
@@ -100,17 +101,15 @@ fn field_names(entry: &str) -> Vec<String> {
     names.iter().map(normalize).collect()
 }
 
-/// Returns an error message if a rejected entry looks like a whole operation or like Porcupine's `Event`.
-pub(super) fn unsupported_error(entry: &str) -> Option<String> {
+/// Returns an error if a rejected entry looks like a whole operation or like Porcupine's `Event`.
+pub(super) fn unsupported_error(entry: &str) -> Option<EntryError> {
     let names = field_names(entry);
     let has = |known: &[&str]| names.iter().any(|name| known.contains(&name.as_str()));
-    let problem = if has(START_FIELDS) && has(END_FIELDS) {
-        "the entry has both the call and the return of an operation, and that form is read only for Porcupine's \
-         key-value model, with a Return that is not before its Call"
+    if has(START_FIELDS) && has(END_FIELDS) {
+        Some(EntryError::UnsupportedWholeOperation)
     } else if has(&["kind"]) && has(&["clientid"]) {
-        "the entry is a call or a return in the form of Porcupine's Event, which is not read"
+        Some(EntryError::UnsupportedPorcupineEvent)
     } else {
-        return None;
-    };
-    Some(format!("{problem}; write two entries, of the types invoke and ok, each with process, f, value and time"))
+        None
+    }
 }

@@ -1,0 +1,49 @@
+//! Methods that remain for compatibility: those that return their error as text, and those that have a newer name.
+
+use crate::erased::AnyProtocol;
+use crate::erased::cluster::Cluster;
+use crate::erased::handlers::ErasedProtocol;
+use crate::protocol::Setup;
+use crate::protocol::liars::ByzantineConfig;
+use crate::protocols::zab::{History, Index, Txn, Txns, Zxid};
+
+impl AnyProtocol {
+    /// Like [`Self::try_configure`], but returns the error as text.
+    pub fn configure(&self, setup: &Setup<'_>) -> Result<(), String> {
+        self.try_configure(setup).map_err(|error| error.to_string())
+    }
+
+    /// Like [`Self::try_cluster`], but returns the error as text.
+    pub fn cluster(&self, setup: &Setup<'_>) -> Result<Box<dyn Cluster>, String> {
+        self.try_cluster(setup).map_err(|error| error.to_string())
+    }
+
+    /// Like [`Self::try_handlers`], but returns the error as text.
+    pub fn handlers(&self, setup: &Setup<'_>) -> Result<Box<dyn ErasedProtocol>, String> {
+        self.try_handlers(setup).map_err(|error| error.to_string())
+    }
+}
+
+impl ByzantineConfig {
+    /// Like [`Self::try_read`], but returns the error as text.
+    pub fn read(setup: &Setup<'_>) -> Result<Self, String> {
+        Self::try_read(setup).map_err(|error| error.to_string())
+    }
+}
+
+impl History {
+    /// The released name of [`Self::last_index_up_to`].
+    pub fn place_of(&self, zxid: Zxid) -> Index {
+        self.last_index_up_to(zxid)
+    }
+
+    /// The released name of [`Self::after`].
+    pub fn behind(&self, index: Index) -> Txns {
+        self.after(index)
+    }
+
+    /// The released name of [`Self::replace_after`].
+    pub fn replace_behind(&mut self, index: Index, txns: &[Txn]) {
+        self.replace_after(index, txns);
+    }
+}
