@@ -6,15 +6,15 @@
 mod brief;
 mod cost;
 mod describe;
+mod final_state;
 mod history;
 mod lists;
-mod present;
 mod streamed;
 
 pub use cost::Cost;
 pub use describe::{describe, describe_milestone};
+pub use final_state::{FaultReport, MessageReport, TimerReport};
 pub use history::history;
-pub use present::{FaultReport, MessageReport, TimerReport};
 pub use streamed::StreamedReport;
 
 use crate::diagnosis::{diagnose, stall};
@@ -210,7 +210,7 @@ impl Report {
             in_flight: lists::in_flight(world, max_len).collect(),
             totals: Totals {
                 interventions: world.interventions().len(),
-                faults: present::fault_events(world).len(),
+                faults: final_state::fault_events(world).len(),
                 leaders: world.leaderships().len(),
                 in_flight: world.in_flight().filter(|(_, message)| message.from != message.to).count(),
             },
@@ -307,7 +307,7 @@ impl NodeReport {
             role: summary.as_ref().map_or("down", |summary| summary.role),
             epoch: summary.as_ref().map_or(0, |summary| summary.epoch),
             committed: summary.as_ref().map_or(0, |summary| summary.committed),
-            timers: present::timers(world, node),
+            timers: final_state::timers(world, node),
             variables: variables
                 .into_iter()
                 .map(|variable| (variable.name.to_owned(), variable.value.into()))

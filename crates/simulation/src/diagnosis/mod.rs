@@ -6,11 +6,11 @@
 //! is also not paused. An *epoch* is a term, ballot or view. A command is *delivered* when a node applies it.
 
 mod all_nodes;
+mod byzantine;
 mod cause;
 mod disturbed_elections;
 mod duel;
 mod gap;
-mod liars;
 mod long_wait;
 mod lost_disks;
 mod lost_proposal;
@@ -92,7 +92,7 @@ pub fn diagnose(world: &World) -> Option<Diagnosis> {
 fn find_cause(world: &World) -> Option<Diagnosis> {
     // The specific diagnoses assume that nodes are honest.
     if !world.lying().is_empty() && !world.can_progress() {
-        return no_quorum(world).or_else(|| liars::find(world)).or_else(|| long_wait::find(world));
+        return no_quorum(world).or_else(|| byzantine::find(world)).or_else(|| long_wait::find(world));
     }
     specific_cause(world).or_else(|| long_wait::find(world))
 }

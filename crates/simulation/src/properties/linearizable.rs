@@ -15,6 +15,7 @@
 
 mod conventions;
 mod error;
+mod explanation;
 mod history;
 mod judge;
 mod memo;
@@ -29,7 +30,6 @@ mod search;
 mod sources;
 mod stale;
 mod states;
-mod why;
 
 pub use conventions::notes;
 pub use error::{EdnError, EntryError, HistoryError, Location};

@@ -1,6 +1,6 @@
 //! Builds the lists in a run's report that grow with the run. Each function returns at most `max_len` elements.
 
-use super::{EntryReport, FaultReport, LeaderReport, MessageReport, present};
+use super::{EntryReport, FaultReport, LeaderReport, MessageReport, final_state};
 use crate::scenario::{Names, interventions_to_json};
 use crate::simulation::World;
 use consensus_protocols::protocol::NodeId;
@@ -14,9 +14,9 @@ pub fn interventions(world: &World, max_len: usize) -> Value {
 
 /// Returns the most recent faults.
 pub fn faults(world: &World, max_len: usize) -> impl Iterator<Item = FaultReport> {
-    let events = present::fault_events(world);
+    let events = final_state::fault_events(world);
     let skipped = events.len().saturating_sub(max_len);
-    events.into_iter().skip(skipped).map(|event| present::fault(world, event as u32))
+    events.into_iter().skip(skipped).map(|event| final_state::fault(world, event as u32))
 }
 
 /// Returns the most recent intervals in which a node was leader.

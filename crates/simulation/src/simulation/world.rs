@@ -5,6 +5,7 @@
 //! network, is in that component's type. The submodules hold the logic that spans several.
 
 mod adversary;
+mod byzantine;
 mod connections;
 mod effects;
 mod expectations;
@@ -12,7 +13,6 @@ mod faults;
 mod init;
 mod lapses;
 mod liveness;
-mod lying;
 mod manual;
 mod membership;
 mod obligations;
@@ -26,7 +26,7 @@ mod verbs;
 mod withholding;
 
 pub use adversary::{Adversary, Pick};
-pub use lying::{NoHonestQuorum, TooManyLiars};
+pub use byzantine::{NoHonestQuorum, TooManyLiars};
 pub(crate) use obligations::Obligation;
 pub use timing::{TimingAssumption, TimingBreach};
 
@@ -48,11 +48,11 @@ use super::values::Values;
 use crate::properties::{Assumption, AssumptionLedger, Moment, Monitor, Observation};
 use crate::scenario::{Action, Condition, Intervention, Model, Scenario, Step};
 use adversary::AdversaryScheduler;
+use byzantine::ByzantineNodes;
 use consensus_protocols::erased::cluster::{Cluster, Input};
 use consensus_protocols::protocol::pseudocode::AppliedRule;
 use consensus_protocols::protocol::*;
 use lapses::Lapses;
-use lying::ByzantineNodes;
 use membership::Configuration;
 use quiescence::QuiescenceCheck;
 use std::sync::Arc;

@@ -4,13 +4,13 @@
 //! [`Stall`] is derived from the faults, the network and the settings, so it stays the same until one of them changes
 //! or the run makes progress.
 
+mod explanation;
 mod leaders;
 mod remaining_fault;
 mod root_cause;
-mod words;
 
+pub use explanation::Explanation;
 pub use root_cause::{RootCause, UnavailablePrimaries};
-pub use words::Explanation;
 
 use super::{Cause, Diagnosis, all_nodes, long_wait, timeouts, unavailable_sequencer};
 use crate::scenario::{Model, Verb};

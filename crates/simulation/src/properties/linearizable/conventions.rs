@@ -6,7 +6,7 @@ use super::history::{Action, Datum, End, History, NULL, Operation, ValueId};
 use super::register::{ExplanationBudget, RegisterHistory};
 use super::search::SearchResult;
 use super::sources::{Source, observed};
-use super::{Conflict, Witness, why};
+use super::{Conflict, Witness, explanation};
 use indexmap::IndexSet;
 
 /// The maximum number of alternative initial values that are tried for a conflict.
@@ -19,7 +19,7 @@ pub fn notes(history: &History, witness: &Witness) -> Vec<String> {
     notes.extend(history.conventions.iter().map(|convention| (*convention).to_owned()));
     notes.extend(history.ignored_fields.clone());
     if history.initial != NULL {
-        notes.push(format!("every register is assumed to start with {}", why::value(history, history.initial)));
+        notes.push(format!("every register is assumed to start with {}", explanation::value(history, history.initial)));
     }
     match witness {
         Witness::Linearization(order) => {
@@ -88,7 +88,7 @@ pub(super) fn initial_value_clause(
     let history = register.history;
     let assumption = match history.initial {
         NULL => "registers are assumed to start empty".to_owned(),
-        initial => format!("registers are assumed to start with {}", why::value(history, initial)),
+        initial => format!("registers are assumed to start with {}", explanation::value(history, initial)),
     };
     // If the conflict is a single `cas` that did not find the initial value, any other initial value may resolve it.
     let mut may_matter = matches!(core, [only] if matches!(history.operations[*only as usize].action,
@@ -103,7 +103,7 @@ pub(super) fn initial_value_clause(
             }
             SearchResult::NotLinearizable { .. } => continue,
         }
-        let value_text = why::value(history, value);
+        let value_text = explanation::value(history, value);
         let prefix_verdict = is_linearizable_from(history, registers, value, register.until, budget);
         let full_verdict = is_linearizable_from(history, registers, value, u32::MAX, budget);
         match (prefix_verdict, full_verdict) {

@@ -6,7 +6,7 @@
 use super::history::History;
 use super::register::{ExplanationBudget, INITIAL_WRITE, RegisterHistory};
 use super::search::{RegisterSearch, SearchResult};
-use super::{Conflict, Verdict, Witness, conventions, sources, why};
+use super::{Conflict, Verdict, Witness, conventions, explanation, sources};
 use std::borrow::Borrow;
 
 /// One search for an explanation may take this many times the steps that the verdict took.
@@ -123,7 +123,7 @@ impl<H: Borrow<History>> Judge<H> {
             (Some(refuted), _) => Witness::Conflict(self.conflict(refuted)),
             (None, None) => Witness::Linearization(self.merged_orders()),
             (None, Some(&key)) => {
-                Witness::Unsettled { unsettled: why::unsettled(self.history(), key, self.progress.steps) }
+                Witness::Unsettled { unsettled: explanation::unsettled(self.history(), key, self.progress.steps) }
             }
         };
         Verdict { linearizable: self.linearizable(), operations: self.progress.operations, witness }
@@ -190,7 +190,7 @@ impl<H: Borrow<History>> Judge<H> {
         let stale = register.stale_read();
         let core = register.core(last, stale, &mut self.explanation_budget());
         let sources = sources::find(&register, last, &core, &mut self.explanation_budget());
-        let mut why = why::conflict(&register, last, &core, &sources, stale);
+        let mut why = explanation::conflict(&register, last, &core, &sources, stale);
         why.extend(conventions::initial_value_clause(
             &register,
             &self.operation_ids,

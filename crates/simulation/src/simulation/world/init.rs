@@ -1,7 +1,7 @@
 //! Builds the initial [`World`], the state of a simulation, from a scenario.
 
 use super::World;
-use super::lying::ByzantineNodes;
+use super::byzantine::ByzantineNodes;
 use super::membership::Configuration;
 use crate::properties::{Assumption, Monitor};
 use crate::scenario::{Intervention, Model, Scenario};

@@ -6,7 +6,7 @@
 use super::leaders;
 use super::remaining_fault::RemainingFault;
 use super::root_cause::{RootCause, UnavailablePrimaries};
-use crate::diagnosis::{Cause, Diagnosis, has_or_have, is_or_are, liars, names, timeouts};
+use crate::diagnosis::{Cause, Diagnosis, byzantine, has_or_have, is_or_are, names, timeouts};
 use crate::english::capitalized;
 use crate::scenario::{Verb, bounds};
 use crate::simulation::World;
@@ -55,7 +55,7 @@ impl Explanation {
             RootCause::OutdatedCandidates { candidates, voters } => outdated_candidates(protocol, candidates, voters),
             RootCause::Byzantine(_) => Explanation {
                 title: stall_title(protocol, "too few nodes are honest"),
-                reason: liars::reason(world),
+                reason: byzantine::reason(world),
                 waiting: "The honest nodes wait for matching answers from a quorum.".to_owned(),
                 ending: String::new(),
             },
