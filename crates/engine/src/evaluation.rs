@@ -6,13 +6,13 @@
 //! Some conditions need a bounded search, and are unknown if that search gives up. Neither an unknown condition nor its
 //! negation holds, so a compound condition holds only if its unknown parts cannot change the result.
 
-mod actual;
-mod past;
+mod describe;
+mod describe_temporal;
+mod interval;
 mod searched;
-mod stretch;
 
-pub use actual::actual;
-pub use stretch::{Stretch, Stretches};
+pub use describe::actual;
+pub use interval::{Stretch, Stretches};
 
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, stall};

@@ -20,7 +20,6 @@
 //! - **Unclosed quote:** the line is read as one row, with a notice.
 
 mod answer_column;
-mod broken_lines;
 mod cell;
 mod column;
 mod export;
@@ -34,6 +33,7 @@ mod records;
 mod roles;
 mod row;
 mod table;
+mod wrapped_links;
 
 pub use super::stamp::CLAIM;
 pub use column::Role;

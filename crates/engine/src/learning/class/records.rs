@@ -1,6 +1,6 @@
 //! Splits CSV text into records and cells (RFC 4180). Detects the separator, and recovers from unclosed quotes.
 
-use super::{bounds, broken_lines};
+use super::{bounds, wrapped_links};
 use consensus_simulation::scenario::link;
 use csv::{ReaderBuilder, StringRecord};
 
@@ -38,7 +38,7 @@ pub fn read(text: &str) -> Result<Records, String> {
             bounds::SEPARATORS
         ));
     }
-    split_records(&broken_lines::join(text), separator)
+    split_records(&wrapped_links::join(text), separator)
 }
 
 /// Reads Excel's first line `sep=;`. The text that is returned has an empty line in its place.

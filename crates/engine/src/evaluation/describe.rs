@@ -1,6 +1,6 @@
 //! Describes in English what actually happened in a run, so that a learner can see why a goal was not met.
 
-use super::{Evaluator, applied_commands, holds, past, searched};
+use super::{Evaluator, applied_commands, describe_temporal, holds, searched};
 use consensus_protocols::protocol::{NodeId, NodeSet};
 use consensus_simulation::diagnosis::{diagnose, names};
 use consensus_simulation::scenario::condition::{Condition, List, Lists, NodeState, Which};
@@ -22,13 +22,13 @@ pub fn actual(condition: &Condition, world: &World) -> String {
         }
         Condition::Over { .. } if condition.moment().is_some() => format!("the run is at {}", measured(world.now())),
         Condition::Over { time, condition, from_us, to_us } => {
-            match past::decisive_moment(*time, condition, *from_us, *to_us, world) {
+            match describe_temporal::decisive_moment(*time, condition, *from_us, *to_us, world) {
                 Some((at, world_then)) => format!("at {}, {}", measured(at), actual(condition, &world_then)),
-                None => past::describe_undecided(*time, condition, *from_us, *to_us, world),
+                None => describe_temporal::describe_undecided(*time, condition, *from_us, *to_us, world),
             }
         }
         Condition::Lasting { condition: inner, held, for_us, .. } => {
-            past::describe_longest_interval(condition, inner, *held, *for_us, world)
+            describe_temporal::describe_longest_interval(condition, inner, *held, *for_us, world)
         }
         Condition::Leader { .. } => {
             let epoch_word = world.scenario().protocol.epoch_word();
