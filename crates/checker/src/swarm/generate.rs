@@ -5,7 +5,7 @@
 //! draws must not change.
 
 use super::faults::{self, MS};
-use super::{cuts, membership};
+use super::{byzantine, membership, permanent_faults};
 use crate::checker::cluster::manual_run::timed;
 use consensus_protocols::erased::AnyProtocol;
 use consensus_protocols::protocol::known_settings::{CHECK_QUORUM, LEASE_READS};
@@ -83,8 +83,8 @@ pub fn generate(protocol: &'static AnyProtocol, variant: &'static str, seed: u64
         },
     };
     drop_rejected_settings(&mut scenario);
-    super::liars::add(&mut scenario, healed_at, seed);
-    cuts::add(&mut scenario, healed_at, seed);
+    byzantine::add(&mut scenario, healed_at, seed);
+    permanent_faults::add(&mut scenario, healed_at, seed);
     membership::add(&mut scenario, healed_at, seed);
     scenario
 }

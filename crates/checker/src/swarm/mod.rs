@@ -3,13 +3,13 @@
 //! Each scenario has a period of faults, after which the cluster must make progress, although some links may stay cut.
 //! A scenario runs either the correct protocol or a *broken variant*, which deliberately omits one of its rules.
 
-mod cuts;
+mod byzantine;
 #[doc(hidden)]
 pub mod faults;
 mod generate;
-mod liars;
 mod membership;
 mod minimize;
+mod permanent_faults;
 mod variation;
 
 pub use generate::generate;

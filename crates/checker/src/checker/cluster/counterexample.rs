@@ -6,7 +6,7 @@ use super::manual_run::{self, CounterexampleRun};
 use super::start::{Origin, Question};
 use super::state::State;
 use super::trace_step::TraceStep;
-use super::{as_scenario, continued_run, synchronous_run};
+use super::{continued_run, scenario_export, synchronous_run};
 use crate::checker::minimize::minimize;
 use crate::checker::model::{Model, ModelProperty, Steps};
 use crate::checker::{Bounds, Order, Search};
@@ -95,7 +95,7 @@ impl ClusterModel {
                 return Err(format!("the run of these steps does not violate {name}"));
             }
             if let Origin::Run(world) = origin {
-                run.file = as_scenario::build(world, origin, &trace, restarts_at_once, name);
+                run.file = scenario_export::build(world, origin, &trace, restarts_at_once, name);
             }
             Ok(run)
         });

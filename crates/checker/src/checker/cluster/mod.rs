@@ -22,9 +22,8 @@
 //! Counterexamples:
 //! - [`counterexample`] minimises the path to a violation, and [`trace_step`] describes its steps.
 //! - `manual_run`, `synchronous_run` and `continued_run` replay the steps in the simulator.
-//! - `as_scenario` exports a continued run as a standalone scenario.
+//! - `scenario_export` exports a continued run as a standalone scenario.
 
-mod as_scenario;
 pub mod bounds;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod checked_properties;
@@ -45,6 +44,7 @@ pub mod manual_run;
 pub mod node_step;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod pending;
+mod scenario_export;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod stages;
 pub mod start;
