@@ -26,7 +26,7 @@ fn per_second(count: u128, start: Instant) -> u128 {
 fn busy_scenario(protocol: &str, events: u32) -> Scenario {
     // `PROTOCOL` and `999999` are placeholders. The browser benchmark, tests/e2e/bench.mjs, uses the same template.
     let json = include_str!("busy.json").replace("PROTOCOL", protocol).replace("999999", &events.to_string());
-    Scenario::from_json(json).expect("a scenario")
+    Scenario::try_from_json(json).expect("a scenario")
 }
 
 /// Prints the events per second of a session. As in the browser, this includes taking checkpoints for seeking.
@@ -35,7 +35,7 @@ fn bench_event_rate(name: &str, scenario: &Scenario, options: Options) {
     let mut best = 0;
     let mut events = 0;
     for _ in 0..3 {
-        let mut session = Session::with(scenario.clone(), Vec::new(), options).expect("a session");
+        let mut session = Session::try_with(scenario.clone(), Vec::new(), options).expect("a session");
         let start = Instant::now();
         session.run();
         events = session.world().events();
@@ -50,7 +50,7 @@ fn bench_other_logs() {
     let edited_scenario = |protocol: &str, change: &dyn Fn(&mut Value)| {
         let mut file = busy_scenario(protocol, RATE_EVENTS).to_value();
         change(&mut file);
-        Scenario::from_json(file.to_string()).expect("a scenario")
+        Scenario::try_from_json(file.to_string()).expect("a scenario")
     };
     let synchronous = json!({ "model": "synchronous", "min_ms": 5, "delta_ms": 30 });
     for (detail, scenario) in [
@@ -78,7 +78,7 @@ fn consensus_scenario(info: &ProtocolInfo, seed: u32) -> Scenario {
     };
     // `PROTOCOL`, `MODEL` and `777777` are placeholders.
     let json = include_str!("decide.json").replace("PROTOCOL", info.id).replace("MODEL", model);
-    Scenario::from_json(json.replace("777777", &seed.to_string())).expect("a scenario")
+    Scenario::try_from_json(json.replace("777777", &seed.to_string())).expect("a scenario")
 }
 
 /// Prints the messages per second of every protocol, with tracing and property checks on. `tests/e2e/throughput.mjs`
@@ -92,7 +92,7 @@ fn bench_throughput() {
             (messages, events) = (0, 0);
             let sessions: Vec<Session> = (1..=seeds)
                 .map(|seed| if seeds > 1 { consensus_scenario(info, seed) } else { busy_scenario(info.id, 300_000) })
-                .map(|scenario| Session::new(scenario).expect("a session"))
+                .map(|scenario| Session::try_new(scenario).expect("a session"))
                 .collect();
             let start = Instant::now();
             for mut session in sessions {
@@ -121,7 +121,7 @@ fn bench_search() {
 /// Prints the latency of seeking to random events in a Raft run of the given length.
 fn bench_seeks(events: u32) {
     const SAMPLES: usize = 200;
-    let mut session = Session::new(busy_scenario("raft", events)).expect("a session");
+    let mut session = Session::try_new(busy_scenario("raft", events)).expect("a session");
     let start = Instant::now();
     session.run();
     let run_time = start.elapsed();

@@ -6,7 +6,7 @@
 #[path = "../../simulation/tests/properties/linearizable/generate.rs"]
 mod generate;
 
-use consensus_engine::properties::linearizable::{check, parse};
+use consensus_engine::properties::linearizable::{check, try_parse};
 use generate::Problem;
 use std::time::Instant;
 
@@ -14,7 +14,7 @@ use std::time::Instant;
 fn bench_slowest(name: &str, generate_history: fn(&Problem) -> String, shape: Problem) {
     let histories = (0..12).map(|seed| generate_history(&Problem { seed, ..shape }));
     let times = histories.map(|jsonl| {
-        let history = parse(&jsonl).expect("a history");
+        let history = try_parse(&jsonl).expect("a history");
         let start = Instant::now();
         assert!(check(&history).linearizable.is_some(), "{shape:?}");
         start.elapsed()

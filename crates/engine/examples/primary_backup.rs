@@ -1,12 +1,12 @@
-//! Primary–backup replication in one file: written, run, swarmed and checked.
+//! Primary–backup replication in one file: the protocol, a simulated run, randomised tests and a model check.
 //!
 //! ```sh
 //! cargo run --release -p consensus-engine --example primary_backup
 //! ```
 //!
-//! Node 0 is the primary. It appends every command to its log and sends it to the other nodes, the backups. A command is
-//! committed once it is on every disk. Then all nodes deliver it, and the primary answers the client. Nobody replaces a
-//! crashed primary: while any node is down, nothing is committed.
+//! Node 0 is the primary. It appends every command to its log and sends it to the other nodes, the backups. A command
+//! is committed once it is on every disk. Then all nodes deliver it, and the primary replies to the client. There is no
+//! failover: while any node is down, nothing is committed.
 //!
 //! `docs/adding-a-protocol.md` builds this file step by step.
 
@@ -22,7 +22,7 @@ use consensus_engine::swarm;
 
 const PRIMARY: NodeId = NodeId(0);
 
-/// What a node keeps on its disk: its log. The first command is at position 1.
+/// A node's persistent state: its log. The first command is at position 1.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk {
     log: Vec<Command>,
@@ -79,7 +79,7 @@ impl Message for PrimaryBackupMessage {
     }
 }
 
-/// The primary repeats what may have been lost.
+/// The primary's timer for retransmitting messages that may have been lost.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Repeat;
 
@@ -87,7 +87,7 @@ impl Timer for Repeat {
     const ALL: &'static [(Self, &'static str)] = &[(Repeat, "Repeat")];
 }
 
-/// The rule that is left out.
+/// The deliberate bugs that a scenario can enable. Each breaks one rule of the protocol.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Broken {
     SendBeforePersist,
@@ -103,7 +103,7 @@ const VARIANTS: [Variant<Broken>; 1] = [Variant {
     breaks: "Total order",
 }];
 
-/// The pseudocode. Each of its rules is a constant that a handler reports.
+/// The pseudocode that the page shows. A handler calls `ctx.report` with one of these constants to highlight its line.
 pub mod rule {
     consensus_engine::pseudocode! {
         source: "docs/adding-a-protocol.md";
@@ -167,7 +167,7 @@ pub struct Config {
     broken: Option<Broken>,
 }
 
-/// One node.
+/// The in-memory state of one node, which a crash erases.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct PrimaryBackup {
     me: NodeId,
@@ -201,7 +201,7 @@ impl PrimaryBackup {
         self.commit(ctx);
     }
 
-    /// Delivers what is on every disk.
+    /// Commits and delivers the commands that every node has stored.
     fn commit(&mut self, ctx: &mut Context<Self>) {
         let position = self.acked.iter().copied().min().unwrap_or(0);
         if position > self.delivered {
@@ -213,7 +213,7 @@ impl PrimaryBackup {
 
     fn deliver(&mut self, position: u64, ctx: &mut Context<Self>) {
         ctx.report(rule::DELIVER, position);
-        // A backup that has lost its disk may be told of a position that it does not have.
+        // A backup that has lost its disk may receive a commit position beyond the end of its log.
         while self.delivered < position.min(self.log.len() as u64) {
             let command = self.log[self.delivered as usize];
             self.delivered += 1;
@@ -280,12 +280,12 @@ impl Protocol for PrimaryBackup {
             ctx.report(rule::REDIRECT, ());
             return ctx.redirect(command, Some(PRIMARY));
         }
-        let Some(place) = self.log.iter().position(|known| *known == command) else {
+        let Some(index) = self.log.iter().position(|known| *known == command) else {
             return self.append(config, command, ctx);
         };
         ctx.report(rule::KNOWN, command);
-        // Otherwise the client is answered when the command is delivered.
-        if (place as u64) < self.delivered {
+        // The client has retried. Reply now if the command is delivered; otherwise its delivery sends the reply.
+        if (index as u64) < self.delivered {
             ctx.reply(command);
         }
     }
@@ -369,29 +369,29 @@ impl Inspect for PrimaryBackup {
 impl Reductions for PrimaryBackup {}
 
 /// Runs a cluster of three nodes with three clients for two seconds.
-pub fn run() -> Result<Session, String> {
+pub fn run() -> Result<Session, Box<dyn std::error::Error>> {
     let protocol = AnyProtocol::of::<PrimaryBackup>();
-    let mut session = Session::new(default_scenario(protocol, Model::PartiallySynchronous, 3, 7))?;
+    let mut session = Session::try_new(default_scenario(protocol, Model::PartiallySynchronous, 3, 7))?;
     session.play(2_000_000, u32::MAX);
     Ok(session)
 }
 
 /// Runs random scenarios and returns the seeds of those that violate a promised property.
-pub fn swarm(seeds: std::ops::Range<u64>) -> Result<Vec<u64>, String> {
+pub fn swarm(seeds: std::ops::Range<u64>) -> Result<Vec<u64>, Box<dyn std::error::Error>> {
     let protocol = AnyProtocol::of::<PrimaryBackup>();
     let mut failed = Vec::new();
     for seed in seeds {
-        if swarm::judge(&swarm::generate(protocol, "correct", seed))?.failure.is_some() {
+        if swarm::examine(&swarm::generate(protocol, "correct", seed))?.result.failure.is_some() {
             failed.push(seed);
         }
     }
     Ok(failed)
 }
 
-/// Searches all runs in which two clients ask once each and one node crashes and restarts.
-pub fn check(variant: &'static str) -> Result<Answer, String> {
+/// Searches all runs in which two clients send one request each, and one node crashes and restarts.
+pub fn check(variant: &'static str) -> Result<Answer, Box<dyn std::error::Error>> {
     let protocol = AnyProtocol::of::<PrimaryBackup>();
-    let ask = |value: &str| Step {
+    let propose = |value: &str| Step {
         at_us: None,
         verb: Verb::Propose { node: PRIMARY, value: value.to_owned() },
         optional: false,
@@ -399,14 +399,14 @@ pub fn check(variant: &'static str) -> Result<Answer, String> {
     let scenario = Scenario {
         variant,
         clients: None,
-        script: vec![ask("a"), ask("b")],
+        script: vec![propose("a"), propose("b")],
         ..default_scenario(protocol, Model::PartiallySynchronous, 3, 1)
     };
     let question = Question { bounds: ClusterBounds { crashes: 1, ..ClusterBounds::default() }, ..Question::default() };
-    answer::ask(&scenario, &question, Order::Breadth, checker::Bounds::NONE, 1)
+    Ok(answer::try_ask(&scenario, &question, Order::Breadth, checker::Bounds::NONE, 1)?)
 }
 
-pub fn main() -> Result<(), String> {
+pub fn main() -> Result<(), Box<dyn std::error::Error>> {
     let session = run()?;
     for node in NodeId::all(3) {
         println!("{node} has delivered {} commands", session.world().application(node).position);

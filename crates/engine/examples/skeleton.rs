@@ -1,10 +1,10 @@
-//! The smallest protocol that runs, as a starting point for a new one: each node greets the others, and does nothing else.
+//! A minimal protocol to copy as the starting point for a new one. Each node only sends `Hello` to the others.
 //!
-//! `docs/adding-a-protocol.md` says what to do with it.
+//! `docs/adding-a-protocol.md` explains how to extend and register it.
 
 use consensus_engine::protocol::*;
 
-/// What a node keeps on its disk.
+/// A node's persistent state, which survives a crash.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Hash)]
 pub struct Disk;
 
@@ -14,7 +14,7 @@ impl Stable for Disk {
     fn apply(&mut self, _: &()) {}
 }
 
-/// The messages.
+/// The messages that nodes send to each other.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SkeletonMessage {
     Hello,
@@ -34,7 +34,7 @@ impl Message for SkeletonMessage {
     }
 }
 
-/// The timers.
+/// The timers that a node can set.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub enum SkeletonTimer {
     Repeat,
@@ -44,7 +44,7 @@ impl Timer for SkeletonTimer {
     const ALL: &'static [(Self, &'static str)] = &[(SkeletonTimer::Repeat, "Repeat")];
 }
 
-/// One node.
+/// The in-memory state of one node, which a crash erases.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 pub struct Skeleton;
 
@@ -97,12 +97,12 @@ impl Inspect for Skeleton {}
 impl Reductions for Skeleton {}
 
 /// Runs three nodes for a second.
-pub fn main() -> Result<(), String> {
+pub fn main() -> Result<(), Box<dyn std::error::Error>> {
     use consensus_engine::{erased::AnyProtocol, scenario, session::Session};
 
     let scenario =
         scenario::default_scenario(AnyProtocol::of::<Skeleton>(), scenario::Model::PartiallySynchronous, 3, 1);
-    let mut session = Session::new(scenario)?;
+    let mut session = Session::try_new(scenario)?;
     session.play(1_000_000, u32::MAX);
     println!("{} messages were sent", session.head().trace().messages.len());
     Ok(())

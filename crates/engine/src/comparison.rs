@@ -8,15 +8,30 @@
 //! The leader at the time of a crash can differ as well. The storm scenario in `www/scenarios` crashes the leader in
 //! each protocol, and a test checks this.
 
-use crate::session::Session;
+use crate::session::{ScriptError, Session};
 use consensus_protocols::erased::AnyProtocol;
-use consensus_protocols::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue};
+use consensus_protocols::protocol::{NodeId, Problem, Setting, SettingKind, SettingValue, SettingsError};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::diagnosis::diagnose;
 use consensus_simulation::properties::Status;
 use consensus_simulation::report::Cost;
 use consensus_simulation::scenario::{Action, Intervention, LEADER, Pattern, Recording, Scenario, Verb};
 use consensus_simulation::simulation::{EventKind, MilestoneKind, World};
+
+/// Why a run cannot be repeated on another protocol.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ComparisonError {
+    /// A protocol rejects the scenario's settings.
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    /// The user's interventions cannot be converted into a script.
+    #[error(transparent)]
+    Script(#[from] ScriptError),
+    /// The script step at `index` applies only to the scenario's original `protocol`.
+    #[error("script[{index}]: names a message or timer that only {protocol} has")]
+    ProtocolSpecificStep { index: usize, protocol: &'static str },
+}
 
 /// The result of one protocol.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -42,7 +57,7 @@ pub fn protocols() -> impl Iterator<Item = &'static AnyProtocol> {
 
 /// Converts `scenario` to the correct variant of `protocol`, keeping the settings that this protocol also accepts.
 /// Fails if the script names a message or a timer, because those are specific to one protocol.
-pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+pub fn try_on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
     for (index, step) in scenario.script.iter().enumerate() {
         let is_protocol_specific = match &step.verb {
             Verb::Drop { pattern, .. }
@@ -52,7 +67,7 @@ pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Resul
             verb => matches!(verb, Verb::Fire { .. }),
         };
         if is_protocol_specific && protocol != scenario.protocol {
-            return Err(format!("script[{index}]: names a message or timer that only {} has", scenario.protocol.id));
+            return Err(ComparisonError::ProtocolSpecificStep { index, protocol: scenario.protocol.id });
         }
     }
     let mut converted = Scenario { protocol, variant: "correct", ..scenario.clone() };
@@ -74,8 +89,8 @@ fn accepts_value(setting: &Setting, value: SettingValue) -> bool {
 
 /// Converts the user's interventions in `recording` into a script that can run with other protocols, networks and
 /// seeds. If the user crashed the leader and never restarted it, the script crashes whichever node leads at the time.
-pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
-    let mut world = Session::start(recording.clone())?;
+pub fn try_with_faults(recording: Recording) -> Result<Scenario, ComparisonError> {
+    let mut world = Session::initial_world(recording.clone())?;
     let mut changed = recording.clone();
     for intervention in &mut changed.interventions {
         while u64::from(world.events()) < intervention.event && world.step() {}
@@ -92,11 +107,11 @@ pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
             }
         }
     }
-    // `as_scenario` verifies the script with two full runs, and an interactive run lasts a simulated hour. To save
+    // `try_as_scenario` verifies the script with two full runs, and an interactive run lasts a simulated hour. To save
     // time, stop verifying one second after the last intervention.
     let verify_until = (world.now() + 1_000_000).next_multiple_of(1000);
     changed.scenario.stop.at_us = recording.scenario.stop.at_us.map(|at| at.min(verify_until));
-    let mut scenario = Scenario { stop: recording.scenario.stop, ..Session::as_scenario(changed)? };
+    let mut scenario = Scenario { stop: recording.scenario.stop, ..Session::try_as_scenario(changed)? };
     // With different delays a step may not apply: for example, there may be no leader to crash.
     scenario.script.iter_mut().for_each(|step| step.optional = true);
     Ok(scenario)
@@ -112,8 +127,9 @@ pub fn standstill(world: &World) -> u64 {
 }
 
 /// Runs `scenario` on `protocol` to its end.
-pub fn run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, String> {
-    Session::open(Recording::new(on_protocol(scenario, protocol)?))
+pub fn try_run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, ComparisonError> {
+    let converted = try_on_protocol(scenario, protocol)?;
+    Ok(Session::try_open(Recording::new(converted))?)
 }
 
 impl ProtocolResult {
@@ -198,4 +214,19 @@ Leader's crash to next commit | Promises broken |
 |---|---|---|---|---|---|---|---|
 ";
     rows.iter().fold(HEADER.to_owned(), |table, row| table + &row.markdown_row())
+}
+
+/// Like [`try_on_protocol`], but returns the error as text.
+pub fn on_protocol(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+    try_on_protocol(scenario, protocol).map_err(|error| error.to_string())
+}
+
+/// Like [`try_with_faults`], but returns the error as text.
+pub fn with_faults(recording: Recording) -> Result<Scenario, String> {
+    try_with_faults(recording).map_err(|error| error.to_string())
+}
+
+/// Like [`try_run`], but returns the error as text.
+pub fn run(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Session, String> {
+    try_run(scenario, protocol).map_err(|error| error.to_string())
 }

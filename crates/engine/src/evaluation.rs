@@ -33,7 +33,7 @@ pub fn is_unknown(condition: &Condition, world: &World) -> bool {
 /// Returns the number of events after which `condition` has held without a break up to `world`. `None` if it does not
 /// hold there.
 pub fn since(condition: &Condition, world: &World) -> Option<u32> {
-    let mut past = world.at_start().ok()?;
+    let mut past = world.try_at_start().ok()?;
     let mut evaluation = Evaluation::before(condition.clone(), &past);
     let mut since = None;
     loop {
@@ -111,7 +111,7 @@ impl Evaluation {
         let split_times = nested_times(&condition);
         let mut evaluation =
             Evaluation { condition, windows: Vec::new(), crashes: CrashCounter::default(), split_times };
-        if looks_back && let Ok(mut past) = world.at_start() {
+        if looks_back && let Ok(mut past) = world.try_at_start() {
             while past.events() < world.events() {
                 evaluation.holds(&past);
                 if !past.step() {
@@ -268,7 +268,7 @@ impl<'a> Evaluator<'a> {
             Condition::Property { name, status } => {
                 searched::has_status(world, name.text(), status).unwrap_or(self.negated)
             }
-            Condition::Network { whole } => world.network().whole() == *whole,
+            Condition::Network { whole } => world.network().is_fully_connected() == *whole,
             Condition::Stalled(None) => diagnose(world).is_some(),
             // The cause may be either what the nodes are waiting for, or the root cause that the report gives.
             Condition::Stalled(Some(cause)) => {

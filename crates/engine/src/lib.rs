@@ -6,7 +6,7 @@
 //! ```
 //! use consensus_engine::{Scenario, Session};
 //!
-//! let scenario = Scenario::from_json(
+//! let scenario = Scenario::try_from_json(
 //!     r#"{
 //!         "version": 1, "protocol": "raft", "nodes": 5, "seed": 1,
 //!         "network": { "model": "partially-synchronous" },
@@ -15,7 +15,7 @@
 //!         "stop": { "at_ms": 10000 }
 //!     }"#,
 //! )?;
-//! let mut session = Session::new(scenario)?;
+//! let mut session = Session::try_new(scenario)?;
 //! session.run();
 //!
 //! let report = session.report();
@@ -24,7 +24,7 @@
 //! for node in report.nodes.iter().filter(|node| node.up) {
 //!     assert_eq!(node.delivered.len(), 20);
 //! }
-//! # Ok::<(), String>(())
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
 //! # Where to start
@@ -34,7 +34,7 @@
 //! | run a scenario, step through it, and act in it | [`Session`], and the [`simulation`] inside it |
 //! | write a protocol | [`Protocol`]; its author needs only the module [`protocol`] |
 //! | list the built-in protocols | [`registry`], or [`catalogue`] for JSON |
-//! | search all runs of a small cluster | [`checker::answer::ask`] |
+//! | search all runs of a small cluster | [`checker::answer::try_ask`] |
 //! | try random scenarios, and minimise those that fail | [`swarm`] |
 //! | check a history from another system | [`properties::linearizable::check`] |
 //! | read lessons, and grade challenges | [`learning`] |

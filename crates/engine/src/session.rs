@@ -8,11 +8,12 @@
 mod as_scenario;
 mod explanation;
 
+pub use as_scenario::ScriptError;
 pub use explanation::{Explanation, Reason, VariableChange};
 
 use crate::evaluation::{self, Evaluation};
 use consensus_checker::checker::adversary::FlpAdversary;
-use consensus_protocols::protocol::{NodeId, NodeSet};
+use consensus_protocols::protocol::{NodeId, NodeSet, SettingsError};
 use consensus_simulation::diagnosis::{Diagnosis, diagnose};
 use consensus_simulation::properties::Property;
 use consensus_simulation::report::Report;
@@ -29,14 +30,14 @@ pub struct Session {
 
 impl Session {
     /// Creates a session for `scenario`, positioned before its first event.
-    pub fn new(scenario: Scenario) -> Result<Session, String> {
-        Session::with(scenario, Vec::new(), Options::default())
+    pub fn try_new(scenario: Scenario) -> Result<Session, SettingsError> {
+        Session::try_with(scenario, Vec::new(), Options::default())
     }
 
     /// Replays a recording up to its cursor, or to the end of the run if it has none.
-    pub fn open(recording: Recording) -> Result<Session, String> {
+    pub fn try_open(recording: Recording) -> Result<Session, SettingsError> {
         let Recording { scenario, interventions, cursor, .. } = recording;
-        let mut session = Session::with(scenario, interventions, Options::default())?;
+        let mut session = Session::try_with(scenario, interventions, Options::default())?;
         match cursor {
             Some(event) => session.seek(event.min(u64::from(u32::MAX)) as u32),
             None => session.run(),
@@ -46,18 +47,28 @@ impl Session {
 
     /// Returns the world of a recording before its first event. It plays forward only, and needs much less memory than
     /// a session.
-    pub fn start(recording: Recording) -> Result<World, String> {
-        let session = Session::with(recording.scenario, recording.interventions, Options::default())?;
+    pub fn initial_world(recording: Recording) -> Result<World, SettingsError> {
+        let session = Session::try_with(recording.scenario, recording.interventions, Options::default())?;
         Ok(session.world().clone())
     }
 
     /// Creates a session that will replay `interventions`, positioned before its first event. `options` select whether
     /// it records a trace and checks properties.
-    pub fn with(scenario: Scenario, interventions: Vec<Intervention>, options: Options) -> Result<Session, String> {
+    pub fn try_with(
+        scenario: Scenario,
+        interventions: Vec<Intervention>,
+        options: Options,
+    ) -> Result<Session, SettingsError> {
         let adversarial = scenario.network.scheduler == Scheduler::Adversary;
         let adversary = adversarial.then(|| Rc::new(FlpAdversary::new(&scenario)) as Rc<dyn Adversary>);
         Ok(Session {
-            timeline: Timeline::new(Arc::new(scenario), interventions, options, adversary, Some(evaluation::holds))?,
+            timeline: Timeline::try_new(
+                Arc::new(scenario),
+                interventions,
+                options,
+                adversary,
+                Some(evaluation::holds),
+            )?,
         })
     }
 
@@ -131,7 +142,7 @@ impl Session {
 
     /// Plays all events that are pending at the current time. Under the manual scheduler, this plays the script and
     /// completes all disk writes, after which the run waits for the user.
-    pub fn rest(&mut self) {
+    pub fn run_pending_events(&mut self) {
         self.start_nodes();
         while self.has_pending_work() && self.step() {}
     }

@@ -62,7 +62,7 @@ pub fn actual(condition: &Condition, world: &World) -> String {
             Some(status) => Condition::Property { name: *name, status }.in_words(),
             None => format!("{} is not checked in this protocol", name.text()),
         },
-        Condition::Network { .. } => Condition::Network { whole: world.network().whole() }.in_words(),
+        Condition::Network { .. } => Condition::Network { whole: world.network().is_fully_connected() }.in_words(),
         Condition::Stalled(_) => match diagnose(world) {
             Some(diagnosis) => Condition::Stalled(Some(diagnosis.cause.to_owned())).in_words(),
             None => "the run is not stalled".to_owned(),

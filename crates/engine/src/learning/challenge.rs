@@ -4,17 +4,18 @@
 //! crashing a node or dropping a message. Some goals are impossible, and the learner wins by saying so. A *handout* is
 //! the students' copy of a challenge, without the solution.
 
+use super::error::{DocumentError, DocumentProblem, SolutionError};
 use super::help::Help;
 use super::personal::Personal;
 use super::{
     EXPECTED_ID, MAX_FEEDBACK_CHARS, MAX_TITLE_CHARS, open_versioned, parse_id, parse_json, read_array,
     read_optional_array, read_scenario, read_text, solution,
 };
-use crate::session::Session;
+use crate::session::{ScriptError, Session};
 use consensus_checker::checker::request::CheckRequest;
-use consensus_protocols::protocol::NodeId;
+use consensus_protocols::protocol::{NodeId, SettingsError};
 use consensus_simulation::properties::Assumption;
-use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object, list};
 use consensus_simulation::scenario::json::{Path, is_word, unsigned};
 use consensus_simulation::scenario::{
     Action, Condition, Intervention, Recording, Scenario, Scheduler, Step, Verb, bounds, parse,
@@ -165,7 +166,7 @@ pub enum Solution {
     /// These steps reach the goal. There can be other ways.
     Steps(Vec<Step>),
     /// No run reaches the goal, and a person wins by claiming so. `request` is the question for the checker, the text
-    /// that `CheckRequest::from_json` reads.
+    /// that `CheckRequest::try_from_json` reads.
     Impossible { request: String },
 }
 
@@ -182,34 +183,33 @@ pub struct Counter {
 
 impl Challenge {
     /// Reads a challenge. The error is one sentence that begins with the field's path.
-    pub fn from_json(text: &str) -> Result<Challenge, String> {
+    pub fn try_from_json(text: &str) -> Result<Challenge, DocumentError> {
         Challenge::read(&parse_json(text)?)
     }
 
-    pub(super) fn read(json: &Value) -> Result<Challenge, String> {
+    pub(super) fn read(json: &Value) -> Result<Challenge, DocumentError> {
         let object = open_versioned(json, &Path::Root("the challenge"))?;
-        object.check(FIELDS, || format!("unknown field; a challenge has {}", list(FIELDS)))?;
-        let scenario =
-            read_scenario(&object)?.ok_or_else(|| object.says("scenario", "missing; expected a scenario"))?;
+        object.try_check("a challenge", FIELDS)?;
+        let scenario = read_scenario(&object)?.ok_or_else(|| object.missing("scenario", "a scenario"))?;
         let goal = super::read_condition(&object, "goal", scenario.nodes)?;
         let mut help = Help::read(&object, scenario.nodes)?;
         if object.get("hint").is_some() {
             help.hints.insert(0, read_text(&object, "hint", MAX_FIRST_HINT_CHARS)?);
         }
-        let handout = object.given("handout", "true or false", Value::as_bool)?.unwrap_or(false);
+        let handout = object.try_optional("handout", "true or false", Value::as_bool)?.unwrap_or(false);
         if handout && let Some(field) = SOLUTION_FIELDS.iter().find(|field| object.get(field).is_some()) {
-            return Err(object.says(field, "a handout does not have this field"));
+            return Err(object.field_error(field, DocumentProblem::SolutionInHandout).into());
         }
         help.withhold_solution |= handout;
         let challenge = Challenge {
-            id: object.required("id", EXPECTED_ID, parse_id)?,
+            id: object.try_required("id", EXPECTED_ID, parse_id)?,
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             mission: read_text(&object, "mission", MAX_MISSION_CHARS)?,
             allow: read_allowed_verbs(&object)?,
             limits: read_limits(&object)?,
             keep: read_kept_assumptions(&object)?,
             twin: read_twin(&object, &scenario)?,
-            apart_us: object.integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
+            apart_us: object.try_integer("apart_ms", "a number of milliseconds", 1, bounds::AT_MS)?.map(|ms| ms * 1000),
             solution: if handout { Solution::Steps(Vec::new()) } else { read_solution(&object, &scenario, &goal)? },
             rules: if handout { Vec::new() } else { read_rules(&object, &scenario)? },
             why: read_explanations(&object)?,
@@ -226,20 +226,20 @@ impl Challenge {
 
     /// Makes the `for_ms` durations count from the opening, the time at which the learner takes control. Fails if a
     /// duration no longer fits into its time window.
-    fn with_durations_from_opening(mut self) -> Result<Challenge, String> {
+    fn with_durations_from_opening(mut self) -> Result<Challenge, DocumentError> {
         let dead_ends = self.help.dead_ends.iter().map(|dead_end| &dead_end.when);
         if dead_ends.chain([&self.goal]).all(|condition| condition.duration_us().is_none()) {
             return Ok(self);
         }
         let opening = match self.scenario.network.scheduler {
-            Scheduler::Manual => self.open()?.world().now().next_multiple_of(1000),
+            Scheduler::Manual => self.try_open()?.world().now().next_multiple_of(1000),
             Scheduler::Random | Scheduler::Adversary => self.scenario.opens_at_us.unwrap_or(0),
         };
         let dead_ends = self.help.dead_ends.iter_mut().map(|dead_end| ("dead_ends", &mut dead_end.when));
         for (field, condition) in dead_ends.chain([("goal", &mut self.goal)]) {
             if !condition.count_durations_from(opening) {
-                let ms = opening / 1000;
-                return Err(format!("{field}: for_ms does not fit between the opening at {ms} ms and to_ms"));
+                let cause = DocumentProblem::DurationTooLong { opening_ms: opening / 1000 };
+                return Err(FieldError::new(&Path::Root(field), cause).into());
             }
         }
         Ok(self)
@@ -292,7 +292,7 @@ impl Challenge {
         if opening == 0 || !self.goal.parts().into_iter().any(begins_at_opening) {
             return 0;
         }
-        Session::new(self.scenario.clone()).map_or(0, |mut session| {
+        Session::try_new(self.scenario.clone()).map_or(0, |mut session| {
             session.advance(opening - 1);
             session.world().events()
         })
@@ -316,43 +316,44 @@ impl Challenge {
     }
 
     /// Returns the run at the time at which the learner takes control.
-    pub fn open(&self) -> Result<Session, String> {
-        let mut session = Session::new(self.scenario.clone())?;
+    pub fn try_open(&self) -> Result<Session, SettingsError> {
+        let mut session = Session::try_new(self.scenario.clone())?;
         match self.scenario.network.scheduler {
-            Scheduler::Manual => session.rest(),
+            Scheduler::Manual => session.run_pending_events(),
             Scheduler::Random | Scheduler::Adversary => session.advance(self.scenario.opens_at_us.unwrap_or(0)),
         }
         Ok(session)
     }
 
     /// Returns a recording of the reference solution, up to the moment at which it reaches the goal.
-    pub fn solved(&self) -> Result<Recording, String> {
+    pub fn try_solved(&self) -> Result<Recording, SolutionError> {
         if self.handout {
-            return Err("this is a students’ copy, so it has no solution".to_owned());
+            return Err(SolutionError::Handout);
         }
         let Solution::Steps(steps) = &self.solution else {
-            return Err("this challenge is impossible, so it has no solution".to_owned());
+            return Err(SolutionError::Impossible);
         };
-        let mut session = Session::new(self.scenario.clone())?;
-        solution::play(&mut session, steps)?;
+        let mut session = Session::try_new(self.scenario.clone())?;
+        solution::try_play(&mut session, steps)?;
         session.run_until(self.goal.clone());
         Ok(session.recording())
     }
 
     /// Checks that the reference solution passes through none of the author's dead ends. The error names the field.
-    pub fn check_dead_ends(&self) -> Result<(), String> {
+    pub fn try_check_dead_ends(&self) -> Result<(), SolutionError> {
         if self.help.dead_ends.is_empty() || matches!(self.solution, Solution::Impossible { .. }) {
             return Ok(());
         }
-        let mut session = Session::with(self.scenario.clone(), self.solved()?.interventions, Default::default())?;
+        let mut session =
+            Session::try_with(self.scenario.clone(), self.try_solved()?.interventions, Default::default())?;
         session.run_until(self.goal.clone());
-        self.help.check(self.open()?.world().events(), session.world())
+        self.help.try_check(self.try_open()?.world().events(), session.world())
     }
 
     /// Returns a scenario in which the correct protocol goes through the same steps as `recording`. A step that is
     /// impossible there is left out.
-    pub fn on_correct_protocol(recording: Recording) -> Result<Scenario, String> {
-        let mut scenario = Session::as_scenario(recording)?;
+    pub fn try_on_correct_protocol(recording: Recording) -> Result<Scenario, ScriptError> {
+        let mut scenario = Session::try_as_scenario(recording)?;
         scenario.variant = "correct";
         // The text that says what to watch for describes the broken variant.
         scenario.watch.clear();
@@ -406,72 +407,74 @@ fn added_delay_us(action: &Action) -> u64 {
     }
 }
 
-fn read_allowed_verbs(challenge: &Object<'_>) -> Result<Vec<&'static str>, String> {
+fn read_allowed_verbs(challenge: &Object<'_>) -> Result<Vec<&'static str>, DocumentError> {
     read_array(challenge, "allow", "an array of verbs", |json, path| {
         let verb = VERBS.iter().find(|verb| is_word(json, verb));
-        verb.copied().ok_or_else(|| unexpected(path, format_args!("one of {}", list(VERBS)), json))
+        verb.copied().ok_or_else(|| FieldError::unexpected(path, format_args!("one of {}", list(VERBS)), json).into())
     })
 }
 
-fn read_limits(challenge: &Object<'_>) -> Result<Limits, String> {
+fn read_limits(challenge: &Object<'_>) -> Result<Limits, FieldError> {
     let Some(json) = challenge.get("limits") else { return Ok(Limits::default()) };
     let path = challenge.path_of("limits");
-    let object = Object::open(json, &path, "limits", &["interventions", "crashes", "late_ms"])?;
+    let object = Object::try_open(json, &path, "limits", &["interventions", "crashes", "late_ms"])?;
     let read_limit =
-        |name| Ok::<_, String>(object.integer(name, "a number", 0, MAX_LIMIT)?.map(|limit| limit as usize));
+        |name| Ok::<_, FieldError>(object.try_integer(name, "a number", 0, MAX_LIMIT)?.map(|limit| limit as usize));
     Ok(Limits {
         interventions: read_limit("interventions")?,
         crashes: read_limit("crashes")?,
-        late_us: object.integer("late_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.map(|ms| ms * 1000),
+        late_us: object.try_integer("late_ms", "a number of milliseconds", 1, bounds::DELAY_MS)?.map(|ms| ms * 1000),
     })
 }
 
-fn read_kept_assumptions(challenge: &Object<'_>) -> Result<Vec<Assumption>, String> {
+fn read_kept_assumptions(challenge: &Object<'_>) -> Result<Vec<Assumption>, DocumentError> {
     read_optional_array(challenge, "keep", "an array of assumptions", |json, path| {
         let found = Assumption::names().find(|(_, name)| is_word(json, name));
         let names: Vec<_> = Assumption::names().map(|(_, name)| name).collect();
-        found.map(|(found, _)| found).ok_or_else(|| unexpected(path, format_args!("one of {}", list(&names)), json))
+        found
+            .map(|(found, _)| found)
+            .ok_or_else(|| FieldError::unexpected(path, format_args!("one of {}", list(&names)), json).into())
     })
 }
 
-fn read_twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, String> {
+fn read_twin(challenge: &Object<'_>, scenario: &Scenario) -> Result<Option<Twin>, DocumentError> {
     let Some(json) = challenge.get("twin") else { return Ok(None) };
     let path = challenge.path_of("twin");
-    let object = Object::open(json, &path, "twin", &["node", "script"])?;
+    let object = Object::try_open(json, &path, "twin", &["node", "script"])?;
     let last = u64::from(scenario.nodes) - 1;
-    let node = object.required("node", format!("a node from 0 to {last}"), |json| unsigned(json, 0, last))?;
+    let node = object.try_required("node", format!("a node from 0 to {last}"), |json| unsigned(json, 0, last))?;
     let steps =
-        parse::steps(object.required("script", "an array of steps", Some)?, &object.path_of("script"), scenario)?;
+        parse::steps(object.try_required("script", "an array of steps", Some)?, &object.path_of("script"), scenario)?;
     let script = scenario.script.iter().cloned().chain(steps).collect();
-    let scenario = Scenario { script, ..scenario.clone() }.checked().map_err(|error| format!("{path}: {error}"))?;
+    let scenario =
+        Scenario { script, ..scenario.clone() }.try_checked().map_err(|error| DocumentError::nested(&path, error))?;
     Ok(Some(Twin { node: NodeId(node as u8), scenario }))
 }
 
-fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) -> Result<Solution, String> {
+fn read_solution(challenge: &Object<'_>, scenario: &Scenario, goal: &Condition) -> Result<Solution, DocumentError> {
     match (challenge.get("solution"), challenge.get("impossible")) {
         (Some(json), None) => Ok(Solution::Steps(parse::steps(json, &challenge.path_of("solution"), scenario)?)),
         (None, Some(json)) => {
             let Condition::Property { name, status: "violated" } = goal else {
-                let expected =
-                    "expected a violated property, because the checker of an impossible challenge judges these";
-                return Err(challenge.says("goal", expected));
+                let expected = "a violated property, because the checker of an impossible challenge judges these";
+                return Err(challenge.expected("goal", expected).into());
             };
             let path = challenge.path_of("impossible");
             let fields = ["crashes", "restarts", "lost_disks", "timeouts", "epochs", "states"];
-            Object::open(json, &path, "impossible", &fields)?;
+            Object::try_open(json, &path, "impossible", &fields)?;
             let mut request = json.clone();
             request["properties"] = [name.text()].into_iter().collect();
             let request = request.to_string();
-            CheckRequest::from_json(&request, scenario).map_err(|error| format!("{path}.{error}"))?;
+            CheckRequest::try_from_json(&request, scenario).map_err(DocumentError::SearchBounds)?;
             Ok(Solution::Impossible { request })
         }
-        _ => Err(challenge.says("solution", "expected either solution or impossible")),
+        _ => Err(challenge.expected("solution", "either solution or impossible").into()),
     }
 }
 
-fn read_explanations(challenge: &Object<'_>) -> Result<Vec<Explanation>, String> {
+fn read_explanations(challenge: &Object<'_>) -> Result<Vec<Explanation>, DocumentError> {
     let explanations = read_optional_array(challenge, "why", "an array of reasons", |json, path| {
-        let reason = Object::open(json, path, "a reason", &["text", "reveal"])?;
+        let reason = Object::try_open(json, path, "a reason", &["text", "reveal"])?;
         Ok(Explanation {
             text: read_text(&reason, "text", MAX_REASON_CHARS)?,
             reveal: read_text(&reason, "reveal", MAX_FEEDBACK_CHARS)?,
@@ -480,29 +483,25 @@ fn read_explanations(challenge: &Object<'_>) -> Result<Vec<Explanation>, String>
     match explanations.len() {
         0 => Ok(explanations),
         _ if challenge.get("impossible").is_none() => {
-            Err(challenge.says("why", "only an impossible challenge asks for a reason"))
+            Err(challenge.field_error("why", DocumentProblem::UnexpectedReasons).into())
         }
         2..=5 => Ok(explanations),
-        found => Err(challenge.says("why", format!("expected two to five reasons, found {found}"))),
+        found => Err(challenge.invalid("why", "two to five reasons", found).into()),
     }
 }
 
-fn read_rules(challenge: &Object<'_>, scenario: &Scenario) -> Result<Vec<String>, String> {
+fn read_rules(challenge: &Object<'_>, scenario: &Scenario) -> Result<Vec<String>, DocumentError> {
     let broken = scenario.variant != "correct";
     match challenge.get("rules") {
-        None if broken => Err(challenge.says("rules", "missing; a challenge with a broken variant has four rules")),
+        None if broken => Err(challenge.field_error("rules", DocumentProblem::MissingRules).into()),
         None => Ok(Vec::new()),
-        Some(_) if !broken => Err(challenge.says("rules", "the protocol is correct, so no rule is missing")),
+        Some(_) if !broken => Err(challenge.field_error("rules", DocumentProblem::UnexpectedRules).into()),
         Some(_) => {
             let rules = read_array(challenge, "rules", "four rules", |json, path| {
-                json.as_str().map(str::to_owned).ok_or_else(|| unexpected(path, "a sentence", json))
+                json.as_str().map(str::to_owned).ok_or_else(|| FieldError::unexpected(path, "a sentence", json).into())
             })?;
             let found = rules.len();
-            if found == RULE_CHOICES {
-                Ok(rules)
-            } else {
-                Err(challenge.says("rules", format!("expected 4, found {found}")))
-            }
+            if found == RULE_CHOICES { Ok(rules) } else { Err(challenge.invalid("rules", RULE_CHOICES, found).into()) }
         }
     }
 }

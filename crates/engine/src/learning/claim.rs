@@ -5,6 +5,7 @@
 //! is inconclusive, the original bounds are used, and the verdict lists the moves that they omit.
 
 use super::challenge::{Challenge, Solution};
+use super::error::ClaimError;
 use consensus_checker::checker::request::CheckRequest;
 use consensus_checker::checker::{StopReason, answer, answer_report};
 use consensus_protocols::protocol::NodeId;
@@ -29,7 +30,7 @@ pub struct Claim {
 /// One search for a run that reaches the goal.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClaimSearch {
-    /// The text that [`CheckRequest::from_json`] reads.
+    /// The text that [`CheckRequest::try_from_json`] reads.
     pub request: String,
     /// Its bounds: "crashes: 1 · Retry timeouts of a node: 0".
     pub bounds: String,
@@ -65,18 +66,18 @@ struct MissingMoves {
 
 impl Claim {
     /// Plans the searches. Returns `None` if the challenge has a solution.
-    pub fn of(challenge: &Challenge) -> Result<Option<Claim>, String> {
+    pub fn try_of(challenge: &Challenge) -> Result<Option<Claim>, ClaimError> {
         let Solution::Impossible { request } = &challenge.solution else { return Ok(None) };
-        let missing_kinds = missing_moves(challenge, &CheckRequest::from_json(request, &challenge.scenario)?);
+        let missing_kinds = missing_moves(challenge, &CheckRequest::try_from_json(request, &challenge.scenario)?);
         let search = |request: String, missing_kinds: &[MissingMoves]| {
-            let bounds = CheckRequest::from_json(&request, &challenge.scenario)?.question.bounds;
+            let bounds = CheckRequest::try_from_json(&request, &challenge.scenario)?.question.bounds;
             let bounds = answer_report::bounds_in_words(&challenge.scenario, &bounds);
             let left_out = missing_kinds
                 .iter()
                 .map(|missing| missing.moves.to_owned())
                 .chain(unsupported_moves(challenge))
                 .collect();
-            Ok::<_, String>(ClaimSearch { request, bounds, left_out })
+            Ok::<_, ClaimError>(ClaimSearch { request, bounds, left_out })
         };
         let original = search(request.clone(), &missing_kinds)?;
         let mismatch = if original.left_out.is_empty() {
@@ -88,7 +89,7 @@ impl Claim {
         if missing_kinds.is_empty() {
             return Ok(Some(Claim { searches: vec![original], mismatch }));
         }
-        let mut widened: Value = serde_json::from_str(request).map_err(|error| error.to_string())?;
+        let mut widened: Value = serde_json::from_str(request)?;
         for missing in missing_kinds {
             widened[missing.field] = missing.value;
         }
@@ -116,15 +117,15 @@ impl Claim {
     }
 
     /// Runs the searches on up to `threads` threads, and returns the verdict.
-    pub fn examine(&self, scenario: &Scenario, threads: usize) -> Result<ClaimVerdict, String> {
+    pub fn try_examine(&self, scenario: &Scenario, threads: usize) -> Result<ClaimVerdict, ClaimError> {
         for (index, search) in self.searches.iter().enumerate() {
-            let CheckRequest { question, order, bounds } = CheckRequest::from_json(&search.request, scenario)?;
-            let ended = answer::ask(scenario, &question, order, bounds, threads)?.progress.ended;
+            let CheckRequest { question, order, bounds } = CheckRequest::try_from_json(&search.request, scenario)?;
+            let ended = answer::try_ask(scenario, &question, order, bounds, threads)?.progress.ended;
             if let Some(verdict) = self.verdict_after(index, ended) {
                 return Ok(verdict);
             }
         }
-        Err("a claim needs a search".to_owned())
+        Err(ClaimError::NoSearch)
     }
 }
 

@@ -4,13 +4,14 @@
 //! [`Supplements`] the rest.
 
 use super::deck::file::DeckFile;
+use super::error::DocumentError;
 use super::practice::PracticeSet;
 use super::{
     Challenge, Deck, EXPECTED_ID, Lesson, MAX_COLLECTION_TITLE_CHARS, MAX_TITLE_CHARS, deck, open_versioned, parse_id,
     parse_json, read_array, read_optional_array, read_text,
 };
 use consensus_simulation::scenario::bounds;
-use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object, list};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 
@@ -74,16 +75,16 @@ pub struct Supplements {
 
 impl Collection {
     /// Reads a collection. The error is one sentence that begins with the field's path.
-    pub fn from_json(text: &str) -> Result<Collection, String> {
+    pub fn try_from_json(text: &str) -> Result<Collection, DocumentError> {
         let json = parse_json(text)?;
         let object = open_versioned(&json, &Path::Root("the collection"))?;
-        object.check(FIELDS, || format!("unknown field; a collection has {}", list(FIELDS)))?;
-        object.given("language", "a language tag such as \"de\" or \"pt-BR\"", parse_language_tag)?;
+        object.try_check("a collection", FIELDS)?;
+        object.try_optional("language", "a language tag such as \"de\" or \"pt-BR\"", parse_language_tag)?;
         // Validate the parts that this type does not keep.
         DeckFile::read(&object)?;
         Supplements::read(&object)?;
         if CONTENT_FIELDS.iter().all(|field| object.get(field).is_none()) {
-            return Err(object.says("groups", format_args!("missing; expected one of {}", list(CONTENT_FIELDS))));
+            return Err(object.missing("groups", format_args!("one of {}", list(CONTENT_FIELDS))).into());
         }
         Ok(Collection {
             title: read_text(&object, "title", MAX_COLLECTION_TITLE_CHARS)?,
@@ -96,12 +97,12 @@ impl Collection {
 impl Supplements {
     /// Reads these parts of a collection, and ignores the others. The error is one sentence that begins with the
     /// field's path.
-    pub fn from_json(text: &str) -> Result<Supplements, String> {
+    pub fn try_from_json(text: &str) -> Result<Supplements, DocumentError> {
         Supplements::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
     }
 
-    fn read(collection: &Object<'_>) -> Result<Supplements, String> {
-        let practice = read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::read))?;
+    fn read(collection: &Object<'_>) -> Result<Supplements, DocumentError> {
+        let practice = read_optional_array(collection, "practice", "an array", item_reader(PracticeSet::try_read))?;
         let exercises = read_optional_array(collection, "exercises", "an array", item_reader(read_exercise))?;
         let mut decks = read_optional_array(collection, "decks", "an array", item_reader(read_inline_deck))?;
         decks.retain(|deck| !matches!(deck, Item::Own(deck) if deck.slides.is_empty()));
@@ -119,30 +120,32 @@ fn parse_language_tag(json: &Value) -> Option<&str> {
 }
 
 /// Validates only the fields needed to list a programming exercise, and returns its JSON unchanged.
-fn read_exercise(json: &Value) -> Result<Value, String> {
+fn read_exercise(json: &Value) -> Result<Value, DocumentError> {
     let root = Path::Root("the exercise");
-    let object = Object::raw(json, &root)?;
-    object.required("id", EXPECTED_ID, parse_id)?;
+    let object = Object::try_raw(json, &root)?;
+    object.try_required("id", EXPECTED_ID, parse_id)?;
     read_text(&object, "title", bounds::TITLE_CHARS)?;
-    object.required("starter", "the code to begin with", Some)?;
+    object.try_required("starter", "the code to begin with", Some)?;
     Ok(json.clone())
 }
 
-fn read_inline_deck(json: &Value) -> Result<Deck, String> {
+fn read_inline_deck(json: &Value) -> Result<Deck, DocumentError> {
     let root = Path::Root("the deck");
-    Object::open(json, &root, "a deck", &["$schema", "version", "title", deck::SLIDES_FIELD])?;
+    Object::try_open(json, &root, "a deck", &["$schema", "version", "title", deck::SLIDES_FIELD])?;
     let object = open_versioned(json, &root)?;
     let deck = DeckFile::read(&object)?.map(Deck::from);
-    deck.ok_or_else(|| object.says(deck::SLIDES_FIELD, "missing; expected an array of scenarios"))
+    deck.ok_or_else(|| object.missing(deck::SLIDES_FIELD, "an array of scenarios").into())
 }
 
 /// Returns a parser for an item, which is either an ID or an inline object that `read` parses.
-fn item_reader<T>(read: fn(&Value) -> Result<T, String>) -> impl Fn(&Value, &Path<'_>) -> Result<Item<T>, String> {
+fn item_reader<T>(
+    read: fn(&Value) -> Result<T, DocumentError>,
+) -> impl Fn(&Value, &Path<'_>) -> Result<Item<T>, DocumentError> {
     move |json, path| match json {
         Value::Object(_) => {
-            read(json).map(|item| Item::Own(Box::new(item))).map_err(|error| format!("{path}: {error}"))
+            read(json).map(|item| Item::Own(Box::new(item))).map_err(|error| DocumentError::nested(path, error))
         }
-        _ => parse_id(json).map(Item::Id).ok_or_else(|| unexpected(path, EXPECTED_ID, json)),
+        _ => parse_id(json).map(Item::Id).ok_or_else(|| FieldError::unexpected(path, EXPECTED_ID, json).into()),
     }
 }
 
@@ -151,10 +154,10 @@ fn read_groups<T>(
     collection: &Object<'_>,
     field: &str,
     items: &str,
-    read: fn(&Value) -> Result<T, String>,
-) -> Result<Vec<Group<T>>, String> {
+    read: fn(&Value) -> Result<T, DocumentError>,
+) -> Result<Vec<Group<T>>, DocumentError> {
     read_optional_array(collection, field, "an array of groups", |json, path| {
-        let object = Object::open(json, path, "a group", &["title", items])?;
+        let object = Object::try_open(json, path, "a group", &["title", items])?;
         Ok(Group {
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             items: read_array(&object, items, "an array", item_reader(read))?,

@@ -7,6 +7,7 @@ pub(super) mod plain;
 
 pub use narration::{Narration, Stop};
 
+use super::error::DocumentError;
 use consensus_simulation::scenario::{Scenario, link};
 
 /// The field of a collection that lists the slides.
@@ -44,12 +45,13 @@ pub enum Run {
 
 impl Run {
     /// Parses the content of a file that holds either a scenario or a share link.
-    pub fn from_file(text: &str) -> Result<Run, String> {
-        if link::in_file(text) { Run::from_link(text) } else { Scenario::from_json(text).map(Run::from_scenario) }
+    pub fn try_from_file(text: &str) -> Result<Run, DocumentError> {
+        if link::in_file(text) { Run::from_link(text) } else { Ok(Run::from_scenario(Scenario::try_from_json(text)?)) }
     }
 
-    fn from_link(text: &str) -> Result<Run, String> {
-        link::decode(text).map(|_| Run::Link(text.to_owned()))
+    fn from_link(text: &str) -> Result<Run, DocumentError> {
+        link::try_decode(text)?;
+        Ok(Run::Link(text.to_owned()))
     }
 
     fn from_scenario(scenario: Scenario) -> Run {

@@ -3,7 +3,8 @@
 
 use super::challenge::{Challenge, Solution, Twin};
 use super::claim::{Claim, ClaimVerdict, INCONCLUSIVE};
-use crate::comparison;
+use super::error::ClaimError;
+use crate::comparison::{self, ComparisonError};
 use crate::evaluation::{Evaluation, actual, is_unknown};
 use crate::session::{Session, describe};
 use consensus_protocols::erased::AnyProtocol;
@@ -59,9 +60,9 @@ pub fn grade(challenge: &Challenge, recording: &Recording) -> Grade {
         let title = &challenge.title;
         return Grade::failed(format!("The run does not belong to the challenge “{title}”: {field} differs."));
     }
-    let mut world = match Session::start(recording.clone()) {
+    let mut world = match Session::initial_world(recording.clone()) {
         Ok(world) => world,
-        Err(sentence) => return Grade::failed(format!("The run cannot be replayed: {sentence}.")),
+        Err(error) => return Grade::failed(format!("The run cannot be replayed: {error}.")),
     };
     // Evaluate each part of a conjunction separately, so that the feedback can name the part that failed.
     let parts = match &challenge.goal {
@@ -134,14 +135,14 @@ pub fn belongs(challenge: &Challenge, recording: &Recording) -> bool {
 
 /// Grades the claim that a challenge is impossible, by letting the model checker search for a run that reaches the
 /// goal.
-pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
+pub fn try_grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, ClaimError> {
     if challenge.handout {
         return Ok(ClaimVerdict::failed("A students’ copy cannot judge a claim. Mark it with the full file.").into());
     }
-    let Some(claim) = Claim::of(challenge)? else {
+    let Some(claim) = Claim::try_of(challenge)? else {
         return Ok(Grade::failed("The challenge is possible.".to_owned()));
     };
-    claim.examine(&challenge.scenario, threads).map(Grade::from)
+    claim.try_examine(&challenge.scenario, threads).map(Grade::from)
 }
 
 /// Names a field in which the two scenarios differ. Ignores descriptive text, the opening time, and a later stop time.
@@ -181,7 +182,7 @@ fn check_interventions(challenge: &Challenge, world: &World) -> Option<Reason> {
 
 /// Reports the first event by which `twin.node` can distinguish the learner's run from the run of `twin.scenario`.
 fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
-    let mut other = Session::start(Recording::new(twin.scenario.clone())).ok()?;
+    let mut other = Session::initial_world(Recording::new(twin.scenario.clone())).ok()?;
     while other.next_at().is_some_and(|at| at <= world.now()) && other.step() {}
     let node = twin.node;
     let ours = events_observed_by(node, world);
@@ -207,14 +208,14 @@ fn check_indistinguishable(twin: &Twin, world: &World) -> Option<Reason> {
 /// Replays the learner's faults on all majority-based log protocols, and measures each one's longest stall. Reports a
 /// failure if the best and the worst protocol differ by less than `min_difference_us`.
 fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: &World) -> Option<Reason> {
-    let measured = comparison::with_faults(recording.clone()).and_then(|mut scenario| {
+    let measured = comparison::try_with_faults(recording.clone()).and_then(|mut scenario| {
         scenario.stop.at_us = Some(world.now());
         scenario.stop.quiescent = false;
         comparison::protocols().map(|protocol| Ok((longest_stall_us(&scenario, protocol)?, protocol.title))).collect()
     });
     let stalls: Vec<(u64, &str)> = match measured {
         Ok(stalls) => stalls,
-        Err(sentence) => return Some(Reason { sentence: format!("{sentence}."), event: None }),
+        Err(error) => return Some(Reason { sentence: format!("{error}."), event: None }),
     };
     let &(shortest_us, fastest) = stalls.iter().min()?;
     let &(longest_us, slowest) = stalls.iter().max()?;
@@ -233,10 +234,10 @@ fn check_stall_difference(min_difference_us: u64, recording: &Recording, world: 
 
 /// Returns the longest time without a commit when `protocol` runs `scenario`. For speed, the run keeps no checkpoints,
 /// and checks properties only if the script has `expect` steps.
-fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64, String> {
+fn longest_stall_us(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<u64, ComparisonError> {
     let properties = scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
-    let scenario = comparison::on_protocol(scenario, protocol)?;
-    let mut world = Session::with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
+    let scenario = comparison::try_on_protocol(scenario, protocol)?;
+    let mut world = Session::try_with(scenario, Vec::new(), Options { trace: true, properties })?.world().clone();
     while world.step() {}
     Ok(comparison::standstill(&world))
 }
@@ -272,4 +273,9 @@ fn check_message_delays(challenge: &Challenge, world: &World) -> Option<Reason> 
             event: ended.or(Some(message.sent)),
         })
     })
+}
+
+/// Like [`try_grade_claim`], but returns the error as text.
+pub fn grade_claim(challenge: &Challenge, threads: usize) -> Result<Grade, String> {
+    try_grade_claim(challenge, threads).map_err(|error| error.to_string())
 }

@@ -4,6 +4,7 @@
 //! run, or offer challenges. Right answers are not hard-coded: each answer has a condition, which is evaluated against
 //! the run.
 
+use super::error::{DocumentError, DocumentProblem, LessonError, LessonProblem, SolutionError};
 use super::help::Help;
 use super::practice::KINDS;
 use super::{
@@ -12,8 +13,8 @@ use super::{
 };
 use crate::evaluation;
 use crate::session::Session;
-use consensus_protocols::protocol::NodeId;
-use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_protocols::protocol::{NodeId, SettingsError};
+use consensus_simulation::scenario::fields::{FieldError, Object, list};
 use consensus_simulation::scenario::json::{Path, unsigned};
 use consensus_simulation::scenario::{Condition, Scenario, Step, condition, parse};
 use consensus_simulation::simulation::{Event, EventKind, World};
@@ -278,7 +279,7 @@ impl fmt::Display for Answer {
 
 /// Returns the nodes in the order in which their conditions come to hold.
 fn satisfaction_order(conditions: &[Condition], world: &World) -> Vec<NodeId> {
-    let Ok(mut past) = world.at_start() else { return Vec::new() };
+    let Ok(mut past) = world.try_at_start() else { return Vec::new() };
     let mut pending: Vec<_> = NodeId::all(conditions.len())
         .zip(conditions)
         .map(|(node, condition)| (node, evaluation::Evaluation::before(condition.clone(), &past)))
@@ -306,13 +307,13 @@ fn logged_values(world: &World) -> IndexSet<String> {
 
 impl Lesson {
     /// Reads a lesson. The error is one sentence that begins with the field's path.
-    pub fn from_json(text: &str) -> Result<Lesson, String> {
+    pub fn try_from_json(text: &str) -> Result<Lesson, DocumentError> {
         Lesson::read(&parse_json(text)?)
     }
 
-    pub(super) fn read(json: &Value) -> Result<Lesson, String> {
+    pub(super) fn read(json: &Value) -> Result<Lesson, DocumentError> {
         let object = open_versioned(json, &Path::Root("the lesson"))?;
-        object.check(FIELDS, || format!("unknown field; a lesson has {}", list(FIELDS)))?;
+        object.try_check("a lesson", FIELDS)?;
         // The run that a step without a scenario continues.
         let mut run: Option<Scenario> = None;
         let steps = read_array(&object, "steps", "an array of steps", |json, path| {
@@ -325,10 +326,10 @@ impl Lesson {
             Ok(step)
         })?;
         Ok(Lesson {
-            id: object.required("id", EXPECTED_ID, parse_id)?,
+            id: object.try_required("id", EXPECTED_ID, parse_id)?,
             title: read_text(&object, "title", MAX_TITLE_CHARS)?,
             summary: read_text(&object, "summary", MAX_QUESTION_CHARS)?,
-            minutes: object.required("minutes", "a number from 1 to 60", |json| unsigned(json, 1, 60))? as u8,
+            minutes: object.try_required("minutes", "a number from 1 to 60", |json| unsigned(json, 1, 60))? as u8,
             steps,
             remember: read_optional_array(&object, "remember", "an array of things to remember", read_takeaway)?,
         })
@@ -336,7 +337,7 @@ impl Lesson {
 
     /// Returns the run at the beginning of a step, with the preceding questions played through. Returns `None` if there
     /// is no run yet, or if it depends on how the learner did earlier tasks.
-    pub fn open(&self, step: usize) -> Result<Option<Session>, String> {
+    pub fn try_open(&self, step: usize) -> Result<Option<Session>, SettingsError> {
         let steps = &self.steps[..=step.min(self.steps.len() - 1)];
         let first = steps.iter().rposition(|step| step.scenario.is_some());
         let Some((first, scenario)) = first.and_then(|index| Some((index, steps[index].scenario.as_ref()?))) else {
@@ -362,61 +363,61 @@ impl Lesson {
     }
 
     /// Returns the run of a step after the reference solution has done its tasks.
-    pub fn solved(&self, step: usize) -> Result<Session, String> {
-        match (self.steps.get(step).map(|step| &step.exercise), self.open(step)?) {
+    pub fn try_solved(&self, step: usize) -> Result<Session, SolutionError> {
+        match (self.steps.get(step).map(|step| &step.exercise), self.try_open(step)?) {
             (Some(Exercise::Tasks { tasks, solution, .. }), Some(mut session)) => {
                 do_tasks(&mut session, tasks, solution).map(|()| session)
             }
-            _ => Err("this step has no tasks, so it has no solution".to_owned()),
+            _ => Err(SolutionError::NoTasks),
         }
     }
 
     /// Validates the lesson by playing it: every `until` is reached, every question has right and wrong answers, and
     /// the solutions complete all tasks. The error names the step.
-    pub fn check(&self) -> Result<(), String> {
+    pub fn try_check(&self) -> Result<(), LessonError> {
         let mut session = None;
         for (index, step) in self.steps.iter().enumerate() {
-            check_step(step, &mut session).map_err(|error| format!("steps[{index}].{error}"))?;
+            check_step(step, &mut session).map_err(|cause| LessonError { step: index, cause })?;
         }
         Ok(())
     }
 }
 
 /// Returns the run of a step with a scenario, at the moment at which it opens.
-fn open_step(step: &LessonStep, scenario: &Scenario) -> Result<Session, String> {
-    let mut session = Session::new(scenario.clone())?;
+fn open_step(step: &LessonStep, scenario: &Scenario) -> Result<Session, SettingsError> {
+    let mut session = Session::try_new(scenario.clone())?;
     session.advance(step.opens_at_us.or(scenario.opens_at_us).unwrap_or(0));
     Ok(session)
 }
 
-fn check_step(step: &LessonStep, session: &mut Option<Session>) -> Result<(), String> {
+fn check_step(step: &LessonStep, session: &mut Option<Session>) -> Result<(), LessonProblem> {
     if let Some(scenario) = &step.scenario {
-        *session = Some(open_step(step, scenario).map_err(|sentence| format!("scenario: {sentence}"))?);
+        *session = Some(open_step(step, scenario).map_err(LessonProblem::Settings)?);
     }
     match (&step.exercise, session) {
         (Exercise::Question(question), Some(session)) => check_question(question, session),
         (Exercise::Tasks { tasks, solution, .. }, Some(session)) => {
             let begin = session.world().events();
             do_tasks(session, tasks, solution)?;
-            step.help.check(begin, session.world())
+            Ok(step.help.try_check(begin, session.world())?)
         }
         _ => Ok(()),
     }
 }
 
 /// Plays the run until the question is judged, and checks that the question can be answered but is not trivial.
-fn check_question(question: &Question, session: &mut Session) -> Result<(), String> {
+fn check_question(question: &Question, session: &mut Session) -> Result<(), LessonProblem> {
     let offered_commands = logged_values(session.world());
     if !session.run_until(question.until.clone()) {
-        return Err("until: the run ends before this holds".to_owned());
+        return Err(LessonProblem::UntilNotReached);
     }
     let world = session.world();
     let is_right = |answer: &Answer| question.judge(answer, world).is_some_and(|reply| reply.right);
-    let expect_some_right = |noun: &str, answers: Vec<Answer>| {
+    let expect_some_right = |kind: &'static str, answers: Vec<Answer>| {
         let right_count = answers.iter().filter(|answer| is_right(answer)).count();
         match right_count {
-            0 => Err(format!("right: no {noun} is right in this run")),
-            count if count == answers.len() => Err(format!("right: every {noun} is right in this run")),
+            0 => Err(LessonProblem::NoRightAnswer { kind }),
+            count if count == answers.len() => Err(LessonProblem::NoWrongAnswer { kind }),
             _ => Ok(()),
         }
     };
@@ -428,40 +429,43 @@ fn check_question(question: &Question, session: &mut Session) -> Result<(), Stri
             expect_some_right("command", offered_commands.into_iter().map(Answer::Command).collect())
         }
         Answers::Order { count, right, .. } => match satisfaction_order(right, world).len() {
-            found if found < *count => Err(format!("right: expected {count} nodes in this run, found {found}")),
+            found if found < *count => Err(LessonProblem::TooFewNodes { expected: *count, found }),
             _ => Ok(()),
         },
         Answers::Choices(choices) => match (0..choices.len()).map(Answer::Choice).filter(is_right).count() {
             1 => Ok(()),
-            found => Err(format!("answer: expected one right choice in this run, found {found}")),
+            found => Err(LessonProblem::RightChoiceCount { found }),
         },
         Answers::Moment { .. } => match question.moments(world) {
             Some(_) => Ok(()),
-            None => Err("right: expected a moment in this run from which on it holds".to_owned()),
+            None => Err(LessonProblem::NoRightMoment),
         },
     }
 }
 
 /// Plays a solution, and goes on until all tasks are done.
-fn do_tasks(session: &mut Session, tasks: &[Task], solution: &[Step]) -> Result<(), String> {
-    solution::play(session, solution)?;
+fn do_tasks(session: &mut Session, tasks: &[Task], solution: &[Step]) -> Result<(), SolutionError> {
+    solution::try_play(session, solution)?;
     let undone = tasks.iter().position(|task| !session.run_until(task.done.clone()));
-    undone.map_or(Ok(()), |task| Err(format!("tasks[{task}].done: the solution does not reach this")))
+    undone.map_or(Ok(()), |index| Err(SolutionError::TaskNotDone { index }))
 }
 
-fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, String> {
+fn read_practice(json: &Value, path: &Path<'_>) -> Result<Practice, DocumentError> {
     let kind = |json: &Value| KINDS.iter().copied().find(|kind| json.as_str() == Some(kind));
     let expected = format!("one of {}", list(KINDS));
     if !json.is_object() {
-        return Ok(Practice { kind: kind(json).ok_or_else(|| unexpected(path, expected, json))?, seed: None });
+        return Ok(Practice {
+            kind: kind(json).ok_or_else(|| FieldError::unexpected(path, expected, json))?,
+            seed: None,
+        });
     }
-    let object = Object::open(json, path, "a practice question", &["kind", "seed"])?;
-    let seed = object.integer("seed", "a seed", 0, u32::MAX.into())?;
-    Ok(Practice { kind: object.required("kind", expected, kind)?, seed })
+    let object = Object::try_open(json, path, "a practice question", &["kind", "seed"])?;
+    let seed = object.try_integer("seed", "a seed", 0, u32::MAX.into())?;
+    Ok(Practice { kind: object.try_required("kind", expected, kind)?, seed })
 }
 
-fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, String> {
-    let object = Object::open(json, path, "a thing to remember", &["term", "statement", "source"])?;
+fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, DocumentError> {
+    let object = Object::try_open(json, path, "a thing to remember", &["term", "statement", "source"])?;
     Ok(Takeaway {
         term: read_text(&object, "term", MAX_TITLE_CHARS)?,
         statement: read_text(&object, "statement", MAX_STATEMENT_CHARS)?,
@@ -470,8 +474,8 @@ fn read_takeaway(json: &Value, path: &Path<'_>) -> Result<Takeaway, String> {
 }
 
 /// Reads a step. `previous` is the scenario that the step continues if it has none of its own.
-fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Result<LessonStep, String> {
-    let object = Object::raw(json, path)?;
+fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Result<LessonStep, DocumentError> {
+    let object = Object::try_raw(json, path)?;
     let kinds = [
         ("ask", QUESTION_FIELDS),
         ("tasks", TASK_FIELDS),
@@ -480,26 +484,22 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
     ];
     let kind = kinds.iter().find(|(name, _)| object.get(name).is_some());
     let known = [STEP_FIELDS, kind.map_or(&[], |(_, fields)| *fields)].concat();
-    object.check(&known, || format!("unknown field; this step has {}", list(&known)))?;
+    object.try_check("this step", &known)?;
     let own_scenario = read_scenario(&object)?;
     let scenario = own_scenario.as_ref().or(previous.as_ref());
-    let require_scenario = || {
-        scenario.ok_or_else(|| {
-            object.says("scenario", "missing; the first step and a step after tasks need a scenario of their own")
-        })
-    };
+    let require_scenario = || scenario.ok_or_else(|| object.field_error("scenario", DocumentProblem::MissingScenario));
     let exercise = match kind {
         Some(("ask", _)) => Exercise::Question(read_question(&object, require_scenario()?)?),
         Some(("tasks", _)) => {
             let scenario = require_scenario()?;
             let tasks = read_array(&object, "tasks", "an array of tasks", |json, path| {
-                let task = Object::open(json, path, "a task", &["text", "done"])?;
+                let task = Object::try_open(json, path, "a task", &["text", "done"])?;
                 Ok(Task {
                     text: read_text(&task, "text", MAX_LABEL_CHARS)?,
                     done: read_condition(&task, "done", scenario.nodes)?,
                 })
             })?;
-            let solution = object.required("solution", "an array of steps", Some)?;
+            let solution = object.try_required("solution", "an array of steps", Some)?;
             let after = if object.get("after").is_some() {
                 read_text(&object, "after", MAX_FEEDBACK_CHARS)?
             } else {
@@ -509,7 +509,7 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
         }
         Some(_) => {
             Exercise::Challenges(read_optional_array(&object, "challenges", "an array of ids", |json, path| {
-                parse_id(json).ok_or_else(|| unexpected(path, EXPECTED_ID, json))
+                parse_id(json).ok_or_else(|| FieldError::unexpected(path, EXPECTED_ID, json).into())
             })?)
         }
         None => Exercise::Read,
@@ -524,69 +524,69 @@ fn read_step(json: &Value, path: &Path<'_>, previous: &Option<Scenario>) -> Resu
     };
     let words = text.split_whitespace().count();
     if words > MAX_STEP_WORDS {
-        return Err(object.says("text", format!("expected at most {MAX_STEP_WORDS} words, found {words}")));
+        return Err(object.invalid("text", format_args!("at most {MAX_STEP_WORDS} words"), words).into());
     }
     let opens_at_us = parse::moment(&object, "opens_at_ms")?;
     if opens_at_us.is_some() && own_scenario.is_none() {
-        return Err(object.says("opens_at_ms", "only a step with a scenario opens a run"));
+        return Err(object.field_error("opens_at_ms", DocumentProblem::OpeningWithoutScenario).into());
     }
     let practice = read_optional_array(&object, "practice", "an array of kinds of question", read_practice)?;
     Ok(LessonStep { text, scenario: own_scenario, opens_at_us, exercise, help, practice })
 }
 
 /// Reads the field `reveal`, which has a reply for each of `names`.
-fn read_replies<const N: usize>(step: &Object<'_>, names: [&str; N]) -> Result<[String; N], String> {
-    let json = step.required("reveal", format!("an object with {}", list(&names)), Some)?;
+fn read_replies<const N: usize>(step: &Object<'_>, names: [&str; N]) -> Result<[String; N], FieldError> {
+    let json = step.try_required("reveal", format!("an object with {}", list(&names)), Some)?;
     let path = step.path_of("reveal");
-    let reveal = Object::open(json, &path, "reveal", &names)?;
+    let reveal = Object::try_open(json, &path, "reveal", &names)?;
     let replies =
         names.iter().map(|name| read_text(&reveal, name, MAX_FEEDBACK_CHARS)).collect::<Result<Vec<_>, _>>()?;
     Ok(replies.try_into().expect("a reply for each name"))
 }
 
-fn read_question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, String> {
+fn read_question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, DocumentError> {
     let nodes = scenario.nodes;
     let expected = "\"node\", \"command\", \"moment\", {\"nodes\": 2} or an array of choices";
     // Builds one condition per node, by substituting the node for the placeholder.
     let condition_per_node = || {
-        let right = step.required("right", "a condition that names \"answer\"", Some)?;
+        let right = step.try_required("right", "a condition that names \"answer\"", Some)?;
         let path = step.path_of("right");
         let right = (0..nodes).map(|node| condition::read(&substitute_answer(right, &node.into()), &path, nodes));
         right.collect::<Result<Vec<_>, _>>()
     };
-    let answers = match step.required("answer", expected, Some)? {
+    let answers = match step.try_required("answer", expected, Some)? {
         Value::String(kind) if kind == "node" => {
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
             Answers::Node { right: condition_per_node()?, if_right, if_wrong }
         }
         Value::String(kind) if kind == "command" => {
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
-            let right = step.required("right", "a condition that names \"answer\"", Some)?.clone();
+            let right = step.try_required("right", "a condition that names \"answer\"", Some)?.clone();
             condition::read(&right, &step.path_of("right"), nodes)?;
             Answers::Command { right, if_right, if_wrong }
         }
         Value::Object(fields) if fields.len() == 1 && fields.contains_key("nodes") => {
             let path = step.path_of("answer");
-            let answer = Object::raw(step.required("answer", expected, Some)?, &path)?;
-            let count = answer.integer("nodes", "a number of nodes", 2, nodes.into())?.unwrap_or(2) as usize;
+            let answer = Object::try_raw(step.try_required("answer", expected, Some)?, &path)?;
+            let count = answer.try_integer("nodes", "a number of nodes", 2, nodes.into())?.unwrap_or(2) as usize;
             let [if_right, if_wrong] = read_replies(step, ["right", "wrong"])?;
             Answers::Order { count, right: condition_per_node()?, if_right, if_wrong }
         }
         Value::Array(_) => {
             if let Some(name) = ["right", "reveal"].iter().find(|name| step.get(name).is_some()) {
-                return Err(step.says(name, "each choice has a field of its own for this"));
+                return Err(step.field_error(name, DocumentProblem::BelongsInChoice).into());
             }
             let choices = read_array(step, "answer", "an array of choices", |json, path| {
-                let choice = Object::open(json, path, "a choice", &["text", "right", "reveal"])?;
+                let choice = Object::try_open(json, path, "a choice", &["text", "right", "reveal"])?;
                 let sentence = read_text(&choice, "text", MAX_LABEL_CHARS)?;
                 let reveal = read_text(&choice, "reveal", MAX_FEEDBACK_CHARS)?;
                 if ["yes", "no"].contains(&sentence.to_ascii_lowercase().as_str()) {
-                    return Err(choice.says("text", "yes and no can be guessed; ask what happens instead"));
+                    return Err(choice.field_error("text", DocumentProblem::YesOrNoChoice).into());
                 }
                 Ok(Choice { text: sentence, right: read_condition(&choice, "right", nodes)?, reveal })
             })?;
             if !(2..=5).contains(&choices.len()) {
-                return Err(step.says("answer", format!("expected two to five choices, found {}", choices.len())));
+                return Err(step.invalid("answer", "two to five choices", choices.len()).into());
             }
             Answers::Choices(choices)
         }
@@ -594,7 +594,7 @@ fn read_question(step: &Object<'_>, scenario: &Scenario) -> Result<Question, Str
             let [if_right, if_early, if_late] = read_replies(step, ["right", "early", "late"])?;
             Answers::Moment { right: read_condition(step, "right", nodes)?, if_right, if_early, if_late }
         }
-        other => return Err(unexpected(&step.path_of("answer"), expected, other)),
+        other => return Err(FieldError::unexpected(&step.path_of("answer"), expected, other).into()),
     };
     Ok(Question {
         ask: read_text(step, "ask", MAX_QUESTION_CHARS)?,

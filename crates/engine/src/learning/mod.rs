@@ -26,6 +26,7 @@ pub mod class;
 pub mod collection;
 pub mod deck;
 pub mod document;
+mod error;
 pub mod grade;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod help;
@@ -51,10 +52,11 @@ pub use challenge::Challenge;
 pub use collection::Collection;
 pub use deck::Deck;
 pub use document::Document;
+pub use error::{ClaimError, DocumentError, DocumentProblem, LessonError, LessonProblem, SolutionError};
 pub use grade::{Grade, Reason, grade};
 pub use lesson::Lesson;
 
-use consensus_simulation::scenario::fields::{Object, array, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
 use consensus_simulation::scenario::json::{Path, unsigned};
 use consensus_simulation::scenario::{Condition, Scenario, bounds, json, library, parse};
 use serde_json::Value;
@@ -69,43 +71,39 @@ const MAX_FEEDBACK_CHARS: usize = 400;
 /// Describes a valid ID in error messages.
 const EXPECTED_ID: &str = "a name of lowercase letters, digits and hyphens";
 
-/// The error for a programming exercise (a file with `starter` code), which the engine cannot read.
-const EXERCISE_ERROR: &str = "the file is an exercise in JavaScript; open it in the playground's workbench, or grade \
-    it under Node with the command of the npm package consensus-playground";
-
 /// Parses the content of a file as JSON, after checking its size.
-fn parse_json(text: &str) -> Result<Value, String> {
-    consensus_simulation::input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
-    json::parse(text.as_bytes())
+fn parse_json(text: &str) -> Result<Value, DocumentError> {
+    consensus_simulation::input::try_check_size(text.len() as u64, bounds::FILE_BYTES)?;
+    Ok(json::try_parse(text.as_bytes())?)
 }
 
 /// Returns the root object of a file after checking its format version. Call this before checking other fields, because
 /// a later version may have fields that this one does not know.
-fn open_versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, String> {
-    let object = Object::raw(json, root)?;
+fn open_versioned<'a>(json: &'a Value, root: &'a Path<'a>) -> Result<Object<'a>, DocumentError> {
+    let object = Object::try_raw(json, root)?;
     if object.get("starter").is_some() {
-        return Err(EXERCISE_ERROR.to_owned());
+        return Err(DocumentError::IsExercise);
     }
-    object.required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
-    object.given("$schema", "a string", Value::as_str)?;
+    object.try_required("version", "1, the version of the format", |json| unsigned(json, 1, 1))?;
+    object.try_optional("$schema", "a string", Value::as_str)?;
     Ok(object)
 }
 
 /// Reads the required field `name`, a string of 1 to `max_chars` characters.
-fn read_text(object: &Object<'_>, name: &str, max_chars: usize) -> Result<String, String> {
-    let json = object.required(name, format_args!("a string of 1 to {max_chars} characters"), Some)?;
+fn read_text(object: &Object<'_>, name: &str, max_chars: usize) -> Result<String, FieldError> {
+    let json = object.try_required(name, format_args!("a string of 1 to {max_chars} characters"), Some)?;
     parse_text(json, &object.path_of(name), max_chars)
 }
 
 /// Parses a string of 1 to `max_chars` characters.
-fn parse_text(json: &Value, path: &Path<'_>, max_chars: usize) -> Result<String, String> {
+fn parse_text(json: &Value, path: &Path<'_>, max_chars: usize) -> Result<String, FieldError> {
     let text = json.as_str().filter(|text| (1..=max_chars).contains(&text.chars().count()));
     text.map(str::to_owned)
-        .ok_or_else(|| unexpected(path, format_args!("a string of 1 to {max_chars} characters"), json))
+        .ok_or_else(|| FieldError::unexpected(path, format_args!("a string of 1 to {max_chars} characters"), json))
 }
 
 /// Reads the optional field `student_id`, a label such as "student number". A blank string counts as missing.
-fn read_student_id(object: &Object<'_>) -> Result<Option<String>, String> {
+fn read_student_id(object: &Object<'_>) -> Result<Option<String>, FieldError> {
     let Some(json) = object.get("student_id") else { return Ok(None) };
     if json.as_str().is_some_and(|text| text.trim().is_empty()) {
         return Ok(None);
@@ -124,13 +122,13 @@ fn read_array<T>(
     object: &Object<'_>,
     name: &str,
     expected: &str,
-    mut read: impl FnMut(&Value, &Path<'_>) -> Result<T, String>,
-) -> Result<Vec<T>, String> {
-    let json = object.required(name, expected, Some)?;
+    mut read: impl FnMut(&Value, &Path<'_>) -> Result<T, DocumentError>,
+) -> Result<Vec<T>, DocumentError> {
+    let json = object.try_required(name, expected, Some)?;
     let path = object.path_of(name);
-    let items = array(json, &path, expected)?;
+    let items = try_array(json, &path, expected)?;
     if items.is_empty() {
-        return Err(format!("{path}: expected {expected}, found none"));
+        return Err(FieldError::invalid(&path, expected, "none").into());
     }
     (0..).zip(items).map(|(index, item)| read(item, &Path::Index(&path, index))).collect()
 }
@@ -140,28 +138,28 @@ fn read_optional_array<T>(
     object: &Object<'_>,
     name: &str,
     expected: &str,
-    read: impl FnMut(&Value, &Path<'_>) -> Result<T, String>,
-) -> Result<Vec<T>, String> {
+    read: impl FnMut(&Value, &Path<'_>) -> Result<T, DocumentError>,
+) -> Result<Vec<T>, DocumentError> {
     if object.get(name).is_none() { Ok(Vec::new()) } else { read_array(object, name, expected, read) }
 }
 
 /// Reads the optional field `scenario`: either the name of a built-in scenario, or an inline one.
-fn read_scenario(object: &Object<'_>) -> Result<Option<Scenario>, String> {
+fn read_scenario(object: &Object<'_>) -> Result<Option<Scenario>, DocumentError> {
     let Some(json) = object.get("scenario") else { return Ok(None) };
     let scenario = match json.as_str() {
-        Some(name) => match library::find(name) {
-            Some(built_in) => built_in.scenario(),
-            None => Err(format!("no scenario of the playground is called {name:?}")),
-        },
+        Some(name) => {
+            let unknown = || object.field_error("scenario", DocumentProblem::UnknownScenario { name: name.to_owned() });
+            library::find(name).ok_or_else(unknown)?.try_scenario()
+        }
         None => parse::scenario(json),
     };
-    scenario.map(Some).map_err(|error| object.says("scenario", error))
+    scenario.map(Some).map_err(|error| DocumentError::nested(&object.path_of("scenario"), error))
 }
 
 /// Reads the field `name`, a condition on a run with this number of nodes.
-fn read_condition(object: &Object<'_>, name: &str, nodes: u8) -> Result<Condition, String> {
+fn read_condition(object: &Object<'_>, name: &str, nodes: u8) -> Result<Condition, FieldError> {
     consensus_simulation::scenario::condition::read(
-        object.required(name, "a condition", Some)?,
+        object.try_required(name, "a condition", Some)?,
         &object.path_of(name),
         nodes,
     )

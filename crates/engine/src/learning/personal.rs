@@ -1,8 +1,9 @@
 //! Reads the settings of a personalised challenge, in which each student gets an *instance*: the same challenge with a
 //! different random seed. The seeds are listed in the *handout*, the students' copy of the file without the solution.
 
+use super::error::DocumentError;
 use super::{read_optional_array, read_student_id};
-use consensus_simulation::scenario::fields::{Object, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object};
 use consensus_simulation::scenario::json::unsigned;
 use serde_json::Value;
 
@@ -30,26 +31,28 @@ pub struct Personal {
 
 impl Personal {
     /// Reads the fields `personal`, `student_id`, `seeds` and `class_seeds`.
-    pub(super) fn read(challenge: &Object<'_>, handout: bool) -> Result<Option<Personal>, String> {
+    pub(super) fn read(challenge: &Object<'_>, handout: bool) -> Result<Option<Personal>, DocumentError> {
         // Returns `None` for an invalid value, and `Some(None)` for `false`.
         let parse_instances = |json: &Value| match json {
             Value::Bool(personal) => Some(personal.then_some(INSTANCES)),
             _ => unsigned(json, 2, MOST_INSTANCES).map(Some),
         };
         let expected = format_args!("true, false, or a number of instances from 2 to {MOST_INSTANCES}");
-        let instances = challenge.given("personal", expected, parse_instances)?.flatten();
+        let instances = challenge.try_optional("personal", expected, parse_instances)?.flatten();
         let seeds = read_optional_array(challenge, "seeds", "an array of seeds", |json, path| {
-            json.as_u64().ok_or_else(|| unexpected(path, "a seed", json))
+            json.as_u64().ok_or_else(|| FieldError::unexpected(path, "a seed", json).into())
         })?;
         if !seeds.is_empty() && (!handout || instances != Some(seeds.len() as u64)) {
-            return Err(challenge.says("seeds", "expected only in a personal handout, with one seed for each instance"));
+            return Err(challenge
+                .expected("seeds", "only in a personal handout, with one seed for each instance")
+                .into());
         }
         let parse_class_seeds = |json: &Value| -> Option<Vec<_>> {
             json.as_object()?.iter().map(|(code, seed)| Some((code.clone(), seed.as_u64()?))).collect()
         };
-        let class_seeds = challenge.given("class_seeds", "an object of seeds", parse_class_seeds)?;
+        let class_seeds = challenge.try_optional("class_seeds", "an object of seeds", parse_class_seeds)?;
         if class_seeds.is_some() && seeds.is_empty() {
-            return Err(challenge.says("class_seeds", "expected only in a personal handout, beside seeds"));
+            return Err(challenge.expected("class_seeds", "only in a personal handout, beside seeds").into());
         }
         let class_seeds = class_seeds.unwrap_or_default();
         let student_id = read_student_id(challenge)?;

@@ -1,8 +1,9 @@
 //! Lists the kinds of generated practice questions, and reads and writes practice sets, which assign such questions as
 //! homework. `docs/file-formats.md` describes the format.
 
+use super::error::DocumentError;
 use super::{EXPECTED_ID, MAX_TITLE_CHARS, open_versioned, parse_id, read_array, read_student_id, read_text};
-use consensus_simulation::scenario::fields::{Object, list, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object, list};
 use consensus_simulation::scenario::json::{Path, is_word};
 use serde_json::{Value, json};
 
@@ -64,23 +65,23 @@ impl PracticeSet {
     }
 
     /// Reads a set. The error is one sentence that begins with the field's path.
-    pub fn read(json: &Value) -> Result<PracticeSet, String> {
+    pub fn try_read(json: &Value) -> Result<PracticeSet, DocumentError> {
         let object = open_versioned(json, &Path::Root("the practice set"))?;
-        object.check(FIELDS, || format!("unknown field; a practice set has {}", list(FIELDS)))?;
+        object.try_check("a practice set", FIELDS)?;
         let questions =
             read_array(&object, "questions", "an array of kinds of question", read_question_group)?.concat();
         let count = questions.len();
         if count > MOST_QUESTIONS {
-            return Err(object.says("questions", format!("expected at most {MOST_QUESTIONS}, found {count}")));
+            return Err(object.invalid("questions", format_args!("at most {MOST_QUESTIONS}"), count).into());
         }
-        let id = object.required("id", EXPECTED_ID, parse_id)?;
+        let id = object.try_required("id", EXPECTED_ID, parse_id)?;
         let title = read_text(&object, "title", MAX_TITLE_CHARS)?;
-        let pass = object.integer("pass", "a number of right answers", 1, count as u64)?;
+        let pass = object.try_integer("pass", "a number of right answers", 1, count as u64)?;
         let pass = pass.map_or(count, |pass| pass as usize);
         Ok(PracticeSet { id, title, questions, pass, student_id: read_student_id(&object)? })
     }
 
-    /// Serialises the set in the format that [`PracticeSet::read`] accepts.
+    /// Serialises the set in the format that [`PracticeSet::try_read`] accepts.
     pub fn to_value(&self) -> Value {
         let mut json =
             json!({"version": 1, "id": self.id, "title": self.title, "questions": self.questions, "pass": self.pass});
@@ -92,13 +93,14 @@ impl PracticeSet {
 }
 
 /// Reads a kind, or an object with a `kind` and a `count`, and returns the kind once per question.
-fn read_question_group(json: &Value, path: &Path<'_>) -> Result<Vec<&'static str>, String> {
+fn read_question_group(json: &Value, path: &Path<'_>) -> Result<Vec<&'static str>, DocumentError> {
     let parse_kind = |json: &Value| KINDS.iter().copied().find(|kind| is_word(json, kind));
     let expected = format!("one of {}", list(KINDS));
     if !json.is_object() {
-        return parse_kind(json).map(|kind| vec![kind]).ok_or_else(|| unexpected(path, expected, json));
+        let kind = parse_kind(json).ok_or_else(|| FieldError::unexpected(path, expected, json))?;
+        return Ok(vec![kind]);
     }
-    let object = Object::open(json, path, "a group of questions", &["kind", "count"])?;
-    let count = object.integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
-    Ok(vec![object.required("kind", expected, parse_kind)?; count as usize])
+    let object = Object::try_open(json, path, "a group of questions", &["kind", "count"])?;
+    let count = object.try_integer("count", "a number", 1, MOST_QUESTIONS as u64)?.unwrap_or(1);
+    Ok(vec![object.try_required("kind", expected, parse_kind)?; count as usize])
 }

@@ -3,6 +3,7 @@
 //! The public [`Run`] has no field for a narration (the lecturer's caption and pauses), so the narration is appended to
 //! the run's link as a parameter. The public [`Slide`] has no variant for text-only slides, so those are omitted.
 
+use crate::learning::DocumentError;
 use crate::learning::deck::{Deck, Narration, Run, Slide, Stop};
 use crate::learning::internal::{self, DeckEntry, DeckFile};
 use base64::Engine as _;
@@ -17,7 +18,7 @@ const NARRATION_PARAMETER: &str = "&narration=";
 impl Deck {
     /// Reads the deck of a collection, and ignores its lessons and challenges. Returns `None` if it lists no runs. The
     /// error is one sentence that begins with the field's path.
-    pub fn from_json(text: &str) -> Result<Option<Deck>, String> {
+    pub fn try_from_json(text: &str) -> Result<Option<Deck>, DocumentError> {
         Ok(DeckFile::from_json(text)?.map(Deck::from).filter(|deck| !deck.slides.is_empty()))
     }
 }
@@ -64,7 +65,7 @@ impl Run {
         let Run::Link(link) = self else { return None };
         let (_, encoded) = link.rsplit_once(NARRATION_PARAMETER)?;
         let bytes = BASE64URL.decode(encoded.trim_end()).ok()?;
-        let json = json::parse(&bytes).ok()?;
-        Narration::read(&Object::raw(&json, &Path::Root("the slide")).ok()?).ok()
+        let json = json::try_parse(&bytes).ok()?;
+        Narration::read(&Object::try_raw(&json, &Path::Root("the slide")).ok()?).ok()
     }
 }

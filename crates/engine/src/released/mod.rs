@@ -1,4 +1,5 @@
-//! Backward compatibility: converts the engine's internal types to the public types of earlier releases, which cannot
-//! change.
+//! Backward compatibility: the types, names and signatures of earlier releases, which cannot change.
 
 mod deck;
+mod old_names;
+mod string_errors;

@@ -2,15 +2,37 @@
 //! so on) into script steps. Both versions are then run, to verify that they produce the same events.
 
 use super::Session;
-use consensus_simulation::scenario::{Intervention, Recording, Scenario, Scheduler, Step};
+use consensus_protocols::protocol::SettingsError;
+use consensus_simulation::scenario::{Intervention, Recording, Scenario, ScenarioError, Scheduler, Step};
 use consensus_simulation::simulation::{Event, World};
+
+/// Why the interventions of a recording cannot be converted into a script.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum ScriptError {
+    /// The protocol rejects the scenario's settings.
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    /// The resulting scenario is invalid.
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    /// No script step is equivalent to the intervention after `event`.
+    #[error("the intervention after event {event}: a script has no such step")]
+    NoSuchStep { event: u64 },
+    /// The intervention after `event` has a different effect as a script step.
+    #[error("the intervention after event {event}: as a step of the script it would change the run")]
+    InterventionChangesRun { event: u64 },
+    /// The scripted run differs although the recording has no interventions.
+    #[error("the script: as a step of the script it would change the run")]
+    ScriptChangesRun,
+}
 
 impl Session {
     /// Returns a scenario that produces the same events in the same order as the whole run of `recording`. The error
     /// names the intervention that a script cannot reproduce.
-    pub fn as_scenario(recording: Recording) -> Result<Scenario, String> {
+    pub fn try_as_scenario(recording: Recording) -> Result<Scenario, ScriptError> {
         let Recording { mut scenario, interventions, .. } = recording;
-        let mut original = Session::with(scenario.clone(), interventions.clone(), Default::default())?;
+        let mut original = Session::try_with(scenario.clone(), interventions.clone(), Default::default())?;
         let mut script = Vec::new();
         // The time of the last step in `script`, in µs.
         let mut last_step_at = None;
@@ -29,10 +51,8 @@ impl Session {
                 script.push(step);
             }
             copied_steps = world.next_step();
-            let verb = intervention
-                .action
-                .as_verb(world)
-                .ok_or_else(|| format!("{}: a script has no such step", describe_intervention(intervention)))?;
+            let verb =
+                intervention.action.as_verb(world).ok_or(ScriptError::NoSuchStep { event: intervention.event })?;
             // A step needs no time if it directly follows the previous one. Under the manual scheduler that is always
             // so unless a client retried in between, because only steps and retries advance the run.
             let manual = scenario.network.scheduler == Scheduler::Manual;
@@ -51,13 +71,15 @@ impl Session {
         original.run();
         script.extend(steps_not_overridden(&scenario.script[copied_steps..], &interventions));
         scenario.script = script;
-        let scenario = scenario.checked()?;
-        let mut scripted = Session::new(scenario.clone())?;
+        let scenario = scenario.try_checked()?;
+        let mut scripted = Session::try_new(scenario.clone())?;
         scripted.run();
         let Some(event) = first_difference(original.world(), scripted.world()) else { return Ok(scenario) };
         let preceding = interventions.iter().rev().find(|intervention| intervention.event <= event as u64);
-        let cause = preceding.or(interventions.first()).map_or("the script".to_owned(), describe_intervention);
-        Err(format!("{cause}: as a step of the script it would change the run"))
+        match preceding.or(interventions.first()) {
+            Some(intervention) => Err(ScriptError::InterventionChangesRun { event: intervention.event }),
+            None => Err(ScriptError::ScriptChangesRun),
+        }
     }
 }
 
@@ -74,10 +96,6 @@ fn steps_not_overridden(steps: &[Step], interventions: &[Intervention]) -> Vec<S
         }
     }
     kept
-}
-
-fn describe_intervention(intervention: &Intervention) -> String {
-    format!("the intervention after event {}", intervention.event)
 }
 
 /// Returns the index of the first event that differs between two runs, ignoring timestamps. If the runs differ only in

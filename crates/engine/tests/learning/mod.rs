@@ -4,6 +4,7 @@ mod challenges;
 mod claims;
 mod costs;
 mod durations;
+mod errors;
 mod grades;
 mod lessons;
 mod refusals;

@@ -1,5 +1,6 @@
 //! Splits CSV text into records and cells (RFC 4180). Detects the separator, and recovers from unclosed quotes.
 
+use super::error::TableError;
 use super::{bounds, wrapped_links};
 use consensus_simulation::scenario::link;
 use csv::{ReaderBuilder, StringRecord};
@@ -29,14 +30,11 @@ pub struct Records {
 }
 
 /// Parses CSV whose lines end in `\n`. Fails if it exceeds a size limit or has too many unclosed quotes.
-pub fn read(text: &str) -> Result<Records, String> {
+pub fn read(text: &str) -> Result<Records, TableError> {
     let (declared, text) = declared_separator(text);
     let separator = declared.unwrap_or_else(|| likely_separator(text));
     if text.bytes().filter(|byte| *byte == separator).count() > bounds::SEPARATORS {
-        return Err(format!(
-            "the table has more than {} cells; remove the columns you do not need",
-            bounds::SEPARATORS
-        ));
+        return Err(TableError::TooManyCells { max: bounds::SEPARATORS });
     }
     split_records(&wrapped_links::join(text), separator)
 }
@@ -83,7 +81,7 @@ fn reader_builder(separator: u8) -> ReaderBuilder {
     builder
 }
 
-fn split_records(text: &str, separator: u8) -> Result<Records, String> {
+fn split_records(text: &str, separator: u8) -> Result<Records, TableError> {
     let mut table = Records { separator, records: Vec::new(), unclosed: Vec::new() };
     let mut rest = text;
     let mut line = 1;
@@ -91,7 +89,7 @@ fn split_records(text: &str, separator: u8) -> Result<Records, String> {
     let mut cells = StringRecord::new();
     loop {
         let start = reader.position().byte();
-        if !reader.read_record(&mut cells).map_err(|error| format!("line {line}: {error}"))? {
+        if !reader.read_record(&mut cells).map_err(|error| TableError::Record { line, cause: error.into() })? {
             return Ok(table);
         }
         let mut length = (reader.position().byte() - start) as usize;
@@ -103,8 +101,7 @@ fn split_records(text: &str, separator: u8) -> Result<Records, String> {
             // it.
             table.unclosed.push(first_line);
             if table.unclosed.len() > MAX_UNCLOSED_QUOTES {
-                let first = table.unclosed[0];
-                return Err(format!("line {first} and many others open a quote that is never closed"));
+                return Err(TableError::UnclosedQuotes { first_line: table.unclosed[0] });
             }
             let line_text = source.lines().next().unwrap_or_default();
             cells = line_text.split(char::from(separator)).map(|cell| cell.trim_matches('"')).collect();
@@ -115,14 +112,10 @@ fn split_records(text: &str, separator: u8) -> Result<Records, String> {
         rest = &rest[length..];
         if cells.as_slice().contains(char::is_alphanumeric) {
             if cells.len() > bounds::COLUMNS {
-                return Err(format!(
-                    "line {first_line} has {} cells; at most {} are read",
-                    cells.len(),
-                    bounds::COLUMNS
-                ));
+                return Err(TableError::TooManyColumns { line: first_line, found: cells.len(), max: bounds::COLUMNS });
             }
             if table.records.len() == bounds::ROWS {
-                return Err(format!("the table has more than {} rows; split it into several files", bounds::ROWS));
+                return Err(TableError::TooManyRows { max: bounds::ROWS });
             }
             table.records.push(Record { line: first_line, cells: cells.iter().collect() });
         }

@@ -64,7 +64,7 @@ impl Table {
 
     /// Returns the candidate columns for `role` if the guess is ambiguous, and otherwise none. While the ID is
     /// ambiguous, no row has an ID. While the answer is ambiguous, only the [`taken`](Table::taken) columns are marked.
-    pub fn doubt(&self, role: Role) -> &[usize] {
+    pub fn ambiguous_columns(&self, role: Role) -> &[usize] {
         &self.selection(role).ambiguous
     }
 
@@ -210,7 +210,7 @@ impl Table {
             Selection { taken, .. } if taken.is_empty() => None,
             Selection { taken, .. } => Some(format!("{} for the {}", self.labels(taken, "and"), role.word())),
         };
-        let is_list = self.heading_width == 0 && self.width() <= 2 && self.doubt(Role::Answer).is_empty();
+        let is_list = self.heading_width == 0 && self.width() <= 2 && self.ambiguous_columns(Role::Answer).is_empty();
         if is_list {
             return None;
         }

@@ -3,6 +3,7 @@
 
 use super::cell::{Answer, Cell, carries_claim};
 use super::column::{Column, Selection};
+use super::error::TableError;
 use super::meaning::Meaning;
 use super::row::{MAX_SHOWN_CHARS, Row, shorten};
 use super::{bounds, heading, records};
@@ -54,21 +55,20 @@ pub struct Table {
 
 impl Table {
     /// Reads a CSV file or a plain list. Fails if it is malformed, too large, or has no submissions.
-    pub fn read(bytes: &[u8]) -> Result<Table, String> {
-        let table = Table::read_class_list(bytes)?;
+    pub fn try_read(bytes: &[u8]) -> Result<Table, TableError> {
+        let table = Table::try_read_class_list(bytes)?;
         if table.rows.iter().flat_map(|row| row.source.iter()).all(|cell| cell.answers.is_empty()) {
-            let has_texts =
+            let has_answer_text =
                 table.file_columns.iter().any(|column| column.meaning == Meaning::Answer && column.texts > 0);
-            let cause = if has_texts { ", and Moodle exports only the text of a hyperlink" } else { "" };
-            return Err(format!("the file has no submissions; each row needs a name and a link{cause}"));
+            return Err(TableError::NoSubmissions { has_answer_text });
         }
         Ok(table)
     }
 
-    /// Reads a file as [`Table::read`] does, but its students need not have handed in anything.
-    pub fn read_class_list(bytes: &[u8]) -> Result<Table, String> {
-        input::check_size(bytes.len() as u64, bounds::BYTES)?;
-        let (text, encoding) = input::decode(bytes)?;
+    /// Reads a file as [`Table::try_read`] does, but its students need not have handed in anything.
+    pub fn try_read_class_list(bytes: &[u8]) -> Result<Table, TableError> {
+        input::try_check_size(bytes.len() as u64, bounds::BYTES)?;
+        let (text, encoding) = input::try_decode(bytes)?;
         let mut table = Table::parse(&text)?;
         if encoding == Encoding::Windows1252 {
             let notice = "the file is read as Windows-1252; if names look wrong, save it as “CSV UTF-8”";
@@ -78,8 +78,8 @@ impl Table {
     }
 
     /// Reads the text of a table, which may have no submissions.
-    pub(super) fn parse(text: &str) -> Result<Table, String> {
-        let text = input::text(text.as_bytes())?;
+    pub(super) fn parse(text: &str) -> Result<Table, TableError> {
+        let text = input::try_text(text.as_bytes())?;
         reject_other_formats(&text)?;
         let records::Records { separator, records, unclosed } = records::read(&text)?;
         let (mut skipped, mut rows): (Vec<_>, Vec<_>) =
@@ -148,7 +148,7 @@ fn parse_record(record: records::Record) -> (usize, Vec<Cell>) {
 }
 
 /// Rejects the JSON, HTML and XML exports of learning platforms. Read as a plain list, they would give wrong names.
-fn reject_other_formats(text: &str) -> Result<(), String> {
+fn reject_other_formats(text: &str) -> Result<(), TableError> {
     const PREFIX_CHARS: usize = 10;
     let start: String = text.chars().filter(|character| !character.is_whitespace()).take(PREFIX_CHARS).collect();
     let starts_with_any =
@@ -160,7 +160,7 @@ fn reject_other_formats(text: &str) -> Result<(), String> {
     } else {
         return Ok(());
     };
-    Err(format!("the file is {format}; save the submissions as CSV"))
+    Err(TableError::NotCsv { format })
 }
 
 /// Returns whether the row is a remark such as "# exported on Monday", a code fence, a summary, or the line of field

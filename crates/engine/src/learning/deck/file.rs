@@ -4,8 +4,9 @@
 use super::narration::Narration;
 use super::plain::PlainSlide;
 use super::{MOST_SLIDES, Run, SLIDES_FIELD};
+use crate::learning::error::DocumentError;
 use crate::learning::{MAX_COLLECTION_TITLE_CHARS, open_versioned, parse_json, read_array, read_text};
-use consensus_simulation::scenario::fields::{Object, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object};
 use consensus_simulation::scenario::json::Path;
 use consensus_simulation::scenario::{library, link, parse};
 use serde_json::Value;
@@ -49,16 +50,16 @@ impl Slide {
 
 impl DeckFile {
     /// Reads the deck of a collection. Returns `None` if it lists no scenarios.
-    pub fn from_json(text: &str) -> Result<Option<DeckFile>, String> {
+    pub fn from_json(text: &str) -> Result<Option<DeckFile>, DocumentError> {
         DeckFile::read(&open_versioned(&parse_json(text)?, &Path::Root("the collection"))?)
     }
 
-    pub(crate) fn read(collection: &Object<'_>) -> Result<Option<DeckFile>, String> {
+    pub(crate) fn read(collection: &Object<'_>) -> Result<Option<DeckFile>, DocumentError> {
         let Some(listed) = collection.get(SLIDES_FIELD) else { return Ok(None) };
         if let Some(count) = listed.as_array().map(Vec::len).filter(|count| *count > MOST_SLIDES) {
-            return Err(
-                collection.says(SLIDES_FIELD, format_args!("expected at most {MOST_SLIDES} scenarios, found {count}"))
-            );
+            return Err(collection
+                .invalid(SLIDES_FIELD, format_args!("at most {MOST_SLIDES} scenarios"), count)
+                .into());
         }
         let title = read_text(collection, "title", MAX_COLLECTION_TITLE_CHARS)?;
         Ok(Some(DeckFile {
@@ -69,41 +70,45 @@ impl DeckFile {
 }
 
 /// Reads one entry of the deck. The shape of the JSON value determines its kind.
-fn read_entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, String> {
+fn read_entry(json: &Value, path: &Path<'_>) -> Result<DeckEntry, DocumentError> {
     if PlainSlide::resembles(json) {
-        return PlainSlide::read(json, path).map(DeckEntry::Plain);
+        return Ok(DeckEntry::Plain(PlainSlide::read(json, path)?));
     }
     let is_scenario = json.get("protocol").is_some();
     if !is_scenario && NARRATED_FIELDS.iter().any(|field| json.get(field).is_some()) {
         return read_narrated_slide(json, path).map(DeckEntry::Slide);
     }
     let run = match json {
-        Value::Object(_) => parse::scenario(json).map(Run::from_scenario),
+        Value::Object(_) => parse::scenario(json).map(Run::from_scenario).map_err(DocumentError::Scenario),
         Value::String(name) if name.ends_with(".json") => {
             if name.starts_with('/') || name.contains([':', '\\']) {
-                return Err(unexpected(path, "a path relative to the collection, with / between its folders", json));
+                let expected = "a path relative to the collection, with / between its folders";
+                return Err(FieldError::unexpected(path, expected, json).into());
             }
             return Ok(DeckEntry::File(name.clone()));
         }
         Value::String(text) if text.contains('#') || link::best(text).is_some() => Run::from_link(text),
         _ => {
-            let built_in =
-                json.as_str().and_then(library::find).ok_or_else(|| unexpected(path, EXPECTED_SLIDE, json))?;
-            built_in.scenario().map(Run::from_scenario)
+            let built_in = json
+                .as_str()
+                .and_then(library::find)
+                .ok_or_else(|| FieldError::unexpected(path, EXPECTED_SLIDE, json))?;
+            built_in.try_scenario().map(Run::from_scenario).map_err(DocumentError::Scenario)
         }
     };
-    let run = run.map_err(|error| format!("{path}: {error}"))?;
+    let run = run.map_err(|error| DocumentError::nested(path, error))?;
     Ok(DeckEntry::Slide(Slide::of(run)))
 }
 
-fn read_narrated_slide(json: &Value, path: &Path<'_>) -> Result<Slide, String> {
-    let slide = Object::open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
-    let text = slide.required("link", "the link of a run", Value::as_str)?;
-    let (recording, _) = link::decode(text).map_err(|error| slide.says("link", error))?;
+fn read_narrated_slide(json: &Value, path: &Path<'_>) -> Result<Slide, DocumentError> {
+    let slide = Object::try_open(json, path, "a slide with a caption", NARRATED_FIELDS)?;
+    let text = slide.try_required("link", "the link of a run", Value::as_str)?;
+    let (recording, _) =
+        link::try_decode(text).map_err(|error| DocumentError::nested(&slide.path_of("link"), error))?;
     let narration = Narration::read(&slide)?;
     // The slide opens at the link's cursor, or at the end of the run if there is no cursor.
     if narration.stops.first().is_some_and(|first| recording.cursor.is_none_or(|cursor| cursor >= first.event.into())) {
-        return Err(slide.says("stops", "expected stops after the moment of the link"));
+        return Err(slide.expected("stops", "stops after the moment of the link").into());
     }
     Ok(Slide { run: Run::Link(text.trim_end().to_owned()), narration: Some(narration) })
 }

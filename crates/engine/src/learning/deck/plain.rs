@@ -2,7 +2,7 @@
 
 use super::Narration;
 use crate::learning::read_text;
-use consensus_simulation::scenario::fields::{Object, array, unexpected};
+use consensus_simulation::scenario::fields::{FieldError, Object, try_array};
 use consensus_simulation::scenario::json::Path;
 use serde_json::Value;
 use std::ops::RangeInclusive;
@@ -45,8 +45,8 @@ impl PlainSlide {
         has(FIELDS) && !has(&["protocol", "link", "stops"])
     }
 
-    pub(super) fn read(json: &Value, path: &Path<'_>) -> Result<PlainSlide, String> {
-        let slide = Object::open(json, path, "a slide without a run", FIELDS)?;
+    pub(super) fn read(json: &Value, path: &Path<'_>) -> Result<PlainSlide, FieldError> {
+        let slide = Object::try_open(json, path, "a slide without a run", FIELDS)?;
         let caption = read_text(&slide, "caption", Narration::CAPTION_CHARS)?;
         let text = match slide.get("text") {
             Some(_) => read_text(&slide, "text", Narration::TEXT_CHARS)?,
@@ -73,40 +73,40 @@ fn read_bounded_array<T>(
     path: &Path<'_>,
     lengths: RangeInclusive<usize>,
     noun: &str,
-    read: fn(&Value, &Path<'_>) -> Result<T, String>,
-) -> Result<Vec<T>, String> {
+    read: fn(&Value, &Path<'_>) -> Result<T, FieldError>,
+) -> Result<Vec<T>, FieldError> {
     let expected = format!("an array of {} to {} {noun}", lengths.start(), lengths.end());
-    let items = array(json, path, &expected)?;
+    let items = try_array(json, path, &expected)?;
     if !lengths.contains(&items.len()) {
-        return Err(format!("{path}: expected {expected}, found {}", items.len()));
+        return Err(FieldError::invalid(path, expected, items.len()));
     }
     items.iter().enumerate().map(|(index, item)| read(item, &Path::Index(path, index))).collect()
 }
 
-fn read_definition(json: &Value, path: &Path<'_>) -> Result<Definition, String> {
-    let object = Object::open(json, path, "a definition", &["term", "text"])?;
+fn read_definition(json: &Value, path: &Path<'_>) -> Result<Definition, FieldError> {
+    let object = Object::try_open(json, path, "a definition", &["term", "text"])?;
     let term = read_text(&object, "term", PlainSlide::TERM_CHARS)?;
     Ok(Definition { term, text: read_text(&object, "text", Narration::TEXT_CHARS)? })
 }
 
-fn read_table(json: &Value, path: &Path<'_>) -> Result<Vec<Vec<String>>, String> {
+fn read_table(json: &Value, path: &Path<'_>) -> Result<Vec<Vec<String>>, FieldError> {
     let rows = read_bounded_array(json, path, PlainSlide::ROWS, "rows", |row, path| {
         read_bounded_array(row, path, PlainSlide::COLUMNS, "cells", read_cell)
     })?;
     let columns = rows[0].len();
     match rows.iter().position(|row| row.len() != columns) {
-        Some(index) => Err(format!(
-            "{}: expected {columns} cells, as in the first row, found {}",
-            Path::Index(path, index),
-            rows[index].len()
+        Some(index) => Err(FieldError::invalid(
+            &Path::Index(path, index),
+            format_args!("{columns} cells, as in the first row"),
+            rows[index].len(),
         )),
         None => Ok(rows),
     }
 }
 
-fn read_cell(json: &Value, path: &Path<'_>) -> Result<String, String> {
+fn read_cell(json: &Value, path: &Path<'_>) -> Result<String, FieldError> {
     let max_chars = PlainSlide::CELL_CHARS;
     let text = json.as_str().filter(|text| text.chars().count() <= max_chars);
     text.map(str::to_owned)
-        .ok_or_else(|| unexpected(path, format_args!("a string of up to {max_chars} characters"), json))
+        .ok_or_else(|| FieldError::unexpected(path, format_args!("a string of up to {max_chars} characters"), json))
 }

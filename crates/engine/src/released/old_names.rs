@@ -1,0 +1,18 @@
+//! The earlier names of renamed methods.
+
+use crate::learning::class::{Role, Table};
+use crate::session::Session;
+
+impl Session {
+    /// An alias of [`Self::run_pending_events`].
+    pub fn rest(&mut self) {
+        self.run_pending_events();
+    }
+}
+
+impl Table {
+    /// An alias of [`Self::ambiguous_columns`].
+    pub fn doubt(&self, role: Role) -> &[usize] {
+        self.ambiguous_columns(role)
+    }
+}
