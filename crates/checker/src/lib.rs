@@ -2,7 +2,7 @@
 //!
 //! # Where to start
 //!
-//! 1. [`checker::answer::ask`] searches all runs of a small cluster; [`checker`] lists the parts of that search.
+//! 1. [`checker::answer::try_ask`] searches all runs of a small cluster; [`checker`] lists the parts of that search.
 //! 2. [`checker::walks`] takes random walks through a cluster that is too large for an exhaustive search.
 //! 3. [`swarm`] simulates random scenarios, and minimises those that fail.
 //!
@@ -15,4 +15,5 @@
 #![deny(clippy::float_arithmetic)]
 
 pub mod checker;
+mod released;
 pub mod swarm;

@@ -1,14 +1,14 @@
-//! The model checker's entry points: [`ask`] and its variants search all runs of a cluster for a violation.
+//! The model checker's entry points: [`try_ask`] and its variants search all runs of a cluster for a violation.
 //!
 //! A [`Question`] gives the properties to check, the bounds on faults and the state-space reductions. It may also list
 //! *goals*, conditions such as "some node leads" that must be reached before the main search begins. The [`Answer`]
 //! holds the statistics of the search, and a counterexample if there is one.
 
 use super::cluster::stages::AfterGoals;
-use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, Origin, Question};
+use super::cluster::{Channels, ClusterModel, ClusterStep, Counterexample, ModelError, Origin, Question};
 use super::{Bounds, Model, Order, Path, Progress, PropertyKind, Search, StopReason};
 use consensus_simulation::scenario::Scenario;
-use internal::AskError;
+use thiserror::Error;
 
 /// Receives the progress of a search.
 pub type Watch<'a> = &'a (dyn Fn(Progress) + Sync);
@@ -46,73 +46,59 @@ pub struct Answer {
     pub counterexample: Option<Counterexample>,
 }
 
-/// Searches all runs from the start of `scenario`, on up to `threads` threads. Errors are messages for the user.
-pub fn ask(
+/// Why a search produced no answer.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum AskError {
+    /// The scenario cannot be checked with this question.
+    #[error(transparent)]
+    Model(#[from] ModelError),
+    /// The search for a goal finished without finding a state that meets it.
+    #[error("within the bounds no state was found in which {goal}")]
+    GoalNotFound { goal: String },
+    /// The search hit its bound on depth, states or memory before it reached a goal.
+    #[error("{INCONCLUSIVE}: {} was reached before a state was found in which {goal}", .reason.bound())]
+    Inconclusive { goal: String, reason: StopReason },
+}
+
+/// Searches all runs from the start of `scenario`, on up to `threads` threads.
+pub fn try_ask(
     scenario: &Scenario,
     question: &Question,
     order: Order,
     bounds: Bounds,
     threads: usize,
-) -> Result<Answer, String> {
-    ask_from(Origin::Start(scenario), question, order, bounds, threads)
+) -> Result<Answer, AskError> {
+    try_ask_from(Origin::Start(scenario), question, order, bounds, threads)
 }
 
-/// Works like [`ask`], but starts at `origin`, which may be the middle of a run.
-pub fn ask_from(
+/// Works like [`try_ask`], but starts at `origin`, which may be the middle of a run.
+pub fn try_ask_from(
     origin: Origin<'_>,
     question: &Question,
     order: Order,
     bounds: Bounds,
     threads: usize,
-) -> Result<Answer, String> {
-    ask_watched(origin, question, order, bounds, threads, &|_| ())
+) -> Result<Answer, AskError> {
+    try_ask_watched(origin, question, order, bounds, threads, &|_| ())
 }
 
-/// Does the same as [`ask_from`], and passes the progress of the search to `watch` many times a second.
-pub fn ask_watched(
+/// Does the same as [`try_ask_from`], and passes the progress of the search to `watch` many times a second.
+pub fn try_ask_watched(
     origin: Origin<'_>,
     question: &Question,
     order: Order,
     bounds: Bounds,
     threads: usize,
     watch: Watch<'_>,
-) -> Result<Answer, String> {
-    internal::ask(origin, question, order, bounds, threads, watch).map_err(|error| match error {
-        AskError::Refused(message) | AskError::Inconclusive(message) => message,
-    })
-}
-
-/// Items for the playground's other crates. They are not part of the stable API, and can change in any release.
-#[doc(hidden)]
-pub mod internal {
-    use super::*;
-
-    /// Why a search produced no answer. Each variant holds a message for the user.
-    #[derive(Clone, Debug, PartialEq, Eq)]
-    pub enum AskError {
-        /// The question does not fit the scenario, or no state meets one of its goals.
-        Refused(String),
-        /// The search hit a bound before it reached one of its goals.
-        Inconclusive(String),
+) -> Result<Answer, AskError> {
+    let model = ClusterModel::try_of(origin, question)?;
+    if !question.bounds.goals.is_empty() {
+        return search_through_goals(origin, question, &model, order, bounds, threads, watch);
     }
-
-    /// Works like [`ask_watched`], but returns a typed error.
-    pub fn ask(
-        origin: Origin<'_>,
-        question: &Question,
-        order: Order,
-        bounds: Bounds,
-        threads: usize,
-        watch: Watch<'_>,
-    ) -> Result<Answer, AskError> {
-        let model = ClusterModel::of(origin, question).map_err(AskError::Refused)?;
-        if !question.bounds.goals.is_empty() {
-            return search_through_goals(origin, question, &model, order, bounds, threads, watch);
-        }
-        let mut search = Search::new(model, order, bounds);
-        run_to_end(&mut search, origin, threads, watch);
-        Ok(answer(origin, question, &search))
-    }
+    let mut search = Search::new(model, order, bounds);
+    run_to_end(&mut search, origin, threads, watch);
+    Ok(answer(origin, question, &search))
 }
 
 #[cfg(not(target_arch = "wasm32"))]
@@ -145,12 +131,10 @@ fn search_through_goals(
     let property_count = model.cache().checked.judged.len();
     let stages = model.stages(&question.bounds.goals, property_count, bounds);
     if stages.broken.is_none() && stages.reached.is_empty() {
-        return Err(match stages.ended.map(StopReason::bound) {
-            Some(bound) => AskError::Inconclusive(format!(
-                "{INCONCLUSIVE}: {bound} was reached before a state was found in which {}",
-                stages.missed
-            )),
-            None => AskError::Refused(format!("within the bounds no state was found in which {}", stages.missed)),
+        let goal = stages.missed;
+        return Err(match stages.ended {
+            Some(reason) => AskError::Inconclusive { goal, reason },
+            None => AskError::GoalNotFound { goal },
         });
     }
     let goal_depth = stages.reached.first().map_or(0, |reached| reached.steps.len() as u32);
@@ -254,4 +238,38 @@ fn heuristics(model: &ClusterModel) -> Vec<&'static str> {
     let latest = cache.reductions.latest && cache.channels == Channels::Queues;
     let all = [(latest, "latest"), (cache.handled_own_message, "own-messages")];
     all.into_iter().filter(|(used, _)| *used).map(|(_, name)| name).collect()
+}
+
+/// Like [`try_ask`], but returns the error as text.
+pub fn ask(
+    scenario: &Scenario,
+    question: &Question,
+    order: Order,
+    bounds: Bounds,
+    threads: usize,
+) -> Result<Answer, String> {
+    try_ask(scenario, question, order, bounds, threads).map_err(|error| error.to_string())
+}
+
+/// Like [`try_ask_from`], but returns the error as text.
+pub fn ask_from(
+    origin: Origin<'_>,
+    question: &Question,
+    order: Order,
+    bounds: Bounds,
+    threads: usize,
+) -> Result<Answer, String> {
+    try_ask_from(origin, question, order, bounds, threads).map_err(|error| error.to_string())
+}
+
+/// Like [`try_ask_watched`], but returns the error as text.
+pub fn ask_watched(
+    origin: Origin<'_>,
+    question: &Question,
+    order: Order,
+    bounds: Bounds,
+    threads: usize,
+    watch: Watch<'_>,
+) -> Result<Answer, String> {
+    try_ask_watched(origin, question, order, bounds, threads, watch).map_err(|error| error.to_string())
 }

@@ -7,7 +7,7 @@ use super::cluster::{ClusterBounds, Counterexample, Goal};
 use super::{Progress, StopReason};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::NodeId;
-use consensus_protocols::protocol::liars::Liars;
+use consensus_protocols::protocol::liars::ByzantineConfig;
 use consensus_simulation::properties::sentence::names;
 use consensus_simulation::scenario::{Names, Scenario, json, link};
 use consensus_simulation::simulation::TooManyLiars;
@@ -16,7 +16,7 @@ use serde_json::{Map, Value};
 
 /// Describes a step in English. `restarts_at_once` says whether a crash includes the restart, and `proposals` holds the
 /// values that clients may request.
-pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], step: &TraceStep) -> String {
+pub fn describe_step(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], step: &TraceStep) -> String {
     let names = Names::of(scenario.protocol);
     let node = step.node;
     let crash = if restarts_at_once { "crashes and restarts" } else { "crashes" };
@@ -24,8 +24,8 @@ pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], 
         TraceAction::Deliver { from, kind, fields, .. } => {
             let kind = names.kinds.get(usize::from(*kind)).unwrap_or(&"a message");
             let fields: Vec<String> = fields.iter().map(|(name, value)| format!("{name} {value}")).collect();
-            let liars = Liars::read(&scenario.setup()).unwrap_or_default();
-            let (receiver, sender) = (name_seen_by(node, *from, &liars), name_seen_by(*from, node, &liars));
+            let byzantine = ByzantineConfig::try_read(&scenario.setup()).unwrap_or_default();
+            let (receiver, sender) = (name_seen_by(node, *from, &byzantine), name_seen_by(*from, node, &byzantine));
             format!("{receiver} receives {kind} from {sender} ({})", fields.join(", "))
         }
         TraceAction::Fire(timer) => {
@@ -51,20 +51,20 @@ pub fn words(scenario: &Scenario, restarts_at_once: bool, proposals: &[String], 
 
 /// Returns the name of `node`. A Byzantine node runs as several twins; if `peer` is honest, the name says which twin
 /// talks to it.
-fn name_seen_by(node: NodeId, peer: NodeId, liars: &Liars) -> String {
-    match liars.audiences.iter().position(|audience| audience.contains(peer)) {
-        Some(twin) if liars.nodes.contains(node) => format!("copy {} of {node}", twin + 1),
+fn name_seen_by(node: NodeId, peer: NodeId, byzantine: &ByzantineConfig) -> String {
+    match byzantine.audiences.iter().position(|audience| audience.contains(peer)) {
+        Some(twin) if byzantine.nodes.contains(node) => format!("copy {} of {node}", twin + 1),
         _ => node.to_string(),
     }
 }
 
 /// Lists the Byzantine nodes for a report's first line, as in ", n0 is Byzantine". Returns "" if there are none.
-pub(super) fn liars_in_words(scenario: &Scenario) -> String {
-    let liars = Liars::read(&scenario.setup()).unwrap_or_default().nodes;
-    match liars.len() {
+pub(super) fn describe_byzantine_nodes(scenario: &Scenario) -> String {
+    let byzantine = ByzantineConfig::try_read(&scenario.setup()).unwrap_or_default().nodes;
+    match byzantine.len() {
         0 => String::new(),
-        1 => format!(", {} is Byzantine", names(liars)),
-        _ => format!(", {} are Byzantine", names(liars)),
+        1 => format!(", {} is Byzantine", names(byzantine)),
+        _ => format!(", {} are Byzantine", names(byzantine)),
     }
 }
 
@@ -147,7 +147,7 @@ impl<'a> CounterexampleReport<'a> {
         let run = counterexample.run.as_ref();
         CounterexampleReport {
             steps,
-            link: run.ok().and_then(|run| link::encode(&run.recording()).ok()),
+            link: run.ok().and_then(|run| link::try_encode(&run.recording()).ok()),
             scenario: run.ok().and_then(|run| run.file.as_ref()).map(Scenario::to_value),
             no_run: run.err(),
         }
@@ -162,7 +162,7 @@ pub(super) fn counterexample_text(counterexample: &Counterexample, steps: &[Stri
     }
     match &counterexample.run {
         Ok(run) => {
-            if let Ok(link) = link::encode(&run.recording()) {
+            if let Ok(link) = link::try_encode(&run.recording()) {
                 text += &format!("{link}\n");
             }
             if let Some(file) = &run.file {
@@ -221,10 +221,10 @@ impl Answer {
     }
 
     /// Describes a step of the counterexample.
-    pub fn words(&self, step: &TraceStep) -> String {
+    pub fn describe_step(&self, step: &TraceStep) -> String {
         let restarts = self.scenario.protocol.restarts || self.question.bounds.restarts;
         let restarts_at_once = self.question.reductions.fused_restarts && restarts;
-        words(&self.scenario, restarts_at_once, &self.proposals, step)
+        describe_step(&self.scenario, restarts_at_once, &self.proposals, step)
     }
 
     /// Returns the report as plain text.
@@ -232,8 +232,8 @@ impl Answer {
         let Scenario { protocol, variant, nodes, .. } = &self.scenario;
         let Progress { generated, unique, depth, .. } = self.progress;
         let seen: Vec<String> = self.seen.iter().map(|(name, count)| format!("{name}: in {count} states")).collect();
-        let liars = liars_in_words(&self.scenario);
-        let mut text = format!("{}, {variant}, {nodes} nodes{liars}: {}\n", protocol.id, self.verdict());
+        let byzantine = describe_byzantine_nodes(&self.scenario);
+        let mut text = format!("{}, {variant}, {nodes} nodes{byzantine}: {}\n", protocol.id, self.verdict());
         let mut add_line = |name: &str, content: String| text += &format!("  {name:<11}{content}\n");
         add_line("states", format!("{unique} distinct of {generated} generated, depth {depth}"));
         if let Some(event) = self.from {
@@ -265,7 +265,7 @@ impl Answer {
     }
 
     fn steps(&self, counterexample: &Counterexample) -> Vec<String> {
-        counterexample.trace.iter().map(|step| self.words(step)).collect()
+        counterexample.trace.iter().map(|step| self.describe_step(step)).collect()
     }
 
     /// Returns the report as a JSON object.

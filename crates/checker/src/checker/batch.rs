@@ -1,8 +1,8 @@
 //! Expands the states of a search in batches, so that the cache misses of their hash-table lookups overlap.
 //!
 //! [`Batch::expand`] lists the steps from the parent states, [`Batch::look_up`] finds those that lead to new states,
-//! and [`Batch::judge`] builds and checks these states. *Marks* are a bit mask of the properties that a state or a step
-//! violates or, for reachability properties, satisfies.
+//! and [`Batch::build_and_check`] builds and checks these states. *Marks* are a bit mask of the properties that a state
+//! or a step violates or, for reachability properties, satisfies.
 
 use super::model::{Model, Steps};
 use super::visited::Visited;
@@ -11,11 +11,11 @@ use super::visited::Visited;
 #[derive(Clone, Copy, Debug)]
 pub struct Candidate {
     /// The fingerprint of the successor state.
-    pub print: u64,
+    pub fingerprint: u64,
     /// The index of the step among those of its parent state.
     pub ordinal: u32,
     /// The number of earlier steps in the batch.
-    pub before: u32,
+    pub steps_before: u32,
 }
 
 /// What the search records about a new state.
@@ -47,9 +47,9 @@ pub struct Batch<S, A> {
     /// The steps that have marks, as `(candidate index, marks)`, in order.
     pub marks: Vec<(u32, u64)>,
     /// The indices of the candidates that lead to a new state.
-    pub fresh: Vec<u32>,
+    pub new_candidates: Vec<u32>,
     /// The new states.
-    pub new: Vec<S>,
+    pub new_states: Vec<S>,
     /// One item for each new state.
     pub discoveries: Vec<Discovery>,
     recent: RecentFingerprints,
@@ -83,8 +83,8 @@ impl<S, A> Default for Batch<S, A> {
             actions: Vec::new(),
             ends: Vec::new(),
             marks: Vec::new(),
-            fresh: Vec::new(),
-            new: Vec::new(),
+            new_candidates: Vec::new(),
+            new_states: Vec::new(),
             discoveries: Vec::new(),
             recent: RecentFingerprints(Box::new([0; RecentFingerprints::SLOTS])),
         }
@@ -101,14 +101,14 @@ impl<S: Clone, A> Batch<S, A> {
         self.actions.clear();
         self.ends.clear();
         self.marks.clear();
-        self.fresh.clear();
-        self.new.clear();
+        self.new_candidates.clear();
+        self.new_states.clear();
         self.discoveries.clear();
     }
 
     /// Adds the initial states of a model as steps.
-    pub fn begin<M: Model<State = S, Action = A>>(&mut self, model: &M) {
-        let mut steps = StepCollector { model, batch: self, parent_fingerprint: 0, ordinal: 0, wanted: 0 };
+    pub fn add_initial_states<M: Model<State = S, Action = A>>(&mut self, model: &M) {
+        let mut steps = StepCollector { model, batch: self, parent_fingerprint: 0, ordinal: 0, not_yet_found: 0 };
         for state in model.initial() {
             if steps.add(model.fingerprint(&state), 0) {
                 steps.batch.states.push(state);
@@ -117,12 +117,15 @@ impl<S: Clone, A> Batch<S, A> {
         self.ends.push(self.candidates.len() as u32);
     }
 
-    /// Adds the steps from all parents. `wanted` holds the marks that the search has not found yet.
-    pub fn expand<M: Model<State = S, Action = A>>(&mut self, model: &M, wanted: u64) {
+    /// Adds the steps from all parents. Only the marks in `not_yet_found` are recorded.
+    pub fn expand<M: Model<State = S, Action = A>>(&mut self, model: &M, not_yet_found: u64) {
         let parents = std::mem::take(&mut self.parents);
         for state in &parents {
             let parent_fingerprint = nonzero(model.fingerprint(state));
-            model.successors(state, &mut StepCollector { model, batch: self, parent_fingerprint, ordinal: 0, wanted });
+            model.successors(
+                state,
+                &mut StepCollector { model, batch: self, parent_fingerprint, ordinal: 0, not_yet_found },
+            );
             self.ends.push(self.candidates.len() as u32);
         }
         self.parents = parents;
@@ -131,33 +134,33 @@ impl<S: Clone, A> Batch<S, A> {
     /// Looks up all candidates, and adds the new ones to `visited`.
     pub fn look_up(&mut self, visited: &mut Visited) {
         // Prefetch the table slots. `black_box` keeps the compiler from removing the reads.
-        let touched = self.candidates.iter().fold(0, |all, candidate| all ^ visited.touch(candidate.print));
-        std::hint::black_box(touched);
+        let checksum = self.candidates.iter().fold(0, |all, candidate| all ^ visited.prefetch(candidate.fingerprint));
+        std::hint::black_box(checksum);
         for (index, candidate) in self.candidates.iter().enumerate() {
-            if visited.insert(candidate.print) {
-                self.fresh.push(index as u32);
+            if visited.insert(candidate.fingerprint) {
+                self.new_candidates.push(index as u32);
             }
         }
     }
 
     /// Builds at most `states_left` of the new states, and checks their properties.
-    pub fn judge<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
+    pub fn build_and_check<M: Model<State = S, Action = A>>(&mut self, model: &M, states_left: u64) {
         assert!(self.states.is_empty() || self.actions.is_empty(), "a model defers all of its steps or none");
-        let fresh = &self.fresh[..states_left.min(self.fresh.len() as u64) as usize];
-        self.new.reserve_exact(fresh.len());
+        let new_candidates = &self.new_candidates[..states_left.min(self.new_candidates.len() as u64) as usize];
+        self.new_states.reserve_exact(new_candidates.len());
         let mut parent = 0;
-        for &index in fresh {
-            let Candidate { print, ordinal, .. } = self.candidates[index as usize];
+        for &index in new_candidates {
+            let Candidate { fingerprint, ordinal, .. } = self.candidates[index as usize];
             let state = if let Some(action) = self.actions.get(index as usize) {
                 while self.ends[parent] <= index {
                     parent += 1;
                 }
-                model.build(&self.parents[parent], action, print)
+                model.build(&self.parents[parent], action, fingerprint)
             } else {
                 self.states[index as usize].clone()
             };
             self.discoveries.push(Discovery { marks: model.judge(&state), bytes: model.bytes(&state) as u32, ordinal });
-            self.new.push(state);
+            self.new_states.push(state);
         }
         // Free these states now, in the phase that threads run in parallel.
         self.parents.clear();
@@ -179,7 +182,7 @@ struct StepCollector<'a, M: Model> {
     /// The index of the parent's next step.
     ordinal: u32,
     /// The marks that the search has not found yet.
-    wanted: u64,
+    not_yet_found: u64,
 }
 
 impl<M: Model> StepCollector<'_, M> {
@@ -189,16 +192,16 @@ impl<M: Model> StepCollector<'_, M> {
         let ordinal = self.ordinal;
         self.ordinal += 1;
         let batch = &mut *self.batch;
-        let before = batch.steps;
+        let steps_before = batch.steps;
         batch.steps += 1;
-        let print = nonzero(fingerprint);
-        let known = print == self.parent_fingerprint || batch.recent.insert(print);
-        if marks & self.wanted != 0 {
-            batch.marks.push((batch.candidates.len() as u32, marks & self.wanted));
+        let fingerprint = nonzero(fingerprint);
+        let known = fingerprint == self.parent_fingerprint || batch.recent.insert(fingerprint);
+        if marks & self.not_yet_found != 0 {
+            batch.marks.push((batch.candidates.len() as u32, marks & self.not_yet_found));
         } else if known {
             return false;
         }
-        batch.candidates.push(Candidate { print, ordinal, before });
+        batch.candidates.push(Candidate { fingerprint, ordinal, steps_before });
         true
     }
 }

@@ -13,7 +13,7 @@ const BATCH_BYTES: u64 = 1 << 16;
 
 /// The states that wait to be expanded, and the paths to them.
 #[derive(Debug)]
-pub struct Breadth<S> {
+pub struct BreadthFirstFrontier<S> {
     queue: StateQueue<S>,
     queued_bytes: u64,
     /// The parent of every discovered state, from which paths are reconstructed.
@@ -24,9 +24,9 @@ pub struct Breadth<S> {
     depth: u32,
 }
 
-impl<S> Default for Breadth<S> {
+impl<S> Default for BreadthFirstFrontier<S> {
     fn default() -> Self {
-        Breadth {
+        BreadthFirstFrontier {
             queue: StateQueue::default(),
             queued_bytes: 0,
             lineage: Lineage::default(),
@@ -36,16 +36,16 @@ impl<S> Default for Breadth<S> {
     }
 }
 
-impl<S: Clone> Breadth<S> {
+impl<S: Clone> BreadthFirstFrontier<S> {
     /// Returns the number of waiting states of the current level.
     #[cfg(not(target_arch = "wasm32"))]
-    pub fn level(&self) -> u64 {
+    pub fn remaining_in_level(&self) -> u64 {
         self.remaining_in_level
     }
 
     /// Estimates how many states to expand so that their successors take `bytes` of memory. `generated` is the number
     /// of steps that the search has generated so far.
-    pub fn states_for(&self, generated: u64, bytes: u64) -> u64 {
+    pub fn batch_size_for(&self, generated: u64, bytes: u64) -> u64 {
         let steps_per_state = generated / self.lineage.parent().max(1) + 1;
         let bytes_per_step = self.queued_bytes / self.queue.waiting().max(1) + size_of::<Candidate>() as u64;
         (bytes / bytes_per_step / steps_per_state).max(1)
@@ -60,13 +60,13 @@ impl<S: Clone> Breadth<S> {
         batch: &mut Batch<S, M::Action>,
         budget: u64,
     ) -> u64 {
-        let count = self.states_for(results.generated, BATCH_BYTES).min(budget).min(self.remaining_in_level);
+        let count = self.batch_size_for(results.generated, BATCH_BYTES).min(budget).min(self.remaining_in_level);
         self.fill(model, batch, count);
-        batch.expand(model, results.wanted());
+        batch.expand(model, results.not_yet_found());
         batch.look_up(visited);
-        batch.judge(model, results.states_left());
-        self.admit(results, batch);
-        self.enter(results);
+        batch.build_and_check(model, results.states_left());
+        self.merge_batch(results, batch);
+        self.advance_level(results);
         count
     }
 
@@ -79,34 +79,34 @@ impl<S: Clone> Breadth<S> {
     }
 
     /// Adds the new states of a checked batch to `results` and to the queue.
-    pub fn admit<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
-        let has_new_marks = batch.discoveries.iter().any(|discovery| discovery.marks & results.wanted() != 0);
-        if has_new_marks || !batch.marks.is_empty() || batch.fresh.len() as u64 > results.states_left() {
+    pub fn merge_batch<A>(&mut self, results: &mut SearchResults, batch: &mut Batch<S, A>) {
+        let has_new_marks = batch.discoveries.iter().any(|discovery| discovery.marks & results.not_yet_found() != 0);
+        if has_new_marks || !batch.marks.is_empty() || batch.new_candidates.len() as u64 > results.states_left() {
             // The batch has a finding for some property, or exceeds the state limit, so it is added step by step.
-            return results.admit(batch, self);
+            return results.merge_batch(batch, self);
         }
         results.generated += u64::from(batch.steps);
-        results.unique += batch.new.len() as u64;
-        if !batch.new.is_empty() {
+        results.unique += batch.new_states.len() as u64;
+        if !batch.new_states.is_empty() {
             results.depth = self.depth + 1;
         }
         let mut next_discovery = 0;
         // Record the new states parent by parent.
         for parent_end in &batch.ends {
-            while batch.fresh.get(next_discovery).is_some_and(|candidate| candidate < parent_end) {
+            while batch.new_candidates.get(next_discovery).is_some_and(|candidate| candidate < parent_end) {
                 let discovery = batch.discoveries[next_discovery];
                 results.count(discovery.marks);
                 self.lineage.push(discovery.ordinal);
                 self.queued_bytes += u64::from(discovery.bytes);
                 next_discovery += 1;
             }
-            self.lineage.close();
+            self.lineage.finish_parent();
         }
-        self.queue.append(std::mem::take(&mut batch.new));
+        self.queue.append(std::mem::take(&mut batch.new_states));
     }
 
     /// Goes to the next level if the current one is done. The search stops if there is none or if it is too deep.
-    pub fn enter(&mut self, results: &mut SearchResults) {
+    pub fn advance_level(&mut self, results: &mut SearchResults) {
         if self.remaining_in_level > 0 || results.ended.is_some() {
             return;
         }
@@ -122,7 +122,7 @@ impl<S: Clone> Breadth<S> {
     }
 }
 
-impl<S> Frontier<S> for Breadth<S> {
+impl<S> Frontier<S> for BreadthFirstFrontier<S> {
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32 {
         self.lineage.push(ordinal);
         self.queue.append(vec![state]);
@@ -130,8 +130,8 @@ impl<S> Frontier<S> for Breadth<S> {
         self.depth + 1
     }
 
-    fn close(&mut self) {
-        self.lineage.close();
+    fn finish_parent(&mut self) {
+        self.lineage.finish_parent();
     }
 
     fn trail(&self, ordinal: u32) -> Vec<u32> {
@@ -141,7 +141,7 @@ impl<S> Frontier<S> for Breadth<S> {
     }
 
     fn waiting(&self) -> u64 {
-        self.lineage.open()
+        self.lineage.unexpanded_count()
     }
 
     fn bytes(&self) -> u64 {

@@ -4,6 +4,7 @@
 //! scheduler.
 
 use super::adversary::FlpAdversary;
+use consensus_protocols::protocol::SettingsError;
 use consensus_simulation::scenario::{Network, Scenario, Scheduler, Stop, Verb};
 use consensus_simulation::simulation::{Options, World};
 use std::rc::Rc;
@@ -41,16 +42,16 @@ impl DecisionRounds {
     }
 
     /// Executes the run for the next seed. Returns `false` if no seed is left.
-    pub fn toss(&mut self) -> Result<bool, String> {
+    pub fn run_next_seed(&mut self) -> Result<bool, SettingsError> {
         if self.done >= self.seeds {
             return Ok(false);
         }
         self.done += 1;
         let scenario = Scenario { seed: self.done.into(), ..self.scenario.clone() };
         let mut world =
-            World::new(Arc::new(scenario), Arc::default(), Options { properties: false, ..Options::default() })?;
+            World::try_new(Arc::new(scenario), Arc::default(), Options { properties: false, ..Options::default() })?;
         if let Some(adversary) = &self.adversary {
-            world.consult(adversary.clone());
+            world.set_adversary(adversary.clone());
         }
         let has_decided = |world: &World| world.frontier() > 0;
         while !has_decided(&world) && world.step() {}

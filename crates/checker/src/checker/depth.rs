@@ -21,7 +21,7 @@ const ENTRY_OVERHEAD_BYTES: u64 = 8;
 
 /// The frontier of a depth-first search.
 #[derive(Debug)]
-pub struct Depth<S> {
+pub struct DepthFirstFrontier<S> {
     stack: Vec<StackEntry<S>>,
     stacked_bytes: u64,
     /// The path to the state that is being expanded, as the ordinal of each step.
@@ -30,13 +30,13 @@ pub struct Depth<S> {
     hit_depth_bound: bool,
 }
 
-impl<S> Default for Depth<S> {
+impl<S> Default for DepthFirstFrontier<S> {
     fn default() -> Self {
-        Depth { stack: Vec::new(), stacked_bytes: 0, trail: Vec::new(), hit_depth_bound: false }
+        DepthFirstFrontier { stack: Vec::new(), stacked_bytes: 0, trail: Vec::new(), hit_depth_bound: false }
     }
 }
 
-impl<S: Clone> Depth<S> {
+impl<S: Clone> DepthFirstFrontier<S> {
     /// Expands the state on top of the stack and returns 1. Returns 0 if that state is too deep or the stack is empty.
     pub fn advance<M: Model<State = S>>(
         &mut self,
@@ -58,15 +58,15 @@ impl<S: Clone> Depth<S> {
         self.trail.push(ordinal);
         batch.clear();
         batch.parents.push(state);
-        batch.expand(model, results.wanted());
+        batch.expand(model, results.not_yet_found());
         batch.look_up(visited);
-        batch.judge(model, results.states_left());
-        results.admit(batch, self);
+        batch.build_and_check(model, results.states_left());
+        results.merge_batch(batch, self);
         1
     }
 }
 
-impl<S> Frontier<S> for Depth<S> {
+impl<S> Frontier<S> for DepthFirstFrontier<S> {
     #[inline]
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32 {
         let depth = self.trail.len() as u32 + 1;
@@ -75,7 +75,7 @@ impl<S> Frontier<S> for Depth<S> {
         depth
     }
 
-    fn close(&mut self) {}
+    fn finish_parent(&mut self) {}
 
     fn trail(&self, ordinal: u32) -> Vec<u32> {
         self.trail.iter().copied().chain([ordinal]).collect()

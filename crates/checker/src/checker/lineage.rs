@@ -40,7 +40,7 @@ impl Lineage {
 
     /// Marks the current parent as fully expanded, and moves on to the next one.
     #[inline]
-    pub fn close(&mut self) {
+    pub fn finish_parent(&mut self) {
         self.push_bit(1);
         self.closed_parents += 1;
     }
@@ -51,7 +51,7 @@ impl Lineage {
     }
 
     /// Returns the number of states that are not completely expanded.
-    pub fn open(&self) -> u64 {
+    pub fn unexpanded_count(&self) -> u64 {
         (self.ordinals.count() + 1).saturating_sub(self.closed_parents)
     }
 
@@ -140,7 +140,7 @@ mod tests {
                     trails.push(trail.iter().copied().chain([*ordinal]).collect());
                 }
                 prop_assert_eq!(lineage.trail(trails.len() as u64 - 1), trails[trails.len() - 1].clone());
-                lineage.close();
+                lineage.finish_parent();
                 prop_assert_eq!(lineage.parent(), parent as u64 + 1);
             }
             for (parent, trail) in trails.iter().enumerate() {

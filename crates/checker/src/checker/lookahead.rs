@@ -5,10 +5,10 @@
 //! scheduler, which tries to prevent a decision, controls the run, the report also lists the steps that it avoids.
 
 use super::adversary::{Decision, Next, ReachByMajorities};
-use super::answer_report::words;
+use super::answer_report::describe_step;
 use super::cluster::bounds::UNCOUNTED;
 use super::cluster::trace_step::{TraceAction, TraceStep};
-use super::cluster::{ClusterModel, Origin, Question, State};
+use super::cluster::{ClusterModel, ModelError, Origin, Question, State};
 use super::valence::{self, ReachableDecisions, Valence, ValenceSearch};
 use consensus_protocols::protocol::*;
 use consensus_simulation::english;
@@ -17,11 +17,24 @@ use consensus_simulation::simulation::{self, InFlight, Values, World};
 use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 use std::sync::Arc;
+use thiserror::Error;
 
 /// The bound on distinct states for the search from the current state.
 const MAX_STATES_FROM_START: u64 = 60_000;
 /// The bound on distinct states for the search that follows each next step.
 const MAX_STATES_AFTER_STEP: u64 = 12_000;
+
+/// Why the valence of a run cannot be computed.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum LookaheadError {
+    /// The protocol solves broadcast, which has no decisions.
+    #[error("a broadcast decides nothing")]
+    Broadcast,
+    /// The run cannot be model checked.
+    #[error(transparent)]
+    Model(#[from] ModelError),
+}
 
 /// A possible next step. A step that makes random choices appears once per outcome.
 struct NextStep {
@@ -69,10 +82,10 @@ struct AdversaryStatus {
 
 impl Lookahead {
     /// Prepares the analysis of the current state of `world`.
-    pub fn new(world: &World, question: &Question) -> Result<Lookahead, String> {
+    pub fn try_new(world: &World, question: &Question) -> Result<Lookahead, LookaheadError> {
         let scenario = world.scenario().clone();
         if scenario.protocol.problem == Problem::Broadcast {
-            return Err("a broadcast decides nothing".to_owned());
+            return Err(LookaheadError::Broadcast);
         }
         let origin = Origin::Run(world);
         let mut question = question.clone();
@@ -82,7 +95,7 @@ impl Lookahead {
             question.bounds.timeouts = UNCOUNTED - 1;
             question.bounds.crashes = question.bounds.crashes.max(1);
         }
-        let model = Rc::new(ClusterModel::of(origin, &question)?);
+        let model = Rc::new(ClusterModel::try_of(origin, &question)?);
         let start = model.starts()[0].clone();
         let values = origin.values();
         let show = |value| values.show(value);
@@ -98,7 +111,7 @@ impl Lookahead {
         Ok(Lookahead {
             proposals: origin.proposals().map(str::to_owned).collect(),
             restarts_at_once,
-            index: valence::place(&model, &start),
+            index: valence::decision_index(&model, &start),
             majority_runs: if can_isolate { ReachByMajorities::of(&scenario, world) } else { None },
             adversary: (scenario.network.scheduler == Scheduler::Adversary).then(|| AdversaryStatus::of(world)),
             search: None,
@@ -321,7 +334,7 @@ impl Lookahead {
     }
 
     fn describe_step(&self, step: &TraceStep) -> String {
-        words(&self.scenario, self.restarts_at_once, &self.proposals, step)
+        describe_step(&self.scenario, self.restarts_at_once, &self.proposals, step)
     }
 
     /// Groups the known effects by step. A step that makes random choices can have several effects.

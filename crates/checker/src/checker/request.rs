@@ -12,13 +12,17 @@
 //!
 //! A request with the field `walks` asks for random walks instead: `{ "walks": 4000, "seed": 1, "steps": 400 }`.
 
+mod error;
+
+pub use error::{RequestError, RequestFieldError, TimerError};
+
 use super::cluster::{self, EnabledReductions, Question};
 use super::walks::Plan;
 use super::{Bounds, Order};
 use consensus_protocols::protocol::{NodeId, NodeSet, Problem, TimingModel};
 use consensus_simulation::input::InputError;
 use consensus_simulation::properties::Name;
-use consensus_simulation::scenario::json::{self, found, unsigned};
+use consensus_simulation::scenario::json::{self, unsigned};
 use consensus_simulation::scenario::{Names, Scenario};
 use serde_json::Value;
 
@@ -42,17 +46,15 @@ pub struct CheckRequest {
 
 impl CheckRequest {
     /// Parses a request. Timer names and node numbers are validated against `scenario`.
-    pub fn from_json(text: &str, scenario: &Scenario) -> Result<CheckRequest, String> {
-        let Value::Object(fields) = json::parse(text.as_bytes())? else {
-            return Err("a question is a JSON object".to_owned());
+    pub fn try_from_json(text: &str, scenario: &Scenario) -> Result<CheckRequest, RequestError> {
+        let Value::Object(fields) = json::try_parse(text.as_bytes())? else {
+            return Err(RequestError::NotAnObject);
         };
         let bounds = Bounds { bytes: MEGABYTES * BYTES_PER_MEGABYTE, ..Bounds::NONE };
         let mut request = CheckRequest { question: Question::default(), order: Order::Breadth, bounds };
         request.question.bounds.timeouts = CheckRequest::usual_timeouts(scenario);
         for (name, value) in &fields {
-            request
-                .set_field(name, value, scenario)
-                .map_err(|expected| format!("{name}: {expected}, not {}", found(value)))?;
+            request.set_field(name, value, scenario).map_err(|cause| RequestError::field(name, value, cause))?;
         }
         Ok(request)
     }
@@ -69,10 +71,10 @@ impl CheckRequest {
         }
     }
 
-    /// Applies one JSON field to the request. The error says which values are expected.
-    fn set_field(&mut self, name: &str, value: &Value, scenario: &Scenario) -> Result<(), String> {
-        let number =
-            |min, max| unsigned(value, min, max).ok_or_else(|| format!("expected a number from {min} to {max}"));
+    /// Applies one JSON field to the request.
+    fn set_field(&mut self, name: &str, value: &Value, scenario: &Scenario) -> Result<(), RequestFieldError> {
+        let number = |min, max| parse_number(value, min, max);
+        let expected = |expected| RequestFieldError::Invalid { expected };
         let bounds = &mut self.question.bounds;
         match name {
             "order" => {
@@ -81,15 +83,17 @@ impl CheckRequest {
                 } else if json::is_word(value, "depth") {
                     Order::Depth
                 } else {
-                    return Err("expected \"breadth\" or \"depth\"".to_owned());
+                    return Err(expected("\"breadth\" or \"depth\""));
                 };
             }
             "crashes" => bounds.crashes = number(0, 255)? as u8,
-            "crashes_at" => bounds.crashes_at = Some(parse_nodes(value, scenario).ok_or("expected an array of nodes")?),
+            "crashes_at" => {
+                bounds.crashes_at = Some(parse_nodes(value, scenario).ok_or(expected("an array of nodes"))?)
+            }
             "lost_disks" => bounds.lost_disks = number(0, MAX_SMALL_COUNT)? as u8,
-            "restarts" => bounds.restarts = value.as_bool().ok_or("expected true or false")?,
+            "restarts" => bounds.restarts = value.as_bool().ok_or(expected("true or false"))?,
             "retries" => bounds.retries = number(0, MAX_SMALL_COUNT)? as u8,
-            "clients_stay" => bounds.clients_stay = value.as_bool().ok_or("expected true or false")?,
+            "clients_stay" => bounds.clients_stay = value.as_bool().ok_or(expected("true or false"))?,
             "commands" => bounds.commands = number(0, 255)? as u8,
             "epochs" => bounds.epochs = Some(number(0, u64::MAX)?),
             "states" => self.bounds.states = number(1, u64::MAX)?,
@@ -98,25 +102,25 @@ impl CheckRequest {
             "timeouts" => match value {
                 Value::Object(timers) => {
                     for (timer, max_timeouts) in timers {
-                        let max_timeouts = unsigned(max_timeouts, 0, 255).ok_or("expected numbers from 0 to 255")?;
-                        bound_timer(bounds, timer, max_timeouts as u8, scenario)?;
+                        let max_timeouts = unsigned(max_timeouts, 0, 255).ok_or(expected("numbers from 0 to 255"))?;
+                        try_bound_timer(bounds, timer, max_timeouts as u8, scenario)?;
                     }
                 }
                 _ => bounds.timeouts = number(0, 255)? as u8,
             },
             "without" => {
                 for reduction in parse_strings(value)? {
-                    let enabled =
-                        named(&mut self.question.reductions, reduction).ok_or("expected names of reductions")?;
+                    let enabled = reduction_flag(&mut self.question.reductions, reduction)
+                        .ok_or(expected("names of reductions"))?;
                     *enabled = false;
                 }
             }
             "properties" => {
                 for name in parse_strings(value)? {
-                    self.question.only.push(Name::of(name).ok_or("expected names of properties")?);
+                    self.question.only.push(Name::of(name).ok_or(expected("names of properties"))?);
                 }
             }
-            _ => return Err("there is no such field; expected none".to_owned()),
+            _ => return Err(RequestFieldError::Unknown),
         }
         Ok(())
     }
@@ -124,28 +128,33 @@ impl CheckRequest {
 
 /// Parses a request for random walks. Returns `None` if the request has no field `walks`.
 pub fn walks(text: &str) -> Result<Option<Plan>, InputError> {
-    let request = json::parse(text.as_bytes()).map_err(InputError::Unreadable)?;
+    parse_plan(text).map_err(|error| InputError::Unreadable(error.to_string()))
+}
+
+fn parse_plan(text: &str) -> Result<Option<Plan>, RequestError> {
+    let request = json::try_parse(text.as_bytes())?;
     let Some(fields) = request.as_object().filter(|fields| fields.contains_key("walks")) else { return Ok(None) };
     let mut plan = Plan::default();
     for (name, value) in fields {
-        let number = |min, max| {
-            let error_message = || format!("{name}: expected a number from {min} to {max}, not {}", found(value));
-            unsigned(value, min, max).ok_or_else(error_message).map_err(InputError::Unreadable)
-        };
+        let number = |min, max| parse_number(value, min, max).map_err(|cause| RequestError::field(name, value, cause));
         match name.as_str() {
             "walks" => plan.walks = number(1, u64::MAX)?,
             "seed" => plan.seed = number(0, u64::MAX)?,
-            "steps" => plan.steps = number(1, Plan::MOST_STEPS.into())? as u32,
-            _ => return Err(InputError::Unreadable(format!("{name}: random walks take only walks, seed and steps"))),
+            "steps" => plan.steps = number(1, Plan::MAX_STEPS.into())? as u32,
+            _ => return Err(RequestError::UnknownWalkField { name: name.clone() }),
         }
     }
     Ok(Some(plan))
 }
 
-fn parse_strings(value: &Value) -> Result<impl Iterator<Item = &str>, String> {
+fn parse_number(value: &Value, min: u64, max: u64) -> Result<u64, RequestFieldError> {
+    unsigned(value, min, max).ok_or(RequestFieldError::OutOfRange { min, max })
+}
+
+fn parse_strings(value: &Value) -> Result<impl Iterator<Item = &str>, RequestFieldError> {
     match value {
         Value::Array(items) if items.iter().all(Value::is_string) => Ok(items.iter().filter_map(Value::as_str)),
-        _ => Err("expected an array of names".to_owned()),
+        _ => Err(RequestFieldError::Invalid { expected: "an array of names" }),
     }
 }
 
@@ -158,28 +167,28 @@ fn parse_nodes(value: &Value, scenario: &Scenario) -> Option<NodeSet> {
 }
 
 /// Bounds how often a timer may fire: `"Election"` at each node, `"Election@2"` at node 2.
-pub fn bound_timer(
+pub fn try_bound_timer(
     bounds: &mut cluster::ClusterBounds,
     name: &str,
     max_timeouts: u8,
     scenario: &Scenario,
-) -> Result<(), String> {
+) -> Result<(), TimerError> {
     let timers = Names::of(scenario.protocol).timers;
     let (kind, node) = name.split_once('@').map_or((name, None), |(kind, node)| (kind, Some(node)));
     let timer = timers.iter().position(|timer| *timer == kind);
-    let timer = timer.ok_or_else(|| format!("the timers are {}", timers.join(", ")))?;
+    let timer = timer.ok_or(TimerError::UnknownTimer { known: timers })?;
     let Some(node) = node else {
         bounds.timeouts_of[timer] = Some(max_timeouts);
         return Ok(());
     };
     let node = node.parse().ok().filter(|node| *node < scenario.nodes);
-    let node = node.ok_or_else(|| format!("the nodes are 0 to {}", scenario.nodes - 1))?;
+    let node = node.ok_or_else(|| TimerError::UnknownNode { max_node: scenario.nodes - 1 })?;
     bounds.timeouts_at.push((timer as u8, NodeId(node), max_timeouts));
     Ok(())
 }
 
 /// Returns the flag that enables the reduction `name`, spelled as in `consensus check --no-NAME`.
-pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'a mut bool> {
+pub fn reduction_flag<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'a mut bool> {
     Some(match name {
         "set" => &mut reductions.set,
         "own-messages" => &mut reductions.own_messages,
@@ -193,6 +202,21 @@ pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'
         "normal" => &mut reductions.normal,
         _ => return None,
     })
+}
+
+/// Like [`try_bound_timer`], but returns the error as text.
+pub fn bound_timer(
+    bounds: &mut cluster::ClusterBounds,
+    name: &str,
+    max_timeouts: u8,
+    scenario: &Scenario,
+) -> Result<(), String> {
+    try_bound_timer(bounds, name, max_timeouts, scenario).map_err(|error| error.to_string())
+}
+
+/// The earlier name of [`reduction_flag`].
+pub fn named<'a>(reductions: &'a mut EnabledReductions, name: &str) -> Option<&'a mut bool> {
+    reduction_flag(reductions, name)
 }
 
 #[cfg(all(test, not(target_arch = "wasm32")))]
@@ -231,14 +255,22 @@ mod tests {
             |text| walks(text).map_err(String::from).map(|plan| plan.map(|plan| (plan.walks, plan.seed, plan.steps)));
         assert_eq!(read(r#"{ "walks": 5, "seed": 6, "steps": 7 }"#), Ok(Some((5, 6, 7))));
         assert_eq!(read(r#"{ "crashes": 1 }"#), Ok(None));
-        let refused = "crashes: random walks take only walks, seed and steps";
-        assert_eq!(read(r#"{ "walks": 5, "crashes": 1 }"#), Err(refused.to_owned()));
+        let message = "crashes: random walks take only walks, seed and steps";
+        assert_eq!(read(r#"{ "walks": 5, "crashes": 1 }"#), Err(message.to_owned()));
         assert!(read(r#"{ "walks": 0 }"#).is_err_and(|error| error.starts_with("walks: expected a number from 1")));
     }
 
     #[test]
+    fn an_error_names_its_field_and_range() {
+        let scenario = library::shipped("raft-split-brain").unwrap().try_scenario().unwrap();
+        let error = CheckRequest::try_from_json(r#"{ "crashes": 256 }"#, &scenario).unwrap_err();
+        let cause = RequestFieldError::OutOfRange { min: 0, max: 255 };
+        assert_eq!(error, RequestError::Field { name: "crashes".to_owned(), found: "256".to_owned(), cause });
+    }
+
+    #[test]
     fn an_error_is_one_sentence() {
-        for (text, sentence) in [
+        for (text, message) in [
             ("[]", "a question is a JSON object"),
             (r#"{ "crashes": 256 }"#, "crashes: expected a number from 0 to 255, not 256"),
             (r#"{ "order": 1 }"#, "order: expected \"breadth\" or \"depth\", not 1"),
@@ -251,7 +283,7 @@ mod tests {
             (r#"{ "speed": 1 }"#, "speed: there is no such field"),
         ] {
             let error = asked(text).expect_err(text);
-            assert!(error.starts_with(sentence), "{error}");
+            assert!(error.starts_with(message), "{error}");
         }
     }
 }

@@ -72,7 +72,7 @@ pub trait Frontier<S> {
     fn discover(&mut self, ordinal: u32, state: S, bytes: usize) -> u32;
 
     /// Marks the current state as fully expanded.
-    fn close(&mut self);
+    fn finish_parent(&mut self);
 
     /// Returns the trail to the current state, followed by `ordinal`.
     fn trail(&self, ordinal: u32) -> Vec<u32>;
@@ -131,7 +131,7 @@ impl SearchResults {
     }
 
     /// Returns the bit mask of the properties not yet found.
-    pub fn wanted(&self) -> u64 {
+    pub fn not_yet_found(&self) -> u64 {
         !self.found
     }
 
@@ -156,13 +156,13 @@ impl SearchResults {
 
     /// Merges a checked batch into the results, and moves its new states to `frontier`. Steps are processed in order,
     /// so the step at which a search stops does not depend on the batch size.
-    pub fn admit<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
-        let Batch { steps, candidates, ends, fresh, marks, new, discoveries, .. } = batch;
-        let mut new_states = new.drain(..).zip(&*discoveries);
+    pub fn merge_batch<S, A>(&mut self, batch: &mut Batch<S, A>, frontier: &mut impl Frontier<S>) {
+        let Batch { steps, candidates, ends, new_candidates, marks, new_states, discoveries, .. } = batch;
+        let mut new_states = new_states.drain(..).zip(&*discoveries);
         let generated_before_batch = self.generated;
         self.generated += u64::from(*steps);
         // Merge two sorted lists of candidate indices: the steps to new states, and the steps that have marks.
-        let mut new_steps = fresh.iter().copied();
+        let mut new_steps = new_candidates.iter().copied();
         let mut marked_steps = marks.iter().copied();
         let mut next_new = new_steps.next();
         let mut next_marked = marked_steps.next();
@@ -176,7 +176,7 @@ impl SearchResults {
                 }
                 let candidate = candidates[index as usize];
                 let ordinal = candidate.ordinal;
-                let generated = generated_before_batch + u64::from(candidate.before);
+                let generated = generated_before_batch + u64::from(candidate.steps_before);
                 let mut found_here = 0;
                 if next_new == Some(index) {
                     if self.states_left() == 0 {
@@ -197,7 +197,7 @@ impl SearchResults {
                     next_marked = marked_steps.next();
                     found_here |= step_marks;
                 }
-                if found_here & self.wanted() != 0 {
+                if found_here & self.not_yet_found() != 0 {
                     self.record(found_here, || frontier.trail(ordinal));
                     if self.ended.is_some() {
                         self.generated = generated + 1;
@@ -205,14 +205,14 @@ impl SearchResults {
                     }
                 }
             }
-            frontier.close();
+            frontier.finish_parent();
         }
     }
 
     /// Stores the trail for each property in `marks` that is found for the first time, and checks the stop condition.
     #[cold]
     fn record(&mut self, marks: u64, trail: impl Fn() -> Vec<u32>) {
-        let newly_found = marks & self.wanted();
+        let newly_found = marks & self.not_yet_found();
         self.found |= newly_found;
         for (property, slot) in self.trails.iter_mut().enumerate() {
             if newly_found >> property & 1 == 1 {

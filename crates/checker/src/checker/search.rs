@@ -4,8 +4,8 @@
 //! `Sometimes` property is satisfied.
 
 use super::batch::Batch;
-use super::breadth::Breadth;
-use super::depth::Depth;
+use super::breadth::BreadthFirstFrontier;
+use super::depth::DepthFirstFrontier;
 use super::model::{Model, Path, PropertyKind};
 use super::replay::replay;
 use super::results::{Bounds, Frontier, SearchResults, StopReason, StopWhen};
@@ -42,8 +42,8 @@ pub struct Progress {
 }
 
 enum AnyFrontier<S> {
-    Breadth(Breadth<S>),
-    Depth(Depth<S>),
+    Breadth(BreadthFirstFrontier<S>),
+    Depth(DepthFirstFrontier<S>),
 }
 
 impl<S> AnyFrontier<S> {
@@ -78,19 +78,19 @@ impl<M: Model> Search<M> {
         let mut results = SearchResults::new(model.properties().len(), bounds, stop_when);
         let mut visited = Visited::default();
         let mut batch = Batch::default();
-        batch.begin(&model);
+        batch.add_initial_states(&model);
         batch.look_up(&mut visited);
-        batch.judge(&model, results.states_left());
+        batch.build_and_check(&model, results.states_left());
         let frontier = match order {
             Order::Breadth => {
-                let mut breadth = Breadth::default();
-                results.admit(&mut batch, &mut breadth);
-                breadth.enter(&mut results);
+                let mut breadth = BreadthFirstFrontier::default();
+                results.merge_batch(&mut batch, &mut breadth);
+                breadth.advance_level(&mut results);
                 AnyFrontier::Breadth(breadth)
             }
             Order::Depth => {
-                let mut depth = Depth::default();
-                results.admit(&mut batch, &mut depth);
+                let mut depth = DepthFirstFrontier::default();
+                results.merge_batch(&mut batch, &mut depth);
                 AnyFrontier::Depth(depth)
             }
         };

@@ -9,7 +9,7 @@
 //! 4. Merge the batches into the results, in order.
 
 use super::batch::Batch;
-use super::breadth::Breadth;
+use super::breadth::BreadthFirstFrontier;
 use super::model::Model;
 use super::results::SearchResults;
 use super::visited::{SHARDS, Visited, VisitedTable, shard};
@@ -44,7 +44,7 @@ struct ShardedFingerprints {
 impl ShardedFingerprints {
     /// Groups the fingerprints of `batch` by shard, with a stable counting sort.
     fn sort<S, A>(&mut self, batch: &Batch<S, A>) {
-        let fingerprints = || batch.candidates.iter().map(|candidate| candidate.print);
+        let fingerprints = || batch.candidates.iter().map(|candidate| candidate.fingerprint);
         self.ends = [0; SHARDS];
         fingerprints().for_each(|fingerprint| self.ends[shard(fingerprint)] += 1);
         let mut start = 0;
@@ -70,7 +70,7 @@ impl ShardedFingerprints {
         for chunk in self.sorted[start as usize..self.ends[shard_index] as usize].chunks(PREFETCH_COUNT) {
             // Prefetch the buckets. `black_box` keeps the compiler from removing the reads.
             std::hint::black_box(
-                chunk.iter().fold(0, |checksum, (fingerprint, _)| checksum ^ table.touch(*fingerprint)),
+                chunk.iter().fold(0, |checksum, (fingerprint, _)| checksum ^ table.prefetch(*fingerprint)),
             );
             for (fingerprint, candidate_index) in chunk {
                 if table.insert(*fingerprint) {
@@ -97,17 +97,17 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
         model: &M,
         results: &mut SearchResults,
         visited: &mut Visited,
-        breadth: &mut Breadth<S>,
+        breadth: &mut BreadthFirstFrontier<S>,
         budget: u64,
     ) -> Option<u64> {
         let WorkerPool { batches, fingerprints } = self;
-        let max_states = budget.min(breadth.level());
+        let max_states = budget.min(breadth.remaining_in_level());
         let batch_count = batches.len() as u64;
         if rayon::current_num_threads() < 2 || max_states < 2 * batch_count {
             return None;
         }
-        let batch_size = breadth.states_for(results.generated, BATCH_BYTES).min(max_states / batch_count);
-        let wanted = results.wanted();
+        let batch_size = breadth.batch_size_for(results.generated, BATCH_BYTES).min(max_states / batch_count);
+        let not_yet_found = results.not_yet_found();
         let states_left = results.states_left();
         // One thread at a time fills the next batch, while the others expand theirs.
         let filled = batches.iter_mut().zip(&mut *fingerprints).map(|(batch, fingerprints)| {
@@ -115,7 +115,7 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
             (batch, fingerprints)
         });
         filled.par_bridge().for_each(|(batch, fingerprints)| {
-            batch.expand(model, wanted);
+            batch.expand(model, not_yet_found);
             fingerprints.sort(batch);
         });
         // Use one task per table. With larger tasks, some threads would finish long before the others.
@@ -124,15 +124,15 @@ impl<S: Clone + Send, A: Send> WorkerPool<S, A> {
         });
         batches.par_iter_mut().zip(&*fingerprints).with_max_len(1).for_each(|(batch, fingerprints)| {
             let new_candidates = (0..).zip(&fingerprints.is_new).filter(|(_, is_new)| is_new.load(Ordering::Relaxed));
-            batch.fresh.extend(new_candidates.map(|(index, _)| index));
-            batch.judge(model, states_left);
+            batch.new_candidates.extend(new_candidates.map(|(index, _)| index));
+            batch.build_and_check(model, states_left);
         });
         for batch in batches {
             if results.ended.is_none() {
-                breadth.admit(results, batch);
+                breadth.merge_batch(results, batch);
             }
         }
-        breadth.enter(results);
+        breadth.advance_level(results);
         Some(batch_size * batch_count)
     }
 }

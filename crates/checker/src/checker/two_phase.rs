@@ -8,7 +8,9 @@ use crate::checker::model::{Model, ModelProperty, Steps};
 use consensus_protocols::fingerprint::scramble;
 
 /// The maximum number of resource managers that fit into a [`State`].
-pub const MOST: u32 = 15;
+pub const MAX_MANAGERS: u32 = 15;
+/// The earlier name of [`MAX_MANAGERS`].
+pub const MOST: u32 = MAX_MANAGERS;
 
 /// The specification, with its number of resource managers.
 #[derive(Clone, Copy, Debug)]
@@ -18,7 +20,7 @@ pub struct TwoPhase {
     hasty: bool,
 }
 
-/// All variables in one word: four sets of resource managers, of [`MOST`] bits each, then four flags.
+/// All variables in one word: four sets of resource managers, of [`MAX_MANAGERS`] bits each, then four flags.
 ///
 /// A resource manager is working (in neither of the first two sets), prepared (in the first), committed (in the second)
 /// or aborted (in both). The third set is `tmPrepared`, the fourth holds the *Prepared* messages. `tmState` is the
@@ -58,9 +60,9 @@ pub const ALL_COMMIT: usize = 1;
 pub const ALL_ABORT: usize = 2;
 
 impl TwoPhase {
-    /// Creates the specification with `managers` resource managers, at most [`MOST`].
+    /// Creates the specification with `managers` resource managers, at most [`MAX_MANAGERS`].
     pub fn new(managers: u32) -> Self {
-        TwoPhase { managers: managers.clamp(1, MOST), hasty: false }
+        TwoPhase { managers: managers.clamp(1, MAX_MANAGERS), hasty: false }
     }
 
     /// Creates a deliberately broken model, whose TM can commit before all resource managers are prepared.
@@ -75,7 +77,7 @@ impl TwoPhase {
 
     /// Returns the bit masks of the committed and of the aborted resource managers.
     fn outcomes(self, state: State) -> (u64, u64) {
-        let (low, high) = (state.0, state.0 >> MOST);
+        let (low, high) = (state.0, state.0 >> MAX_MANAGERS);
         (high & !low & self.all_managers(), high & low & self.all_managers())
     }
 }
@@ -91,7 +93,7 @@ impl Model for TwoPhase {
     #[inline]
     fn successors(&self, &State(state): &State, steps: &mut impl Steps<Self>) {
         if state & TM_DONE == 0 {
-            let tm_prepared = state >> (2 * MOST) & self.all_managers();
+            let tm_prepared = state >> (2 * MAX_MANAGERS) & self.all_managers();
             if self.hasty || tm_prepared == self.all_managers() {
                 steps.step(Action::TmCommit, State(state | TM_DONE | COMMIT_SENT));
             }
@@ -101,9 +103,9 @@ impl Model for TwoPhase {
             let id = manager as u8;
             // This manager's bit in each of the four sets. `low` and `high` together encode its state.
             let low = 1 << manager;
-            let high = 1 << (manager + MOST);
-            let received = 1 << (manager + 2 * MOST);
-            let sent = 1 << (manager + 3 * MOST);
+            let high = 1 << (manager + MAX_MANAGERS);
+            let received = 1 << (manager + 2 * MAX_MANAGERS);
+            let sent = 1 << (manager + 3 * MAX_MANAGERS);
             if state & TM_DONE == 0 && state & sent != 0 {
                 steps.step(Action::TmRcvPrepared(id), State(state | received));
             }

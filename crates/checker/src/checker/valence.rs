@@ -70,9 +70,9 @@ impl ReachableDecisions {
 }
 
 /// Returns the zero-based index of the decision to analyse: 0 for single-value consensus, or the next index of a log.
-pub fn place(model: &ClusterModel, start: &State) -> usize {
+pub fn decision_index(model: &ClusterModel, start: &State) -> usize {
     let cache = model.cache();
-    if cache.checked.problem == Problem::Replication { cache.history(start.history).places() } else { 0 }
+    if cache.checked.problem == Problem::Replication { cache.history(start.history).delivered_len() } else { 0 }
 }
 
 /// Wraps a cluster model so that a state with a decision at `index` has no successors, since a decision is final.
@@ -180,10 +180,15 @@ impl<S: Deref<Target = ClusterModel>> ValenceSearch<S> {
 
 /// Returns the decisions that can be reached from `start` through at most `states` distinct states.
 pub fn of(model: &ClusterModel, start: &State, states: u64) -> ReachableDecisions {
-    let mut search = ValenceSearch::new(model, start, place(model, start), Vec::new(), states);
+    let mut search = ValenceSearch::new(model, start, decision_index(model, start), Vec::new(), states);
     loop {
         if let Some(valence) = search.run(u64::MAX) {
             return valence;
         }
     }
+}
+
+/// The earlier name of [`decision_index`].
+pub fn place(model: &ClusterModel, start: &State) -> usize {
+    decision_index(model, start)
 }

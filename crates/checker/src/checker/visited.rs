@@ -33,8 +33,8 @@ impl Visited {
     /// Prefetches the bucket of `fingerprint` by reading a word from it. Prefetching many buckets in a row lets their
     /// cache misses overlap; otherwise each lookup would wait for the previous one.
     #[inline]
-    pub fn touch(&self, fingerprint: u64) -> u64 {
-        self.tables[shard(fingerprint)].touch(fingerprint)
+    pub fn prefetch(&self, fingerprint: u64) -> u64 {
+        self.tables[shard(fingerprint)].prefetch(fingerprint)
     }
 
     /// Returns the tables, which threads can fill at the same time.
@@ -107,9 +107,9 @@ impl VisitedTable {
         ((hash * self.home_buckets) >> 32) as usize
     }
 
-    /// See [`Visited::touch`].
+    /// See [`Visited::prefetch`].
     #[inline]
-    pub fn touch(&self, fingerprint: u64) -> u64 {
+    pub fn prefetch(&self, fingerprint: u64) -> u64 {
         self.buckets[self.home_bucket(fingerprint)].0[0]
     }
 
@@ -181,18 +181,18 @@ mod tests {
             let (mut visited, mut set) = (Visited::default(), BTreeSet::new());
             for (high, low, any) in prints {
                 // Mix colliding fingerprints, fingerprints at the very end of a table, and random ones.
-                let print = match low {
+                let fingerprint = match low {
                     0 => high << 30 | 1,
                     1 => u64::MAX - high,
                     2 => (high << 58).wrapping_sub(1 + low),
                     3 => any >> 50 | 1,
                     _ => any,
                 };
-                let print = print.max(1);
-                prop_assert_eq!(visited.insert(print), set.insert(print));
+                let fingerprint = fingerprint.max(1);
+                prop_assert_eq!(visited.insert(fingerprint), set.insert(fingerprint));
             }
-            for print in &set {
-                prop_assert!(!visited.insert(*print));
+            for fingerprint in &set {
+                prop_assert!(!visited.insert(*fingerprint));
             }
             prop_assert_eq!(visited.tables.iter().map(|table| table.len).sum::<u64>(), set.len() as u64);
         }

@@ -1,17 +1,17 @@
 //! Shrinks a failing scenario by removing script steps, clients and settings, as long as the same property fails.
 
-use super::{fails, fails_with_the_rule};
+use super::{correct_variant_fails, fails};
 use crate::checker::shrinker::{Pass, Shrinker, halvings};
 use consensus_simulation::scenario::{Disk, Scenario};
 
 /// Returns a smaller scenario that still violates `property`. If the original fails only with a deliberately broken
 /// protocol variant, the result also passes with the correct protocol.
 pub fn minimize(scenario: &Scenario, property: &str) -> Scenario {
-    let correct_protocol_fails = fails_with_the_rule(scenario, property);
+    let correct_protocol_fails = correct_variant_fails(scenario, property);
     let mut minimizer = Minimizer::new(scenario.clone(), 0);
     while let Some(candidate) = minimizer.candidate() {
         let fails_the_same_way =
-            fails(&candidate, property) && (correct_protocol_fails || !fails_with_the_rule(&candidate, property));
+            fails(&candidate, property) && (correct_protocol_fails || !correct_variant_fails(&candidate, property));
         minimizer.record(fails_the_same_way.then_some(candidate));
     }
     minimizer.smallest

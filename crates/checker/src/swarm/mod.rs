@@ -17,7 +17,7 @@ pub use minimize::{Minimizer, minimize};
 pub use variation::generate_varied;
 
 use consensus_protocols::erased::program::NO_FAILURE;
-use consensus_protocols::protocol::{Command, NodeId, Problem, TimingModel};
+use consensus_protocols::protocol::{Command, NodeId, Problem, SettingsError, TimingModel};
 use consensus_simulation::input::InputError;
 use consensus_simulation::properties::{Name, Property, Status};
 use consensus_simulation::scenario::{Model, Scenario};
@@ -51,22 +51,16 @@ pub struct RunResult {
 #[derive(Clone, Debug)]
 #[non_exhaustive]
 pub struct Examination {
-    /// The result as [`judge`] returns it.
+    /// The length of the run, and its violation if it has one.
     pub result: RunResult,
     /// A property that could not be decided, because its check or the run reached a bound. `None` if the run failed.
     pub inconclusive: Option<&'static str>,
 }
 
 /// Runs `scenario` and checks it. Safety is always checked, and liveness only if the timing model guarantees progress.
-/// A stall of a broken variant is not a failure if the scenario's timing also stalls the correct protocol. Use
-/// [`examine`] to distinguish a passing run from an inconclusive one.
-pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
-    Ok(examine(scenario)?.result)
-}
-
-/// Checks a scenario like [`judge`], and also reports whether the run was inconclusive.
+/// A stall of a broken variant is not a failure if the scenario's timing also stalls the correct protocol.
 pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
-    let world = run(scenario.clone())?;
+    let world = run(scenario.clone()).map_err(|error| InputError::Refused(error.to_string()))?;
     if let Some(failure) = world.failure() {
         let failure =
             Failure { property: NO_FAILURE.to_owned(), event: Some(world.events() - 1), why: failure.sentence };
@@ -84,7 +78,7 @@ pub fn examine(scenario: &Scenario) -> Result<Examination, InputError> {
         }
         name != Name::Validity.text() || !only_excused_clients_wait(&world)
     };
-    let properties = world.owed_properties();
+    let properties = world.required_properties();
     let is_unresolved = |property: &&Property| {
         let is_pending = matches!(property.status, Status::Pending { .. }) && is_required(property.name);
         property.is_inconclusive() || (is_pending && world.promises_progress())
@@ -129,9 +123,9 @@ fn has_nothing_to_decide(scenario: &Scenario, world: &World) -> bool {
 }
 
 /// Runs `scenario` to its first violation of safety, or to its end.
-fn run(scenario: Scenario) -> Result<World, InputError> {
+fn run(scenario: Scenario) -> Result<World, SettingsError> {
     let options = Options { trace: false, properties: true };
-    let mut world = World::new(Arc::new(scenario), Arc::default(), options).map_err(InputError::Refused)?;
+    let mut world = World::try_new(Arc::new(scenario), Arc::default(), options)?;
     while world.monitor().violated().is_none() && world.step() {}
     Ok(world)
 }
@@ -149,17 +143,18 @@ fn correct_variant_also_stalls(scenario: &Scenario, property: &str) -> bool {
         return false;
     }
     let Some(Ok(world)) = with_correct_variant(scenario).map(run) else { return false };
-    world.owed_properties().iter().any(|checked| checked.name == property && world.is_excused_by_timing(checked))
+    world.required_properties().iter().any(|checked| checked.name == property && world.is_excused_by_timing(checked))
 }
 
 /// Returns whether a broken variant's scenario still violates `property` when it runs the correct protocol.
 #[doc(hidden)]
-pub fn fails_with_the_rule(scenario: &Scenario, property: &str) -> bool {
+pub fn correct_variant_fails(scenario: &Scenario, property: &str) -> bool {
     with_correct_variant(scenario).is_some_and(|correct| fails(&correct, property))
 }
 
 fn fails(scenario: &Scenario, property: &str) -> bool {
-    judge(scenario).ok().and_then(|outcome| outcome.failure).is_some_and(|failure| failure.property == property)
+    let Ok(examination) = examine(scenario) else { return false };
+    examination.result.failure.is_some_and(|failure| failure.property == property)
 }
 
 /// Returns whether a randomised replication protocol delivered an entry shortly before a limit ended the run.
@@ -182,4 +177,15 @@ fn only_excused_clients_wait(world: &World) -> bool {
     let mut undelivered =
         waiting.map(|operation| operation.command).filter(|command| !is_delivered(command)).peekable();
     undelivered.peek().is_some() && undelivered.all(is_excused)
+}
+
+/// Like [`examine`], but returns the error as text, and does not distinguish a passing run from an inconclusive one.
+pub fn judge(scenario: &Scenario) -> Result<RunResult, String> {
+    Ok(examine(scenario)?.result)
+}
+
+/// The earlier name of [`correct_variant_fails`].
+#[doc(hidden)]
+pub fn fails_with_the_rule(scenario: &Scenario, property: &str) -> bool {
+    correct_variant_fails(scenario, property)
 }

@@ -66,7 +66,7 @@ fn timeouts_are_always_counted_in_the_synchronous_model() {
             "{}",
             answer.text()
         );
-        assert!(answer.text().contains("Round timeouts of a node: 14"), "the bound is told: {}", answer.text());
+        assert!(answer.text().contains("Round timeouts of a node: 14"), "the bound is reported: {}", answer.text());
     }
 }
 
@@ -149,8 +149,8 @@ fn acceptances_of_crashed_nodes_count() {
     assert!(matches!(found.valence(), Valence::Univalent(_)), "n1, n4 and n0 choose red: {found:?}");
 }
 
-/// n1 has begun ballot 7 with n2 and has crashed. n0 does not know about it until n2 refuses its request.
-const REFUSED: &str = r#"{"do": "propose", "node": 1, "value": "blue"},
+/// n1 has begun ballot 7 with n2 and has crashed. n0 does not know about it until n2 rejects its request.
+const REJECTED: &str = r#"{"do": "propose", "node": 1, "value": "blue"},
     {"do": "drop", "match": {"kind": "Prepare", "from": 1}, "count": "all"}, {"do": "fire", "node": 1, "timer": "Retry"},
     {"do": "drop", "match": {"kind": "Prepare", "from": 1, "to": 0}, "count": 1},
     {"do": "deliver", "match": {"kind": "Prepare", "from": 1, "to": 2}, "count": 1}, {"do": "crash", "node": 1},
@@ -158,12 +158,12 @@ const REFUSED: &str = r#"{"do": "propose", "node": 1, "value": "blue"},
     {"do": "propose", "node": 0, "value": "red"}"#;
 
 #[test]
-fn a_refusal_reveals_a_ballot_whose_messages_were_lost() {
-    let scenario = scenario("paxos", "correct", MANUAL, "{}", 3, REFUSED);
+fn a_rejection_reveals_a_ballot_whose_messages_were_lost() {
+    let scenario = scenario("paxos", "correct", MANUAL, "{}", 3, REJECTED);
     let session = ran(scenario.clone());
     let question = question(&scenario, &[], 0, &[("Retry@0", 1)], None);
     let model = ClusterModel::of(Origin::Run(session.world()), &question).expect("a space");
-    assert!(decides_without(&model, NodeId(1)), "n2's refusal brings n0 beyond ballot 7");
+    assert!(decides_without(&model, NodeId(1)), "n2's rejection brings n0 beyond ballot 7");
 }
 
 /// Returns whether a value can be decided while the node `without` takes no step.
@@ -171,7 +171,7 @@ fn decides_without(model: &ClusterModel, without: NodeId) -> bool {
     let mut waiting = model.starts().to_vec();
     let mut seen: BTreeSet<u64> = waiting.iter().map(|state| state.print).collect();
     while let Some(state) = waiting.pop() {
-        if model.cache().history(state.history).places() > 0 {
+        if model.cache().history(state.history).delivered_len() > 0 {
             return true;
         }
         let next = model.steps(&state).into_iter().filter(|(step, ..)| step.node != without);

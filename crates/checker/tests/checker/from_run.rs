@@ -151,7 +151,7 @@ fn breaks_last(session: &Session, property: &str) -> bool {
 fn goes_on(session: &Session, case: &Case, scenario: &Scenario) -> CounterexampleRun {
     let answer = ask(session, &question(case, scenario), Bounds::NONE);
     let found = answer.counterexample.as_ref().unwrap_or_else(|| panic!("{}", answer.text()));
-    let run = found.run.as_ref().unwrap_or_else(|sentence| panic!("{sentence}: {}", answer.text()));
+    let run = found.run.as_ref().unwrap_or_else(|error| panic!("{error}: {}", answer.text()));
     let link = link::encode(&run.recording()).expect("a link");
     let (recording, notice) = link::decode(&link).expect("a recording");
     assert_eq!(notice, None);
@@ -174,7 +174,7 @@ fn a_counterexample_continues_the_run() {
         session.run();
         assert!(breaks_last(&session, case.property), "{}: the file ends as the link does", case.variant);
     }
-    assert!(files >= 6, "{files} can be told by a script");
+    assert!(files >= 6, "{files} can be expressed as a script");
 }
 
 /// A search has neither paused nodes nor partitions, so the run of a counterexample ends them first. Earlier

@@ -1,16 +1,16 @@
 //! Searches by stages, with goals on the way.
 
-use consensus_checker::checker::answer::{self, Answer};
+use consensus_checker::checker::answer::{self, Answer, AskError};
 use consensus_checker::checker::cluster::{Goal, Question};
 use consensus_checker::checker::{Bounds, Order, StopReason};
 use consensus_simulation::properties::Name;
 use consensus_simulation::scenario::Scenario;
 
-fn ask(variant: &str, goals: &[&str]) -> Result<Answer, String> {
+fn ask(variant: &str, goals: &[&str]) -> Result<Answer, AskError> {
     ask_within(variant, goals, Bounds::NONE)
 }
 
-fn ask_within(variant: &str, goals: &[&str], bounds: Bounds) -> Result<Answer, String> {
+fn ask_within(variant: &str, goals: &[&str], bounds: Bounds) -> Result<Answer, AskError> {
     let text = r#"{"version": 1, "title": "", "protocol": "raft", "variant": "VARIANT", "nodes": 3, "seed": 1,
         "settings": {"pre_vote": false, "check_quorum": false, "no_op": false},
         "network": {"model": "asynchronous", "scheduler": "manual"},
@@ -21,7 +21,7 @@ fn ask_within(variant: &str, goals: &[&str], bounds: Bounds) -> Result<Answer, S
     question.bounds.timeouts_of[1] = Some(0);
     question.bounds.epochs = Some(2);
     question.bounds.goals = goals.iter().map(|goal| Goal::parse(goal, 3).expect("a goal")).collect();
-    answer::ask(&scenario, &question, Order::Breadth, bounds, 1)
+    answer::try_ask(&scenario, &question, Order::Breadth, bounds, 1)
 }
 
 #[test]
@@ -46,7 +46,7 @@ fn a_violation_before_a_goal_is_found() {
 #[test]
 fn an_unreachable_goal_is_reported() {
     let error = ask("correct", &["leads=1", "committed=2"]).expect_err("nothing is there");
-    assert_eq!(error, "within the bounds no state was found in which committed=2");
+    assert_eq!(error.to_string(), "within the bounds no state was found in which committed=2");
 }
 
 #[test]
@@ -60,4 +60,15 @@ fn a_stage_that_reaches_a_bound_makes_the_search_inconclusive() {
         .filter(|answer| answer.progress.unique < whole.progress.unique)
         .collect();
     assert!(!cut_short.is_empty() && cut_short.iter().all(Answer::inconclusive));
+}
+
+#[test]
+fn an_inconclusive_search_reports_its_goal_and_bound() {
+    let error =
+        ask_within("correct", &["committed=1"], Bounds { states: 2, ..Bounds::NONE }).expect_err("too few states");
+    assert_eq!(error, AskError::Inconclusive { goal: "committed=1".to_owned(), reason: StopReason::States });
+    assert_eq!(
+        error.to_string(),
+        "inconclusive: the bound on states was reached before a state was found in which committed=1"
+    );
 }

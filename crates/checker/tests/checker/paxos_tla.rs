@@ -15,7 +15,7 @@ pub const ACCEPTORS: u8 = 3;
 /// The number of values in a search.
 pub const VALUES: u16 = 2;
 /// The most ballots that a [`State`] has room for.
-pub const MOST_BALLOTS: u16 = 3;
+pub const MAX_BALLOTS: u16 = 3;
 const QUORUMS: [u8; 3] = [0b110, 0b101, 0b011];
 
 /// A ballot with its value. The default stands for no vote.
@@ -153,17 +153,17 @@ fn unpack(bits: u64) -> Vote {
     Vote { ballot: bits as u16 / VALUES, value: bits as u16 % VALUES }
 }
 
-fn place_of_1b(acceptor: u8, ballot: u16) -> u16 {
-    (u16::from(acceptor) * MOST_BALLOTS + ballot - 1) * 4
+fn offset_of_1b(acceptor: u8, ballot: u16) -> u16 {
+    (u16::from(acceptor) * MAX_BALLOTS + ballot - 1) * 4
 }
 
 /// Returns the state that has nothing but `message`.
 fn only(message: Message) -> State {
-    let bit = |place: u64| State { messages: 1 << place, acceptors: 0 };
+    let bit = |offset: u64| State { messages: 1 << offset, acceptors: 0 };
     match message {
         Message::OneA { ballot } => bit(ballot.into()),
         Message::OneB { acceptor, ballot, vote } => {
-            State { messages: 0, acceptors: (1 + pack(vote)) << place_of_1b(acceptor, ballot) }
+            State { messages: 0, acceptors: (1 + pack(vote)) << offset_of_1b(acceptor, ballot) }
         }
         Message::TwoA { vote } => bit(4 + pack(vote)),
         Message::TwoB { acceptor, vote } => bit(16 + u64::from(acceptor) * 8 + pack(vote)),
@@ -184,8 +184,8 @@ impl Variables for State {
     }
 
     fn set(&mut self, acceptor: u8, promised: u16, vote: Vote) {
-        let place = 40 + acceptor * 5;
-        self.acceptors = self.acceptors & !(31 << place) | (u64::from(promised) | pack(vote) << 2) << place;
+        let offset = 40 + acceptor * 5;
+        self.acceptors = self.acceptors & !(31 << offset) | (u64::from(promised) | pack(vote) << 2) << offset;
     }
 
     fn send(&mut self, message: Message) {
@@ -205,7 +205,7 @@ impl Variables for State {
     }
 
     fn reports(&self, acceptor: u8, ballot: u16) -> impl Iterator<Item = Vote> {
-        (self.acceptors >> place_of_1b(acceptor, ballot) & 15).checked_sub(1).map(unpack).into_iter()
+        (self.acceptors >> offset_of_1b(acceptor, ballot) & 15).checked_sub(1).map(unpack).into_iter()
     }
 }
 
@@ -222,9 +222,9 @@ pub struct Paxos {
 }
 
 impl Paxos {
-    /// Creates the specification with `ballots` ballots, at most [`MOST_BALLOTS`].
+    /// Creates the specification with `ballots` ballots, at most [`MAX_BALLOTS`].
     pub fn new(ballots: u16, rule: Rule) -> Self {
-        Paxos { ballots: ballots.clamp(1, MOST_BALLOTS), rule }
+        Paxos { ballots: ballots.clamp(1, MAX_BALLOTS), rule }
     }
 
     /// Passes every step from `state` to `step`.

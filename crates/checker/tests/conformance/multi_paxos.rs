@@ -31,11 +31,11 @@ impl MultiPaxosMapping {
     }
 
     fn slot(&mut self, slot: u16) -> Checked<&mut Instance> {
-        let place = usize::from(slot).checked_sub(1).ok_or("slots begin at 1")?;
-        while self.slots.len() <= place + 1 {
+        let index = usize::from(slot).checked_sub(1).ok_or("slots begin at 1")?;
+        while self.slots.len() <= index + 1 {
             self.slots.push(self.slots[self.slots.len() - 1].clone());
         }
-        Ok(&mut self.slots[place])
+        Ok(&mut self.slots[index])
     }
 
     fn take(&mut self, slot: u16, step: Step) -> Checked {
@@ -170,9 +170,9 @@ impl MultiPaxosMapping {
                 message.has(json!({"bal": request.fields["bal"], "chosen": chosen, "lacks": lacks}))
             }
             "Decision" => {
-                let behind = handler.request(message, &["Alive"])?.number("chosen")?;
-                let last = chosen.min(behind + items(&message.fields["decided"]).len() as u16);
-                let decided = self.listed(node, behind + 1, last, values);
+                let peer_chosen = handler.request(message, &["Alive"])?.number("chosen")?;
+                let last = chosen.min(peer_chosen + items(&message.fields["decided"]).len() as u16);
+                let decided = self.listed(node, peer_chosen + 1, last, values);
                 message.has(json!({"bal": self.led_ballot(node)?, "chosen": chosen, "decided": decided}))
             }
             other => Err(format!("{other} is outside the specification")),

@@ -36,10 +36,10 @@ pub fn read_vote(fields: &Json, values: &Values) -> Checked<Vote> {
     Ok(Vote { ballot: number(&fields["bal"])?, value: values.number(&fields["val"])? })
 }
 
-/// Checks that `nack` refuses a request below `promised`.
+/// Checks that `nack` rejects a request below `promised`.
 pub fn check_nack(nack: &Sent<'_>, request: Sent<'_>, promised: u16) -> Checked {
     let ballot = request.number("bal")?;
-    require(ballot < promised, || format!("ballot {ballot} is refused without a higher promise"))?;
+    require(ballot < promised, || format!("ballot {ballot} is rejected without a higher promise"))?;
     nack.has(json!({"bal": ballot, "maxBal": promised}))
 }
 

@@ -33,8 +33,8 @@ impl Variables for Instance {
     }
 
     fn send(&mut self, message: Message) {
-        if let Err(place) = self.messages.binary_search(&message) {
-            self.messages.insert(place, message);
+        if let Err(index) = self.messages.binary_search(&message) {
+            self.messages.insert(index, message);
         }
     }
 

@@ -25,8 +25,8 @@ fn vote_request(node: u8, term: u16, server: &Server) -> Json {
     json!({"term": term, "candidateId": node, "lastLogIndex": last_index, "lastLogTerm": last_term})
 }
 
-/// Returns the fields with which `server` refuses the AppendEntries `request`. The specification has no hint.
-fn refusal(server: &Server, request: &Sent<'_>) -> Checked<Json> {
+/// Returns the fields with which `server` rejects the AppendEntries `request`. The specification has no hint.
+fn rejection(server: &Server, request: &Sent<'_>) -> Checked<Json> {
     let prev_index = request.number("prevLogIndex")?;
     let (term, index) = match server.entry(prev_index) {
         _ if request.number("term")? < server.term => (None, None),
@@ -181,7 +181,7 @@ impl RaftMapping {
                         "term": server.term, "success": true, "matchIndex": match_index,
                         "prevLogIndex": request.fields["prevLogIndex"],
                     }),
-                    _ => refusal(server, &request)?,
+                    _ => rejection(server, &request)?,
                 })?;
                 Ok(Vec::from_iter(response))
             }

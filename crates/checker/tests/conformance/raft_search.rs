@@ -37,8 +37,8 @@ impl History {
             next.elections[usize::from(self.state.server(id).term)] += 1;
         }
         for server in &next.state.servers {
-            for (place, entry) in server.log.iter().take(server.commit.into()).enumerate() {
-                match next.committed.get_mut(place) {
+            for (index, entry) in server.log.iter().take(server.commit.into()).enumerate() {
+                match next.committed.get_mut(index) {
                     Some((_, term)) => *term = server.term.min(*term),
                     None => next.committed.push((*entry, server.term)),
                 }
@@ -49,7 +49,7 @@ impl History {
 
     /// Returns whether the log of `server` begins with the first `count` committed entries.
     fn is_held(&self, server: &Server, count: usize) -> bool {
-        (0..count).all(|place| server.log.get(place).is_some_and(|entry| *entry == self.committed[place].0))
+        (0..count).all(|index| server.log.get(index).is_some_and(|entry| *entry == self.committed[index].0))
     }
 
     /// Returns an equivalent state: with the servers in order, and without the variables that no later step reads.
@@ -153,11 +153,11 @@ impl Model for Raft {
         let servers = &history.state.servers;
         let logs_match = |one: &Server, other: &Server| {
             let shared = one.log.iter().zip(&other.log).rposition(|(one, other)| one.term == other.term);
-            shared.is_none_or(|place| one.log[..=place] == other.log[..=place])
+            shared.is_none_or(|index| one.log[..=index] == other.log[..=index])
         };
         let is_complete = |leader: &Server| {
             let last = history.committed.iter().rposition(|(_, term)| *term <= leader.term);
-            history.is_held(leader, last.map_or(0, |place| place + 1))
+            history.is_held(leader, last.map_or(0, |index| index + 1))
         };
         let leaders = || servers.iter().filter(|server| server.role == Role::Leader);
         let marks = [

@@ -6,7 +6,7 @@
 use smallvec::{SmallVec, smallvec};
 
 /// The most servers that a state has room for.
-pub const MOST_SERVERS: usize = 7;
+pub const MAX_SERVERS: usize = 7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
 pub struct Entry {
@@ -51,8 +51,8 @@ pub struct Server {
     pub responded: u8,
     pub granted: u8,
     /// `nextIndex` − 1.
-    pub prev_index: [u16; MOST_SERVERS],
-    pub match_index: [u16; MOST_SERVERS],
+    pub prev_index: [u16; MAX_SERVERS],
+    pub match_index: [u16; MAX_SERVERS],
 }
 
 impl Server {
@@ -152,13 +152,15 @@ impl State {
     /// Returns whether `action` is enabled.
     pub fn allows(&self, action: Action) -> bool {
         let leads = |id| self.server(id).role == Role::Leader;
-        let stands = |id| self.server(id).role == Role::Candidate;
+        let is_candidate = |id| self.server(id).role == Role::Candidate;
         let is_sent = |message| self.messages.binary_search(&message).is_ok();
         match action {
             Action::Restart(_) => true,
             Action::Timeout(id) => !leads(id),
-            Action::RequestVote(from, to) => stands(from) && self.server(from).responded >> to & 1 == 0,
-            Action::BecomeLeader(id) => stands(id) && self.is_quorum(self.server(id).granted.count_ones() as usize),
+            Action::RequestVote(from, to) => is_candidate(from) && self.server(from).responded >> to & 1 == 0,
+            Action::BecomeLeader(id) => {
+                is_candidate(id) && self.is_quorum(self.server(id).granted.count_ones() as usize)
+            }
             Action::ClientRequest(id, _) | Action::AdvanceCommitIndex(id) | Action::StepDown(id) => leads(id),
             Action::AppendEntries(from, to) | Action::ResetMatchIndex(from, to) => leads(from) && from != to,
             Action::Receive(message) | Action::KeepCommitIndex(message) => {
@@ -194,7 +196,7 @@ impl State {
             Action::BecomeLeader(id) => {
                 let server = self.server_mut(id);
                 server.role = Role::Leader;
-                (server.prev_index, server.match_index) = ([server.last_index(); MOST_SERVERS], [0; MOST_SERVERS]);
+                (server.prev_index, server.match_index) = ([server.last_index(); MAX_SERVERS], [0; MAX_SERVERS]);
             }
             Action::ClientRequest(id, value) => {
                 let server = self.server_mut(id);

@@ -35,8 +35,8 @@ pub struct Values(Vec<Json>);
 impl Values {
     /// Returns the number of `command`.
     pub fn number(&self, command: &Json) -> Checked<u16> {
-        let place = self.0.iter().position(|known| known == command);
-        place.map(|place| place as u16).ok_or_else(|| format!("no client has sent {command}"))
+        let index = self.0.iter().position(|known| known == command);
+        index.map(|index| index as u16).ok_or_else(|| format!("no client has sent {command}"))
     }
 
     /// Returns the command with the number `value`.

@@ -3,6 +3,7 @@
 //! The original run is repeated up to that point. Each step of the counterexample is then applied as an *intervention*:
 //! a recorded manual action, such as delivering one message or crashing a node.
 
+use super::error::ReplayError;
 use super::manual_run::{self, CounterexampleRun, FoundMessage};
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::protocol::*;
@@ -20,20 +21,20 @@ pub fn build(
     trace: &[TraceStep],
     restarts_at_once: bool,
     command_value: &dyn Fn(u8) -> Option<String>,
-) -> Result<CounterexampleRun, String> {
-    let seed = manual_run::find_seed(trace).ok_or("no seed gives the answers that the steps rest on")?;
+) -> Result<CounterexampleRun, ReplayError> {
+    let seed = manual_run::find_seed(trace).ok_or(ReplayError::NoSeed)?;
     let mut scenario = world.scenario().as_ref().clone();
     scenario.stop = Stop { at_us: None, events: None, quiescent: false };
     let scenario = Arc::new(scenario);
     let interventions = world.interventions().to_vec();
-    let timeline = Timeline::new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?;
+    let timeline = Timeline::try_new(scenario.clone(), interventions, Options::default(), world.adversary(), None)?;
     let mut replayer = Replayer { timeline };
     replayer.timeline.seek(world.events());
     // Match the search's assumptions: no paused nodes, no partitions, and pending writes count as done.
     for node in NodeId::all(scenario.nodes.into()).filter(|node| world.paused(*node)) {
         replayer.perform_verb(Verb::Resume { node })?;
     }
-    if !world.network().whole() {
+    if !world.network().is_fully_connected() {
         replayer.perform_verb(Verb::Heal)?;
     }
     replayer.perform(Action::TakeOver { seed: seed as u32 })?;
@@ -45,7 +46,7 @@ pub fn build(
         let delivered_again = trace[index + 1..].iter().any(|later| later.delivers_same_message(trace_step));
         replayer.take_step(trace_step, delivered_again, restarts_at_once, command_value)?;
     }
-    let (last_event, violated) = manual_run::violated(replayer.timeline.world());
+    let (last_event, violated) = manual_run::last_violation(replayer.timeline.world());
     let mut scenario = scenario.as_ref().clone();
     scenario.stop.events = Some(u64::from(last_event) + 1);
     let mut interventions = replayer.timeline.branches()[replayer.timeline.current()].interventions().to_vec();
@@ -65,11 +66,11 @@ fn has_pending_work(world: &World) -> bool {
 }
 
 impl Replayer {
-    fn perform(&mut self, action: Action) -> Result<(), String> {
-        if self.timeline.act(action) { Ok(()) } else { Err("the run does not take the step".to_owned()) }
+    fn perform(&mut self, action: Action) -> Result<(), ReplayError> {
+        if self.timeline.act(action) { Ok(()) } else { Err(ReplayError::StepNotTaken) }
     }
 
-    fn perform_verb(&mut self, verb: Verb) -> Result<(), String> {
+    fn perform_verb(&mut self, verb: Verb) -> Result<(), ReplayError> {
         self.perform(Action::Step(verb))
     }
 
@@ -106,7 +107,7 @@ impl Replayer {
         delivered_again: bool,
         restarts_at_once: bool,
         command_value: &dyn Fn(u8) -> Option<String>,
-    ) -> Result<(), String> {
+    ) -> Result<(), ReplayError> {
         let node = trace_step.node;
         match &trace_step.what {
             _ if trace_step.is_own_message() => {}
@@ -119,7 +120,7 @@ impl Replayer {
                 self.perform(Action::DeliverMessage { id })?;
             }
             TraceAction::Ask(command) => {
-                let value = command_value(*command).ok_or("a command that no step proposes")?;
+                let value = command_value(*command).ok_or(ReplayError::UnknownCommand { command: *command })?;
                 self.perform_verb(Verb::Propose { node, value })?;
             }
             _ => trace_step.verbs().into_iter().try_for_each(|verb| self.perform_verb(verb))?,

@@ -2,6 +2,7 @@
 //! simulator to confirm the violation.
 
 use super::cluster_model::{ClusterModel, ClusterStep};
+use super::error::ReplayError;
 use super::manual_run::{self, CounterexampleRun};
 use super::start::{Origin, Question};
 use super::state::State;
@@ -78,7 +79,7 @@ impl ClusterModel {
         if self.cache().checked.chosen {
             match add_learning_steps(origin, question, &trace, name, &format_value) {
                 Ok(extended) => trace = extended,
-                Err(reason) => return Counterexample { property: name, trace, run: Err(reason) },
+                Err(error) => return Counterexample { property: name, trace, run: Err(error.to_string()) },
             }
         }
         let restarts_at_once = self.cache().restarts_at_once();
@@ -87,19 +88,19 @@ impl ClusterModel {
             Origin::Start(scenario) if scenario.network.model == scenario::Model::Synchronous => {
                 synchronous_run::build(scenario, &trace)
             }
-            Origin::Start(scenario) => manual_run::of(scenario, &trace, restarts_at_once),
+            Origin::Start(scenario) => manual_run::try_of(scenario, &trace, restarts_at_once),
             Origin::Run(world) => continued_run::build(world, &trace, restarts_at_once, &command_value),
         };
         let run = run.and_then(|mut run| {
             if !run.violated.iter().any(|violated| violated.name == name) {
-                return Err(format!("the run of these steps does not violate {name}"));
+                return Err(ReplayError::NotViolated { property: name });
             }
             if let Origin::Run(world) = origin {
                 run.file = scenario_export::build(world, origin, &trace, restarts_at_once, name);
             }
             Ok(run)
         });
-        Counterexample { property: name, trace, run }
+        Counterexample { property: name, trace, run: run.map_err(|error| error.to_string()) }
     }
 }
 
@@ -146,15 +147,15 @@ fn add_learning_steps(
     trace: &[TraceStep],
     name: &str,
     format_value: &dyn Fn(Value) -> String,
-) -> Result<Vec<TraceStep>, String> {
+) -> Result<Vec<TraceStep>, ReplayError> {
     let mut question = Question { only: Name::of(name).into_iter().collect(), ..question.clone() };
     question.reductions.learners = false;
-    let model = ClusterModel::of(origin, &question)?;
+    let model = ClusterModel::try_of(origin, &question)?;
     let property = model.properties().iter().position(|property| property.name == name).unwrap_or(0);
     let mut state = model.starts()[0].clone();
     let mut extended = Vec::with_capacity(trace.len());
     for trace_step in trace {
-        let (step, after, marks) = model.follow(&state, trace_step).ok_or("with learners the steps cannot be taken")?;
+        let (step, after, marks) = model.follow(&state, trace_step).ok_or(ReplayError::StepNotEnabled)?;
         extended.push(model.describe(&state, step, format_value));
         state = after;
         if (marks | model.judge(&state)) & (1 << property) != 0 {
@@ -164,7 +165,7 @@ fn add_learning_steps(
     let bounds = Bounds { states: MAX_LEARNING_STATES, ..Bounds::NONE };
     let mut search = Search::new(LearningModel { model: &model, start: state.clone() }, Order::Breadth, bounds);
     search.run(u64::MAX);
-    let path = search.path(property).ok_or("two values are chosen, and no learner learns both")?;
+    let path = search.path(property).ok_or(ReplayError::NotLearned)?;
     let steps: Vec<ClusterStep> = path.steps.iter().map(|(step, _)| *step).collect();
     extended.extend(model.trace(&state, &steps, format_value));
     Ok(extended)

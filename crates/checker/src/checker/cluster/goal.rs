@@ -2,6 +2,7 @@
 //! before it explores exhaustively. Goals steer a search towards states that are too deep to reach otherwise.
 
 use consensus_protocols::protocol::*;
+use thiserror::Error;
 
 /// A goal: conditions that all hold in the same state.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,15 +33,25 @@ const QUANTITIES: &[(&str, Quantity)] = &[
     ("committed", |summary| summary.committed),
 ];
 
+/// A goal is malformed, or names an unknown quantity or node.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+#[error("expected {} of any node or of one, as leads@0=1,epoch@0=2, found {text:?}", quantity_names().join(", "))]
+pub struct GoalError {
+    /// The text that could not be parsed.
+    pub text: String,
+}
+
+fn quantity_names() -> Vec<&'static str> {
+    QUANTITIES.iter().map(|(name, _)| *name).collect()
+}
+
 impl Goal {
     /// Parses a comma-separated list of `quantity=value` or `quantity@node=value`, such as `"committed=1"` or
-    /// `"leads@0=1,epoch@0=2"`. `nodes` is the size of the cluster. Errors are messages for the user.
-    pub fn parse(text: &str, nodes: u8) -> Result<Goal, String> {
+    /// `"leads@0=1,epoch@0=2"`. `nodes` is the size of the cluster.
+    pub fn try_parse(text: &str, nodes: u8) -> Result<Goal, GoalError> {
         let conditions: Option<Vec<Condition>> = text.split(',').map(|part| Condition::parse(part, nodes)).collect();
-        let conditions = conditions.ok_or_else(|| {
-            let names: Vec<&str> = QUANTITIES.iter().map(|(name, _)| *name).collect();
-            format!("expected {} of any node or of one, as leads@0=1,epoch@0=2, found {text:?}", names.join(", "))
-        })?;
+        let conditions = conditions.ok_or_else(|| GoalError { text: text.to_owned() })?;
         Ok(Goal { text: text.to_owned(), conditions })
     }
 

@@ -123,7 +123,7 @@ impl HistoryVariables {
     }
 
     /// Returns the number of indices at which something was delivered.
-    pub fn places(&self) -> usize {
+    pub fn delivered_len(&self) -> usize {
         self.order.len()
     }
 

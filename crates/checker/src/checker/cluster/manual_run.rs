@@ -1,6 +1,8 @@
 //! Replays a counterexample of the model checker in the simulator. It converts the trace into a scenario's script for
 //! the manual scheduler, under which messages arrive and timers fire only when the script says so.
 
+pub use super::error::ReplayError;
+
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::*;
@@ -15,8 +17,8 @@ use std::sync::Arc;
 /// must be at a whole millisecond.
 pub(crate) const WRITE_US: u64 = 2_000;
 
-/// The number of seeds to try when looking for one that reproduces the random choices of a trace.
-pub(crate) const SEEDS: u64 = 1 << 20;
+/// The largest seed to try when looking for one that reproduces the random choices of a trace.
+pub(crate) const MAX_SEED: u64 = 1 << 20;
 
 /// A run that takes the steps of a counterexample and ends with the last one.
 #[derive(Clone, Debug)]
@@ -40,19 +42,23 @@ impl CounterexampleRun {
 
 /// Builds the run that takes the steps of `trace` from the start of `scenario`. `restarts_at_once` says whether a crash
 /// includes the restart.
-pub fn of(scenario: &Scenario, trace: &[TraceStep], restarts_at_once: bool) -> Result<CounterexampleRun, String> {
-    let seed = find_seed(trace).ok_or("no seed gives the answers that the steps rest on")?;
+pub fn try_of(
+    scenario: &Scenario,
+    trace: &[TraceStep],
+    restarts_at_once: bool,
+) -> Result<CounterexampleRun, ReplayError> {
+    let seed = find_seed(trace).ok_or(ReplayError::NoSeed)?;
     build_with_seed(scenario, seed, trace, restarts_at_once)
 }
 
-/// Works like [`of`], but with a given seed.
+/// Works like [`try_of`], but with a given seed.
 pub(super) fn build_with_seed(
     scenario: &Scenario,
     seed: u64,
     trace: &[TraceStep],
     restarts_at_once: bool,
-) -> Result<CounterexampleRun, String> {
-    let mut run = bare(scenario, trace.iter().any(|trace_step| trace_step.cut.is_some()));
+) -> Result<CounterexampleRun, ReplayError> {
+    let mut run = empty_manual_scenario(scenario, trace.iter().any(|trace_step| trace_step.cut.is_some()));
     run.seed = seed;
     let proposals: Vec<&Verb> =
         scenario.script.iter().map(|step| &step.verb).filter(|verb| matches!(verb, Verb::Propose { .. })).collect();
@@ -76,7 +82,7 @@ pub(super) fn build_with_seed(
             }
             TraceAction::Ask(command) => {
                 let Some(Verb::Propose { value, .. }) = proposals.get(usize::from(*command)) else {
-                    return Err("a command that no step proposes".to_owned());
+                    return Err(ReplayError::UnknownCommand { command: *command });
                 };
                 run.script.push(untimed(Verb::Propose { node, value: value.clone() }));
             }
@@ -104,7 +110,7 @@ pub(crate) fn untimed(verb: Verb) -> Step {
 
 /// Returns a copy of `scenario` with the manual scheduler, no script and no clients. Disk writes take [`WRITE_US`] if
 /// `slow_disk` is set, and otherwise no time.
-pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
+pub(crate) fn empty_manual_scenario(scenario: &Scenario, slow_disk: bool) -> Scenario {
     let write_us = if slow_disk { WRITE_US } else { 0 };
     Scenario {
         network: Network::asynchronous(0, Scheduler::Manual),
@@ -122,24 +128,26 @@ pub(crate) fn bare(scenario: &Scenario, slow_disk: bool) -> Scenario {
 /// Finds a seed with which the simulator makes the same random choices as `trace`.
 pub(super) fn find_seed(trace: &[TraceStep]) -> Option<u64> {
     let answers: Vec<(u32, u32)> = trace.iter().flat_map(|trace_step| trace_step.answers.iter().copied()).collect();
-    (1..=SEEDS).find(|seed| {
+    (1..=MAX_SEED).find(|seed| {
         let mut choices = World::choices(*seed);
         answers.iter().all(|(answer, bound)| choices.choose(*bound) == *answer)
     })
 }
 
 /// Runs the script to its end and returns the world.
-pub(super) fn simulate(run: &Scenario) -> Result<World, String> {
+pub(super) fn simulate(run: &Scenario) -> Result<World, ReplayError> {
     let last_step_us = run.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
     world_until(run, last_step_us + SETTLE_US)
 }
 
 /// Runs the events before `end_us`, and returns the world.
-pub(crate) fn world_until(run: &Scenario, end_us: u64) -> Result<World, String> {
-    let mut world = World::new(Arc::new(run.clone()), Arc::default(), Options::default())?;
+pub(crate) fn world_until(run: &Scenario, end_us: u64) -> Result<World, ReplayError> {
+    let mut world = World::try_new(Arc::new(run.clone()), Arc::default(), Options::default())?;
     while world.next_at().is_some_and(|at| at < end_us) && world.step() {}
     match world.ended() {
-        Some(simulation::EndReason::Refused(reason)) if world.failure().is_none() => Err(reason.clone()),
+        Some(simulation::EndReason::Refused(reason)) if world.failure().is_none() => {
+            Err(ReplayError::RejectedBySimulator { reason: reason.clone() })
+        }
         _ => Ok(world),
     }
 }
@@ -167,7 +175,7 @@ pub(super) fn find_message(
     (from, to, kind): (NodeId, NodeId, u8),
     digest: u64,
     fields: &[(&'static str, String)],
-) -> Result<FoundMessage, String> {
+) -> Result<FoundMessage, ReplayError> {
     let matches_link_and_kind =
         |flight: &simulation::InFlight| (flight.from, flight.to, flight.kind) == (from, to, kind);
     let format_value = |value| world.values().show(value);
@@ -178,7 +186,7 @@ pub(super) fn find_message(
     let is_exact = |(_, slot): &(u32, u32)| fields_match(*slot) && world.cluster().digest(*slot) == digest;
     let is_equivalent = |(_, slot): &(u32, u32)| has_fields && fields_match(*slot);
     let index = messages.iter().position(is_exact).or_else(|| messages.iter().position(is_equivalent));
-    let index = index.ok_or_else(|| format!("the run has no such message from {from} to {to}"))?;
+    let index = index.ok_or(ReplayError::MissingMessage { from, to })?;
     let mut copies = messages.iter().filter(|message| is_exact(message)).count();
     if copies == 0 {
         copies = messages.iter().filter(|message| is_equivalent(message)).count();
@@ -188,26 +196,26 @@ pub(super) fn find_message(
 }
 
 /// Returns when the last step of the run so far began at `node`, in µs.
-fn last_step_start_us(run: &Scenario, node: NodeId) -> Result<u64, String> {
+fn last_step_start_us(run: &Scenario, node: NodeId) -> Result<u64, ReplayError> {
     let mut without_last_step = run.clone();
     without_last_step.script.pop();
     let first_event = simulate(&without_last_step)?.events();
     let world = simulate(run)?;
     let events = world.trace().events.from(first_event as usize);
     let mut node_events = events.filter(|event| event.node == node && event.kind != simulation::EventKind::Write);
-    node_events.next().map(|event| event.at).ok_or_else(|| "the run does not take the step".to_owned())
+    node_events.next().map(|event| event.at).ok_or(ReplayError::StepNotTaken)
 }
 
 /// Simulates `run`, collects the violated properties, and makes the run stop at its last violation.
-pub(super) fn finish(mut run: Scenario) -> Result<CounterexampleRun, String> {
-    let (last_event, violated) = violated(&simulate(&run)?);
+pub(super) fn finish(mut run: Scenario) -> Result<CounterexampleRun, ReplayError> {
+    let (last_event, violated) = last_violation(&simulate(&run)?);
     run.stop = Stop { at_us: None, events: Some(u64::from(last_event) + 1), quiescent: false };
     Ok(CounterexampleRun { file: Some(run.clone()), scenario: run, interventions: Vec::new(), violated })
 }
 
 /// Returns the last event that violates a safety property, and the properties that it violates. If there is none,
 /// returns the last event of the run, together with the failure of a handler if one has failed.
-pub(crate) fn violated(world: &World) -> (u32, Vec<Property>) {
+pub(crate) fn last_violation(world: &World) -> (u32, Vec<Property>) {
     let event = world.events().saturating_sub(1);
     let mut violated: Vec<(u32, Property)> = Vec::new();
     for property in world.properties(None) {
@@ -226,4 +234,9 @@ pub(crate) fn violated(world: &World) -> (u32, Vec<Property>) {
     let last = violated.iter().map(|(event, _)| *event).max().unwrap_or(event);
     violated.retain(|(event, _)| *event == last);
     (last, violated.into_iter().map(|(_, property)| property).collect())
+}
+
+/// Like [`try_of`], but returns the error as text.
+pub fn of(scenario: &Scenario, trace: &[TraceStep], restarts_at_once: bool) -> Result<CounterexampleRun, String> {
+    try_of(scenario, trace, restarts_at_once).map_err(|error| error.to_string())
 }

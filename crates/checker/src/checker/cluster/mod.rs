@@ -32,6 +32,7 @@ mod continued_run;
 pub mod counterexample;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod enabled_step;
+mod error;
 mod event;
 pub mod goal;
 pub mod history_events;
@@ -60,7 +61,8 @@ pub mod used_budget;
 pub use bounds::{Channels, ClusterBounds, EnabledReductions};
 pub use cluster_model::{ClusterModel, ClusterStep};
 pub use counterexample::Counterexample;
+pub use error::ModelError;
 pub use event::{Envelope, NodeEvent};
-pub use goal::Goal;
+pub use goal::{Goal, GoalError};
 pub use start::{Origin, Question};
 pub use state::State;

@@ -224,7 +224,7 @@ fn collect_results(
 /// the log entries that a snapshot has replaced at the node.
 ///
 /// Returns `None` if the node keeps sending messages to itself, as a quorum of one does in a round-based protocol.
-pub(crate) fn once(
+pub(crate) fn execute_once(
     handlers: &mut dyn ErasedProtocol,
     member: &Member,
     request: StepRequest,

@@ -7,6 +7,7 @@
 use super::bounds::{Channels, ClusterBounds, EnabledReductions};
 use super::checked_properties::{CheckedProperties, PRIMARY_ORDER};
 use super::cluster_model::ClusterModel;
+use super::error::ModelError;
 use super::history_events::HistoryEvent;
 use super::history_variables::HistoryVariables;
 use super::node_step::{ArmedTimer, Member};
@@ -79,17 +80,17 @@ impl<'a> Origin<'a> {
 }
 
 impl ClusterModel {
-    /// Creates the model of all runs from `origin`. Errors are messages for the user.
-    pub fn of(origin: Origin<'_>, question: &Question) -> Result<ClusterModel, String> {
+    /// Creates the model of all runs from `origin`.
+    pub fn try_of(origin: Origin<'_>, question: &Question) -> Result<ClusterModel, ModelError> {
         match origin {
-            Origin::Start(scenario) => ClusterModel::of_scenario(scenario, question),
-            Origin::Run(world) => ClusterModel::of_world(world, question),
+            Origin::Start(scenario) => ClusterModel::try_of_scenario(scenario, question),
+            Origin::Run(world) => ClusterModel::try_of_world(world, question),
         }
     }
 
     /// Creates the model of all runs from the start of `scenario`, whose `propose` steps give the values that clients
-    /// may request. Errors are messages for the user.
-    pub fn of_scenario(scenario: &Scenario, question: &Question) -> Result<ClusterModel, String> {
+    /// may request.
+    pub fn try_of_scenario(scenario: &Scenario, question: &Question) -> Result<ClusterModel, ModelError> {
         let mut cache = prepare(scenario, question, None)?;
         let node_count = usize::from(scenario.nodes);
         let disk = cache.handlers.empty_disk();
@@ -104,7 +105,7 @@ impl ClusterModel {
 
     /// Creates the model of everything that may happen from the present state of a run on. Pending writes count as
     /// done, partitions as healed and paused nodes as slow. The rest of the script says what clients may ask for.
-    pub fn of_world(world: &World, question: &Question) -> Result<ClusterModel, String> {
+    pub fn try_of_world(world: &World, question: &Question) -> Result<ClusterModel, ModelError> {
         let scenario = world.scenario();
         let mut cache = prepare(scenario, question, Some(world))?;
         // In a simulated run, clients retry on their own timeouts, so the search adds no retries.
@@ -116,7 +117,7 @@ impl ClusterModel {
         let range = (0, if cache.reductions.timer_order { u64::MAX } else { 0 });
         let slots: Vec<u32> = envelopes.iter().map(|sent| sent.slot).collect();
         let normal = cache.reductions.normal;
-        let adopted = cache.handlers.adopt(world.cluster(), &slots, normal).ok_or("the run is of another protocol")?;
+        let adopted = cache.handlers.adopt(world.cluster(), &slots, normal).ok_or(ModelError::ProtocolMismatch)?;
         let fired = if cache.lockstep { rounds_begun(world) } else { vec![0; node_count] };
         let mut members = SmallVec::new();
         for (((node, armed), (state, disk)), fired) in NodeId::all(node_count).zip(timers).zip(adopted.nodes).zip(fired)
@@ -321,13 +322,13 @@ pub(crate) fn prepare(
     scenario: &Scenario,
     question: &Question,
     world: Option<&World>,
-) -> Result<TransitionCache, String> {
+) -> Result<TransitionCache, ModelError> {
     let info = scenario.protocol;
     let node_count = usize::from(scenario.nodes);
     if world.is_some_and(|world| world.lying() != world.liars().nodes) {
-        return Err("a search has no clock, so it can start only after the Byzantine faults have begun".to_owned());
+        return Err(ModelError::ByzantineFaultsPending);
     }
-    let handlers = info.handlers(&scenario.setup())?;
+    let handlers = info.try_handlers(&scenario.setup())?;
     let mut values = world.map_or_else(Values::default, |world| world.values().clone());
     let kind = scenario.clients.map_or(StateMachine::Log, |clients| clients.state_machine);
     let operations = world.iter().flat_map(|world| world.clients().history().iter());
@@ -341,12 +342,12 @@ pub(crate) fn prepare(
         let client = ClientId(first_client + number);
         commands.push(Command { client, serial: 1, value: values.parse(text, kind, node_count) });
         if [LEADER, FOLLOWER].contains(&node) {
-            return Err("a search needs the node of each propose step by its number".to_owned());
+            return Err(ModelError::ProposalToRole);
         }
         let has_fixed_target = info.problem != Problem::Replication || question.bounds.clients_stay;
         targets.push(has_fixed_target.then_some(node));
     }
-    let judged = judged(scenario, &question.only, &*handlers)?;
+    let judged = properties_to_check(scenario, &question.only, &*handlers)?;
     let mut reductions = question.reductions;
     reductions.timer_order &= scenario.network.model != Model::Asynchronous;
     let chosen = reductions.learners && handlers.learning_is_passive();
@@ -365,16 +366,21 @@ pub(crate) fn prepare(
 
 /// Returns the guarantees to check: those in `only`, or all if it is empty. Fails if there is nothing to check, or if a
 /// property in `only` cannot be checked with Byzantine nodes.
-pub(crate) fn judged(scenario: &Scenario, only: &[Name], handlers: &dyn ErasedProtocol) -> Result<Vec<Name>, String> {
+pub(crate) fn properties_to_check(
+    scenario: &Scenario,
+    only: &[Name],
+    handlers: &dyn ErasedProtocol,
+) -> Result<Vec<Name>, ModelError> {
     let info = scenario.protocol;
-    let watched = if scenario.setup().has_liars() { NameSet::among_liars(info) } else { NameSet::watched(info) };
+    let watched =
+        if scenario.setup().has_liars() { NameSet::watched_with_byzantine_nodes(info) } else { NameSet::watched(info) };
     if let Some(name) = only.iter().find(|name| judges(info, **name) && !watched.has(**name)) {
-        return Err(format!("{} cannot be checked with Byzantine nodes, because it applies to all nodes", name.text()));
+        return Err(ModelError::NeedsHonestNodes { property: *name });
     }
     let wanted = |name: &Name| watched.has(*name) && judges(info, *name) && (only.is_empty() || only.contains(name));
     let judged: Vec<Name> = Name::ALL.iter().copied().filter(wanted).collect();
     if judged.is_empty() && !handlers.can_fail() {
-        return Err(format!("{} guarantees nothing that the search can check", info.title));
+        return Err(ModelError::NothingToCheck { protocol: info.title });
     }
     Ok(judged)
 }

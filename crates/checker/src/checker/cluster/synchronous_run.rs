@@ -1,6 +1,7 @@
 //! Replays a counterexample of the synchronous model in the simulator. The network delivers each round's messages on
 //! its own, so the generated script holds only the proposals and the timed crashes.
 
+use super::error::ReplayError;
 use super::manual_run::{CounterexampleRun, finish, simulate, timed, untimed};
 use super::trace_step::{TraceAction, TraceStep};
 use consensus_protocols::protocol::NodeId;
@@ -22,7 +23,7 @@ struct Crash {
 }
 
 /// Builds the run of `trace`, in which every message takes the maximum delay Δ and every crash happens in its round.
-pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, String> {
+pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleRun, ReplayError> {
     let proposals: Vec<&Step> =
         scenario.script.iter().filter(|step| matches!(step.verb, Verb::Propose { .. })).collect();
     let mut run = Scenario {
@@ -33,7 +34,7 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
             ..scenario.network
         },
         disk: Disk { min_us: WRITE_US, max_us: WRITE_US },
-        ..super::manual_run::bare(scenario, false)
+        ..super::manual_run::empty_manual_scenario(scenario, false)
     };
     let mut requested = Vec::new();
     let mut rounds_begun = vec![0usize; usize::from(scenario.nodes)];
@@ -41,7 +42,7 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
     for trace_step in trace {
         let node = trace_step.node;
         match trace_step.what {
-            TraceAction::Ask(command) => requested.push(usize::from(command)),
+            TraceAction::Ask(command) => requested.push(command),
             TraceAction::Fire(_) => rounds_begun[node.index()] += 1,
             TraceAction::Crash => {
                 crashes.push(Crash { node, rounds_begun: rounds_begun[node.index()], completed_writes: None })
@@ -56,11 +57,11 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
     // they appear, and the lowest is decided.
     requested.sort_unstable();
     for command in requested {
-        let step = proposals.get(command).ok_or("a command that no step proposes")?;
+        let step = proposals.get(usize::from(command)).ok_or(ReplayError::UnknownCommand { command })?;
         run.script.push(untimed(step.verb.clone()));
     }
     let start_times = round_start_times(&run)?;
-    let start_of = |round: usize| start_times.get(round).copied().ok_or("the run has fewer rounds");
+    let start_of = |round: usize| start_times.get(round).copied().ok_or(ReplayError::MissingRound { round });
     let mut crash_steps = Vec::new();
     for Crash { node, rounds_begun, completed_writes } in crashes {
         let at_us = match completed_writes {
@@ -77,7 +78,7 @@ pub fn build(scenario: &Scenario, trace: &[TraceStep]) -> Result<CounterexampleR
 }
 
 /// Returns when each round begins, in µs.
-fn round_start_times(run: &Scenario) -> Result<Vec<u64>, String> {
+fn round_start_times(run: &Scenario) -> Result<Vec<u64>, ReplayError> {
     let world = simulate(run)?;
     let events = world.trace().events.iter();
     let timeouts = events.filter(|event| event.kind == simulation::EventKind::Fire && event.node == NodeId(0));

@@ -7,9 +7,9 @@ use super::plan::WalkConfig;
 use super::shrinking::Shrinking;
 use super::step::{Action, Path, Step};
 use super::walker::Walker;
-use crate::checker::answer_report::words;
+use crate::checker::answer_report::describe_step;
 use crate::checker::cluster::Counterexample;
-use crate::checker::cluster::manual_run::{self, CounterexampleRun, WRITE_US, timed, untimed};
+use crate::checker::cluster::manual_run::{self, CounterexampleRun, ReplayError, WRITE_US, timed, untimed};
 use crate::checker::cluster::trace_step::TraceStep;
 use consensus_simulation::properties::{Property, Status};
 use consensus_simulation::scenario::{Count, Pattern, Scenario, Stop, Verb};
@@ -52,7 +52,7 @@ impl Finding {
         let violation = walker.violations().iter().find(|violation| violation.name == *property);
         let rule_explanation = violation.and_then(|violation| violation.why.clone());
         let expected_violation = if rule_explanation.is_some() { None } else { Some(*property) };
-        let run = script.finish(expected_violation);
+        let run = script.finish(expected_violation).map_err(|error| error.to_string());
         let run_explanation = run.iter().flat_map(|run| &run.violated).find_map(|violated| match &violated.status {
             Status::Violated { why, .. } if violated.name == *property => Some(why.clone()),
             _ => None,
@@ -70,7 +70,11 @@ impl Finding {
 
     /// Describes the steps, each with the fields of its message.
     pub fn steps(&self) -> Vec<String> {
-        self.counterexample.trace.iter().map(|step| words(&self.scenario, true, &self.proposals, step)).collect()
+        self.counterexample
+            .trace
+            .iter()
+            .map(|step| describe_step(&self.scenario, true, &self.proposals, step))
+            .collect()
     }
 }
 
@@ -86,7 +90,7 @@ struct ScriptBuilder {
 impl ScriptBuilder {
     fn new(scenario: &Scenario, path: &Path) -> ScriptBuilder {
         let crashes_mid_step = path.steps.iter().any(|step| step.cut.is_some());
-        let run = manual_run::bare(scenario, crashes_mid_step);
+        let run = manual_run::empty_manual_scenario(scenario, crashes_mid_step);
         ScriptBuilder { run, in_flight: Vec::new(), tracked_messages: 0 }
     }
 
@@ -138,7 +142,7 @@ impl ScriptBuilder {
     }
 
     /// Runs the script built so far. The run terminates, because timers and client retries never fire on their own.
-    fn simulate(&self) -> Result<World, String> {
+    fn simulate(&self) -> Result<World, ReplayError> {
         manual_run::world_until(&self.run, u64::MAX)
     }
 
@@ -149,7 +153,7 @@ impl ScriptBuilder {
 
     /// Completes the scenario. It stops at the event that violates the property `expected_violation`, or at its last
     /// event for `None`. Fails if the simulator does not reproduce the violation.
-    fn finish(mut self, expected_violation: Option<&str>) -> Result<CounterexampleRun, String> {
+    fn finish(mut self, expected_violation: Option<&'static str>) -> Result<CounterexampleRun, ReplayError> {
         let world = self.simulate()?;
         let violating_event = |property: &Property| match property.status {
             Status::Violated { event, .. } if Some(property.name) == expected_violation => Some(event),
@@ -157,11 +161,11 @@ impl ScriptBuilder {
         };
         let events = world.properties(None).iter().find_map(violating_event).map_or(world.events(), |last| last + 1);
         self.run.stop = Stop { at_us: None, events: Some(events.into()), quiescent: false };
-        let (_, violated) = manual_run::violated(&self.simulate()?);
+        let (_, violated) = manual_run::last_violation(&self.simulate()?);
         if let Some(name) = expected_violation
             && violated.iter().all(|property| property.name != name)
         {
-            return Err(format!("the run of these steps does not violate {name}"));
+            return Err(ReplayError::NotViolated { property: name });
         }
         Ok(CounterexampleRun { file: Some(self.run.clone()), scenario: self.run, interventions: Vec::new(), violated })
     }

@@ -7,14 +7,14 @@
 //! use consensus_engine::checker::walks::{Plan, Walks};
 //! use consensus_engine::scenario::Scenario;
 //!
-//! let scenario = Scenario::from_json(
+//! let scenario = Scenario::try_from_json(
 //!     r#"{"version": 1, "protocol": "raft", "variant": "vote-ignores-log", "nodes": 3,
 //!         "network": {"model": "asynchronous"}, "stop": {"events": 1}}"#,
 //! )?;
 //! let mut walks = Walks::new(&scenario, Plan::default())?;
 //! while !walks.advance(1000).ended {}
 //! assert_eq!(walks.outcome().verdict(), "Leader Completeness is violated");
-//! # Ok::<(), String>(())
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
 //! - `plan` configures the number of walks and what they check.
@@ -41,7 +41,7 @@ pub use observed::{Event, LocalRule, Node, Observed};
 pub use outcome::{Outcome, Progress};
 pub use plan::Plan;
 
-use crate::checker::cluster::manual_run::SEEDS;
+use crate::checker::cluster::manual_run::MAX_SEED;
 use consensus_simulation::input::InputError;
 use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::Random;
@@ -77,11 +77,8 @@ impl Walks {
     /// Prepares walks of the protocol of `scenario`, with its variant and settings.
     pub fn new(scenario: &Scenario, plan: Plan) -> Result<Walks, InputError> {
         let progress = Progress { ended: plan.walks == 0, ..Progress::default() };
-        Ok(Walks {
-            config: WalkConfig::new(scenario, plan).map_err(InputError::Refused)?,
-            progress,
-            phase: Phase::Idle,
-        })
+        let config = WalkConfig::new(scenario, plan).map_err(|error| InputError::Refused(error.to_string()))?;
+        Ok(Walks { config, progress, phase: Phase::Idle })
     }
 
     /// Executes about `steps` steps, counting both walks and the replays that shrink a failing walk. The final result
@@ -133,7 +130,7 @@ impl Walks {
         let series_seed = Random::stream(plan.seed, 1).word();
         let mut random = Random::stream(series_seed, self.progress.walks);
         let nodes = random.one_of(sizes);
-        let path = Path { nodes, seed: random.below(SEEDS), steps: Vec::new() };
+        let path = Path { nodes, seed: random.below(MAX_SEED), steps: Vec::new() };
         let walker = Walker::start(&self.config, &path);
         let scheduler = Scheduler::new(&self.config, nodes, random);
         self.continue_or_finish(Box::new(Walk { walker, scheduler, path }), false)

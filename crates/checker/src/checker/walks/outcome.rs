@@ -2,7 +2,7 @@
 
 use super::finding::Finding;
 use super::plan::WalkConfig;
-use crate::checker::answer_report::{CounterexampleReport, counterexample_text, liars_in_words, violation};
+use crate::checker::answer_report::{CounterexampleReport, counterexample_text, describe_byzantine_nodes, violation};
 use consensus_protocols::erased::program::NO_FAILURE;
 use consensus_protocols::protocol::Problem;
 use consensus_simulation::scenario::{Scenario, json};
@@ -126,9 +126,10 @@ impl Outcome {
     /// for every cluster size.
     fn describe_byzantine_nodes(&self) -> String {
         if let Some(finding) = &self.finding {
-            return liars_in_words(&finding.scenario);
+            return describe_byzantine_nodes(&finding.scenario);
         }
-        let describe_for_size = |nodes: &u8| liars_in_words(&Scenario { nodes: *nodes, ..self.scenario.clone() });
+        let describe_for_size =
+            |nodes: &u8| describe_byzantine_nodes(&Scenario { nodes: *nodes, ..self.scenario.clone() });
         let first = describe_for_size(&self.sizes[0]);
         if self.sizes.iter().all(|nodes| describe_for_size(nodes) == first) { first } else { String::new() }
     }

@@ -4,11 +4,11 @@
 
 use super::built_in_rule::BuiltInRule;
 use super::observed::LocalRule;
-use crate::checker::cluster::{Origin, start};
+use crate::checker::cluster::{ModelError, Origin, start};
 use crate::checker::observer::Observer;
 use consensus_protocols::erased::handlers::ErasedProtocol;
-use consensus_protocols::protocol::liars::Liars;
-use consensus_protocols::protocol::{LivenessCondition, MAX_NODES, Problem, Setup};
+use consensus_protocols::protocol::liars::ByzantineConfig;
+use consensus_protocols::protocol::{LivenessCondition, MAX_NODES, Problem, SettingsError, Setup};
 use consensus_simulation::properties::Name;
 use consensus_simulation::properties::local_rules::Rule;
 use consensus_simulation::scenario::{Model, Scenario, StateMachine};
@@ -16,6 +16,7 @@ use consensus_simulation::simulation::{Options, Values, World};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 use std::sync::Arc;
+use thiserror::Error;
 
 /// The options for a series of random walks.
 #[derive(Clone)]
@@ -56,7 +57,7 @@ impl Default for Plan {
 
 impl Plan {
     /// The maximum walk length that users can request. The time for shrinking is quadratic in the length.
-    pub const MOST_STEPS: u32 = 5000;
+    pub const MAX_STEPS: u32 = 5000;
 
     /// Adds a local rule. Each walk gets its own clone of it.
     pub fn add_rule(&mut self, rule: impl LocalRule + Clone + 'static) {
@@ -99,7 +100,7 @@ impl Plan {
     fn has_fixed_members(&self, scenario: &Scenario) -> bool {
         let nodes = (*self.nodes.end()).clamp(1, MAX_NODES as u8);
         let largest = Scenario { nodes, script: Vec::new(), ..scenario.clone() };
-        let world = World::new(Arc::new(largest), Arc::default(), Options::default());
+        let world = World::try_new(Arc::new(largest), Arc::default(), Options::default());
         membership_requests(scenario, nodes).is_empty()
             && world.is_ok_and(|world| world.members().len() == usize::from(nodes))
     }
@@ -115,6 +116,21 @@ fn membership_requests(scenario: &Scenario, nodes: u8) -> Vec<String> {
     let is_membership_change =
         |text: &&str| Values::default().parse(text, StateMachine::Log, nodes.into()).membership().is_some();
     Origin::Start(scenario).proposals().filter(is_membership_change).map(str::to_owned).collect()
+}
+
+/// Why a [`Plan`] does not fit a scenario.
+#[derive(Debug, Error)]
+pub(super) enum PlanError {
+    #[error("random walks ignore time, so they cannot follow the rounds of the synchronous model")]
+    SynchronousModel,
+    #[error("a walk takes 1 to {MAX_NODES} nodes, not {min_nodes} to {max_nodes}")]
+    InvalidSizes { min_nodes: u8, max_nodes: u8 },
+    #[error("{max_nodes} nodes are too few for the Byzantine nodes of this scenario: a walk needs {required}")]
+    TooFewNodes { max_nodes: u8, required: usize },
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    #[error(transparent)]
+    Model(#[from] ModelError),
 }
 
 /// A [`Plan`] that has been validated against a scenario, with the data that all its walks share.
@@ -133,28 +149,23 @@ pub(super) struct WalkConfig {
 }
 
 impl WalkConfig {
-    pub fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, String> {
+    pub fn new(scenario: &Scenario, plan: Plan) -> Result<WalkConfig, PlanError> {
         if scenario.network.model == Model::Synchronous {
-            return Err(
-                "random walks ignore time, so they cannot follow the rounds of the synchronous model".to_owned()
-            );
+            return Err(PlanError::SynchronousModel);
         }
         let (min_nodes, max_nodes) = (*plan.nodes.start(), *plan.nodes.end());
         if min_nodes == 0 || min_nodes > max_nodes || usize::from(max_nodes) > MAX_NODES {
-            return Err(format!("a walk takes 1 to {MAX_NODES} nodes, not {min_nodes} to {max_nodes}"));
+            return Err(PlanError::InvalidSizes { min_nodes, max_nodes });
         }
         let mut sizes: Vec<u8> = plan.nodes.clone().filter(|nodes| handlers(scenario, *nodes).is_ok()).collect();
         // Skip sizes that are too small to tolerate the scenario's Byzantine nodes, since a violation is expected
         // there.
-        let byzantine_count = Liars::read(&scenario.setup())?.nodes.len();
+        let byzantine_count = ByzantineConfig::try_read(&scenario.setup())?.nodes.len();
         let tolerates = |nodes: u8| byzantine_count <= scenario.protocol.tolerated_liars(nodes.into());
         if tolerates(scenario.nodes) && !sizes.is_empty() {
             sizes.retain(|nodes| tolerates(*nodes));
             if sizes.is_empty() {
-                return Err(format!(
-                    "{max_nodes} nodes are too few for the Byzantine nodes of this scenario: a walk needs {}",
-                    3 * byzantine_count + 1
-                ));
+                return Err(PlanError::TooFewNodes { max_nodes, required: 3 * byzantine_count + 1 });
             }
         }
         // If no size is valid, this call fails with the protocol's own error message.
@@ -165,7 +176,7 @@ impl WalkConfig {
             values => values.iter().map(|value| (*value).to_owned()).collect(),
         };
         Ok(WalkConfig {
-            judged: start::judged(scenario, &plan.only, &*handlers)?,
+            judged: start::properties_to_check(scenario, &plan.only, &*handlers)?,
             can_fail: handlers.can_fail(),
             scenario: scenario.clone(),
             plan,
@@ -185,6 +196,6 @@ impl WalkConfig {
     }
 }
 
-fn handlers(scenario: &Scenario, nodes: u8) -> Result<Box<dyn ErasedProtocol>, String> {
-    scenario.protocol.handlers(&Setup { nodes: nodes.into(), ..scenario.setup() })
+fn handlers(scenario: &Scenario, nodes: u8) -> Result<Box<dyn ErasedProtocol>, SettingsError> {
+    scenario.protocol.try_handlers(&Setup { nodes: nodes.into(), ..scenario.setup() })
 }

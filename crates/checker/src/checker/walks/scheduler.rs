@@ -104,7 +104,7 @@ impl Scheduler {
             node,
             sender,
             summary: walker.summary(node),
-            decided_count: walker.history().places(),
+            decided_count: walker.history().delivered_len(),
         });
         Some(Step { label, node, action, cut })
     }
@@ -129,7 +129,7 @@ impl Scheduler {
         let PreviousStep { node, sender, summary: before, decided_count } = self.previous.clone()?;
         let after = walker.summary(node);
         let leader_advanced = after.leads && (!before.leads || after.last > before.last);
-        let made_progress = leader_advanced || walker.history().places() > decided_count;
+        let made_progress = leader_advanced || walker.history().delivered_len() > decided_count;
         if !made_progress || !self.happens(self.weights.targeted_fault) {
             return None;
         }

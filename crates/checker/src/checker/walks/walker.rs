@@ -309,14 +309,15 @@ impl Walker {
         };
         self.choices.answers.clear();
         let saved_choices = self.choices.clone();
-        let result = node_step::once(&mut *self.handlers, member, request, &mut self.choices, &compactable_entries)?;
+        let result =
+            node_step::execute_once(&mut *self.handlers, member, request, &mut self.choices, &compactable_entries)?;
         if result.cut.is_none_or(|writes| writes <= MAX_WRITES_BEFORE_CUT) {
             return Some(result);
         }
         // The simulator could not reproduce this crash, so repeat the step without it.
         self.choices = saved_choices;
         let uncut = StepRequest { cut: None, ..request };
-        node_step::once(&mut *self.handlers, member, uncut, &mut self.choices, &compactable_entries)
+        node_step::execute_once(&mut *self.handlers, member, uncut, &mut self.choices, &compactable_entries)
     }
 
     /// Returns the entries that `node` might compact in its next step: the committed log, then the rest of its own log.

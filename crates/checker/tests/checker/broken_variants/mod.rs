@@ -460,7 +460,7 @@ fn ask(case: &Case, variant: &str) -> Answer {
 /// Asserts that the run of the counterexample violates the property with its last event.
 fn runs(answer: &Answer, property: &str) {
     let found = answer.counterexample.as_ref().expect("a counterexample");
-    let run = found.run.as_ref().unwrap_or_else(|sentence| panic!("{}: {sentence}", answer.text()));
+    let run = found.run.as_ref().unwrap_or_else(|error| panic!("{}: {error}", answer.text()));
     let again = Scenario::from_json(run.scenario.to_json()).expect("the scenario as a file");
     let mut session = Session::new(again).expect("a run");
     session.run();

@@ -34,7 +34,7 @@ fn assert_replays(finding: &Finding) {
     let (found, steps) = (&finding.counterexample, finding.steps());
     let context =
         format!("{} {}: {}: {steps:#?}", finding.scenario.protocol.id, finding.scenario.variant, found.property);
-    let run = found.run.as_ref().unwrap_or_else(|sentence| panic!("{sentence}: {context}"));
+    let run = found.run.as_ref().unwrap_or_else(|error| panic!("{error}: {context}"));
     let (recording, _) = link::decode(&link::encode(&run.recording()).expect("a link")).expect("a run");
     let mut session = Session::new(recording.scenario).expect("a run");
     session.run();

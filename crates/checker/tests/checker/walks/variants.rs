@@ -30,8 +30,8 @@ fn table(walks: u64) -> String {
     for scenario in variants() {
         let _ = writeln!(table, "{} {}", scenario.protocol.id, scenario.variant);
         let mut plan = plan(&scenario, walks);
-        if let Err(sentence) = Walks::new(&scenario, plan.clone()) {
-            let _ = writeln!(table, "  {sentence}");
+        if let Err(error) = Walks::new(&scenario, plan.clone()) {
+            let _ = writeln!(table, "  {error}");
             continue;
         }
         for (count, judged) in counts.iter_mut().zip(["promises", "with local rules"]) {
@@ -67,10 +67,10 @@ fn assert_correct_protocols_pass(walks: u64) {
         if !done.contains(&key) && Walks::new(&scenario, plan.clone()).is_ok() {
             let outcome = walk(&scenario, plan);
             assert!(outcome.finding.is_none(), "{}", outcome.text());
-            // A liar's deliveries do not count, and neither face of a lying primary need find a quorum. So about a quarter of
-            // the walks with a liar deliver, and over two fifths of those without one.
-            let least = if scenario.setup().has_liars() { walks / 8 } else { walks / 4 };
-            assert!(outcome.progress.with_delivery > least, "{}", outcome.text());
+            // A Byzantine node's deliveries do not count, and neither twin of a Byzantine primary need find a quorum.
+            // So about a quarter of the walks with such a node deliver, and over two fifths of those without one.
+            let threshold = if scenario.setup().has_liars() { walks / 8 } else { walks / 4 };
+            assert!(outcome.progress.with_delivery > threshold, "{}", outcome.text());
             done.push(key);
         }
     }
