@@ -23,7 +23,7 @@
 //! | `view` | parses the role, epoch and log that a node reports |
 //! | `call`, `reply`, `handler` | call a handler, validate its result and enforce the limits |
 //! | `cluster` | adapts a program to the simulation |
-//! | `handlers` | adapts a program to the model checker |
+//! | `checker_adapter` | adapts a program to the model checker |
 //! | `rules` | the invariants that an exercise can check after each handler |
 //! | `activity` | describes what a handler did |
 //!
@@ -48,6 +48,7 @@ mod activity;
 mod adversary;
 mod attempt;
 mod call;
+mod checker_adapter;
 mod cluster;
 mod command;
 mod data;
@@ -56,7 +57,6 @@ mod exercise;
 mod exploration;
 mod goal;
 mod handler;
-mod handlers;
 mod interpreter;
 pub mod limits;
 mod names;

@@ -2,10 +2,10 @@
 //! runs only after the host application has allowed it.
 
 use crate::call::{Call, Code, Input};
+use crate::checker_adapter::Handlers;
 use crate::cluster::Nodes;
 use crate::data::Disk;
 use crate::description::{Description, PROBLEMS};
-use crate::handlers::Handlers;
 use crate::interpreter::{self, Interpreter, failure, located};
 use crate::limits;
 use crate::reply::Outcome;

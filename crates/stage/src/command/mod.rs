@@ -14,10 +14,10 @@ pub mod chart;
 pub mod client;
 pub mod cost;
 pub mod input;
-mod journey;
 pub mod progress;
 pub mod states;
 mod suggestions;
+mod tracker;
 pub mod words;
 
 use crate::headline::Headline;
@@ -29,9 +29,9 @@ use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use cost::Cost;
-use journey::CommandTracker;
 use progress::CommandProgress;
 use states::{AppliedCommands, NodeState};
+use tracker::CommandTracker;
 
 /// What the page shows about commands at one moment.
 #[derive(Clone, Debug, Default, PartialEq)]

@@ -1,7 +1,7 @@
 //! The faults that the user can choose for a comparison, which runs several protocols, networks or variants under the
 //! same fault.
 
-use super::{Kind, faults, liars};
+use super::{Kind, byzantine, faults};
 use crate::setup::{self, OPENING_US};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{LEADER, Model, Recording, Scenario, Verb};
@@ -118,5 +118,5 @@ fn has_faults(recording: &Recording) -> bool {
     !recording.interventions.is_empty()
         || !faults::of_script(scenario).is_empty()
         || !faults::of_network(scenario, faults::NEVER).is_empty()
-        || liars::of(scenario).is_some()
+        || byzantine::of(scenario).is_some()
 }

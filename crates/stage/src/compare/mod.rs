@@ -3,9 +3,9 @@
 //! Each of them gets a *bar* on a shared time axis, which shows when it commits and when it stalls. Each is simulated
 //! with [`SEEDS`] seeds: the first run is drawn, and the others contribute only their total stall time.
 
+mod byzantine;
 mod choice;
 mod faults;
-mod liars;
 mod protocols;
 mod stalls;
 pub mod words;
@@ -221,7 +221,7 @@ impl Comparing {
         scenario.stop.quiescent = false;
         // The scenario's commentary describes only the original run.
         scenario.watch.clear();
-        let byzantine_leader = liars::byzantine_leader(&scenario);
+        let byzantine_leader = byzantine::byzantine_leader(&scenario);
         // Keep the clients busy throughout, so that a lack of requests is not mistaken for a stall.
         let clients = scenario.clients.get_or_insert_with(default_clients);
         clients.operations = clients.operations.max(MIN_OPERATIONS);
@@ -302,7 +302,7 @@ impl Comparing {
     fn start_next_run(&mut self) -> bool {
         let Some((bar, mut scenario)) = self.queue.pop() else { return false };
         if let Some(leader) = self.byzantine_leader {
-            scenario = liars::moved_to_leader(scenario, leader);
+            scenario = byzantine::moved_to_leader(scenario, leader);
         }
         // Only a bar's first run is drawn, so only that run needs a trace and property checks.
         let is_drawn = self.comparison.bars[bar].still.is_empty();
@@ -357,7 +357,7 @@ fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind) -> u64 {
     }
     let network_ends = network_faults.iter().map(|fault| if fault.to < MAX_SPAN_US { fault.to } else { fault.from });
     let script_ends = script_faults.iter().map(|fault| if fault.to == faults::NEVER { fault.from } else { fault.to });
-    let byzantine_start = liars::of(scenario).map(|byzantine| byzantine.from_us);
+    let byzantine_start = byzantine::of(scenario).map(|byzantine| byzantine.from_us);
     let last_end = script_ends.chain(network_ends).chain(byzantine_start).max();
     let recovery = if has_adversary(scenario) { ADVERSARY_RECOVERY_US } else { RECOVERY_US };
     last_end.map_or(FAULT_FREE_SPAN_US, |end| end + recovery).min(MAX_SPAN_US)

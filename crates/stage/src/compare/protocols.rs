@@ -1,6 +1,6 @@
 //! Selects the protocols to compare under the same faults, and adapts the scenario to each of them.
 
-use super::{has_adversary, liars};
+use super::{byzantine, has_adversary};
 use crate::setup::Family;
 use consensus_engine::comparison;
 use consensus_engine::erased::AnyProtocol;
@@ -30,7 +30,7 @@ fn candidates(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
 
 /// Returns `false` if the scenario has Byzantine nodes ("liars") and the protocol does not model them.
 fn can_run(protocol: &AnyProtocol, scenario: &Scenario) -> bool {
-    protocol.allows_liars() || liars::of(scenario).is_none()
+    protocol.allows_liars() || byzantine::of(scenario).is_none()
 }
 
 /// Returns the protocols that cannot run the scenario.
@@ -48,8 +48,8 @@ pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, String> {
 /// node if it has none. An error is a message for the user.
 pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
     let adapted = adapt(scenario, protocol)?;
-    Ok(match liars::byzantine_leader(scenario) {
-        Some(leader) => liars::moved_to_leader(adapted, leader),
+    Ok(match byzantine::byzantine_leader(scenario) {
+        Some(leader) => byzantine::moved_to_leader(adapted, leader),
         None => adapted,
     })
 }

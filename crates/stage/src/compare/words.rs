@@ -2,7 +2,7 @@
 //! faults. Each run is drawn as a *bar* that shows when it commits and when it stalls. Times are in µs, and `span` is
 //! the length of the time axis.
 
-use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, liars};
+use crate::compare::{Bar, Comparison, Fault, FaultChoice, Kind, Reason, Stall, byzantine};
 use crate::details::words::guarantee;
 use crate::english::{are, count, joined, nodes, number, upper};
 use crate::state::origin::missing_rule;
@@ -60,7 +60,7 @@ pub fn choice(choice: FaultChoice) -> &'static str {
 /// Returns the name of a bar, and a note on what distinguishes it, including any Byzantine nodes.
 pub fn bar(bar: &Bar, kind: Kind) -> (String, String) {
     let (name, note) = name_and_note(bar, kind);
-    let Some(byzantine) = liars::of(&bar.scenario) else { return (name, note) };
+    let Some(byzantine) = byzantine::of(&bar.scenario) else { return (name, note) };
     let predicate = if byzantine.nodes.len() == 1 { "is Byzantine" } else { "are Byzantine" };
     let since = open_period(byzantine.from_us);
     let is_late = bar.scenario.stop.at_us.is_some_and(|end| byzantine.from_us >= end);
@@ -179,7 +179,7 @@ pub(super) fn headline_with(comparison: &Comparison, stalls: &[Vec<Stall>], kind
         _ => violations_title(bars, kind).unwrap_or_else(|| stalls_title(&outcomes, *span, kind)),
     };
     let explanation = match kind {
-        Kind::Protocols if bars.iter().any(|bar| liars::of(&bar.scenario).is_some()) => {
+        Kind::Protocols if bars.iter().any(|bar| byzantine::of(&bar.scenario).is_some()) => {
             "If your run’s leader is Byzantine, so is each leader here, and each of its two copies gets a command. PBFT is safe \
              while fewer than a third of the nodes are Byzantine; the others assume that none is."
         }

@@ -6,11 +6,11 @@
 
 mod ben_or;
 mod broadcast;
+mod byzantine;
 mod decision;
 mod faults;
 mod floodset;
 mod leaderless;
-mod liars;
 mod log;
 mod network;
 mod paxos;
@@ -181,11 +181,11 @@ fn violated(situation: Situation<'_>, guarantee: &BrokenGuarantee) -> Summary {
     if origin::is_broken_variant(world.scenario()) {
         suggestions.push(Suggestion::new(words::RESTORE, Try::RestoreRule));
     }
-    let equivocation = guarantee.disagreement.as_ref().and_then(|fork| liars::rewind_to_equivocation(world, fork));
+    let equivocation = guarantee.disagreement.as_ref().and_then(|fork| byzantine::rewind_to_equivocation(world, fork));
     suggestions.push(equivocation.unwrap_or(Suggestion::new(words::SEE_HOW, Try::Explain(guarantee.event))));
     suggestions.extend(leaderless::suggest_synchronous_run(world));
     let summary = summary.with_body(guarantee.outside.map(Verdict::OutsideModel)).with_suggestions(suggestions);
-    liars::add_byzantine_cause(world, summary)
+    byzantine::add_byzantine_cause(world, summary)
 }
 
 /// Describes a run that has broken no guarantee.
@@ -198,7 +198,7 @@ fn ongoing(situation: Situation<'_>, logs: &Logs, picture: &Picture, diagnosis: 
         Some(stall) if stall.diagnosis.stuck || !is_idle() => {
             network::add_suggestion(world, stall::summary(situation, stall))
         }
-        _ if !world.lying().is_empty() => liars::summary(situation, diagnosis),
+        _ if !world.lying().is_empty() => byzantine::summary(situation, diagnosis),
         _ => network::add_suggestion(world, progressing(situation, logs, picture, diagnosis)),
     }
 }

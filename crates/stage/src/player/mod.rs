@@ -12,12 +12,12 @@ mod announcer;
 pub mod changes;
 mod command;
 mod jump;
+mod narrator;
 mod navigate;
 pub mod pace;
 pub mod scene;
 mod stall;
 mod stops;
-mod telling;
 mod watch;
 
 pub use crate::timeline::{goal, status};
@@ -26,7 +26,7 @@ pub use crate::timeline::{goal, status};
 #[doc(hidden)]
 pub mod internal {
     pub use super::announcer::{Announcement, Announcer};
-    pub use super::telling::BeatBookmark;
+    pub use super::narrator::BeatBookmark;
 }
 
 use crate::beats;
@@ -45,10 +45,10 @@ use consensus_engine::scenario::{Action, Condition, Recording, Scenario, Schedul
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use goal::{Goal, RunUntil};
+use narrator::Narrator;
 use pace::Pace;
 use status::PlaybackStatus;
 use std::rc::Rc;
-use telling::Narrator;
 use watch::Watch;
 
 /// The speeds on offer, in virtual seconds per second.

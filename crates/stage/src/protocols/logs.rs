@@ -12,7 +12,7 @@ use builder::LogsBuilder;
 use consensus_engine::protocol::{LogEntry, NodeId};
 use std::rc::Rc;
 
-pub use super::look::Look;
+pub use super::style::Look;
 
 /// One entry in the log of a node.
 #[derive(Clone, Debug, PartialEq)]

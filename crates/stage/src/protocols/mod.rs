@@ -13,7 +13,6 @@ pub mod floodset_log;
 pub(crate) mod label;
 pub mod lamport;
 pub mod logs;
-mod look;
 pub mod multi_paxos;
 #[doc(hidden)]
 pub mod narration;
@@ -26,6 +25,7 @@ pub mod pbft;
 pub mod picture;
 pub mod raft;
 pub mod sequencer;
+mod style;
 #[cfg(test)]
 #[path = "../../tests/tutorial/mod.rs"]
 mod tutorial;

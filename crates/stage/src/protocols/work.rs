@@ -3,7 +3,7 @@
 //! It is drawn as *chips* (small labels for pending items), text notes, and tallies. A tally is a row of boxes
 //! (*seats*), one per sender, which fill as messages arrive.
 
-use super::look::Look;
+use super::style::Look;
 use crate::english;
 use crate::state::run;
 use consensus_engine::protocol::{NodeId, NodeSet};

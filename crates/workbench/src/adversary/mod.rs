@@ -9,24 +9,24 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `powers` | the faults and requests that an exercise allows |
+//! | `budget` | the faults and requests that an exercise allows |
 //! | `run` | a simulation that records the adversary's actions |
 //! | `timed` | runs in simulated time, which test safety and liveness |
 //! | `untimed` | runs in which the adversary schedules every event, which test safety only |
-//! | `moment`, `relations` | protocol-independent summaries of a handler call and of the cluster's state |
-//! | `novelty` | snapshots of runs that reached new coverage, from which later runs branch |
+//! | `handler_summary`, `abstract_state` | protocol-independent summaries of a handler call and of the cluster's state |
+//! | `coverage` | snapshots of runs that reached new coverage, from which later runs branch |
 //! | `draw` | helpers for random choices |
 
+mod abstract_state;
+mod budget;
+mod coverage;
 mod draw;
-mod moment;
-mod novelty;
-mod powers;
-mod relations;
+mod handler_summary;
 mod run;
 mod timed;
 mod untimed;
 
-pub use powers::{FaultBudget, OtherTests};
+pub use budget::{FaultBudget, OtherTests};
 
 use crate::attempt::is_unsafe;
 use crate::call;
@@ -34,7 +34,7 @@ use consensus_engine::erased::table::Index;
 use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::simulation::Random;
-use novelty::Coverage;
+use coverage::Coverage;
 use run::Run;
 use timed::{DEADLINE_FACTOR, FaultPhase, RecoveryPhase};
 use untimed::UntimedRun;

@@ -1,9 +1,9 @@
 //! A simulation that is driven by the adversary, the fuzzer for students' programs. Each of its actions is appended to
 //! the scenario's script, merged with the exercise's own steps, so that a failing run can be replayed.
 
+use super::budget::{Fault, FaultBudget};
 use super::draw::Chance;
-use super::moment::HandlerSummary;
-use super::powers::{Fault, FaultBudget};
+use super::handler_summary::HandlerSummary;
 use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;

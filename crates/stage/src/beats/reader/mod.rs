@@ -6,17 +6,17 @@
 //! | module | task |
 //! |---|---|
 //! | [`requests`], [`answers`], [`votes`] | find the items about messages |
-//! | [`commits`], [`estimates`], [`lies`], [`losses`], [`results`] | find all other items |
+//! | [`commits`], [`estimates`], [`byzantine`], [`losses`], [`results`] | find all other items |
 //! | [`rounds`], [`threads`] | relate messages to each other |
 //! | [`echoes`] | counts the votes that go to all nodes |
 //! | [`support`] | counts what a node has received towards a quorum |
 //! | [`notes`] | finds what has led to an item |
 
 mod answers;
+mod byzantine;
 mod commits;
 mod echoes;
 mod estimates;
-mod lies;
 mod losses;
 mod notes;
 mod requests;
@@ -92,14 +92,14 @@ pub struct Reader {
     index: rounds::Index,
     arrivals: notes::Arrivals,
     polls: echoes::Polls,
-    lies: lies::Equivocations,
+    lies: byzantine::Equivocations,
     results: results::Results,
 }
 
 impl Reader {
     /// Prepares to read the events that follow in `world`.
     pub fn new(world: World) -> Reader {
-        let lies = lies::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
+        let lies = byzantine::Equivocations { has_begun: !world.lying().is_empty(), ..Default::default() };
         let results = results::Results { lagging: results::lagging(&world), ..Default::default() };
         Reader {
             tracer: Tracer::new(world),

@@ -4,9 +4,9 @@
 //! The *stage* is the picture of the cluster. A Byzantine node runs as two copies, its *twins*, which `Face`
 //! identifies.
 
+mod byzantine;
 mod entries;
 mod faults;
-mod lies;
 mod losses;
 mod messages;
 mod notes;
@@ -60,7 +60,7 @@ pub(super) fn beat(
     let only_receiver = notes::sample_receiver(world, &claim, &all_messages);
     let mut messages: Vec<BeatMessage> =
         all_messages.iter().filter(|message| only_receiver.is_none_or(|to| to == message.to)).cloned().collect();
-    let faces = lies::single_twin_senders(all_messages.iter().map(|message| (message.from, message.face)));
+    let faces = byzantine::single_twin_senders(all_messages.iter().map(|message| (message.from, message.face)));
     let protocol = world.scenario().protocol;
     let narrator = Narrator {
         world,
@@ -153,7 +153,7 @@ impl Narrator<'_> {
                 (name, format!("{sentence} {}", self.blocked_replies()))
             }
             BeatClaim::Lost => self.lost_messages(),
-            BeatClaim::Lies { nodes, audiences } => lies::introduction(*nodes, *audiences),
+            BeatClaim::Lies { nodes, audiences } => byzantine::introduction(*nodes, *audiences),
             BeatClaim::TimedOut { node, silence, .. } => (format!("{node} times out"), self.timeout(*node, *silence)),
             BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
                 let (name, sentence) = self.sent(*kind, *from, *to, *epoch, *joins);

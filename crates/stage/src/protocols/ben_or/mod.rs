@@ -4,7 +4,7 @@
 //! are not set here keep the defaults of `neutral::VIEW`.
 
 mod narration;
-mod seats;
+mod progress;
 pub mod votes;
 pub mod words;
 
@@ -43,7 +43,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         ("proposed ?", "Nodes that proposed no value in this round"),
         ("known", "Nodes that it knows to have decided"),
     ],
-    work: seats::of,
+    work: progress::of,
     all_to_all: &["Report", "Proposal"],
     ..neutral::VIEW
 };

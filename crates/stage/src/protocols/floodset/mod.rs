@@ -8,7 +8,7 @@ pub mod concealment;
 mod flooding;
 pub mod known_values;
 mod narration;
-mod seats;
+mod progress;
 pub mod words;
 
 use super::picture::Picture;
@@ -35,7 +35,7 @@ pub(super) const VIEW: ProtocolView = ProtocolView {
         ("heard", "Nodes whose set of this round has arrived"),
         ("decided", "Its decision"),
     ],
-    work: seats::of,
+    work: progress::of,
     all_to_all: &["Flood"],
     ..neutral::VIEW
 };

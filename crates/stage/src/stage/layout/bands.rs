@@ -5,9 +5,9 @@
 //! the label of its commit line and the column headings. A band keeps its height while the commit line moves.
 
 use super::content::{Content, NAMED};
-use super::faces;
 use super::row::Row;
 use super::sizes::{Room, Sizes, WorkLocation};
+use super::twins;
 use crate::geometry::{Point, Rect};
 use crate::protocols::logs::{Holders, Line, Look};
 use crate::protocols::picture::Picture;
@@ -231,7 +231,7 @@ impl<'a> Bands<'a> {
         let content = self.content;
         let Some(line) = content.logs.lines.get(side) else { return };
         let width = if line.stands_still { STALLED_COMMIT_LINE_WIDTH } else { COMMIT_LINE_WIDTH };
-        for (index, (group, after)) in faces::commit_lines(content, rows, line.after).into_iter().enumerate() {
+        for (index, (group, after)) in twins::commit_lines(content, rows, line.after).into_iter().enumerate() {
             let is_first = index == 0;
             let x = match after {
                 0 => sizes.list() - sizes.gap / 2.0,

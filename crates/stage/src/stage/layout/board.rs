@@ -7,11 +7,11 @@
 use super::bands::{Bands, CommitLine, Note};
 use super::commands::{self, ClientBox, StateBox};
 use super::content::Content;
-use super::faces;
 use super::gutter::Gutter;
 use super::legend::Legend;
 use super::row::Row;
 use super::sizes::{self, Room, Sizes};
+use super::twins;
 use super::work::WorkArea;
 use crate::geometry::Rect;
 use consensus_engine::protocol::NodeId;
@@ -112,7 +112,7 @@ impl Board {
             bands.place(side, band_top, &mut rows[first_row..], &sizes);
         }
         let (unequal, aside) = bands.place_violation(&rows, &sizes, tray.is_none());
-        let audiences = faces::frames(content, &rows, &sizes, room);
+        let audiences = twins::frames(content, &rows, &sizes, room);
         let (rows, second_faces): (Vec<Row>, Vec<Row>) = rows.into_iter().partition(|row| row.face == 0);
 
         // Record what the moving messages must avoid.

@@ -3,7 +3,7 @@
 //!
 //! A Byzantine node runs two copies of the protocol, called twins or *faces*. Each honest node hears one of them.
 
-use super::entry::Entry;
+use super::legend_entry::Entry;
 use crate::command::CommandView;
 use crate::protocols::faces::Faces;
 use crate::protocols::logs::{Cell, Logs};

@@ -4,10 +4,10 @@
 use super::bands::CommitLine;
 use super::board::Board;
 use super::content::Content;
-use super::faces;
 use super::gutter::Gutter;
 use super::row::Row;
 use super::sizes::{Room, Sizes};
+use super::twins;
 use crate::geometry::Rect;
 use consensus_engine::protocol::NodeId;
 
@@ -86,7 +86,7 @@ fn commit_lines(content: &Content<'_>, rows: &[Row]) -> Vec<CommitLine> {
     let mut segments = Vec::new();
     for (side, line) in content.cluster.sides.iter().zip(&content.logs.lines) {
         let side_rows: Vec<Row> = rows.iter().filter(|row| side.nodes.contains(row.node)).cloned().collect();
-        for (rows, after) in faces::commit_lines(content, &side_rows, line.after) {
+        for (rows, after) in twins::commit_lines(content, &side_rows, line.after) {
             let segment =
                 |row: &Row| CommitLine { area: row.area, stands_still: line.stands_still, after, labelled: None };
             segments.extend(rows.iter().map(segment));

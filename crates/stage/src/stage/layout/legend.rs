@@ -3,7 +3,7 @@
 
 use super::cards::Card;
 use super::content::Content;
-use super::entry::{Entry, Sample};
+use super::legend_entry::{Entry, Sample};
 use super::row::Row;
 use super::sizes::Room;
 use crate::english::NO_OP;

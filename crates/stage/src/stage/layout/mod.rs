@@ -21,16 +21,16 @@ mod cards;
 mod commands;
 mod content;
 mod countdown;
-mod entry;
-mod faces;
 mod fixed;
 mod flow;
 mod gutter;
 mod legend;
+mod legend_entry;
 mod roles;
 mod row;
-mod seats;
 mod sizes;
+mod tallies;
+mod twins;
 mod work;
 
 pub use crate::text::{LINE, width as text_width};
@@ -43,16 +43,16 @@ pub use content::Content;
 #[doc(hidden)]
 pub use content::NAMED;
 pub use countdown::Countdown;
-pub use entry::{Entry, Sample};
 #[doc(hidden)]
 pub use fixed::Places;
 pub use flow::{End, Flow, Label, Mark, Way, WayKind};
 pub use gutter::Gutter;
 pub use legend::Legend;
+pub use legend_entry::{Entry, Sample};
 pub use roles::{RoleKind, RoleLine};
 pub use row::Row;
-pub use seats::PlacedTally;
 pub use sizes::{Room, Sizes};
+pub use tallies::PlacedTally;
 pub use work::WorkArea;
 
 use super::traffic::Traffic;

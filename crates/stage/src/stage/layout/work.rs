@@ -5,8 +5,8 @@
 
 use super::content::Content;
 use super::row::Row;
-use super::seats::{PlacedTally, TallyLayout};
 use super::sizes::{Room, Sizes, WorkLocation};
+use super::tallies::{PlacedTally, TallyLayout};
 use crate::geometry::Rect;
 use crate::protocols::logs::Look;
 use crate::protocols::work::{Chip, Work};

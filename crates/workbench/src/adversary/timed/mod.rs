@@ -4,17 +4,17 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `shape` | the random parameters of one run |
-//! | `storm` | the fault phase, which decides when to act |
+//! | `profile` | the random parameters of one run |
+//! | `fault_phase` | the fault phase, which decides when to act |
 //! | `moves` | crashes, pauses, partitions, repairs and client requests |
-//! | `noise` | the loss, delay and duplication of individual messages |
-//! | `calm` | the recovery phase |
+//! | `message_faults` | the loss, delay and duplication of individual messages |
+//! | `recovery_phase` | the recovery phase |
 
-mod calm;
+mod fault_phase;
+mod message_faults;
 mod moves;
-mod noise;
-mod shape;
-mod storm;
+mod profile;
+mod recovery_phase;
 
-pub use calm::{DEADLINE_FACTOR, RecoveryPhase};
-pub use storm::FaultPhase;
+pub use fault_phase::FaultPhase;
+pub use recovery_phase::{DEADLINE_FACTOR, RecoveryPhase};

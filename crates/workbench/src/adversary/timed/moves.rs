@@ -1,10 +1,10 @@
 //! Turns each move of a timed random run (a fault, a repair or a burst of requests) into script steps. Most moves
 //! target the node that has just acted, the leader, or a node that is recovering.
 
-use super::shape::{FEW_COMMANDS, Move};
-use super::storm::FaultPhase;
+use super::fault_phase::FaultPhase;
+use super::profile::{FEW_COMMANDS, Move};
+use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, choose};
-use crate::adversary::powers::{Fault, FaultBudget};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem};
 use consensus_engine::scenario::{Action, Verb};
 

@@ -5,12 +5,12 @@
 //! actor *advances* when a message makes it lead, commit, accept, deliver or broadcast, and the episode may be
 //! interrupted at that point. In the lists passed to `one_of`, a value is repeated to make it more likely.
 
-use super::cast::Participants;
-use super::mail::MessagePool;
-use super::shape::Profile;
+use super::message_pool::MessagePool;
+use super::participants::Participants;
+use super::profile::Profile;
+use crate::adversary::budget::FaultBudget;
 use crate::adversary::draw::{Chance, KindSet, choose};
-use crate::adversary::moment::{HandlerSummary, Impact};
-use crate::adversary::powers::FaultBudget;
+use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};

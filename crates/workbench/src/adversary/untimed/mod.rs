@@ -7,14 +7,14 @@
 //!
 //! | module | purpose |
 //! |---|---|
-//! | `shape` | the random parameters of one run |
-//! | `cast` | chooses the nodes of an episode |
+//! | `profile` | the random parameters of one run |
+//! | `participants` | chooses the nodes of an episode |
 //! | `episodes` | drives the run |
-//! | `mail` | delivers or withholds each message |
+//! | `message_pool` | delivers or withholds each message |
 
-mod cast;
 mod episodes;
-mod mail;
-mod shape;
+mod message_pool;
+mod participants;
+mod profile;
 
 pub use episodes::UntimedRun;

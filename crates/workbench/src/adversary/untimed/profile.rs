@@ -3,8 +3,8 @@
 //! Such a run is a series of *episodes*. In each, one node, the *actor*, drives the protocol within a *group* of nodes,
 //! and messages to or from other nodes are withheld.
 
+use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, KindSet};
-use crate::adversary::powers::{Fault, FaultBudget};
 use consensus_engine::protocol::{Problem, Purpose};
 use consensus_engine::simulation::Random;
 

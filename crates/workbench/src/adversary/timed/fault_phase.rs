@@ -1,11 +1,11 @@
 //! The first phase of a timed random run, in which the adversary (the fuzzer) injects faults. It alternates between
 //! waiting and making a *move*: a fault, a repair or a burst of client requests.
 
-use super::noise::MessageFaults;
-use super::shape::{LONG_OUTAGE_MS, Move, Profile};
+use super::message_faults::MessageFaults;
+use super::profile::{LONG_OUTAGE_MS, Move, Profile};
+use crate::adversary::budget::FaultBudget;
 use crate::adversary::draw::Chance;
-use crate::adversary::moment::{HandlerSummary, Impact};
-use crate::adversary::powers::FaultBudget;
+use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::{MS, Run};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::Random;

@@ -3,8 +3,8 @@
 //! A *feature* is a code path through a handler, or an abstract state of the cluster. When a run reaches a new feature,
 //! a snapshot of the run is saved. Later runs branch from the snapshots, and prefer those with rare features.
 
-use super::moment::Impact;
-use super::relations::AbstractState;
+use super::abstract_state::AbstractState;
+use super::handler_summary::Impact;
 use super::run::Run;
 use consensus_engine::erased::table::Index;
 use consensus_engine::fingerprint;

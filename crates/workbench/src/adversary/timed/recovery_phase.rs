@@ -2,9 +2,9 @@
 //!
 //! The exercise can add two conditions: `goal` must hold at the deadline, and `stays` must hold from then on.
 
-use super::storm::FaultPhase;
+use super::fault_phase::FaultPhase;
+use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, choose};
-use crate::adversary::powers::{Fault, FaultBudget};
 use crate::adversary::run::{MS, Run};
 use crate::adversary::{Ending, Suspect};
 use crate::cluster::Nodes;

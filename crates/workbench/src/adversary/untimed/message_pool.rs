@@ -3,8 +3,8 @@
 //! At any time one node, the *actor*, drives the protocol, and only a *group* of nodes around it can communicate. A
 //! withheld message stays in flight, so that it can be delivered later, when it is stale.
 
-use super::cast::Participants;
-use super::shape::Profile;
+use super::participants::Participants;
+use super::profile::Profile;
 use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::run::{Message, Run};
 use consensus_engine::protocol::{NodeId, NodeSet};

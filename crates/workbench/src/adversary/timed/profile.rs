@@ -3,8 +3,8 @@
 //! Each run omits some of the faults that the exercise allows, because one kind of fault often masks another. For
 //! example, a node that crashes all the time never gets a long log.
 
+use crate::adversary::budget::{Fault, FaultBudget};
 use crate::adversary::draw::{Chance, KindSet};
-use crate::adversary::powers::{Fault, FaultBudget};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Random;
 

@@ -1,6 +1,6 @@
 //! Drops, delays and duplicates individual messages in a timed random run, at the rates of the run's [`Profile`].
 
-use super::shape::Profile;
+use super::profile::Profile;
 use crate::adversary::run::{MS, Message, Run};
 use consensus_engine::scenario::Action;
 use consensus_engine::simulation::Random;
