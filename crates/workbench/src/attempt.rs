@@ -9,6 +9,7 @@ use consensus_engine::checker::internal::Rule;
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::internal::failed_step;
 use consensus_engine::properties::Status;
+use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, World};
@@ -51,7 +52,7 @@ pub fn violation(world: &World) -> Option<Violation> {
     // A Raft rule pinpoints the bug, so it takes precedence over a property that the same event violates.
     let rule_violation = Nodes::of(world).and_then(|nodes| nodes.rule_violation.as_deref());
     let breaks_raft_rule = rule_violation.is_some_and(|broken| matches!(broken.rule, AnyRule::Engine(Rule::Raft(_))));
-    let violated = world.owed_properties().into_iter().find_map(|property| match property.status {
+    let violated = world.required_properties().into_iter().find_map(|property| match property.status {
         Status::Violated { why, .. } if !property.liveness && !breaks_raft_rule => {
             Some((property.name, format!("{} is violated: {why}", property.name)))
         }
@@ -89,10 +90,10 @@ pub struct Attempt {
 
 impl Attempt {
     /// Begins a run, which pauses before the step `pause_at` of its script.
-    pub fn new(mut recording: Recording, max_events: u64, pause_at: Option<usize>) -> Result<Attempt, String> {
+    pub fn new(mut recording: Recording, max_events: u64, pause_at: Option<usize>) -> Result<Attempt, SettingsError> {
         let stop = &mut recording.scenario.stop;
         stop.events = Some(stop.max_events().min(max_events));
-        Ok(Attempt { world: Session::start(recording.clone())?, recording, max_events, pause_at })
+        Ok(Attempt { world: Session::initial_world(recording.clone())?, recording, max_events, pause_at })
     }
 
     /// Executes a whole run, and returns its failure, if any.
@@ -147,7 +148,7 @@ impl Attempt {
 
     /// Returns the name of a property whose check gave up without a result, if any.
     pub fn inconclusive(&self) -> Option<&'static str> {
-        Some(self.world.owed_properties().into_iter().find(|property| property.is_inconclusive())?.name)
+        Some(self.world.required_properties().into_iter().find(|property| property.is_inconclusive())?.name)
     }
 
     /// Creates a finding of kind [`FailureKind::Other`] at the current event.

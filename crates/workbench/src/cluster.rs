@@ -8,6 +8,7 @@ mod run_rules;
 use crate::call::{self, Call, Code, Input, Reply};
 use crate::command::{self, ShowValue};
 use crate::data::{Disk, Message, State};
+use crate::error::HandlerError;
 use crate::handler::{self, Budget, Handled, ResolvedEffect, Sent};
 use crate::names::intern;
 use crate::reply::{Action, Outcome};
@@ -201,16 +202,11 @@ impl Nodes {
     }
 
     /// Returns an error message if the run has used too much fuel or has too many messages in flight.
-    fn exceeded_limit(&self) -> Option<String> {
+    fn exceeded_limit(&self) -> Option<HandlerError> {
         if self.fuel > limits::RUN_FUEL {
-            return Some(
-                "the run has used up its fuel; end it earlier, or keep states small and loops short".to_owned(),
-            );
+            return Some(HandlerError::OutOfFuel);
         }
-        let max = limits::IN_FLIGHT;
-        (self.messages.len() > max).then(|| {
-            format!("more than {max} messages are in flight; look for a message that causes several others every time")
-        })
+        (self.messages.len() > limits::IN_FLIGHT).then_some(HandlerError::TooManyInFlight)
     }
 
     /// Stores the message or disk contents of a handler's effect, and converts the effect to the engine's type.
@@ -308,8 +304,8 @@ impl Cluster for Nodes {
         let fuel_before = call::total_fuel();
         let Handled { reply, mut result } = handler::run(self.code, call, member.written_disk(), budget, chooser);
         self.fuel += call::total_fuel().wrapping_sub(fuel_before);
-        if let (Ok(_), Some(sentence)) = (&result, self.exceeded_limit()) {
-            result = Err(handler::in_handler(node, &reply, interpreter::failure(sentence)));
+        if let (Ok(_), Some(error)) = (&result, self.exceeded_limit()) {
+            result = Err(handler::in_handler(node, &reply, interpreter::failure(error)));
         }
         // A failed handler leaves the state unchanged and has no effects.
         let (state, effects) = result.unwrap_or_else(|failure| {

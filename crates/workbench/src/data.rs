@@ -2,6 +2,7 @@
 //! keys, so equal values have equal text and equal fingerprints (64-bit hashes).
 
 use crate::command::{self, ShowValue};
+use crate::error::HandlerError;
 use crate::names::intern;
 use crate::view::View;
 use consensus_engine::fingerprint;
@@ -18,7 +19,7 @@ pub struct Json {
 
 impl Json {
     /// Serialises `value`. Fails if the text exceeds `max_bytes`; the error refers to the value as `subject`.
-    pub fn new(value: &Value, subject: &str, max_bytes: usize) -> Result<Json, String> {
+    pub fn new(value: &Value, subject: &'static str, max_bytes: usize) -> Result<Json, HandlerError> {
         let text = value.to_string();
         check_size(subject, text.len(), max_bytes)?;
         Ok(Json { fingerprint: fingerprint::of(&text), text })
@@ -26,7 +27,7 @@ impl Json {
 
     /// Parses the text back into a value.
     pub fn value(&self) -> Value {
-        json::parse(self.text.as_bytes()).unwrap_or_default()
+        json::try_parse(self.text.as_bytes()).unwrap_or_default()
     }
 
     /// Returns the fields of an object, formatted for display. Any other value becomes a single field named "state".
@@ -47,13 +48,11 @@ impl Hash for Json {
     }
 }
 
-fn check_size(subject: &str, bytes: usize, max_bytes: usize) -> Result<(), String> {
+fn check_size(subject: &'static str, bytes: usize, max_bytes: usize) -> Result<(), HandlerError> {
     if bytes <= max_bytes {
         return Ok(());
     }
-    Err(format!(
-        "{subject} has {bytes} bytes as JSON, and the limit is {max_bytes}; leave out what is no longer needed"
-    ))
+    Err(HandlerError::TooLarge { subject, bytes, max_bytes })
 }
 
 /// Formats a value like JSON, but without quotes: `{term: 2, votes: [0, 1]}`.
@@ -107,7 +106,7 @@ pub struct Disk(Vec<(String, String)>);
 
 impl Disk {
     /// Returns a copy of the disk with the keys of `write` set. Fails if the result exceeds `max_bytes`.
-    pub fn after(&self, write: &[(String, String)], max_bytes: usize) -> Result<Disk, String> {
+    pub fn after(&self, write: &[(String, String)], max_bytes: usize) -> Result<Disk, HandlerError> {
         let mut entries = self.0.clone();
         for (key, value) in write {
             match entries.binary_search_by(|(existing, _)| existing.cmp(key)) {

@@ -5,7 +5,7 @@
 
 use crate::plan::PlannedSearch;
 use consensus_engine::checker::answer::{Answer, answer};
-use consensus_engine::checker::cluster::{ClusterModel, Origin};
+use consensus_engine::checker::cluster::{ClusterModel, ModelError, Origin};
 use consensus_engine::checker::{Order, Search, StopReason};
 use consensus_engine::erased::program::NO_FAILURE;
 use consensus_engine::simulation::World;
@@ -20,10 +20,10 @@ pub struct Exploration {
 
 impl Exploration {
     /// Starts a search from `world`, or from the scenario's initial state if `world` is `None`.
-    pub fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, String> {
+    pub fn new(planned: PlannedSearch, world: Option<World>) -> Result<Exploration, ModelError> {
         let origin = world.as_ref().map_or(Origin::Start(&planned.scenario), Origin::Run);
         let request = &planned.request;
-        let search = Search::new(ClusterModel::of(origin, &request.question)?, request.order, request.bounds);
+        let search = Search::new(ClusterModel::try_of(origin, &request.question)?, request.order, request.bounds);
         Ok(Exploration { planned, world, search })
     }
 

@@ -3,6 +3,7 @@
 
 use crate::call::{Call, Code, Input, Reply};
 use crate::data::{Disk, Message, State};
+use crate::error::HandlerError;
 use crate::interpreter::{failure, located};
 use crate::limits;
 use crate::reply::{Action, Outcome};
@@ -70,11 +71,7 @@ pub fn run(code: &Code, call: Call<'_>, disk: &Disk, mut budget: Budget, chooser
                 choices.push(chooser.choose(*bound as u32));
                 continue;
             }
-            Outcome::Choose(_) => Err(failure(format!(
-                "ctx.choose allows {} combinations for each event, and none at a start; for a random timeout, use \
-                 ctx.setTimer(name, min, max)",
-                limits::CHOICES
-            ))),
+            Outcome::Choose(_) => Err(failure(HandlerError::TooManyChoices)),
             Outcome::Failed(failure) => Err(failure.clone()),
             Outcome::Done(state, actions) => {
                 resolve_effects(actions, call.me, disk, budget).map(|effects| (state.clone(), effects)).map_err(failure)
@@ -90,11 +87,14 @@ pub fn in_handler(node: NodeId, reply: &Reply, failure: ProgramFailure) -> Progr
 }
 
 /// Attaches a budget to each message, and computes the disk after each write.
-fn resolve_effects(actions: &[Action], me: NodeId, disk: &Disk, budget: Budget) -> Result<Vec<ResolvedEffect>, String> {
+fn resolve_effects(
+    actions: &[Action],
+    me: NodeId,
+    disk: &Disk,
+    budget: Budget,
+) -> Result<Vec<ResolvedEffect>, HandlerError> {
     let self_sends = actions.iter().filter(|action| matches!(action, Action::Send(to, _) if *to == me)).count();
-    let share = budget
-        .share(self_sends as u32)
-        .ok_or("it keeps sending messages to itself, which arrive at once; use a timer to repeat something")?;
+    let share = budget.share(self_sends as u32).ok_or(HandlerError::TooManySelfSends)?;
     let mut written: Option<Arc<Disk>> = None;
     let mut effects = Vec::with_capacity(actions.len());
     for action in actions {

@@ -14,6 +14,7 @@ use consensus_engine::scenario::json;
 use consensus_engine::scenario::program::NO_INTERPRETER;
 use serde_json::Value;
 use std::cell::RefCell;
+use std::fmt::Display;
 
 /// Runs JavaScript. It holds one program at a time, and each answer depends on the program and the request alone.
 ///
@@ -64,7 +65,7 @@ pub fn ask(code: &str, request: Option<&str>) -> Result<Value, ProgramFailure> {
 fn parse(text: &str) -> Result<Value, ProgramFailure> {
     let unreadable =
         "the result cannot be stored as JSON; nest data less deeply, and do not split characters of strings";
-    json::parse(text.as_bytes()).map_err(|_| failure(unreadable))
+    json::try_parse(text.as_bytes()).map_err(|_| failure(unreadable))
 }
 
 /// Returns the failure that an answer reports.
@@ -80,8 +81,8 @@ pub fn line_in(object: &Value) -> Option<u32> {
 }
 
 /// Creates a failure without a source line.
-pub fn failure(sentence: impl Into<String>) -> ProgramFailure {
-    ProgramFailure { sentence: sentence.into(), line: None }
+pub fn failure(cause: impl Display) -> ProgramFailure {
+    ProgramFailure { sentence: cause.to_string(), line: None }
 }
 
 /// Prefixes the message of a failure with its location: "n1 fails in onTimer, line 7: …".

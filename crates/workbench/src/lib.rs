@@ -53,6 +53,7 @@ mod cluster;
 mod command;
 mod data;
 mod description;
+mod error;
 mod exercise;
 mod exploration;
 mod goal;
@@ -63,6 +64,7 @@ mod names;
 mod plan;
 mod program;
 mod progress;
+mod released;
 mod reply;
 mod rules;
 mod schedule;
@@ -79,6 +81,7 @@ mod walks;
 pub use activity::{Activity, activity};
 #[doc(hidden)]
 pub use cluster::{broken_rule, shows_log};
+pub use error::{ExerciseError, LoadError, OpenError, PlanError};
 pub use exercise::Exercise;
 pub use goal::{event_that_lost_goal, unmet_goal};
 pub use interpreter::Interpreter;
@@ -88,7 +91,7 @@ pub use progress::missing_progress;
 pub use stages::Scope;
 #[doc(hidden)]
 pub use steps::{count_steps, is_step};
-pub use trial::{Progress, Trial, TrialOptions, opening};
+pub use trial::{Progress, Trial, TrialOptions, initial_recording, opening};
 pub use verdict::{Failure, Stage, Verdict};
 
 /// Items for the playground's other crates. They are not part of the public API, and can change in any release.

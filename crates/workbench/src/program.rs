@@ -6,6 +6,7 @@ use crate::checker_adapter::Handlers;
 use crate::cluster::Nodes;
 use crate::data::Disk;
 use crate::description::{Description, PROBLEMS};
+use crate::error::LoadError;
 use crate::interpreter::{self, Interpreter, failure, located};
 use crate::limits;
 use crate::reply::Outcome;
@@ -87,22 +88,30 @@ pub fn is_allowed(code: &str) -> bool {
 pub fn load(source: &Source) -> Result<Loaded, ProgramFailure> {
     let describe = || {
         let bytes = source.code.len();
-        let max = limits::CODE_BYTES;
-        if bytes > max {
-            return Err(failure(format!("it has {bytes} bytes, and the limit is {max}")));
+        let max_bytes = limits::CODE_BYTES;
+        if bytes > max_bytes {
+            return Err(LoadError::TooLarge { bytes, max_bytes });
         }
-        interpreter::ask(&source.code, None)
+        interpreter::ask(&source.code, None).map_err(LoadError::Interpreter)
     };
-    let loaded =
-        find_or_add(source, false, describe).map_err(|failure| located("the program cannot be loaded", failure))?;
+    let loaded = find_or_add(source, false, describe).map_err(load_failure)?;
     allow(&source.code);
     Ok(loaded)
 }
 
+/// Converts `error` to the engine's type, keeping the source line that the interpreter has reported.
+fn load_failure(error: LoadError) -> ProgramFailure {
+    let cause = match error {
+        LoadError::Interpreter(cause) => cause,
+        other => failure(other),
+    };
+    located("the program cannot be loaded", cause)
+}
+
 /// Returns a program with the given declarations and requirements, whose handlers do nothing.
-pub(crate) fn stub(description: Value, contract: &Value) -> Result<Loaded, String> {
+pub(crate) fn stub(description: Value, contract: &Value) -> Result<Loaded, LoadError> {
     let source = Source::new(description.to_string(), Some(contract.clone()));
-    find_or_add(&source, true, || Ok(description)).map_err(|failure| failure.sentence)
+    find_or_add(&source, true, || Ok(description))
 }
 
 /// Returns the program for `source` if it is already loaded. Otherwise gets its declarations from
@@ -110,8 +119,8 @@ pub(crate) fn stub(description: Value, contract: &Value) -> Result<Loaded, Strin
 fn find_or_add(
     source: &Source,
     is_stub: bool,
-    describe: impl FnOnce() -> Result<Value, ProgramFailure>,
-) -> Result<Loaded, ProgramFailure> {
+    describe: impl FnOnce() -> Result<Value, LoadError>,
+) -> Result<Loaded, LoadError> {
     LOADED.with_borrow_mut(|programs| {
         if let Some(loaded) =
             programs.iter().find(|loaded| loaded.code.is_stub == is_stub && loaded.code.source == *source)
@@ -119,10 +128,10 @@ fn find_or_add(
             return Ok(*loaded);
         }
         if programs.iter().map(|loaded| loaded.code.source.code.len()).sum::<usize>() > limits::LOADED_BYTES {
-            return Err(failure("too many programs have been loaded; reload the page, or start the command again"));
+            return Err(LoadError::TooManyPrograms);
         }
         let json = describe()?;
-        let description = Description::read(&json, source.contract.as_ref()).map_err(failure)?;
+        let description = Description::read(&json, source.contract.as_ref())?;
         let code: &Code = leak(Code { id: programs.len() as u32, source: source.clone(), description, is_stub });
         let protocol = leak(AnyProtocol::of_program(&code.description.info, &code.description.kinds, code));
         let loaded = Loaded { protocol, code, warnings: leak(json.get("warnings").cloned().unwrap_or(json!([]))) };

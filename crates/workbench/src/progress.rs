@@ -21,7 +21,7 @@ pub fn deadline_ms(world: &World) -> u64 {
 
 /// Returns the name of the first violated liveness property, and an explanation without a full stop.
 pub fn missing_progress(world: &World) -> Option<(&'static str, String)> {
-    let (name, why) = world.owed_properties().into_iter().find_map(|property| match property.status {
+    let (name, why) = world.required_properties().into_iter().find_map(|property| match property.status {
         Status::Violated { why, .. } if property.liveness => Some((property.name, why)),
         _ => None,
     })?;

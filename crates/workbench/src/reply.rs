@@ -4,6 +4,7 @@
 use crate::command;
 use crate::data::{Json, Message, State};
 use crate::description::Description;
+use crate::error::HandlerError;
 use crate::interpreter::{error_in, failure, line_in};
 use crate::limits::{self, EFFECTS, WRITES};
 use crate::view::{EXPECTED_COMMAND, View};
@@ -75,16 +76,17 @@ impl Reader<'_> {
     fn read_result(&self, answer: &Value) -> Result<Outcome, ProgramFailure> {
         let effects = answer["effects"].as_array().map_or(&[][..], Vec::as_slice);
         if effects.len() > EFFECTS {
-            return Err(failure(format!("it has more than {EFFECTS} effects; look for a loop that does not end")));
+            return Err(failure(HandlerError::TooManyEffects));
         }
         let mut actions = Vec::new();
         for effect in effects {
             actions.push(
-                self.read_action(effect).map_err(|sentence| ProgramFailure { sentence, line: source_line(effect) })?,
+                self.read_action(effect)
+                    .map_err(|error| ProgramFailure { line: source_line(effect), ..failure(error) })?,
             );
         }
         if actions.iter().filter(|action| matches!(action, Action::Persist(_))).count() > WRITES {
-            return Err(failure(format!("it calls persist more than {WRITES} times; write several keys at once")));
+            return Err(failure(HandlerError::TooManyWrites));
         }
         let json = Json::new(&answer["state"], "the state", limits::STATE_BYTES).map_err(failure)?;
         let view = View::read(answer["show"].clone(), self.nodes).map_err(failure)?;
@@ -93,7 +95,7 @@ impl Reader<'_> {
     }
 
     /// Parses one effect: an array with the name of a `ctx` method, followed by its arguments.
-    fn read_action(&self, effect: &Value) -> Result<Action, String> {
+    fn read_action(&self, effect: &Value) -> Result<Action, HandlerError> {
         let name = effect[0].as_str().unwrap_or_default();
         let first = &effect[1];
         let second = &effect[2];
@@ -128,11 +130,11 @@ impl Reader<'_> {
             "reply" => Effect::Reply(read_command(name, first)?),
             "answer" => Effect::Answer(read_command(name, first)?),
             "observe" => Effect::Observe(read_fact(first)?),
-            _ => return Err(format!("{} is no effect", found(&effect[0]))),
+            _ => return Err(HandlerError::UnknownEffect { found: found(&effect[0]) }),
         }))
     }
 
-    fn read_message(&self, json: &Value) -> Result<Message, String> {
+    fn read_message(&self, json: &Value) -> Result<Message, HandlerError> {
         let name = json.get("type").ok_or_else(|| invalid_argument("send", "a message with a type", json))?;
         let kind = index_of("send", "messages", &self.description.messages(), name)?;
         let is_rejection = self.description.purposes[usize::from(kind)] == Purpose::Refuse;
@@ -155,22 +157,22 @@ fn source_line(effect: &Value) -> Option<u32> {
     if last.get("type").is_some() { None } else { line_in(last) }
 }
 
-/// Returns the error message for an invalid argument of `ctx.<method>`.
-fn invalid_argument(method: &str, expected: impl Display, json: &Value) -> String {
+/// Returns the error for an invalid argument of `ctx.<method>`.
+fn invalid_argument(method: &str, expected: impl Display, json: &Value) -> HandlerError {
     let found = if json.is_null() { "null or undefined".to_owned() } else { found(json) };
-    format!("ctx.{method} expects {expected}, not {found}")
+    HandlerError::InvalidArgument { method: method.to_owned(), expected: expected.to_string(), found }
 }
 
-fn read_number(method: &str, what: &str, json: &Value, min: u64, max: u64) -> Result<u64, String> {
+fn read_number(method: &str, what: &str, json: &Value, min: u64, max: u64) -> Result<u64, HandlerError> {
     unsigned(json, min, max).ok_or_else(|| invalid_argument(method, format!("{what} from {min} to {max}"), json))
 }
 
-fn read_command(method: &str, json: &Value) -> Result<Command, String> {
+fn read_command(method: &str, json: &Value) -> Result<Command, HandlerError> {
     json.as_str().and_then(command::decode).ok_or_else(|| invalid_argument(method, EXPECTED_COMMAND, json))
 }
 
 /// Returns the index of a name among those that the protocol declares in `field`.
-fn index_of(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u8, String> {
+fn index_of(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u8, HandlerError> {
     let index = names.iter().position(|name| json.as_str() == Some(name));
     index
         .map(|index| index as u8)
@@ -178,7 +180,7 @@ fn index_of(method: &str, field: &str, names: &[&str], json: &Value) -> Result<u
 }
 
 /// Parses the argument of `ctx.observe`.
-fn read_fact(json: &Value) -> Result<Fact, String> {
+fn read_fact(json: &Value) -> Result<Fact, HandlerError> {
     let accepts = is_word(&json["type"], "Accepts");
     if !accepts && !is_word(&json["type"], "Proposes") {
         return Err(invalid_argument("observe", "the type \"Accepts\" or \"Proposes\"", &json["type"]));

@@ -153,7 +153,7 @@ impl Player {
             stop: Stop { at_us: None, events: Some(bounds::EVENTS), quiescent: false },
             ..template.clone()
         };
-        let session = Session::new(scenario).ok()?;
+        let session = Session::try_new(scenario).ok()?;
         let mut player = Player { session, played: Schedule::new(), script: Vec::new(), clock_offset_us: 0 };
         for (node, next_move) in moves {
             // Let pending writes complete, unless the move is meant to interrupt one.

@@ -11,10 +11,13 @@ use crate::plan::Plan;
 use crate::shrinking::{self, Shrinking};
 use crate::transcript::Transcript;
 use crate::verdict::{Failure, Stage, Verdict};
-use consensus_engine::checker::cluster::Counterexample;
+use consensus_engine::InputError;
+use consensus_engine::checker::cluster::{Counterexample, ModelError};
 use consensus_engine::checker::walks::Walks;
 use consensus_engine::properties::Assumption;
+use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Recording, link};
+use thiserror::Error;
 
 /// Selects the tests that a trial runs.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,6 +29,17 @@ pub enum Scope {
     Faults,
     /// The searches and the random walks.
     Check,
+}
+
+/// Why the engine cannot start the next test.
+#[derive(Debug, Error)]
+enum TaskError {
+    #[error(transparent)]
+    Run(#[from] SettingsError),
+    #[error(transparent)]
+    Search(#[from] ModelError),
+    #[error(transparent)]
+    Walks(#[from] InputError),
 }
 
 /// Returns whether the program of `plan` passes its fixed and random runs.
@@ -62,7 +76,7 @@ fn fail_with<'a>(verdict: &'a mut Verdict, stage: Stage, finding: &Finding) -> &
     let failure = fail(verdict, stage, finding.property, &finding.sentence);
     failure.line = finding.line;
     failure.event = Some(finding.events);
-    failure.link = link::encode(&finding.recording).ok();
+    failure.link = link::try_encode(&finding.recording).ok();
     let transcript = Transcript::of(finding);
     failure.steps = transcript.steps;
     failure.times_ms = transcript.times_ms;
@@ -156,8 +170,8 @@ impl TrialRunner {
         };
         let continues = if task_continues { Ok(true) } else { self.change_task(verdict) };
         self.fuel_used += call::total_fuel().wrapping_sub(fuel_before);
-        continues.unwrap_or_else(|sentence| {
-            fail(verdict, self.stage, SCRIPT, &format!("The trial cannot go on: {sentence}"));
+        continues.unwrap_or_else(|error| {
+            fail(verdict, self.stage, SCRIPT, &format!("The trial cannot go on: {error}"));
             false
         })
     }
@@ -168,7 +182,7 @@ impl TrialRunner {
     }
 
     /// Begins the next run or search of the stage, or else the next stage.
-    fn begin_task(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
+    fn begin_task(&mut self, verdict: &mut Verdict) -> Result<bool, TaskError> {
         let mut pause_at = None;
         let scenario = match self.stage {
             Stage::Runs => self.plan.runs.get(self.tasks_started).cloned(),
@@ -204,7 +218,7 @@ impl TrialRunner {
     }
 
     /// Advances the random runs by one step. If a run appears to fail, starts a task that replays and checks it.
-    fn step_adversary(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
+    fn step_adversary(&mut self, verdict: &mut Verdict) -> Result<bool, TaskError> {
         let Some(adversary) = &mut self.adversary else { return Ok(self.end_stage(verdict)) };
         let runs_before = adversary.runs();
         let events_before = adversary.events;
@@ -258,7 +272,7 @@ impl TrialRunner {
     }
 
     /// Ends the current task, or begins one if there is none.
-    fn change_task(&mut self, verdict: &mut Verdict) -> Result<bool, String> {
+    fn change_task(&mut self, verdict: &mut Verdict) -> Result<bool, TaskError> {
         match self.task.take() {
             Some(Task::Run(attempt)) => self.end_run(*attempt, verdict),
             Some(Task::Search(search)) => Ok(self.end_search(&search, verdict)),
@@ -276,7 +290,7 @@ impl TrialRunner {
         }
     }
 
-    fn end_run(&mut self, attempt: Attempt, verdict: &mut Verdict) -> Result<bool, String> {
+    fn end_run(&mut self, attempt: Attempt, verdict: &mut Verdict) -> Result<bool, TaskError> {
         let mut finding = attempt.finding();
         if finding.is_none() && self.fuel_used >= self.plan.work {
             let sentence = "The runs need more work than is allowed; keep states and messages small, and loops short";
@@ -357,7 +371,7 @@ impl TrialRunner {
                 let sentence =
                     format!("The search finds that {}, but its steps cannot be shown as a run", answer.verdict());
                 let failure = fail(verdict, Stage::Search, counterexample.property, &sentence);
-                failure.steps = counterexample.trace.iter().map(|step| answer.words(step)).collect();
+                failure.steps = counterexample.trace.iter().map(|step| answer.describe_step(step)).collect();
                 failure
             }
         };

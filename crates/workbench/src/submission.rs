@@ -2,32 +2,57 @@
 //! class's spreadsheet with playground links, which embed the code.
 
 use crate::limits;
-use consensus_engine::input;
-use consensus_engine::learning::class::{self, Table};
+use consensus_engine::input::{self, FileError};
+use consensus_engine::learning::class::{self, Table, TableError};
 use consensus_engine::scenario::{bounds, json, link, program};
+use thiserror::Error;
+
+/// Why no code can be extracted from a submission.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum SubmissionError {
+    /// The file is too large, or is not text.
+    #[error(transparent)]
+    File(#[from] FileError),
+    /// The file has only white space.
+    #[error("the file is empty")]
+    Empty,
+    /// The link was truncated or altered.
+    #[error("the link is damaged: some of it is missing or changed")]
+    DamagedLink,
+    /// The link or scenario embeds no program.
+    #[error("this run has no JavaScript in it")]
+    NoCode,
+    /// A row of the spreadsheet has no link.
+    #[error("there is no link to a run")]
+    NoLink,
+    /// A row of the spreadsheet has more than `max` links.
+    #[error("the row has more than {max} links")]
+    TooManyLinks { max: usize },
+}
 
 /// Returns the code in `file`, which holds JavaScript, a link or a scenario.
-pub fn code(file: &[u8]) -> Result<String, String> {
-    input::check_size(file.len() as u64, bounds::FILE_BYTES)?;
-    let text = input::text(file)?;
-    let is_json = json::parse(file).is_ok();
+pub fn try_code(file: &[u8]) -> Result<String, SubmissionError> {
+    input::try_check_size(file.len() as u64, bounds::FILE_BYTES)?;
+    let text = input::try_text(file)?;
+    let is_json = json::try_parse(file).is_ok();
     // A program can mention a link in a comment, so a call of `protocol` takes precedence.
     let is_javascript = !is_json && (text.contains("protocol(") || link::find(&text).next().is_none());
     if is_javascript {
         if text.trim().is_empty() {
-            return Err("the file is empty".to_owned());
+            return Err(SubmissionError::Empty);
         }
-        input::check_size(text.len() as u64, limits::CODE_BYTES)?;
+        input::try_check_size(text.len() as u64, limits::CODE_BYTES)?;
         return Ok(text.into_owned());
     }
     embedded_code(&text)
 }
 
 /// Returns the code that is embedded in a link or a scenario.
-fn embedded_code(text: &str) -> Result<String, String> {
+fn embedded_code(text: &str) -> Result<String, SubmissionError> {
     program::peek(text).map(|source| source.code).ok_or_else(|| match link::best(text) {
-        Some(link) if !link.intact => "the link is damaged: some of it is missing or changed".to_owned(),
-        _ => "this run has no JavaScript in it".to_owned(),
+        Some(link) if !link.intact => SubmissionError::DamagedLink,
+        _ => SubmissionError::NoCode,
     })
 }
 
@@ -53,8 +78,8 @@ impl Submission {
 }
 
 /// Reads a class's spreadsheet. Returns one submission per row, and a notice for each guess that the parser made.
-pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
-    let table = Table::read(file)?;
+pub fn try_class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), TableError> {
+    let table = Table::try_read(file)?;
     Ok((of_table(&table), table.notices))
 }
 
@@ -64,19 +89,29 @@ pub fn of_table(table: &Table) -> Vec<Submission> {
     for row in &table.rows {
         let mut submission = Submission { name: row.name.clone(), line: row.line, codes: Vec::new(), error: None };
         match row.links().count() {
-            0 => submission.error = Some("there is no link to a run".to_owned()),
+            0 => submission.error = Some(SubmissionError::NoLink.to_string()),
             1..=class::bounds::LINKS => {
                 for link in row.links() {
                     match embedded_code(&link.run) {
                         Ok(code) if submission.codes.contains(&code) => {}
                         Ok(code) => submission.codes.push(code),
-                        Err(sentence) => submission.error = Some(sentence),
+                        Err(error) => submission.error = Some(error.to_string()),
                     }
                 }
             }
-            _ => submission.error = Some(format!("the row has more than {} links", class::bounds::LINKS)),
+            _ => submission.error = Some(SubmissionError::TooManyLinks { max: class::bounds::LINKS }.to_string()),
         }
         submissions.push(submission);
     }
     submissions
+}
+
+/// Like [`try_code`], but returns the error as text.
+pub fn code(file: &[u8]) -> Result<String, String> {
+    try_code(file).map_err(|error| error.to_string())
+}
+
+/// Like [`try_class`], but returns the error as text.
+pub fn class(file: &[u8]) -> Result<(Vec<Submission>, Vec<String>), String> {
+    try_class(file).map_err(|error| error.to_string())
 }

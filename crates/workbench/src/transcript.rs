@@ -22,7 +22,7 @@ pub struct Transcript {
 impl Transcript {
     /// Replays the run of `finding`, and describes its steps.
     pub fn of(finding: &Finding) -> Transcript {
-        let Ok(mut world) = Session::start(finding.recording.clone()) else { return Transcript::default() };
+        let Ok(mut world) = Session::initial_world(finding.recording.clone()) else { return Transcript::default() };
         let mut steps = Vec::<String>::new();
         let mut times_ms = Vec::new();
         // For each event, the number of the step that it belongs to.

@@ -5,6 +5,7 @@
 //! how many steps the caller takes at once.
 
 use crate::attempt::Attempt;
+use crate::error::{OpenError, PlanError};
 use crate::exercise::{self, Exercise};
 use crate::plan::Plan;
 use crate::program::Loaded;
@@ -20,7 +21,7 @@ const DEFAULT_NODES: u8 = 3;
 /// for the same steps.
 const SPARE_EVENTS: u64 = 100;
 
-/// The options of [`Trial::new`].
+/// The options of [`Trial::try_new`].
 #[derive(Clone, Copy, Default)]
 pub struct TrialOptions<'a> {
     /// The exercise to grade against. Without one, default tests check the properties that the program declares.
@@ -72,7 +73,7 @@ pub struct Trial {
 impl Trial {
     /// Loads `code`, [allows](crate::allow) it to run, and prepares its tests. Returns an error only for invalid
     /// options: a program that fails to load gets a failing verdict immediately.
-    pub fn new(code: &str, options: TrialOptions<'_>) -> Result<Trial, String> {
+    pub fn try_new(code: &str, options: TrialOptions<'_>) -> Result<Trial, PlanError> {
         let loaded = match exercise::load(code, options.exercise) {
             Ok(loaded) => loaded,
             Err(ProgramFailure { sentence, line }) => {
@@ -107,7 +108,7 @@ impl Trial {
     }
 }
 
-fn make_plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, String> {
+fn make_plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> Result<Plan, PlanError> {
     match exercise {
         Some(exercise) => Plan::read(&exercise.json, loaded),
         None => Plan::default_for(loaded, nodes.unwrap_or(DEFAULT_NODES)),
@@ -116,8 +117,8 @@ fn make_plan(loaded: Loaded, exercise: Option<&Exercise>, nodes: Option<u8>) -> 
 
 /// Returns the run to display when `code` is opened. Uses the link or scenario file `like` if it is compatible with the
 /// program, otherwise the exercise's scenario, and otherwise a default scenario.
-pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, String> {
-    let loaded = exercise::load(code, exercise).map_err(|failure| failure.sentence)?;
+pub fn initial_recording(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, OpenError> {
+    let loaded = exercise::load(code, exercise).map_err(OpenError::Load)?;
     let recording = match like.and_then(|like| with_program(like, loaded.protocol)) {
         Some(recording) => recording,
         None => Recording::new(make_plan(loaded, exercise, None)?.scenario),
@@ -127,7 +128,7 @@ pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> R
 
 /// Returns the run in `link`, with its program replaced by `protocol`.
 fn with_program(link: &str, protocol: &'static AnyProtocol) -> Option<Recording> {
-    let mut recording = Recording::with_protocol(link, protocol).ok()?;
+    let mut recording = Recording::try_with_protocol(link, protocol).ok()?;
     let stop = &mut recording.scenario.stop;
     if stop.at_us.is_none() {
         stop.events = stop.events.map(|events| bounds::EVENTS.min(events + SPARE_EVENTS));
@@ -141,4 +142,9 @@ fn replay_previous_failure(link: &str, protocol: &'static AnyProtocol, max_event
         return None;
     }
     Attempt::new(with_program(link, protocol)?, max_events, None).ok()
+}
+
+/// Like [`initial_recording`], but returns the error as text.
+pub fn opening(code: &str, exercise: Option<&Exercise>, like: Option<&str>) -> Result<Recording, String> {
+    initial_recording(code, exercise, like).map_err(|error| error.to_string())
 }

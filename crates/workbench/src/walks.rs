@@ -3,11 +3,13 @@
 //! and against the exercise's rules.
 
 use crate::description::Description;
+use crate::error::PlanError;
 use crate::rules::AnyRule;
+use consensus_engine::InputError;
 use consensus_engine::checker::internal::BuiltInRule;
 use consensus_engine::checker::walks::{Outcome, Plan, Walks};
 use consensus_engine::scenario::Scenario;
-use consensus_engine::scenario::fields::Object;
+use consensus_engine::scenario::fields::{FieldError, Object};
 use consensus_engine::scenario::json::{Path, unsigned};
 use serde_json::Value;
 use std::ops::RangeInclusive;
@@ -16,8 +18,8 @@ const MAX_STEPS: u64 = 2_000;
 const DEFAULT_STEPS: u64 = 100;
 
 /// Reads the optional field `nodes`, a range of cluster sizes, from an exercise's `walks` or `random` object.
-pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, String> {
-    object.given("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
+pub fn cluster_sizes(object: &Object<'_>) -> Result<Option<RangeInclusive<u8>>, FieldError> {
+    object.try_optional("nodes", "the least and the most nodes, from 1 to 25, as in [3, 5]", |json| {
         let [min, max] = &json.as_array()?[..] else { return None };
         let min = unsigned(min, 1, 25)?;
         Some(min as u8..=unsigned(max, min, 25)? as u8)
@@ -37,13 +39,13 @@ impl PlannedWalks {
         path: &Path<'_>,
         scenario: &Scenario,
         description: &Description,
-    ) -> Result<PlannedWalks, String> {
-        let object = Object::open(json, path, "walks", &["count", "steps", "nodes", "seed"])?;
+    ) -> Result<PlannedWalks, PlanError> {
+        let object = Object::try_open(json, path, "walks", &["count", "steps", "nodes", "seed"])?;
         let sizes = cluster_sizes(&object)?;
         let mut plan = Plan::default();
-        plan.walks = object.required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
-        plan.steps = object.integer("steps", "a number", 1, MAX_STEPS)?.unwrap_or(DEFAULT_STEPS) as u32;
-        plan.seed = object.integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
+        plan.walks = object.try_required("count", "a number from 1 to 1000000", |json| unsigned(json, 1, 1_000_000))?;
+        plan.steps = object.try_integer("steps", "a number", 1, MAX_STEPS)?.unwrap_or(DEFAULT_STEPS) as u32;
+        plan.seed = object.try_integer("seed", "a number", 0, u32::MAX.into())?.unwrap_or(1);
         plan.nodes = sizes.unwrap_or(scenario.nodes..=scenario.nodes);
         for rule in &description.rules {
             if let AnyRule::Engine(rule) = rule {
@@ -52,7 +54,7 @@ impl PlannedWalks {
         }
         let planned = PlannedWalks { scenario: Scenario { title: String::new(), ..scenario.clone() }, plan };
         // Let the engine validate the configuration now, while the error can still name the field.
-        planned.begin().map_err(|sentence| format!("{path}: {sentence}"))?;
+        planned.begin().map_err(|cause| PlanError::Walks(FieldError::new(path, cause)))?;
         Ok(planned)
     }
 
@@ -62,8 +64,8 @@ impl PlannedWalks {
     }
 
     /// Starts the walks, or fails if the engine rejects the configuration.
-    pub fn begin(&self) -> Result<Walks, String> {
-        Ok(Walks::new(&self.scenario, self.plan.clone())?)
+    pub fn begin(&self) -> Result<Walks, InputError> {
+        Walks::new(&self.scenario, self.plan.clone())
     }
 
     /// Returns whether all walks were taken, and none has failed.

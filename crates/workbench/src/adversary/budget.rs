@@ -6,6 +6,7 @@
 
 use super::draw::Chance;
 use crate::description::Description;
+use crate::error::PlanError;
 use crate::program::Loaded;
 use crate::walks::cluster_sizes;
 use consensus_engine::internal::english;
@@ -122,31 +123,32 @@ impl FaultBudget {
         scenario: Scenario,
         program: Loaded,
         others: &OtherTests,
-    ) -> Result<FaultBudget, String> {
-        let object = Object::open(json, path, "random", FIELDS)?;
+    ) -> Result<FaultBudget, PlanError> {
+        let object = Object::try_open(json, path, "random", FIELDS)?;
         if scenario.network.scheduler != Scheduler::Random {
-            return Err(object.says("scenario", "random runs need the scheduler random"));
+            return Err(PlanError::WrongScheduler { path: object.path_of("scenario").to_string() });
         }
         let names: Vec<&str> = FAULTS.iter().map(|(name, _)| *name).collect();
         let read_faults = |json: &Value| json.as_array()?.iter().map(|fault| pick(fault, FAULTS)).collect();
-        let seeds = object.required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
+        let seeds = object.try_required("seeds", "a number from 1 to 100000", |json| unsigned(json, 1, 100_000))?;
         let faults: Vec<Fault> =
-            object.required("faults", format!("an array with some of {}", list(&names)), read_faults)?;
+            object.try_required("faults", format!("an array with some of {}", list(&names)), read_faults)?;
 
         let size_range = cluster_sizes(&object)?;
         let smallest = size_range.as_ref().map_or(scenario.nodes, |sizes| *sizes.start());
         let condition = |field| {
-            let condition = object.get(field).map(|json| Condition::from_json(&json.to_string(), smallest));
-            condition.transpose().map_err(|sentence| object.says(field, sentence))
+            let condition = object.get(field).map(|json| Condition::try_from_json(&json.to_string(), smallest));
+            condition.transpose().map_err(|cause| PlanError::Condition(object.field_error(field, Box::new(cause))))
         };
         let goal = condition("goal")?;
         let stays = condition("stays")?;
         let has_specific_goal =
             goal.is_some() || scenario.script.iter().any(|step| matches!(step.verb, Verb::Expect { .. }));
-        let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.checked();
+        let with_size = |nodes| Scenario { nodes, ..scenario.clone() }.try_checked();
         let mut sizes: Vec<u8> = match size_range {
             Some(sizes) => {
-                with_size(smallest).map_err(|sentence| object.says("nodes", sentence))?;
+                with_size(smallest)
+                    .map_err(|cause| PlanError::ClusterSize(object.field_error("nodes", Box::new(cause))))?;
                 sizes.collect()
             }
             None if has_specific_goal || stays.is_some() => vec![scenario.nodes],
@@ -162,21 +164,21 @@ impl FaultBudget {
         // Synchronous rounds and connection-based links cannot be simulated without time.
         let supports_untimed = network.model != Model::Synchronous && network.links == Links::AnyOrder;
         let untimed_by_default = others.ignores_time || network.model == Model::Asynchronous;
-        let untimed = object.given("untimed", "true or false", Value::as_bool)?;
+        let untimed = object.try_optional("untimed", "true or false", Value::as_bool)?;
         if untimed == Some(true) && !supports_untimed {
-            return Err(
-                object.says("untimed", "untimed runs need links in any order, and a model that is not synchronous")
-            );
+            return Err(PlanError::UntimedUnsupported { path: object.path_of("untimed").to_string() });
         }
         let is_linearizable = scenario.protocol.promises.contains(&Name::Linearizability.text());
         Ok(FaultBudget {
             seeds,
             max_events: others.max_events,
             description: program.description(),
-            max_faults: object.integer("most_faults", "a number", 1, MAX_FAULTS)?.unwrap_or(MAX_FAULTS),
-            until_ms: object.integer("until_ms", "a number of milliseconds", 1, 600_000)?.unwrap_or(DEFAULT_UNTIL_MS),
-            requests: object.integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
-            down: object.integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
+            max_faults: object.try_integer("most_faults", "a number", 1, MAX_FAULTS)?.unwrap_or(MAX_FAULTS),
+            until_ms: object
+                .try_integer("until_ms", "a number of milliseconds", 1, 600_000)?
+                .unwrap_or(DEFAULT_UNTIL_MS),
+            requests: object.try_integer("requests", "a number", 0, MAX_REQUESTS)?.unwrap_or(0),
+            down: object.try_integer("down", "a number of nodes", 0, u64::from(largest) - 1)?.unwrap_or(0),
             ignores_time: untimed.unwrap_or(untimed_by_default && supports_untimed),
             has_reads: is_linearizable && !has_specific_goal && program.answers_reads(scenario.nodes),
             has_specific_goal,

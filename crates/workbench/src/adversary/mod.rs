@@ -31,7 +31,7 @@ pub use budget::{FaultBudget, OtherTests};
 use crate::attempt::is_unsafe;
 use crate::call;
 use consensus_engine::erased::table::Index;
-use consensus_engine::protocol::Problem;
+use consensus_engine::protocol::{Problem, SettingsError};
 use consensus_engine::scenario::{Model, Scenario};
 use consensus_engine::simulation::Random;
 use coverage::Coverage;
@@ -131,7 +131,7 @@ impl Adversary {
     }
 
     /// Advances the current run by about one event, or starts the next run.
-    pub fn step(&mut self) -> Result<StepOutcome, String> {
+    pub fn step(&mut self) -> Result<StepOutcome, SettingsError> {
         let Some(phase) = &self.phase else { return self.begin_run() };
         let is_untimed = matches!(phase, Phase::Untimed(_));
         let events_before = phase.run().world.events();
@@ -157,7 +157,7 @@ impl Adversary {
 
     /// Starts a timed or an untimed run, whichever kind has had less than its share of the work. The run may branch
     /// from a snapshot of an earlier one.
-    fn begin_run(&mut self) -> Result<StepOutcome, String> {
+    fn begin_run(&mut self) -> Result<StepOutcome, SettingsError> {
         let seeds = self.budget.seeds;
         if self.timed.work + self.untimed.work >= seeds * WORK_PER_SEED || self.runs() >= seeds * RUNS_PER_SEED {
             return Ok(StepOutcome::Finished);

@@ -8,7 +8,7 @@ use super::{Ending, Suspect};
 use crate::cluster::Nodes;
 use crate::limits;
 use consensus_engine::internal::append_step;
-use consensus_engine::protocol::{Command, NodeId};
+use consensus_engine::protocol::{Command, NodeId, SettingsError};
 use consensus_engine::scenario::{Action, Recording, Scenario, StateMachine, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{EndReason, InFlight, Random, World};
@@ -61,7 +61,7 @@ pub struct Run {
 
 impl Run {
     /// Starts a run of `scenario`, whose script must be empty. `exercise_steps` are added as they become due.
-    pub fn new(scenario: Scenario, exercise_steps: &[Step]) -> Result<Run, String> {
+    pub fn new(scenario: Scenario, exercise_steps: &[Step]) -> Result<Run, SettingsError> {
         // A step without a time inherits that of the previous step.
         let mut last_us = 0;
         let with_time = |step: &Step| {
@@ -70,7 +70,7 @@ impl Run {
         };
         Ok(Run {
             accepted: vec![Vec::new(); scenario.nodes.into()],
-            world: Session::start(Recording::new(scenario))?,
+            world: Session::initial_world(Recording::new(scenario))?,
             waited_us: 0,
             exercise_steps: exercise_steps.iter().map(with_time).collect(),
             queue: VecDeque::new(),

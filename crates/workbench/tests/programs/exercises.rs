@@ -2,7 +2,7 @@
 
 use crate::fake::{self, answering, verdict};
 use consensus_engine::learning::{Challenge, Document};
-use consensus_workbench::{Exercise, TrialOptions};
+use consensus_workbench::{Exercise, ExerciseError, PlanError, TrialOptions};
 use serde_json::{Value, json};
 
 const DOCUMENT: &str = include_str!("../../../../docs/file-formats.md");
@@ -96,4 +96,13 @@ fn every_field_is_documented_and_in_the_schema() {
             assert!(DOCUMENT.contains(&row), "{field} is not documented");
         }
     }
+}
+
+#[test]
+fn an_invalid_run_is_reported_with_its_path_as_data() {
+    let mut file = exercise();
+    file["runs"][0] = json!({ "nodes": 0 });
+    let error = Exercise::try_from_json(file.to_string()).err().expect("a cluster needs a node");
+    let ExerciseError::Plan(PlanError::Scenario { path, .. }) = error else { panic!("{error:?}") };
+    assert_eq!(path, "runs[0]");
 }

@@ -7,7 +7,7 @@ use crate::adversary::budget::FaultBudget;
 use crate::adversary::draw::Chance;
 use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::{MS, Run};
-use consensus_engine::protocol::{NodeId, NodeSet};
+use consensus_engine::protocol::{NodeId, NodeSet, SettingsError};
 use consensus_engine::simulation::Random;
 
 /// The maximum duration of an ordinary wait.
@@ -56,7 +56,7 @@ pub struct FaultPhase {
 
 impl FaultPhase {
     /// Starts a run from scratch. With `is_small`, it has only a few moves and commands.
-    pub fn new(budget: &FaultBudget, is_small: bool, mut random: Random) -> Result<FaultPhase, String> {
+    pub fn new(budget: &FaultBudget, is_small: bool, mut random: Random) -> Result<FaultPhase, SettingsError> {
         let mut scenario = budget.draw_scenario(&mut random);
         // Most runs use a reliable network, so that all faults are explicit steps of the script.
         if scenario.network.gst_us > 0 && Chance::in_16(12).occurs(&mut random) {

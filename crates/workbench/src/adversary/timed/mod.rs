@@ -5,10 +5,10 @@
 //! | module | purpose |
 //! |---|---|
 //! | `profile` | the random parameters of one run |
-//! | `fault_phase` | the fault phase, which decides when to act |
+//! | `fault_phase` | decides when to act |
 //! | `moves` | crashes, pauses, partitions, repairs and client requests |
 //! | `message_faults` | the loss, delay and duplication of individual messages |
-//! | `recovery_phase` | the recovery phase |
+//! | `recovery_phase` | repairs the faults and waits for progress |
 
 mod fault_phase;
 mod message_faults;

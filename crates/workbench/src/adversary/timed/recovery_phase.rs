@@ -104,7 +104,7 @@ impl RecoveryPhase {
 
     /// Returns whether every promised liveness property is already satisfied.
     fn liveness_holds(&self) -> bool {
-        let properties = self.run.world.owed_properties();
+        let properties = self.run.world.required_properties();
         properties
             .iter()
             .filter(|property| property.liveness)

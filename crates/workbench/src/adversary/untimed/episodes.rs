@@ -13,7 +13,7 @@ use crate::adversary::draw::{Chance, KindSet, choose};
 use crate::adversary::handler_summary::{HandlerSummary, Impact};
 use crate::adversary::run::Run;
 use crate::cluster::Nodes;
-use consensus_engine::protocol::{NodeId, NodeSet, Problem, majority};
+use consensus_engine::protocol::{NodeId, NodeSet, Problem, SettingsError, majority};
 use consensus_engine::scenario::{Action, Clients, Disk, Network, Scheduler, Verb};
 use consensus_engine::simulation::Random;
 
@@ -51,7 +51,7 @@ pub struct UntimedRun {
 
 impl UntimedRun {
     /// Starts a run from scratch, with the manual scheduler and without the scenario's own clients.
-    pub fn new(budget: &FaultBudget, mut random: Random) -> Result<UntimedRun, String> {
+    pub fn new(budget: &FaultBudget, mut random: Random) -> Result<UntimedRun, SettingsError> {
         let mut scenario = budget.draw_scenario(&mut random);
         scenario.network = Network::asynchronous(0, Scheduler::Manual);
         scenario.disk = Disk { min_us: WRITE_US, max_us: WRITE_US };
