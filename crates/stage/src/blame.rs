@@ -137,8 +137,9 @@ fn suspects(world: &World, properties: &[&str]) -> Vec<Culprit> {
     let broken = assumptions.into_iter().filter_map(|assumption| {
         // A node that restarts before its first write has completed joins the rounds again, out of step.
         let is_out_of_step = assumption == CrashStop && safety::rests_on_bounds(scenario.protocol);
-        let is_relevant =
-            properties.iter().any(|name| is_out_of_step || safety::rests_on(scenario.protocol, Some(name), assumption));
+        let is_relevant = properties
+            .iter()
+            .any(|name| is_out_of_step || safety::depends_on(scenario.protocol, Some(name), assumption));
         if !is_relevant {
             return None;
         }

@@ -75,12 +75,12 @@ pub struct View {
 impl View {
     /// Computes the view of `session` at its cursor, the current playback position.
     pub fn of(session: &mut Session, status: PlaybackStatus, options: ViewOptions, cache: &mut ViewCache) -> View {
-        View::with_story(session, status, options, cache, true, None)
+        View::with_hint_and_focus(session, status, options, cache, true, None)
     }
 
     /// Works like [`View::of`], with two more options. `show_hint` lets the headline suggest what to watch. `focus` is
     /// a log index that stays visible, even if the logs disagree at another index.
-    pub(crate) fn with_story(
+    pub(crate) fn with_hint_and_focus(
         session: &mut Session,
         status: PlaybackStatus,
         options: ViewOptions,

@@ -216,7 +216,8 @@ fn a_long_command_is_refused() {
     let player = player(setup::opening().protocol);
     let proposal = |length| input::proposal(player.session().world(), &"é".repeat(length), None);
     assert!(proposal(input::LONGEST).is_ok());
-    assert_eq!(proposal(input::LONGEST + 1).unwrap_err(), "A command has up to 24 printable characters.");
+    assert_eq!(proposal(input::LONGEST + 1).unwrap_err().to_string(), "A command has up to 24 printable characters.");
+    assert_eq!(proposal(input::LONGEST + 1), Err(input::CommandError::InvalidText { max_chars: 24 }));
 }
 
 #[test]

@@ -117,7 +117,7 @@ fn a_challenge_that_asks_for_the_missing_rule_does_not_give_it_away() {
     let event = player.session().world().events() - 1;
     assert!(player.reasons(event).iter().any(|reason| reason.departs));
 
-    player.obey(Rc::new(challenge));
+    player.set_challenge(Rc::new(challenge));
     let concealed = player.algorithm(None).unwrap();
     assert!(concealed.lines().all(|line| !line.lit && !line.struck && line.variants.is_empty()));
     assert_eq!(concealed.step.unwrap().reasons, []);

@@ -6,7 +6,7 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::Scenario;
 
 /// Replaces the headline's title and lead paragraph with the beat's text. The suggested action is kept.
-pub fn tell(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
+pub fn show_beat(headline: &mut Headline, beat: &Beat, scenario: &Scenario) {
     // A lecturer's custom text always takes precedence.
     if beat.own_words {
         headline.title = beat.title();

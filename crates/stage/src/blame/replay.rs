@@ -19,7 +19,7 @@ pub(super) fn recording(world: &World) -> Recording {
     if recording.interventions.is_empty() {
         return recording;
     }
-    Session::as_scenario(recording.clone()).map_or(recording, Recording::new)
+    Session::try_as_scenario(recording.clone()).map_or(recording, Recording::new)
 }
 
 /// Replays the run without the `culprits` and returns the final state, or `None` if the changed scenario is invalid.
@@ -42,7 +42,7 @@ pub(super) fn start_without(original: &Recording, culprits: &[Culprit]) -> Optio
             Culprit::Timing(_) => {}
         }
     }
-    Session::start(recording).ok()
+    Session::initial_world(recording).ok()
 }
 
 /// Reduces the number of Byzantine nodes to what the protocol tolerates.

@@ -36,7 +36,7 @@ pub enum OrderClaim {
 }
 
 /// Returns the nodes that have started, and are down or paused.
-pub(crate) fn absent(world: &World) -> NodeSet {
+pub(crate) fn stopped_nodes(world: &World) -> NodeSet {
     let is_absent = |node: &NodeId| world.started(*node) && (!world.up().contains(*node) || world.paused(*node));
     run::nodes(world).filter(is_absent).collect()
 }

@@ -51,7 +51,7 @@ impl Verdict {
                 format!(
                     "This run is outside the protocol’s model: {}. {}",
                     breach(*assumption),
-                    at_stake(*assumption, protocol)
+                    lost_guarantee(*assumption, protocol)
                 )
             }
             Verdict::Failed => "The program has stopped with an error.".to_owned(),
@@ -66,7 +66,7 @@ impl Verdict {
 }
 
 /// Returns a sentence that names the guarantee that is lost when `assumption` is broken.
-pub(crate) fn at_stake(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
+pub(crate) fn lost_guarantee(assumption: Assumption, protocol: &ProtocolInfo) -> &'static str {
     match (assumption, protocol.problem) {
         (Assumption::LeaseClocks, _) => "Linearizable reads are no longer promised.",
         (_, Problem::Consensus) => "Agreement is no longer promised.",

@@ -9,10 +9,13 @@ use super::{
     words,
 };
 use crate::english::upper;
-use consensus_engine::input;
-use consensus_engine::properties::linearizable::{self, Effect, History, Judge, Kind, Options, Record, Witness};
+use consensus_engine::input::{self, FileError};
+use consensus_engine::properties::linearizable::{
+    self, Effect, History, HistoryError, Judge, Kind, Options, Record, Witness,
+};
 use indexmap::IndexSet;
 use serde_json::Value as Json;
+use thiserror::Error;
 
 pub use super::judged::JudgedHistory;
 
@@ -28,38 +31,52 @@ const MAX_VALUE_CHARS: usize = 24;
 /// Separates the text of a file from its options. No text file has this character.
 const OPTIONS_SEPARATOR: char = '\0';
 
-/// Decompresses a file if necessary, and decodes it as text.
-pub fn text(bytes: Vec<u8>) -> Result<String, String> {
-    Ok(input::text(&input::unpacked(bytes, LARGEST)?)?.into_owned())
+/// Why a history file cannot be checked.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum HistoryFileError {
+    /// The text is longer than `max_bytes`.
+    #[error("{}", words::too_large(*.max_bytes))]
+    TooLarge { max_bytes: usize },
+    /// The file has only white space.
+    #[error("{}", words::EMPTY)]
+    Empty,
+    /// The parser rejects the text.
+    #[error("{}", words::unreadable(&.0.to_string()))]
+    Unreadable(#[from] HistoryError),
 }
 
-/// Appends the parser's options to a file's text, because a checker job carries only one string. [`read`] splits them
-/// off again.
+/// Decompresses a file if necessary, and decodes it as text.
+pub fn try_text(bytes: Vec<u8>) -> Result<String, FileError> {
+    Ok(input::try_text(&input::try_unpacked(bytes, LARGEST)?)?.into_owned())
+}
+
+/// Appends the parser's options to a file's text, because a checker job carries only one string. [`try_read`] splits
+/// them off again.
 pub fn with_options(text: &str, options: &Options) -> String {
     format!("{text}{OPTIONS_SEPARATOR}{}", serde_json::json!(options))
 }
 
-/// Parses a history file, and returns a linearizability search that has not started yet. An error is a message for the
-/// user.
-pub fn read(text: &str) -> Result<Judge<History>, String> {
+/// Parses a history file, and returns a linearizability search that has not started yet.
+pub fn try_read(text: &str) -> Result<Judge<History>, HistoryFileError> {
     let split = text
         .rsplit_once(OPTIONS_SEPARATOR)
         .and_then(|(text, options)| Some((text, serde_json::from_str(options).ok()?)));
     let (text, options) = split.unwrap_or((text, Options::default()));
     if text.len() > LARGEST {
-        return Err(words::too_large(LARGEST));
+        return Err(HistoryFileError::TooLarge { max_bytes: LARGEST });
     }
     if text.trim().is_empty() {
-        return Err(words::EMPTY.to_owned());
+        return Err(HistoryFileError::Empty);
     }
-    let history = linearizable::parse_with(text, &options).map_err(|cause| words::unreadable(&cause.to_string()))?;
+    let history = linearizable::try_parse_with(text, &options)?;
     Ok(Judge::new(history, linearizable::DEFAULT_STEPS))
 }
 
 impl JudgedHistory {
-    /// Parses a history file and runs the search to its end. An error is a message for the user.
-    pub fn of_file(text: &str) -> Result<JudgedHistory, String> {
-        let mut judge = read(text)?;
+    /// Parses a history file and runs the search to its end.
+    pub fn try_of_file(text: &str) -> Result<JudgedHistory, HistoryFileError> {
+        let mut judge = try_read(text)?;
         judge.run(u64::MAX);
         Ok(JudgedHistory::of(&judge))
     }
@@ -221,6 +238,16 @@ fn renumber_times(operations: &mut [Operation]) -> u64 {
         operation.to = operation.to.map(rank);
     }
     times.len() as u64
+}
+
+/// Like [`try_text`], but returns the error as text.
+pub fn text(bytes: Vec<u8>) -> Result<String, String> {
+    try_text(bytes).map_err(|error| error.to_string())
+}
+
+/// Like [`try_read`], but returns the error as text.
+pub fn read(text: &str) -> Result<Judge<History>, String> {
+    try_read(text).map_err(|error| error.to_string())
 }
 
 #[cfg(test)]

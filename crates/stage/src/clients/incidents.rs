@@ -34,7 +34,7 @@ pub(super) fn since(
     let recent = events.from(first_visible.max(first_recent));
     let incidents = recent.filter_map(|event| match event.kind {
         EventKind::Crash => Some(Incident::Crash { at: to_axis_time(event.at), node: event.node }),
-        _ if requests::follows_timeout(event) => {
+        _ if requests::is_retry(event) => {
             Some(Incident::Retry { at: to_axis_time(event.at), client: client_name(ClientId(event.data)) })
         }
         _ => None,

@@ -8,7 +8,7 @@ mod judged;
 mod naming;
 pub mod words;
 
-use crate::clients::history_file::JudgedHistory;
+use crate::clients::history_file::{HistoryFileError, JudgedHistory};
 use crate::colour::{self, Label};
 use crate::state::run;
 use consensus_engine::properties::linearizable::{self, Judge};
@@ -226,9 +226,9 @@ impl Clients {
         (clients, incidents)
     }
 
-    /// Builds the view of a history file. An error is a message for the user.
-    pub fn of_file(text: &str) -> Result<Clients, String> {
-        JudgedHistory::of_file(text).map(|judged| judged.clients)
+    /// Builds the view of a history file.
+    pub fn try_of_file(text: &str) -> Result<Clients, HistoryFileError> {
+        JudgedHistory::try_of_file(text).map(|judged| judged.clients)
     }
 }
 
@@ -323,7 +323,7 @@ fn violation_event(world: &World) -> Option<u32> {
 
 /// Finds the conflict in a run by exporting its history as a file and checking that file.
 fn find_conflict(world: &World) -> Option<ConflictIndexes> {
-    let mut judge = Judge::new(linearizable::parse(&report::history(world)).ok()?, MAX_SEARCH_STEPS);
+    let mut judge = Judge::new(linearizable::try_parse(&report::history(world)).ok()?, MAX_SEARCH_STEPS);
     judge.run(MAX_SEARCH_STEPS);
     let (conflict, order) = history_file::explain_conflict(&judge, judge.explain().witness)?;
 

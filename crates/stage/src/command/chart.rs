@@ -33,7 +33,7 @@ pub fn measure(protocol: &'static AnyProtocol, nodes: u8) -> Option<Cost> {
     scenario.network.min_us = DELAY_US;
     scenario.network.delta_us = DELAY_US;
     scenario.clients = None;
-    let mut session = Session::new(scenario).ok()?;
+    let mut session = Session::try_new(scenario).ok()?;
     session.advance(WARM_UP_US);
 
     let request_event = session.world().events();

@@ -52,7 +52,7 @@ impl Client {
                 node = event.node;
                 is_stranded = !event.runs_handler() && !world.up().contains(node);
                 request_count += 1;
-                timeouts += usize::from(requests::follows_timeout(event));
+                timeouts += usize::from(requests::is_retry(event));
             }
             is_stranded |= event.kind == EventKind::Crash && event.node == node;
         }

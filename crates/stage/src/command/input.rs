@@ -8,11 +8,27 @@ use crate::state::run;
 use consensus_engine::protocol::{Command, NodeId, Problem};
 use consensus_engine::scenario::{StateMachine, Verb};
 use consensus_engine::simulation::World;
+use thiserror::Error;
 
 /// The maximum length of a command, in characters.
 pub const LONGEST: usize = 24;
 /// The number in the first example command, as in "x = 5".
 const FIRST_EXAMPLE_NUMBER: usize = 5;
+
+/// Why a typed command cannot be sent.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum CommandError {
+    /// The text is too long, or contains a control character.
+    #[error("A command has up to {max_chars} printable characters.")]
+    InvalidText { max_chars: usize },
+    /// The protocol accepts only the `allowed` values.
+    #[error("This protocol takes only the values {}.", joined(.allowed))]
+    UnsupportedValue { allowed: Vec<String> },
+    /// The run's register or key–value store cannot execute a command such as `x + 1`.
+    #[error("The store of this run does no arithmetic, so send a command such as x = 5.")]
+    UnsupportedArithmetic,
+}
 
 /// Returns whether the visitor has sent a command with this text.
 pub fn is_visitors(world: &World, command: Command) -> bool {
@@ -45,18 +61,17 @@ pub fn example(world: &World) -> String {
     }
 }
 
-/// Returns the step that sends the typed command to `node`, or by default to the node that a client asks first. An
-/// error is a message for the user.
-pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb, String> {
+/// Returns the step that sends the typed command to `node`, or by default to the node that a client asks first.
+pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb, CommandError> {
     let words: Vec<&str> = typed.split_whitespace().collect();
     let text = if words.is_empty() { example(world) } else { words.join(" ") };
     if text.chars().count() > LONGEST || text.contains(char::is_control) {
-        return Err(format!("A command has up to {LONGEST} printable characters."));
+        return Err(CommandError::InvalidText { max_chars: LONGEST });
     }
     let protocol = world.scenario().protocol;
     if !protocol.takes(&text) {
-        let values: Vec<String> = protocol.values.iter().map(|value| (*value).to_owned()).collect();
-        return Err(format!("This protocol takes only the values {}.", joined(&values)));
+        let allowed = protocol.values.iter().map(|value| (*value).to_owned()).collect();
+        return Err(CommandError::UnsupportedValue { allowed });
     }
     // Translate an assignment into the syntax of the engine's register or key–value store, because the engine executes
     // those commands and checks the replies.
@@ -64,9 +79,7 @@ pub fn proposal(world: &World, typed: &str, node: Option<NodeId>) -> Result<Verb
         (StateMachine::Log, _) | (_, None) => text.clone(),
         (StateMachine::Kv, Some(Assignment { name, operator: '=', operand })) => format!("put {name} {operand}"),
         (_, Some(Assignment { operator: '=', operand, .. })) => format!("write {operand}"),
-        (_, Some(_)) => {
-            return Err("The store of this run does no arithmetic, so send a command such as x = 5.".to_owned());
-        }
+        (_, Some(_)) => return Err(CommandError::UnsupportedArithmetic),
     };
     Ok(Verb::Propose { node: node.unwrap_or_else(|| target(world)), value })
 }

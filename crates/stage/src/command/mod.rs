@@ -47,19 +47,19 @@ pub struct CommandView {
     pub cost: Option<(Client, Cost)>,
 }
 
-/// Builds each [`CommandView`] incrementally, keeping its work between frames. It is unrelated to a Raft follower.
+/// Builds each [`CommandView`] incrementally, keeping its work between frames.
 #[derive(Default)]
-pub(crate) struct Follower {
+pub(crate) struct CommandViewBuilder {
     applied: AppliedCommands,
     tracker: Option<CommandTracker>,
 }
 
-impl Follower {
+impl CommandViewBuilder {
     /// Returns the view for the session's current event, at the displayed time `now_us`.
     pub fn view(&mut self, session: &Session, now_us: u64) -> CommandView {
         let world = session.world();
         if !may_have_commands(world) {
-            *self = Follower::default();
+            *self = CommandViewBuilder::default();
             return CommandView::default();
         }
         self.tracker = CommandTracker::update(self.tracker.take(), session);
@@ -90,7 +90,7 @@ pub(crate) fn is_followed(world: &World) -> bool {
 
 /// Replaces the headline with the progress of the visitor's command. A headline about a violation is kept, and so is
 /// one about a stall while the command is incomplete.
-pub(crate) fn tell(headline: &mut Headline, view: &CommandView, world: &World) {
+pub(crate) fn report_progress(headline: &mut Headline, view: &CommandView, world: &World) {
     let Some((progress, client)) = view.progress.as_ref().zip(view.client.as_ref()) else { return };
     if headline.broken.is_some() || (headline.stalled.is_some() && !progress.is_complete()) {
         return;

@@ -24,7 +24,7 @@ pub(super) fn after_completion(progress: &CommandProgress, world: &World, client
 /// Suggests rewinding the run and crashing the contacted node after it has sent its first messages, but before it
 /// replies.
 fn replay_with_crash(world: &World, client: &Client) -> Option<Suggestion> {
-    let tolerates_crash = run::taking_part(world).len() > cluster::needed(world).unwrap_or(1);
+    let tolerates_crash = run::taking_part(world).len() > cluster::quorum_size(world).unwrap_or(1);
     if !run::is_log(world) || client.requests > 1 || !tolerates_crash {
         return None;
     }

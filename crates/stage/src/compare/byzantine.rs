@@ -5,7 +5,7 @@
 //! hears only one of them. The setting `SECOND_FACE` lists the nodes that hear the second twin.
 
 use crate::setup;
-use consensus_engine::protocol::liars::{FIRST_LIAR, LIE_FROM_MS, Liars, SECOND_FACE};
+use consensus_engine::protocol::liars::{ByzantineConfig, FIRST_LIAR, LIE_FROM_MS, SECOND_FACE};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
 use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{LEADER, Scenario, Verb};
@@ -15,8 +15,8 @@ use consensus_engine::simulation::Options;
 const US_PER_MS: u64 = 1000;
 
 /// Returns the scenario's Byzantine nodes and their start time, or `None` if all nodes are honest.
-pub(super) fn of(scenario: &Scenario) -> Option<Liars> {
-    Liars::read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
+pub(super) fn of(scenario: &Scenario) -> Option<ByzantineConfig> {
+    ByzantineConfig::try_read(&scenario.setup()).ok().filter(|liars| !liars.nodes.is_empty())
 }
 
 /// Returns the first node that leads at or after the start of the Byzantine fault, if that node is Byzantine.
@@ -48,7 +48,7 @@ pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId) -> Sce
     // Send each twin a command right away. A Byzantine node answers no client, so all clients of one twin might
     // otherwise be blocked forever.
     for value in ["red", "blue"] {
-        setup::insert(&mut scenario, from_us + US_PER_MS, Verb::Propose { node: leader, value: value.to_owned() });
+        setup::insert_step(&mut scenario, from_us + US_PER_MS, Verb::Propose { node: leader, value: value.to_owned() });
     }
     scenario.script.iter_mut().for_each(|step| step.optional = true);
     scenario
@@ -57,7 +57,7 @@ pub(super) fn moved_to_leader(mut scenario: Scenario, old_leader: NodeId) -> Sce
 /// Simulates until the first whole millisecond, at or after `from_us`, at which a node leads. Returns that node and the
 /// time in µs, or `None` if the run ends first.
 fn first_leader_since(scenario: Scenario, from_us: u64) -> Option<(NodeId, u64)> {
-    let mut session = Session::with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
+    let mut session = Session::try_with(scenario, Vec::new(), Options { trace: false, properties: false }).ok()?;
     session.start_nodes();
     let mut world = session.world().clone();
     let mut at = from_us;
@@ -67,7 +67,7 @@ fn first_leader_since(scenario: Scenario, from_us: u64) -> Option<(NodeId, u64)>
                 return None;
             }
         }
-        if let Ok(leader) = world.node_named(LEADER, NodeState::Up) {
+        if let Ok(leader) = world.try_node_named(LEADER, NodeState::Up) {
             return Some((leader, at));
         }
         at = (world.next_at()? + 1).next_multiple_of(US_PER_MS);

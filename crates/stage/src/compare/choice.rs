@@ -2,10 +2,12 @@
 //! same fault.
 
 use super::{Kind, byzantine, faults};
+use crate::setup::liars::NoLeaderError;
 use crate::setup::{self, OPENING_US};
-use consensus_engine::protocol::NodeId;
+use consensus_engine::protocol::{NodeId, SettingsError};
 use consensus_engine::scenario::{LEADER, Model, Recording, Scenario, Verb};
 use consensus_engine::session::Session;
+use thiserror::Error;
 
 /// The time at which the chosen fault begins. By then the cluster normally has a leader.
 const FAULT_START_US: u64 = OPENING_US + 50_000;
@@ -28,6 +30,18 @@ pub enum FaultChoice {
     /// The leader is Byzantine.
     Liar,
     None,
+}
+
+/// Why a [`FaultChoice`] cannot be applied to a run.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum FaultChoiceError {
+    /// The protocol rejects the run's settings.
+    #[error(transparent)]
+    Settings(#[from] SettingsError),
+    /// The run has no leader that could become Byzantine.
+    #[error(transparent)]
+    NoLeader(#[from] NoLeaderError),
 }
 
 impl FaultChoice {
@@ -71,8 +85,8 @@ impl FaultChoice {
         offered
     }
 
-    /// Replaces the faults of `recording` with this fault. An error is a message for the user.
-    pub fn applied_to(self, recording: Recording) -> Result<Recording, String> {
+    /// Replaces the faults of `recording` with this fault.
+    pub fn try_applied_to(self, recording: Recording) -> Result<Recording, FaultChoiceError> {
         let original = &recording.scenario;
         let model = match self {
             Self::Own => return Ok(recording),
@@ -85,24 +99,24 @@ impl FaultChoice {
             settings: original.settings.clone(),
             disk: original.disk,
             opens_at_us: Some(OPENING_US),
-            ..setup::in_network(original.protocol, model, original.nodes, original.seed)
+            ..setup::scenario_in_model(original.protocol, model, original.nodes, original.seed)
         };
         setup::liars::remove(&mut scenario);
         if self != Self::Unstable {
             scenario.script.clear();
         }
         match self {
-            Self::Crash => setup::insert(&mut scenario, FAULT_START_US, Verb::Crash { node: LEADER }),
+            Self::Crash => setup::insert_step(&mut scenario, FAULT_START_US, Verb::Crash { node: LEADER }),
             Self::Partition => {
                 let minority = (0..(original.nodes - 1) / 2).map(NodeId).collect();
-                setup::insert(&mut scenario, FAULT_START_US, Verb::Partition { groups: vec![minority] });
-                setup::insert(&mut scenario, FAULT_START_US + PARTITION_DURATION_US, Verb::Heal);
+                setup::insert_step(&mut scenario, FAULT_START_US, Verb::Partition { groups: vec![minority] });
+                setup::insert_step(&mut scenario, FAULT_START_US + PARTITION_DURATION_US, Verb::Heal);
             }
-            Self::Adversary => setup::insert(&mut scenario, FAULT_START_US, Verb::StartAdversary),
+            Self::Adversary => setup::insert_step(&mut scenario, FAULT_START_US, Verb::StartAdversary),
             Self::Liar => {
-                let mut session = Session::new(scenario)?;
+                let mut session = Session::try_new(scenario)?;
                 session.advance(OPENING_US);
-                return setup::liars::with_lying_leader(&session);
+                return Ok(setup::liars::try_with_lying_leader(&session)?);
             }
             Self::Own | Self::Unstable | Self::None => {}
         }

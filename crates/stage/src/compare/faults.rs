@@ -2,7 +2,7 @@
 //! comparison chart. Times are in µs.
 
 use super::{Fault, words};
-use crate::setup::timed;
+use crate::setup::steps_with_times;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{LEADER, Lateness, Model, Network, Scenario, Step, Verb};
 use consensus_engine::simulation::{EventKind, World};
@@ -21,7 +21,7 @@ pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
     }
     let mut is_in_period = false;
     let has_delay_bound = scenario.network.model != Model::Asynchronous;
-    for (at, Step { verb, .. }) in timed(&scenario.script) {
+    for (at, Step { verb, .. }) in steps_with_times(&scenario.script) {
         let (begins, ends) = match verb {
             Verb::Destabilize(_) => (has_delay_bound, false),
             Verb::Stabilize => (false, has_delay_bound),
@@ -39,7 +39,7 @@ pub(super) fn of_network(scenario: &Scenario, end: u64) -> Vec<Fault> {
 
 /// Returns the script's node, link and message faults. Each lasts until the step that repairs it, or is instantaneous.
 pub(super) fn of_script(scenario: &Scenario) -> Vec<Fault> {
-    let steps: Vec<_> = timed(&scenario.script).map(|(at, step)| (at, &step.verb)).collect();
+    let steps: Vec<_> = steps_with_times(&scenario.script).map(|(at, step)| (at, &step.verb)).collect();
     let fault = |(index, &(from, verb)): (usize, &(u64, &Verb))| {
         let to = match verb {
             Verb::Slow { by_us: 0, .. } | Verb::SlowLink { by_us: 0, .. } => return None,

@@ -10,9 +10,9 @@ mod protocols;
 mod stalls;
 pub mod words;
 
-pub use choice::FaultChoice;
+pub use choice::{FaultChoice, FaultChoiceError};
 pub use faults::Mark;
-pub use protocols::with_same_faults;
+pub use protocols::{try_with_same_faults, with_same_faults};
 pub use stalls::{Reason, Spell, Stall};
 
 /// Helpers for the web page. They are not part of the stable API.
@@ -46,7 +46,7 @@ pub mod internal {
 
 use crate::setup::{self, LateMessages};
 use crate::state::origin::{self, CORRECT};
-use consensus_engine::comparison;
+use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{LeaderModel, NodeId, Problem};
 use consensus_engine::scenario::{Model, Recording, Scenario, Scheduler, Verb, default_clients};
@@ -209,9 +209,9 @@ impl ActiveRun {
 }
 
 impl Comparing {
-    /// Prepares a comparison that repeats the faults of `recording`. An error is a message for the user.
-    pub fn new(recording: Recording, kind: Kind) -> Result<Comparing, String> {
-        let mut scenario = comparison::with_faults(recording)?;
+    /// Prepares a comparison that repeats the faults of `recording`.
+    pub fn try_new(recording: Recording, kind: Kind) -> Result<Comparing, ComparisonError> {
+        let mut scenario = comparison::try_with_faults(recording)?;
         let mut faults = faults::of_script(&scenario);
         let span = time_span(&scenario, &faults, kind);
         for fault in &mut faults {
@@ -310,7 +310,7 @@ impl Comparing {
             self.comparison.bars[bar].scenario = Rc::new(scenario.clone());
         }
         let options = Options { trace: is_drawn, properties: is_drawn };
-        if let Ok(session) = Session::with(scenario, Vec::new(), options) {
+        if let Ok(session) = Session::try_with(scenario, Vec::new(), options) {
             self.active = Some(ActiveRun {
                 bar,
                 world: session.world().clone(),
@@ -367,7 +367,7 @@ fn time_span(scenario: &Scenario, script_faults: &[Fault], kind: Kind) -> u64 {
 fn in_network(scenario: &Scenario, model: Model) -> Scenario {
     let mut adapted = scenario.clone();
     if scenario.network.model != model {
-        adapted.network = setup::in_network(scenario.protocol, model, scenario.nodes, scenario.seed).network;
+        adapted.network = setup::scenario_in_model(scenario.protocol, model, scenario.nodes, scenario.seed).network;
         // With different delays, there may be no leader when a step refers to one.
         adapted.script.iter_mut().for_each(|step| step.optional = true);
         adapted.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));

@@ -2,7 +2,7 @@
 
 use super::{byzantine, has_adversary};
 use crate::setup::Family;
-use consensus_engine::comparison;
+use consensus_engine::comparison::{self, ComparisonError};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{LeaderModel, NodeId};
 use consensus_engine::scenario::{LEADER, Scenario, Verb};
@@ -38,15 +38,15 @@ pub(super) fn left_out(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
     candidates(scenario).into_iter().filter(|protocol| !can_run(protocol, scenario)).collect()
 }
 
-/// Adapts the scenario to each protocol that can run it. An error is a message for the user.
-pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, String> {
+/// Adapts the scenario to each protocol that can run it.
+pub(super) fn scenarios(scenario: &Scenario) -> Result<Vec<Scenario>, ComparisonError> {
     let possible = candidates(scenario).into_iter().filter(|protocol| can_run(protocol, scenario));
     possible.map(|protocol| adapt(scenario, protocol)).collect()
 }
 
 /// Adapts a scenario to another protocol. Faults of the leader apply to that protocol's own leader, or to a substitute
-/// node if it has none. An error is a message for the user.
-pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+/// node if it has none.
+pub fn try_with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
     let adapted = adapt(scenario, protocol)?;
     Ok(match byzantine::byzantine_leader(scenario) {
         Some(leader) => byzantine::moved_to_leader(adapted, leader),
@@ -54,9 +54,9 @@ pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> 
     })
 }
 
-/// Works like [`with_same_faults`], but does not move a Byzantine fault, because the leader depends on the seed.
-fn adapt(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
-    let mut adapted = comparison::on_protocol(scenario, protocol)?;
+/// Works like [`try_with_same_faults`], but does not move a Byzantine fault, because the leader depends on the seed.
+fn adapt(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, ComparisonError> {
+    let mut adapted = comparison::try_on_protocol(scenario, protocol)?;
     if matches!(protocol.model().leadership, LeaderModel::None | LeaderModel::Unknown) {
         substitute_leader(&mut adapted);
     }
@@ -91,6 +91,11 @@ fn mentions(verb: &Verb, node: NodeId) -> bool {
     verb.map_nodes(|visited| if visited == node { Err(()) } else { Ok(visited) }).is_err()
 }
 
+/// Like [`try_with_same_faults`], but returns the error as text.
+pub fn with_same_faults(scenario: &Scenario, protocol: &'static AnyProtocol) -> Result<Scenario, String> {
+    try_with_same_faults(scenario, protocol).map_err(|error| error.to_string())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -103,7 +108,7 @@ mod tests {
         let restart = Verb::Restart { node: LEADER, disk_lost: false };
         for (at, verb) in [(1000, Verb::Crash { node: LEADER }), (2000, Verb::Crash { node: LEADER }), (3000, restart)]
         {
-            setup::insert(&mut scenario, at, verb);
+            setup::insert_step(&mut scenario, at, verb);
         }
         let adapted = with_same_faults(&scenario, registry::find("ben-or-log").unwrap()).unwrap();
         let verbs: Vec<Verb> = adapted.script.into_iter().map(|step| step.verb).collect();

@@ -37,7 +37,7 @@ pub fn repairs(world: &World) -> Vec<Repair> {
     if !accepts_actions(world) {
         return Vec::new();
     }
-    let heal = if world.network().whole() { None } else { Some(Verb::Heal) };
+    let heal = if world.network().is_fully_connected() { None } else { Some(Verb::Heal) };
     // Held messages come first, because healing can break their connection and lose them.
     let repairs = [
         release_messages(world),

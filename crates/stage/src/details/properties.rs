@@ -143,7 +143,7 @@ impl BrokenAssumption {
         let (lapse, assumption) = safety::first_breach(world)?;
         let broken =
             BrokenAssumption::new(assumption, lapse.from, lapse.event, network::words::lapse_label(lapse.cause));
-        Some(BrokenAssumption { breach: network::words::impersonal_lapse(lapse.cause), ..broken })
+        Some(BrokenAssumption { breach: network::words::lapse_without_node(lapse.cause), ..broken })
     }
 }
 

@@ -12,7 +12,7 @@ pub(crate) fn summary(situation: Situation<'_>, votes: &Votes) -> Summary {
     let Some(&(round, [zeros, ones])) = votes.rounds.last() else {
         return decision::summary(situation).with_suggestions([toss_again]);
     };
-    let rule = RoundClaim::CoinRule { proposals: situation.world.faults().unwrap_or(0) + 1 };
+    let rule = RoundClaim::CoinRule { proposals: situation.world.tolerated_faults().unwrap_or(0) + 1 };
     let summary = match decision::decided(situation) {
         Some(decided) => decided.with_emphasis(Some(RoundClaim::Took { rounds: round, coins: votes.coins })),
         None => Summary::titled(RoundClaim::Reports { round, zeros, ones })

@@ -40,7 +40,7 @@ fn next_action(situation: Situation<'_>) -> Option<Suggestion> {
         return Some(repair);
     }
     let running = run::running(world);
-    let min_running = world.quorum().max(cluster.nodes.len() - world.faults().unwrap_or(0));
+    let min_running = world.quorum().max(cluster.nodes.len() - world.tolerated_faults().unwrap_or(0));
     if running.len() > min_running
         && let Some(node) = running.iter().last()
         && world.started(node)

@@ -96,7 +96,7 @@ pub(super) fn commits_since(world: &World, at: u64) -> Option<NetworkClaim> {
 pub(super) fn suspicion(situation: Situation<'_>, faults: &Faults) -> Option<NetworkClaim> {
     let Situation { world, cluster } = situation;
     let config = world.network().config();
-    let no_cut_or_pause = world.network().whole() && run::running(situation.world) == world.up();
+    let no_cut_or_pause = world.network().is_fully_connected() && run::running(situation.world) == world.up();
     if !no_cut_or_pause || config.scheduler != Scheduler::Random || config.loss_ppm > 0 {
         return None;
     }

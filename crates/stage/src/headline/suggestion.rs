@@ -65,7 +65,7 @@ impl Suggestion {
 
     /// Returns the suggestion to heal the network, if a link is cut.
     pub(crate) fn heal(world: &World) -> Option<Suggestion> {
-        (!world.network().whole()).then(|| Suggestion::verb(Verb::Heal))
+        (!world.network().is_fully_connected()).then(|| Suggestion::verb(Verb::Heal))
     }
 
     /// Returns the suggestion to resume a paused node, if there is one.

@@ -134,7 +134,7 @@ impl Cell {
 
     /// Returns the maximum progress, which a curve reaches if all goes well.
     pub fn most(self) -> u64 {
-        let clients = setup::in_network(self.protocol, self.model, NODES, 1).clients;
+        let clients = setup::scenario_in_model(self.protocol, self.model, NODES, 1).clients;
         clients.map_or(NODES.into(), |clients| u64::from(clients.count) * u64::from(OPERATIONS))
     }
 
@@ -172,14 +172,14 @@ impl Trial {
 
     /// Returns the period in which its network is unstable or the adversary is at work, µs.
     pub fn delayed(self) -> Option<(u64, u64)> {
-        let late = LateMessages::of(&setup::in_network(self.cell.protocol, self.cell.model, NODES, 1));
+        let late = LateMessages::of(&setup::scenario_in_model(self.cell.protocol, self.cell.model, NODES, 1));
         let unstable = late.and_then(|late| Some((late.from_us, late.from_us + late.for_us?)));
         unstable.or(self.adversary_from().map(|from| (from, self.span())))
     }
 
     /// Returns the scenario for `seed`, with this trial's faults and with clients that never stop.
     fn scenario(self, seed: u64) -> Scenario {
-        let mut scenario = setup::in_network(self.cell.protocol, self.cell.model, NODES, seed);
+        let mut scenario = setup::scenario_in_model(self.cell.protocol, self.cell.model, NODES, seed);
         let byzantine_from = byzantine_from(&scenario);
         let liar = self.liar.then(|| fault_target(&scenario, byzantine_from));
         if let Some(at) = self.cell.crash_at() {
@@ -192,13 +192,13 @@ impl Trial {
             } else {
                 fault_target(&scenario, at)
             };
-            setup::insert(&mut scenario, at, Verb::Crash { node });
+            setup::insert_step(&mut scenario, at, Verb::Crash { node });
         }
         if let Some(liar) = liar {
             setup::liars::add(&mut scenario, liar, byzantine_from / 1000);
         }
         if let Some(at) = self.adversary_from() {
-            setup::insert(&mut scenario, at, Verb::StartAdversary);
+            setup::insert_step(&mut scenario, at, Verb::StartAdversary);
         }
         scenario
     }
@@ -288,12 +288,12 @@ fn leader_before(scenario: &Scenario, at: u64) -> Option<NodeId> {
     }
     let mut world = start(scenario.clone(), false)?;
     advance(&mut world, at - 1);
-    world.node_named(LEADER, NodeState::Up).ok()
+    world.try_node_named(LEADER, NodeState::Up).ok()
 }
 
 /// Returns the initial state of a run that records no trace. `properties` turns on the checking of properties.
 fn start(scenario: Scenario, properties: bool) -> Option<World> {
-    Some(Session::with(scenario, Vec::new(), Options { trace: false, properties }).ok()?.world().clone())
+    Some(Session::try_with(scenario, Vec::new(), Options { trace: false, properties }).ok()?.world().clone())
 }
 
 /// Executes all events up to the time `at`, µs.

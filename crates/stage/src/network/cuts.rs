@@ -92,7 +92,7 @@ mod tests {
             connect(&mut session, first);
             assert_eq!(isolated_nodes(&session), [second]);
             connect(&mut session, second);
-            assert!(session.world().network().whole());
+            assert!(session.world().network().is_fully_connected());
             assert_eq!(reconnect(session.world(), NodeId(first)), []);
         }
     }

@@ -4,7 +4,7 @@
 
 use super::models;
 use super::{Bound, NetworkStatus, NodeClock, Outlook, Timing};
-use crate::claims::verdict::{at_stake, breach};
+use crate::claims::verdict::{breach, lost_guarantee};
 use crate::english::{short_seconds, upper};
 use consensus_engine::protocol::ProtocolInfo;
 use consensus_engine::scenario::{Model, Verb};
@@ -55,12 +55,12 @@ pub(crate) fn lapse(cause: LapseCause) -> String {
         LapseCause::Pause(node) => format!("{node} was paused"),
         LapseCause::Clock(node) => format!("the clock of {node} was changed"),
         LapseCause::SlowDisk(node) => format!("the disk of {node} was slower than Δ"),
-        _ => impersonal_lapse(cause).to_owned(),
+        _ => lapse_without_node(cause).to_owned(),
     }
 }
 
 /// Returns the cause of a lapse as a clause that names no node.
-pub(crate) fn impersonal_lapse(cause: LapseCause) -> &'static str {
+pub(crate) fn lapse_without_node(cause: LapseCause) -> &'static str {
     match cause {
         LapseCause::Cut => "a link was cut",
         LapseCause::Pause(_) => "a node was paused",
@@ -100,7 +100,7 @@ pub fn note(
             let outside = format!("{title} is outside its model: {}.", breach(assumption));
             let timing_is_cause = crate::state::safety::rests_on_bounds(protocol) && timing != Timing::Unenforced;
             let explanation = if timing_is_cause { timing_text.unwrap_or(outside) } else { outside };
-            return Some((Some(at_stake(assumption, protocol)), explanation));
+            return Some((Some(lost_guarantee(assumption, protocol)), explanation));
         }
         Some(Outlook::Safe) => Some(format!("{title} is still safe.")),
         Some(Outlook::SafeWithoutProgress) => Some("Still safe; progress is not promised.".to_owned()),

@@ -103,7 +103,7 @@ impl Announcer {
         let old_beat = announced.beat;
         let task_changed = announced.held != view.held;
         announced.held.clone_from(&view.held);
-        announced.beat = player.told().last().map(|beat| (player.told().len(), beat.events.end));
+        announced.beat = player.narrated_beats().last().map(|beat| (player.narrated_beats().len(), beat.events.end));
         let announces_batches = player.narrator.is_none() && announces_batches(player, has_headline);
         if has_jumped || !announces_batches {
             announced.examined = world.events();
@@ -111,7 +111,7 @@ impl Announcer {
             announced.election = None;
             announced.has_chosen = chosen_value(view).is_some();
         }
-        if let Some(beat) = player.told().last() {
+        if let Some(beat) = player.narrated_beats().last() {
             return if announced.beat == old_beat {
                 Vec::new()
             } else {

@@ -2,17 +2,18 @@
 //!
 //! A change is either a group of *interventions*, such as crashes, or a *revision*, which replaces the scenario itself.
 
-use super::Player;
+use super::{Player, StartError};
 use crate::controls::words;
 use crate::setup::restart::{self, FaultSchedule};
 use crate::setup::{self, OPENING_US};
+use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario};
 use consensus_engine::session::Session;
 
 /// The undo history. A shared link does not store it, so the interventions of a linked run are undone one by one.
 #[derive(Clone, Default)]
 pub(super) struct ChangeLog {
-    /// The runs that [`Player::revise`] has replaced, the oldest first.
+    /// The runs that [`Player::try_revise`] has replaced, the oldest first.
     revisions: Vec<Revision>,
     /// The groups of interventions that one click has made.
     groups: Vec<Vec<Intervention>>,
@@ -38,22 +39,23 @@ enum LastChange<'a> {
 }
 
 impl Player {
-    /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::open`], this can be undone.
-    pub fn revise(&mut self, recording: Recording) -> Result<(), String> {
+    /// Opens a version of the current run with other Byzantine behaviour. Unlike [`Player::try_open`], this can be
+    /// undone.
+    pub fn try_revise(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let description = match (self.session.scenario().setup().has_liars(), recording.scenario.setup().has_liars()) {
             (false, true) => words::ADDED_BYZANTINE,
             (true, false) => words::REMOVED_BYZANTINE,
             _ => words::CHANGED_AUDIENCES,
         };
-        self.revise_by(description, |player| player.open(recording))
+        self.revise_by(description, |player| player.try_open(recording))
     }
 
     /// Replaces the run by calling `open`, and records a revision. Opening clears the undo history, so it is restored.
-    fn revise_by(
+    fn revise_by<E>(
         &mut self,
         description: &'static str,
-        open: impl FnOnce(&mut Player) -> Result<(), String>,
-    ) -> Result<(), String> {
+        open: impl FnOnce(&mut Player) -> Result<(), E>,
+    ) -> Result<(), E> {
         let mut changes = self.changes.clone();
         let replaced = self.session.recording();
         open(self)?;
@@ -62,7 +64,7 @@ impl Player {
         Ok(())
     }
 
-    /// Returns whether the run is a [revised](Player::revise) one.
+    /// Returns whether the run is a [revised](Player::try_revise) one.
     pub fn is_revised(&self) -> bool {
         !self.changes.revisions.is_empty()
     }
@@ -73,7 +75,7 @@ impl Player {
             Some(LastChange::Revision(revision)) => {
                 let replaced = revision.replaced.clone();
                 let mut changes = self.changes.clone();
-                if self.open(replaced).is_ok() {
+                if self.try_open(replaced).is_ok() {
                     changes.revisions.pop();
                     self.changes = changes;
                 }
@@ -107,8 +109,8 @@ impl Player {
     }
 
     /// Starts a run, and skips its uneventful beginning unless the scenario sets its own opening time.
-    fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), String> {
-        self.start(scenario)?;
+    fn start_at_opening(&mut self, scenario: &Scenario) -> Result<(), StartError> {
+        self.try_start(scenario)?;
         if *scenario == setup::opening() {
             self.run_to(OPENING_US);
         } else if scenario.opens_at_us.is_none() && !restart::is_authored(scenario) {
@@ -164,17 +166,15 @@ pub fn can_start_again(player: &Player) -> bool {
     player.last_change().is_some() || (!restart::is_authored(scenario) && restart::has_faults(scenario))
 }
 
-/// Restarts the run without faults, except those that the scenario's author scripted. An error is a user-facing
-/// message.
-pub fn start_again(player: &mut Player) -> Result<(), String> {
+/// Restarts the run without faults, except those that the scenario's author scripted.
+pub fn start_again(player: &mut Player) -> Result<(), StartError> {
     let original = player.original_scenario();
     let scenario = if restart::is_authored(original) { original.clone() } else { restart::without_faults(original) };
     player.start_at_opening(&scenario)
 }
 
 /// Applies `change` to the current scenario and starts the result without faults, saving them for [`replay_faults`].
-/// An error is a user-facing message.
-pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), String> {
+pub fn start_changed(player: &mut Player, change: impl FnOnce(&Scenario) -> Scenario) -> Result<(), StartError> {
     let next = change(&restart::without_faults(player.original_scenario()));
     let current_faults = FaultSchedule::of(player.session.recording());
     // A visitor can change the protocol and then the network, and still replay the faults from before both.
@@ -193,8 +193,8 @@ pub fn can_replay_faults(player: &Player) -> bool {
     player.changes.replay.is_some() && player.last_change().is_none()
 }
 
-/// Restarts the current run with the faults of the previous one, if there are any. An error is a user-facing message.
-pub fn replay_faults(player: &mut Player) -> Result<(), String> {
+/// Restarts the current run with the faults of the previous one, if there are any.
+pub fn replay_faults(player: &mut Player) -> Result<(), StartError> {
     let Some(scenario) = player.changes.replay.clone() else { return Ok(()) };
-    player.revise_by(words::REPLAYED_FAULTS, |player| player.start(&scenario))
+    player.revise_by(words::REPLAYED_FAULTS, |player| player.try_start(&scenario))
 }

@@ -28,12 +28,12 @@ impl Player {
     pub(super) fn show_commands(&mut self, view: &mut View) {
         let shown = self.shown();
         let commands = match self.options.perspective {
-            None => self.follower.view(&self.session, shown),
+            None => self.command_builder.view(&self.session, shown),
             Some(_) => CommandView::default(),
         };
         self.commands = Rc::new(commands);
-        if self.commands.progress.is_some() && self.follows_commands() && self.told().is_empty() {
-            command::tell(Rc::make_mut(&mut view.headline), &self.commands, self.session.world());
+        if self.commands.progress.is_some() && self.follows_commands() && self.narrated_beats().is_empty() {
+            command::report_progress(Rc::make_mut(&mut view.headline), &self.commands, self.session.world());
         }
     }
 
@@ -49,7 +49,7 @@ impl Player {
     /// Updates the command view after an intervention. A command is sent at the time of the last event, so the
     /// displayed time goes back to that event.
     pub(super) fn follow_intervention(&mut self, is_command: bool) {
-        self.commands = Rc::new(self.follower.view(&self.session, self.shown as u64));
+        self.commands = Rc::new(self.command_builder.view(&self.session, self.shown as u64));
         if is_command && self.commands.progress.is_some() && self.follows_commands() {
             self.shown = self.session.world().now() as f64;
         }
@@ -57,7 +57,7 @@ impl Player {
 
     /// Returns whether to pause because the last event completed the visitor's command. Fast playback does not pause.
     pub(super) fn has_completed_command(&mut self) -> bool {
-        self.speed <= SLOW && self.follower.completes(&self.session) && self.follows_commands()
+        self.speed <= SLOW && self.command_builder.completes(&self.session) && self.follows_commands()
     }
 
     /// Returns the minimum playback speedup that the visitor's command calls for, or 0 for no minimum.

@@ -2,6 +2,7 @@
 //! control it and to restore a visitor's state.
 
 use super::Player;
+use consensus_engine::protocol::SettingsError;
 use consensus_engine::scenario::Recording;
 use std::mem::take;
 
@@ -12,18 +13,18 @@ impl Player {
     }
 
     /// Restores a saved state of the current run, including the visitor's interventions. The current lesson or
-    /// challenge continues, and conditions that are met during the replay count. An error is a user-facing message.
-    pub fn return_to(&mut self, recording: Recording) -> Result<(), String> {
+    /// challenge continues, and conditions that are met during the replay count.
+    pub fn try_return_to(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let current_event = u64::from(self.session.world().events());
         let target_event = recording.cursor.unwrap_or(u64::MAX);
         let left_at = recording.left_at_us;
 
-        // `open` resets these fields, so keep them aside.
+        // `try_open` resets these fields, so keep them aside.
         let task = take(&mut self.task);
         let watch = take(&mut self.watch);
         let slide = take(&mut self.slide);
         let opened =
-            self.open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
+            self.try_open(Recording { cursor: Some(current_event.min(target_event)), left_at_us: None, ..recording });
         self.task = task;
         self.watch = watch;
         self.slide = slide;

@@ -2,7 +2,7 @@
 //!
 //! The *cursor* is the number of events executed so far. Playback is either continuous or moves by *beats*, the
 //! narrated steps that make up a *story*. An *intervention* is a visitor's change to the run, such as a crash.
-//! The submodules add further methods to [`Player`]. Errors are one-sentence messages for the visitor.
+//! The submodules add further methods to [`Player`]. Each error displays as one sentence for the visitor.
 
 mod advance;
 pub mod ahead;
@@ -11,6 +11,7 @@ mod announcer;
 #[doc(hidden)]
 pub mod changes;
 mod command;
+mod error;
 mod jump;
 mod narrator;
 mod navigate;
@@ -21,6 +22,7 @@ mod stops;
 mod watch;
 
 pub use crate::timeline::{goal, status};
+pub use error::StartError;
 
 /// Items for the page only. They are not part of the stable API, and can change in any release.
 #[doc(hidden)]
@@ -30,7 +32,7 @@ pub mod internal {
 }
 
 use crate::beats;
-use crate::command::{CommandView, Follower};
+use crate::command::{CommandView, CommandViewBuilder};
 use crate::details::Details;
 use crate::moment;
 use crate::state::run;
@@ -40,8 +42,10 @@ pub use algorithm::LineFound;
 use changes::ChangeLog;
 use consensus_engine::evaluation::Stretches;
 use consensus_engine::learning::Challenge;
-use consensus_engine::protocol::{NodeId, Problem};
-use consensus_engine::scenario::{Action, Condition, Recording, Scenario, Scheduler, Verb, bounds, link};
+use consensus_engine::protocol::{NodeId, Problem, SettingsError};
+use consensus_engine::scenario::{
+    Action, Condition, Recording, RecordingError, Scenario, Scheduler, Verb, bounds, link,
+};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use goal::{Goal, RunUntil};
@@ -63,7 +67,7 @@ const BEGINNING_COMMANDS: u64 = 5;
 const BEGINNING_US: u64 = 3_000_000;
 /// The longest real time that a learner should wait for the run to answer a lesson's question, s.
 const MAX_ANSWER_WAIT_S: f64 = 12.0;
-/// The maximum number of events that [`Player::hurry`] executes.
+/// The maximum number of events that [`Player::skip_until_conditions_hold`] executes.
 const MAX_SKIPPED_EVENTS: u32 = 100_000;
 /// The minimum time for which a run continues after an intervention, so that its consequences can be seen, µs.
 const EXTENSION_US: u64 = 10_000_000;
@@ -89,7 +93,7 @@ pub struct Player {
     options: ViewOptions,
     cache: ViewCache,
     /// Tracks the progress of the visitor's command.
-    follower: Follower,
+    command_builder: CommandViewBuilder,
     /// What the last view has shown about commands.
     commands: Rc<CommandView>,
     run_until: Option<RunUntil>,
@@ -144,7 +148,7 @@ impl Player {
             ahead: Ahead::default(),
             options,
             cache: ViewCache::default(),
-            follower: Follower::default(),
+            command_builder: CommandViewBuilder::default(),
             commands: Rc::default(),
             run_until: None,
             watch: Watch::default(),
@@ -177,16 +181,17 @@ impl Player {
         let Player { playing, speed, run_until, .. } = *self;
         let quiet = playing && self.narrator.is_none() && (self.pace.quiet() || self.fast_forwards());
         let status = PlaybackStatus { shown: self.shown(), playing, speed, quiet, run_until };
-        let show_hint =
-            self.told().is_empty() && (!self.slide.presented || self.session.world().events() <= self.beginning());
-        let focus = self.told().last().and_then(|beat| beat.position);
-        let mut view = View::with_story(&mut self.session, status, self.options, &mut self.cache, show_hint, focus);
+        let show_hint = self.narrated_beats().is_empty()
+            && (!self.slide.presented || self.session.world().events() <= self.beginning());
+        let focus = self.narrated_beats().last().and_then(|beat| beat.position);
+        let mut view =
+            View::with_hint_and_focus(&mut self.session, status, self.options, &mut self.cache, show_hint, focus);
         self.show_commands(&mut view);
         if self.shows_caption() {
             self.show_caption(Rc::make_mut(&mut view.headline));
         }
-        if let Some(beat) = self.told().last() {
-            beats::headline::tell(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
+        if let Some(beat) = self.narrated_beats().last() {
+            beats::headline::show_beat(Rc::make_mut(&mut view.headline), beat, self.session.scenario());
             // Show only one quorum count at a time: the beat's replaces the log's.
             if beat.support.is_some() {
                 Rc::make_mut(&mut view.logs).holders.clear();
@@ -213,17 +218,17 @@ impl Player {
     }
 
     /// Starts a run, and goes to its scenario's opening time. On an error, the current run is kept.
-    pub fn start(&mut self, scenario: &Scenario) -> Result<(), String> {
-        let mut session = Session::new(scenario.checked()?)?;
+    pub fn try_start(&mut self, scenario: &Scenario) -> Result<(), StartError> {
+        let mut session = Session::try_new(scenario.try_checked()?)?;
         moment::open(&mut session);
         self.replace(session);
         Ok(())
     }
 
     /// Opens the run of a recording at its cursor, and pauses. On an error, the current run is kept.
-    pub fn open(&mut self, recording: Recording) -> Result<(), String> {
+    pub fn try_open(&mut self, recording: Recording) -> Result<(), SettingsError> {
         let left_at = recording.left_at_us;
-        let session = Session::open(recording)?;
+        let session = Session::try_open(recording)?;
         self.replace(session);
         if let Some(left_at) = left_at {
             self.show_at(left_at);
@@ -260,7 +265,7 @@ impl Player {
         self.slide = stops::SlideState::default();
         self.pace = Pace::default();
         self.changes = ChangeLog::default();
-        self.follower = Follower::default();
+        self.command_builder = CommandViewBuilder::default();
         self.commands = Rc::default();
     }
 
@@ -270,7 +275,7 @@ impl Player {
     }
 
     /// Applies a challenge's restrictions on interventions to this run.
-    pub fn obey(&mut self, challenge: Rc<Challenge>) {
+    pub fn set_challenge(&mut self, challenge: Rc<Challenge>) {
         self.task.first_move = challenge.first_move();
         self.task.challenge = Some(challenge);
     }
@@ -302,7 +307,7 @@ impl Player {
     }
 
     /// Skips ahead until every watched condition has been met.
-    pub fn hurry(&mut self) {
+    pub fn skip_until_conditions_hold(&mut self) {
         if !self.watch.is_empty() && !self.watch.is_waiting() {
             return self.stop();
         }
@@ -403,7 +408,7 @@ impl Player {
     }
 
     /// Selects a temporary speed for a lesson or a challenge. The previous speed returns when another run opens.
-    pub fn borrow_speed(&mut self, index: usize) {
+    pub fn set_temporary_speed(&mut self, index: usize) {
         self.saved_speed = self.saved_speed.or(Some(self.speed));
         self.set_speed(index);
     }
@@ -411,13 +416,13 @@ impl Player {
     /// Selects the lowest speed at which `condition` holds within a few seconds, for the current run only.
     pub fn set_pace(&mut self, condition: &Condition) {
         let now = self.session.world().now();
-        let Ok(mut ahead) = Session::open(self.session.recording()) else { return };
+        let Ok(mut ahead) = Session::try_open(self.session.recording()) else { return };
         ahead.run_until(condition.clone());
         let seconds = (ahead.world().now() - now) as f64 / 1e6;
         let index = SPEEDS
             .iter()
             .position(|speed| *speed >= SPEEDS[DEFAULT_SPEED_INDEX] && seconds / speed <= MAX_ANSWER_WAIT_S);
-        self.borrow_speed(index.unwrap_or(SPEEDS.len() - 1));
+        self.set_temporary_speed(index.unwrap_or(SPEEDS.len() - 1));
     }
 
     /// Executes an intervention at the cursor; returns false if it had no effect.
@@ -455,16 +460,16 @@ impl Player {
     }
 
     /// Returns a shareable link to this run at this moment.
-    pub fn link(&self) -> Result<String, String> {
+    pub fn try_link(&self) -> Result<String, RecordingError> {
         let recording = self.session.recording();
         let shown = self.shown();
         let is_between_events = recording.cursor.is_some() && shown > self.session.world().now();
-        link::encode(&Recording { left_at_us: is_between_events.then_some(shown), ..recording })
+        link::try_encode(&Recording { left_at_us: is_between_events.then_some(shown), ..recording })
     }
 
     /// Encodes this run at the current event as the starting point for the model checker.
     pub fn source(&self) -> String {
         let cursor = Some(self.session.world().events().into());
-        link::carry(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()
+        link::encode_for_worker(&Recording { cursor, ..self.session.recording() }).unwrap_or_default()
     }
 }

@@ -126,7 +126,7 @@ impl Narrator {
 impl Player {
     /// Returns the beats narrated so far, ending with the current one. There are none from a single node's perspective,
     /// where they would reveal what that node cannot know.
-    pub fn told(&self) -> &[Beat] {
+    pub fn narrated_beats(&self) -> &[Beat] {
         if self.options.perspective.is_some() {
             return &[];
         }
@@ -140,7 +140,7 @@ impl Player {
         if self.narrator.as_ref()?.is_approaching() {
             return None;
         }
-        self.told().last()
+        self.narrated_beats().last()
     }
 
     /// Returns the progress of the current beat's message animation, from 0 to 1.
@@ -243,7 +243,7 @@ impl Player {
     #[doc(hidden)]
     pub fn beat_bookmark(&self) -> Option<BeatBookmark> {
         let narrator = self.narrator.as_ref()?;
-        let reached = self.told().len();
+        let reached = self.narrated_beats().len();
         (reached > 0).then_some(BeatBookmark { origin: narrator.origin, start: narrator.story.start(), reached })
     }
 

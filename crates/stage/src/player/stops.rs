@@ -73,7 +73,7 @@ impl Player {
     pub fn narrate_slide(&mut self, slide: &Slide) {
         let (Run::Link(text), Some(narration)) = (&slide.run, &slide.narration) else { return };
         self.slide.narrated =
-            link::decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
+            link::try_decode(text).ok().map(|(recording, _)| (narration.clone(), recording.interventions));
     }
 
     /// Returns the narration of the slide, unless its run has been changed.
@@ -86,7 +86,7 @@ impl Player {
     pub fn shows_caption(&self) -> bool {
         let may_be_at_beginning = self.narrator.is_some() || self.session.world().events() == self.beginning();
         may_be_at_beginning
-            && self.told().is_empty()
+            && self.narrated_beats().is_empty()
             && self.options.perspective.is_none()
             && self.narration().is_some()
     }

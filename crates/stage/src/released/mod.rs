@@ -5,6 +5,8 @@ pub mod account;
 pub mod area;
 pub mod claim;
 mod narration;
+mod old_names;
 pub mod presenter;
 pub mod stage_words;
+mod string_errors;
 pub mod verdict;

@@ -4,7 +4,7 @@
 //! A scenario's *opening time* (`opens_at_us`) is the simulated time at which playback starts.
 
 use super::networks::{LateMessages, faults, opens_at, provoke_disagreement, round_down_to_ms, set_late_messages};
-use super::{OPENING_US, Promise, Safety, calm};
+use super::{OPENING_US, Promise, Safety, paced_for_viewing};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::{NodeId, Problem, TimingModel};
 use consensus_engine::scenario::{Model, Scenario, Scheduler, Step, Verb, default_model, default_scenario};
@@ -19,7 +19,7 @@ pub fn run_of(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64
 
 /// Returns the scenario of [`run_of`], but skips the steps that may need a simulation: finding the opening time and
 /// provoking a disagreement.
-pub(crate) fn in_network(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
+pub(crate) fn scenario_in_model(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
     let mut scenario = base_scenario(protocol, model, nodes, seed);
     let late = LateMessages::usual(&scenario);
     set_late_messages(&mut scenario, late);
@@ -103,7 +103,7 @@ pub fn has_faults(scenario: &Scenario) -> bool {
 
 /// Returns the default scenario for a protocol, without late messages.
 fn base_scenario(protocol: &'static AnyProtocol, model: Model, nodes: u8, seed: u64) -> Scenario {
-    let mut scenario = calm(default_scenario(protocol, model, nodes, seed));
+    let mut scenario = paced_for_viewing(default_scenario(protocol, model, nodes, seed));
     // In the textbook model, every node of a synchronous protocol has an input. Only n0 gets the smallest value, so
     // that a fault can keep the other nodes from learning it.
     if let (TimingModel::Synchronous, [_, last]) = (protocol.timing, &scenario.script[..])
@@ -154,7 +154,7 @@ fn with_faults(target: &Scenario, source: &Scenario) -> Option<Scenario> {
     let first_fault_us = script.first()?.at_us?;
     let opens_at_us = Some(round_down_to_ms(first_fault_us.saturating_sub(BEFORE_FAULT_US)));
     let faulty = Scenario { script, opens_at_us, ..target.clone() };
-    faulty.checked().is_ok().then_some(faulty)
+    faulty.try_checked().is_ok().then_some(faulty)
 }
 
 #[cfg(test)]
@@ -196,8 +196,8 @@ mod tests {
     #[test]
     fn faults_stay_in_another_network_and_its_own_steps_do_not() {
         let mut crashed = with_model(&opening(), Model::PartiallySynchronous);
-        crate::setup::networks::insert(&mut crashed, 2_500_000, Verb::Crash { node: LEADER });
-        crate::setup::networks::insert(&mut crashed, 9_000_000, Verb::Pause { node: NodeId(1) });
+        crate::setup::networks::insert_step(&mut crashed, 2_500_000, Verb::Crash { node: LEADER });
+        crate::setup::networks::insert_step(&mut crashed, 9_000_000, Verb::Pause { node: NodeId(1) });
         let next = with_model(&crashed, Model::Synchronous);
         let verbs: Vec<_> = next.script.iter().map(|step| step.verb.clone()).collect();
         assert_eq!(verbs, [Verb::Crash { node: LEADER }, Verb::Pause { node: NodeId(1) }]);

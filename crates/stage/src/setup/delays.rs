@@ -28,7 +28,7 @@ impl Delays {
     pub fn of(model: Model) -> Delays {
         // Raft sends messages at all times, whatever the network does.
         let info = registry::find("raft").unwrap_or(registry::ALL[0]);
-        let mut scenario = setup::in_network(info, model, NODES, SEED);
+        let mut scenario = setup::scenario_in_model(info, model, NODES, SEED);
         if model == Model::PartiallySynchronous {
             let late = LateMessages::of(&scenario).map(|late| LateMessages {
                 from_us: 0,
@@ -38,7 +38,7 @@ impl Delays {
             setup::set_late_messages(&mut scenario, late);
         }
         let limit = (model != Model::Asynchronous).then_some(scenario.network.delta_us);
-        let Ok(mut session) = Session::new(scenario) else { return Delays { messages: Vec::new(), limit } };
+        let Ok(mut session) = Session::try_new(scenario) else { return Delays { messages: Vec::new(), limit } };
         let max_events = 20_000;
         session.play(RUN_US, max_events);
         let trace = session.world().trace();

@@ -10,6 +10,7 @@ use consensus_engine::scenario::condition::NodeState;
 use consensus_engine::scenario::{LEADER, Recording, Scenario, Step, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
+use thiserror::Error;
 
 pub const TITLE: &str = "Choose who hears each copy";
 pub const NOTE: &str = "A Byzantine node equivocates by running two copies of the protocol. Each honest node hears one copy. The \
@@ -18,6 +19,15 @@ pub const FACES: [&str; 2] = ["Copy 1", "Copy 2"];
 pub const ONE_FACE: &str = "At least one node must hear copy 2.";
 pub const APPLY: &str = "Equivocate like this";
 pub const STOP: &str = "Make it honest";
+
+/// The leader cannot become Byzantine, because no running node is the leader.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+#[error("There is no {role} at the moment.")]
+pub struct NoLeaderError {
+    /// The protocol's term for its leader, such as "primary".
+    pub role: &'static str,
+}
 
 /// Returns the label of the button that makes the leader Byzantine.
 pub fn make_lie(protocol: &ProtocolInfo) -> String {
@@ -34,13 +44,11 @@ pub fn are_possible(scenario: &Scenario) -> bool {
     scenario.protocol.allows_liars() && scenario.nodes >= 3
 }
 
-/// Returns a recording of the run so far, in which the leader turns Byzantine at the next millisecond. Fails with a
-/// message for the user if there is no leader.
-pub fn with_lying_leader(session: &Session) -> Result<Recording, String> {
+/// Returns a recording of the run so far, in which the leader turns Byzantine at the next millisecond.
+pub fn try_with_lying_leader(session: &Session) -> Result<Recording, NoLeaderError> {
     let world = session.world();
-    let leader = world.node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
-    let leader =
-        leader.ok_or_else(|| format!("There is no {} at the moment.", world.scenario().protocol.leader_word()))?;
+    let leader = world.try_node_named(LEADER, NodeState::Up).ok().filter(|node| world.leadership(*node).is_some());
+    let leader = leader.ok_or(NoLeaderError { role: world.scenario().protocol.leader_word() })?;
     let mut recording = recording_up_to(session, world.events());
     add(&mut recording.scenario, leader, world.now() / 1000 + 1);
     // Drop upcoming unstable periods, which would depose the leader before its conflicting messages arrive.
@@ -66,7 +74,7 @@ pub fn with_audience(session: &Session, second_audience: Option<NodeSet>) -> Rec
 
 /// Advances the cursor until all Byzantine nodes are active, so that they are visible even if playback is paused.
 fn advance_to_byzantine_start(recording: Recording) -> Recording {
-    let Ok(mut session) = Session::open(recording.clone()) else { return recording };
+    let Ok(mut session) = Session::try_open(recording.clone()) else { return recording };
     while session.world().lying() != session.world().liars().nodes {
         if session.next_at().is_none() || !session.step() {
             break;
@@ -104,4 +112,9 @@ fn recording_up_to(session: &Session, event: u32) -> Recording {
     recording.left_at_us = None;
     recording.scenario.watch.clear();
     recording
+}
+
+/// Like [`try_with_lying_leader`], but returns the error as text.
+pub fn with_lying_leader(session: &Session) -> Result<Recording, String> {
+    try_with_lying_leader(session).map_err(|error| error.to_string())
 }

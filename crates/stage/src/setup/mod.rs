@@ -15,11 +15,11 @@ pub use crate::network::promise::{Liveness, Lost, Needs, Progress, Promise, Safe
 pub use crate::network::steps::{
     beyond_timeouts, destabilize, network_step, stabilize, start_adversary, stop_adversary,
 };
-pub(crate) use choices::in_network;
+pub(crate) use choices::scenario_in_model;
 pub use choices::{first_run, has_faults, resized, run_of, with_model, with_protocol};
 pub use families::Family;
 pub use networks::{LateMessages, MODELS, set_late_messages};
-pub(crate) use networks::{first_suspicion, insert, opens_at, timed};
+pub(crate) use networks::{first_suspicion, insert_step, opens_at, steps_with_times};
 
 use consensus_engine::protocol::{Problem, Setting, SettingKind, SettingValue};
 use consensus_engine::protocols::registry;
@@ -42,7 +42,7 @@ const SEED: u64 = 113;
 /// Returns the scenario that the page shows on load: Raft on five nodes.
 pub fn opening() -> Scenario {
     let info = registry::find("raft").unwrap_or(registry::ALL[0]);
-    calm(default_scenario(info, Model::PartiallySynchronous, 5, SEED))
+    paced_for_viewing(default_scenario(info, Model::PartiallySynchronous, 5, SEED))
 }
 
 /// The simulated time at which playback of the initial scenario starts, µs. By then the cluster has a leader and some
@@ -50,7 +50,7 @@ pub fn opening() -> Scenario {
 pub const OPENING_US: u64 = 2_150_000;
 
 /// Adjusts a scenario's delays, clients and settings so that its animation is easy to follow.
-pub fn calm(mut scenario: Scenario) -> Scenario {
+pub fn paced_for_viewing(mut scenario: Scenario) -> Scenario {
     scenario.network.min_us = MIN_DELAY_US;
     if scenario.network.model != Model::Asynchronous {
         scenario.network.delta_us = MAX_DELAY_US;
@@ -122,6 +122,11 @@ pub fn set_preset(scenario: &mut Scenario, preset: Option<&Preset>) {
     }
 }
 
+/// The former name of [`paced_for_viewing`].
+pub fn calm(scenario: Scenario) -> Scenario {
+    paced_for_viewing(scenario)
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -149,7 +154,7 @@ mod tests {
     fn every_protocol_has_a_calm_run_in_every_model() {
         for info in registry::ALL {
             for model in [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous] {
-                let scenario = calm(default_scenario(info, model, 4, 1));
+                let scenario = paced_for_viewing(default_scenario(info, model, 4, 1));
                 assert_eq!(scenario.checked().as_ref(), Ok(&scenario), "{} {model:?}", info.id);
             }
         }

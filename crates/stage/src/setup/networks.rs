@@ -56,7 +56,7 @@ impl LateMessages {
 
     /// Returns the first period of late messages in the scenario's script.
     pub fn of(scenario: &Scenario) -> Option<LateMessages> {
-        let mut steps = timed(&scenario.script);
+        let mut steps = steps_with_times(&scenario.script);
         let (from_us, lateness) = steps.find_map(|(at, step)| match step.verb {
             Verb::Destabilize(lateness) => Some((at, lateness)),
             _ => None,
@@ -71,20 +71,20 @@ impl LateMessages {
 pub fn set_late_messages(scenario: &mut Scenario, late: Option<LateMessages>) {
     scenario.script = faults(&scenario.script);
     let Some(LateMessages { from_us, for_us, lateness }) = late else { return };
-    insert(scenario, from_us, Verb::Destabilize(lateness));
+    insert_step(scenario, from_us, Verb::Destabilize(lateness));
     if let Some(for_us) = for_us {
-        insert(scenario, from_us.saturating_add(for_us), Verb::Stabilize);
+        insert_step(scenario, from_us.saturating_add(for_us), Verb::Stabilize);
     }
 }
 
 /// Inserts a step into the script, after any other steps with the same time.
-pub(crate) fn insert(scenario: &mut Scenario, at_us: u64, verb: Verb) {
-    let index = timed(&scenario.script).take_while(|(at, _)| *at <= at_us).count();
+pub(crate) fn insert_step(scenario: &mut Scenario, at_us: u64, verb: Verb) {
+    let index = steps_with_times(&scenario.script).take_while(|(at, _)| *at <= at_us).count();
     scenario.script.insert(index, Step { at_us: Some(at_us), verb, optional: false });
 }
 
 /// Pairs each step with its time, µs. A step without a time inherits that of the previous step.
-pub(crate) fn timed(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
+pub(crate) fn steps_with_times(script: &[Step]) -> impl Iterator<Item = (u64, &Step)> {
     script.iter().scan(0, |at, step| {
         *at = step.at_us.unwrap_or(*at);
         Some((*at, step))
@@ -147,7 +147,7 @@ pub(super) fn provoke_disagreement(scenario: &mut Scenario) {
 
 /// Returns the time of the first property violation, µs, simulating up to [`LATEST_DISAGREEMENT_US`].
 fn first_violation(scenario: &Scenario) -> Option<u64> {
-    let mut world = Session::start(Recording::new(scenario.clone())).ok()?;
+    let mut world = Session::initial_world(Recording::new(scenario.clone())).ok()?;
     while world.now() < LATEST_DISAGREEMENT_US && world.monitor().violated().is_none() && world.step() {}
     world.monitor().violated().map(|violation| violation.moment.at)
 }
@@ -171,7 +171,7 @@ pub(super) fn round_down_to_ms(us: u64) -> u64 {
 
 /// Returns the first time from [`OPENS_AT_US`] on at which a follower times out although its leader is up, µs.
 pub(crate) fn first_suspicion(scenario: &Scenario) -> Option<u64> {
-    let mut tracer = Tracer::new(Session::start(Recording::new(scenario.clone())).ok()?);
+    let mut tracer = Tracer::new(Session::initial_world(Recording::new(scenario.clone())).ok()?);
     while tracer.world().now() < LATEST_SUSPICION_US {
         let TraceEvent { event, before, after, .. } = &*tracer.next()?;
         let [old_leader, new_leader] = [before, after].map(|node| node.as_ref().and_then(|node| node.summary.leader));

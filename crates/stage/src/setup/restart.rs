@@ -1,11 +1,11 @@
 //! Separates a scenario from its faults. This lets a run restart without faults, or replay the same faults after the
 //! user picks another protocol, network or cluster size. *Liars* are Byzantine nodes, and count as faults.
 
-use super::networks::{LateMessages, insert, opens_at, round_down_to_ms, set_late_messages, timed};
+use super::networks::{LateMessages, insert_step, opens_at, round_down_to_ms, set_late_messages, steps_with_times};
 use super::{OPENING_US, choices::BEFORE_FAULT_US, liars};
 use crate::state::origin;
 use consensus_engine::comparison;
-use consensus_engine::protocol::liars::{Liars, is_about_liars};
+use consensus_engine::protocol::liars::{ByzantineConfig, is_about_liars};
 use consensus_engine::protocol::{Problem, SettingValue};
 use consensus_engine::scenario::{Recording, Scenario, Scheduler, Step, Verb};
 use consensus_engine::session::Session;
@@ -38,7 +38,7 @@ pub(crate) fn without_faults(scenario: &Scenario) -> Scenario {
         return clean;
     }
     liars::remove(&mut clean);
-    let kept = timed(&scenario.script).filter(|(_, step)| is_setup(scenario, &step.verb));
+    let kept = steps_with_times(&scenario.script).filter(|(_, step)| is_setup(scenario, &step.verb));
     clean.script = kept.map(|(at_us, step)| Step { at_us: Some(at_us), ..step.clone() }).collect();
     clean.opens_at_us = match LateMessages::of(&clean) {
         Some(_) => opens_at(&clean),
@@ -54,7 +54,8 @@ pub fn with_longer_timeouts(scenario: &Scenario, (name, value): (&'static str, S
     super::set(&mut next, name, value);
     // The simulation reports only one insufficient timeout at a time, so repeat up to once per setting.
     for _ in scenario.protocol.settings {
-        let breaches = Session::new(next.clone()).map(|session| session.world().timing_breaches()).unwrap_or_default();
+        let breaches =
+            Session::try_new(next.clone()).map(|session| session.world().timing_breaches()).unwrap_or_default();
         let Some((name, value)) = breaches.iter().find_map(|breach| breach.enough) else { break };
         super::set(&mut next, name, value);
     }
@@ -81,14 +82,14 @@ impl FaultSchedule {
         let source = if recording.interventions.is_empty() {
             recording.scenario
         } else {
-            comparison::with_faults(recording).ok()?
+            comparison::try_with_faults(recording).ok()?
         };
         let is_fault = |(at_us, step): &(u64, &Step)| {
-            let is_in_setup =
-                timed(&setup).any(|(setup_us, setup_step)| setup_us == *at_us && setup_step.verb == step.verb);
+            let is_in_setup = steps_with_times(&setup)
+                .any(|(setup_us, setup_step)| setup_us == *at_us && setup_step.verb == step.verb);
             !is_in_setup && !matches!(step.verb, Verb::Expect { .. })
         };
-        let faults = timed(&source.script).filter(is_fault);
+        let faults = steps_with_times(&source.script).filter(is_fault);
         let steps: Vec<(u64, Verb)> = faults.map(|(at_us, step)| (at_us, step.verb.clone())).collect();
         let has_fault = steps.iter().any(|(_, verb)| !is_proposal(verb)) || source.setup().has_liars();
         has_fault.then_some(FaultSchedule { source, steps })
@@ -105,7 +106,7 @@ impl FaultSchedule {
         if clean.network.model != self.source.network.model {
             steps.retain(|(_, verb)| !verb.changes_stability() && !verb.changes_adversary());
         }
-        let liars = Liars::read(&self.source.setup()).ok().filter(|liars| !liars.nodes.is_empty());
+        let liars = ByzantineConfig::try_read(&self.source.setup()).ok().filter(|liars| !liars.nodes.is_empty());
         let fault_times = steps.iter().filter(|(_, verb)| !is_proposal(verb)).map(|(at_us, _)| *at_us);
         let first_us = fault_times.chain(liars.map(|liars| liars.from_us)).min()?;
 
@@ -115,14 +116,14 @@ impl FaultSchedule {
             set_late_messages(&mut faulty, None);
         }
         for (at_us, verb) in steps {
-            insert(&mut faulty, at_us, verb);
+            insert_step(&mut faulty, at_us, verb);
         }
         // With another protocol or other delays, there may be no leader to crash.
         faulty.script.iter_mut().for_each(|step| step.optional = true);
         for (name, value) in self.source.settings.iter().filter(|(name, _)| is_about_liars(name)) {
             super::set(&mut faulty, name, *value);
         }
-        faulty.checked().ok()
+        faulty.try_checked().ok()
     }
 
     /// Returns whether the faults are meaningful in `clean`.
@@ -134,7 +135,7 @@ impl FaultSchedule {
         let is_same_cluster = source.protocol == clean.protocol && source.nodes == clean.nodes;
         is_one_decision(source) == is_one_decision(clean)
             && source.network.scheduler == Scheduler::Random
-            && comparison::on_protocol(source, clean.protocol).is_ok()
+            && comparison::try_on_protocol(source, clean.protocol).is_ok()
             && (is_same_cluster || !source.setup().has_liars())
     }
 }

@@ -47,7 +47,7 @@ pub fn promises(model: Model) -> [&'static str; 4] {
 /// [`Outlook`](crate::network::Outlook) instead, which also considers what has happened in the run.
 #[doc(hidden)]
 pub fn outside_model(scenario: &Scenario) -> Option<String> {
-    let world = consensus_engine::session::Session::new(scenario.clone()).ok()?.world().clone();
+    let world = consensus_engine::session::Session::try_new(scenario.clone()).ok()?.world().clone();
     let (warning, note) = network::words::note(scenario.protocol, Timing::Kept, Outlook::of(&world, Timing::Kept))?;
     Some(warning.map_or_else(|| note.clone(), |warning| format!("{note} {warning}")))
 }

@@ -2,7 +2,7 @@
 //! carries, or else the message's purpose, such as a vote or an acknowledgement.
 
 use crate::colour::{self, Names};
-use crate::state::flights::{Flight, News, command_towards};
+use crate::state::flights::{Flight, News, command_shown_to};
 use consensus_engine::protocol::{Contents, Purpose};
 use consensus_engine::simulation::World;
 use std::rc::Rc;
@@ -58,7 +58,7 @@ impl Sign {
             News::No => Sign::bare(Glyph::Plain),
             News::Confirms => {
                 let (from, to) = (message.flight.from, message.flight.to);
-                let committed = command_towards(world, from, to, message.contents.confirmed);
+                let committed = command_shown_to(world, from, to, message.contents.confirmed);
                 let colour =
                     committed.map_or_else(|| full_sign().colour, |command| colour::colour(command, world.values()));
                 Sign { colour, ..Sign::bare(Glyph::Commit) }

@@ -390,7 +390,7 @@ pub(super) fn recently_blocked<'a>(scene: &Scene<'a>) -> impl Iterator<Item = (u
     let trace = world.trace();
     let shown = scene.shown;
     let visible_us = (BLOCKED_VISIBLE_MS * 1000.0 * scene.speed).max(1.0);
-    let searched = if world.network().whole() { 0 } else { BLOCKED_SEARCH_LIMIT };
+    let searched = if world.network().is_fully_connected() { 0 } else { BLOCKED_SEARCH_LIMIT };
     let with_age = move |id: usize| {
         let message = &trace.messages[id];
         let sent = trace.events.get(message.sent as usize).map_or(0, |event| event.at);
@@ -440,7 +440,7 @@ fn links(world: &World) -> Vec<(NodeId, NodeId, bool)> {
     let network = world.network();
     let leads = |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.leads);
     let neighbours = |node: NodeId| network.neighbors(node, nodes.clone().collect());
-    let is_partial_partition = !network.whole()
+    let is_partial_partition = !network.is_fully_connected()
         && nodes.clone().any(|node| neighbours(node).iter().any(|other| neighbours(other) != neighbours(node)));
     let senders = nodes.clone().filter(|from| is_partial_partition || leads(*from) && !network.manual());
     let pairs = senders.flat_map(|from| world.up().iter().filter(move |to| *to != from).map(move |to| (from, to)));

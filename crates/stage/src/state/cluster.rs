@@ -94,7 +94,7 @@ impl Cluster {
     pub fn of(perspective: &Perspective<'_>, shown: u64) -> Cluster {
         let world = perspective.world();
         let all = run::nodes(world);
-        let need = needed(world);
+        let need = quorum_size(world);
         let (sides, cuts) = match perspective.viewer() {
             None => sides_and_cuts(world, need),
             // A node cannot observe which links are cut.
@@ -226,7 +226,7 @@ fn node_snapshot(perspective: &Perspective<'_>, id: NodeId, shown: u64) -> Node 
 }
 
 /// Returns the quorum size, or `None` if the protocol has no known one.
-pub(crate) fn needed(world: &World) -> Option<usize> {
+pub(crate) fn quorum_size(world: &World) -> Option<usize> {
     let Scenario { protocol, settings, .. } = &**world.scenario();
     // Broadcasts have no quorums, and user-written protocols do not declare theirs.
     if protocol.problem == Problem::Broadcast || crate::state::origin::is_script(protocol) {

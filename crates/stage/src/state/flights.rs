@@ -65,13 +65,13 @@ pub fn flights<'a>(world: &'a World) -> impl Iterator<Item = Flight<'a>> {
 
 /// Returns whether the receiver of `flight` already has the sender's command at `index`.
 fn receiver_has(world: &World, flight: &InFlight, index: u64) -> bool {
-    let stored = command_towards(world, flight.to, flight.from, index);
-    stored.is_some() && stored == command_towards(world, flight.from, flight.to, index)
+    let stored = command_shown_to(world, flight.to, flight.from, index);
+    stored.is_some() && stored == command_shown_to(world, flight.from, flight.to, index)
 }
 
 /// Returns the command at `position` in the log that `node` presents to `peer`. A Byzantine node runs as two twins with
 /// separate logs, and each peer hears only one of them.
-pub(crate) fn command_towards(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
+pub(crate) fn command_shown_to(world: &World, node: NodeId, peer: NodeId, position: u64) -> Option<Command> {
     let hears_second_twin = world.lying().contains(node) && world.liars().audiences[1].contains(peer);
     let nodes = world.cluster();
     let entry =
@@ -160,17 +160,17 @@ mod tests {
         session.play(setup::OPENING_US, 100_000);
         let mut busy_for = 0;
         let mut quiet_for = 0;
-        let mut most = 0;
+        let mut max_messages = 0;
         while session.world().now() < setup::OPENING_US + 1_000_000 {
             let before = session.world().now();
             let flights = flights(session.world());
-            most = most.max(flights.filter(|flight| flight.news == News::Yes).count());
+            max_messages = max_messages.max(flights.filter(|flight| flight.news == News::Yes).count());
             let busy = busy(session.world());
             assert!(session.step());
             *(if busy { &mut busy_for } else { &mut quiet_for }) += session.world().now() - before;
         }
         assert!(busy_for > 0 && quiet_for > 150_000, "{busy_for} µs busy, {quiet_for} µs quiet");
-        assert!(most <= 4, "{most} messages to follow at once");
+        assert!(max_messages <= 4, "{max_messages} messages to follow at once");
     }
 
     #[test]

@@ -4,7 +4,7 @@
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::erased::program::JAVASCRIPT;
 use consensus_engine::properties::Assumption;
-use consensus_engine::protocol::liars::Liars;
+use consensus_engine::protocol::liars::ByzantineConfig;
 use consensus_engine::protocol::{Problem, ProtocolInfo};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::World;
@@ -43,7 +43,8 @@ pub fn is_script(protocol: &ProtocolInfo) -> bool {
 /// nodes than it tolerates.
 pub fn is_correct_built_in(scenario: &Scenario) -> bool {
     let tolerated = scenario.protocol.tolerated_liars(scenario.nodes.into());
-    let is_within_tolerance = Liars::read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
+    let is_within_tolerance =
+        ByzantineConfig::try_read(&scenario.setup()).is_ok_and(|byzantine| byzantine.nodes.len() <= tolerated);
     !is_broken_variant(scenario) && !is_script(scenario.protocol) && is_within_tolerance
 }
 

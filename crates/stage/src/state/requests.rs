@@ -10,7 +10,7 @@ const RETRY_FLAG: u8 = 1;
 pub(crate) const RECENT_EVENTS: u32 = 50_000;
 
 /// Returns whether `event` is a client's retry after a timeout. Following a redirect does not count.
-pub(crate) fn follows_timeout(event: &Event) -> bool {
+pub(crate) fn is_retry(event: &Event) -> bool {
     event.kind == EventKind::Ask && event.aux & RETRY_FLAG != 0
 }
 

@@ -15,14 +15,14 @@ pub fn outside_model(world: &World) -> Option<Assumption> {
 
 /// Returns the first broken assumption that the safety `property` depends on. `None` means any safety property.
 pub(crate) fn first_broken_assumption(world: &World, property: Option<&str>) -> Option<Assumption> {
-    let is_required = |assumption: &Assumption| rests_on(world.scenario().protocol, property, *assumption);
+    let is_required = |assumption: &Assumption| depends_on(world.scenario().protocol, property, *assumption);
     let recorded = world.ledger().broken().iter().map(|broken| broken.assumption).find(is_required);
     // The ledger records a delay only when the message arrives, but the lapses include messages still in flight.
     recorded.or_else(|| first_breach(world).map(|(_, assumption)| assumption).filter(is_required))
 }
 
 /// Returns whether the safety `property` depends on `assumption`. `None` means any safety property.
-pub(crate) fn rests_on(protocol: &ProtocolInfo, property: Option<&str>, assumption: Assumption) -> bool {
+pub(crate) fn depends_on(protocol: &ProtocolInfo, property: Option<&str>, assumption: Assumption) -> bool {
     match assumption {
         // A protocol that recovers its state from other nodes needs no disk.
         Assumption::StableStorage => protocol.liveness_condition != LivenessCondition::RecoveredMajority,

@@ -291,7 +291,7 @@ mod tests {
     }
 
     #[test]
-    fn gst_is_the_end_of_the_last_unstable_stretch() {
+    fn gst_is_the_end_of_the_last_unstable_interval() {
         let mut session = Session::new(setup::with_model(&setup::opening(), Model::PartiallySynchronous)).unwrap();
         let seen = |session: &mut Session, at| {
             session.advance(at);

@@ -413,7 +413,7 @@ impl Narrator<'_> {
 
     /// Describes proposers that keep preempting each other, if `fold` has any.
     fn duel(&self, fold: &Fold, is_undecided: bool) -> String {
-        let refused = match fold.preempted.len() {
+        let subject = match fold.preempted.len() {
             0 => return String::new(),
             all if all == fold.failed.len() => "each Accept is",
             _ => "most Accepts are",
@@ -422,7 +422,7 @@ impl Narrator<'_> {
         let livelock = if is_livelock { DuelClaim::Livelock.sentence() } else { String::new() };
         let rivals = template::nodes(fold.rivals);
         format!(
-            "{rivals} preempt each other: {refused} refused, because a rival’s Prepare has begun a higher ballot. \
+            "{rivals} preempt each other: {subject} refused, because a rival’s Prepare has begun a higher ballot. \
             {livelock}"
         )
     }

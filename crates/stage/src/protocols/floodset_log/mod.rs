@@ -48,9 +48,10 @@ const PAGE_LEGEND: &str = "Each node floods the commands after the line, and app
 
 /// Returns the statements that the page may make about how the log grows in this run.
 fn claims(world: &World) -> Vec<OrderClaim> {
-    let assumptions_hold = world.ledger().is_clean() && world.network().whole() && world.lapses(world.now()).is_empty();
+    let assumptions_hold =
+        world.ledger().is_clean() && world.network().is_fully_connected() && world.lapses(world.now()).is_empty();
     let is_live = assumptions_hold && !world.is_held_up();
-    let rounds_per_epoch = world.faults().unwrap_or(0) + 1;
+    let rounds_per_epoch = world.tolerated_faults().unwrap_or(0) + 1;
     OrderClaim::of_log(world, OrderClaim::Flooding(rounds_per_epoch), is_live)
 }
 

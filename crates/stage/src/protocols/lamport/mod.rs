@@ -40,7 +40,7 @@ pub const PRESENTER: Presenter = VIEW.presenter();
 
 /// Returns the statements that the page may make about this run: why delivery is blocked, or else how it is ordered.
 fn claims(world: &World) -> Vec<OrderClaim> {
-    let absent = order::absent(world);
+    let absent = order::stopped_nodes(world);
     let nodes = run::nodes(world);
     let mut links = nodes.clone().flat_map(|to| nodes.clone().map(move |from| (from, to)));
     if !absent.is_empty() {
