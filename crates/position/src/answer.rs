@@ -1,18 +1,19 @@
-//! The answer to a position, as plain data that the page, the figures and the command line show.
+//! The result of analysing a position (a cluster state that a user enters): whether it can occur, why, and what follows
+//! from it. It is plain data, which the page, the figures and the command line display.
 
 use crate::position::Position;
 use serde::{Deserialize, Serialize};
 
-/// How long a search may take. It counts steps, so an answer is the same on every machine.
+/// The work limit of a search. It is counted in steps, not time, so an answer is the same on every machine.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Effort {
-    /// Short enough to follow a keystroke. If the search gives up, try again with `Full`.
+    /// Fast enough to run after every keystroke. If the search gives up, try again with `Full`.
     Quick,
     /// A few seconds at most.
     Full,
 }
 
-/// Everything that is said about a position.
+/// The verdict on a position, with its explanation and evidence.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Answer {
     /// Whether the position can occur, or `None` if the search gave up.
@@ -21,9 +22,9 @@ pub struct Answer {
     pub headline: String,
     /// The argument, and what follows from the position.
     pub findings: Vec<Finding>,
-    /// What is said beside each row. It is empty if nothing is.
+    /// One remark per node, shown beside its row, or none at all.
     pub remarks: Vec<Finding>,
-    /// Further findings, which are one click away.
+    /// Further findings, which the page shows on request.
     pub details: Vec<Detail>,
     /// The cells that make the position impossible, or that break an order.
     pub at_fault: Vec<Cell>,
@@ -36,8 +37,8 @@ pub struct Answer {
     pub facts: Facts,
 }
 
-/// A place in a row. The column is a log's index less one, the number of a process's event, or for an acceptor 0 for its promise
-/// and 1 for its proposal.
+/// A location in the table that displays a position. Each node is one row. The column is the zero-based offset of a log
+/// entry or a broadcast event. For a Paxos acceptor, column 0 is its promise and column 1 its accepted proposal.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub struct Cell {
     pub row: usize,
@@ -48,17 +49,17 @@ pub struct Cell {
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct Finding {
     pub text: String,
-    /// The cells that it speaks of.
+    /// The cells that the text refers to.
     pub cells: Vec<Cell>,
     pub proof: Option<Proof>,
 }
 
-/// A run that does what a finding says can happen.
+/// A run that demonstrates a finding.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Proof {
-    /// The words of the finding's text that open the run, such as "can be elected".
+    /// The phrase in the finding's text that links to the run, such as "can be elected".
     pub words: String,
-    /// It reaches the position, opens there, and goes on. Its panels show only what comes after the position.
+    /// A run that opens at the position and continues from there. Its panels show only the continuation.
     pub run: Run,
 }
 
@@ -69,7 +70,7 @@ pub struct Detail {
     pub findings: Vec<Finding>,
 }
 
-/// A run of the engine.
+/// A scripted simulation, with a summary for display.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Run {
     /// The content of a scenario file.
@@ -78,7 +79,7 @@ pub struct Run {
     pub panels: Vec<Panel>,
 }
 
-/// The end of a term or a ballot in a run.
+/// A captioned snapshot of the cluster at the end of a term or ballot.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Panel {
     /// For instance "n0 leads term 1".
@@ -87,11 +88,11 @@ pub struct Panel {
     pub caption: String,
     /// The row of the leader or proposer.
     pub leader: Option<usize>,
-    /// The state of the engine's nodes, under the names that were typed.
+    /// The state of the simulated nodes, under the names that the user gave them.
     pub state: Position,
 }
 
-/// The results for programs. `None` means that the position is impossible, or leaves the result open.
+/// The machine-readable results. `None` means that the position is impossible or does not determine the result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Facts {
     Raft {
@@ -128,7 +129,7 @@ impl Answer {
         }
     }
 
-    /// Returns a copy whose assumptions begin with those that were made to read the position's text.
+    /// Returns a copy with the parser's assumptions, `reading`, prepended to its own.
     pub fn with_reading(&self, reading: &str) -> Answer {
         Answer { assumptions: format!("{reading} {}", self.assumptions).trim().to_owned(), ..self.clone() }
     }
@@ -141,7 +142,7 @@ impl Answer {
 
 impl Finding {
     /// Returns a finding without cells or a run.
-    pub(crate) fn says(text: impl Into<String>) -> Finding {
+    pub(crate) fn new(text: impl Into<String>) -> Finding {
         Finding { text: text.into(), ..Finding::default() }
     }
 }

@@ -1,7 +1,9 @@
-//! Positions: states of a cluster as an exam shows them. This crate reads one, says whether it can occur and what follows from
-//! it, and writes the script of a run that proves each answer.
+//! Analyses *positions*: cluster states that a user enters, such as the Raft logs in an exam question. This crate
+//! parses a position, decides whether it can occur and what follows from it, and scripts runs that demonstrate the
+//! results.
 //!
-//! Start reading at `position/`, which has the types. `text/` reads them, and `raft/`, `paxos/` and `broadcast/` answer them.
+//! Start with the data types in `position/`. `text/` is the parser, and `raft/`, `paxos/` and `broadcast/` are the
+//! solvers.
 //!
 //! Only the playground's own crates use it. Programs use `consensus position`, or the page's JavaScript interface.
 
@@ -28,11 +30,11 @@ pub mod internal {
     /// The histories of Raft, and their runs.
     pub mod raft {
         pub use crate::raft::can_occur;
-        pub use crate::raft::history::{Leadership, Log, end, shared};
+        pub use crate::raft::history::{Leadership, Log, common_prefix_len as shared, last_term_and_index as end};
         pub use crate::raft::script::Script;
     }
 
-    /// Answers a position.
+    /// Analyses a position with the solver for its protocol.
     pub fn answer(position: &Position, effort: Effort) -> Answer {
         match position {
             Position::Raft(logs) => crate::raft::answer(logs, effort),

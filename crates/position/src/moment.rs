@@ -1,4 +1,4 @@
-//! The position of a run under way.
+//! Captures the current state of a simulation as a `Position`, which the user can then edit and analyse.
 
 use crate::position::*;
 use consensus_engine::erased::cluster::Nodes;
@@ -9,12 +9,12 @@ use consensus_engine::simulation::World;
 use std::collections::BTreeSet;
 
 impl Position {
-    /// Returns whether the runs of the protocol with this id have positions.
+    /// Returns whether `of_run` supports the protocol with this id.
     pub fn suits(protocol: &str) -> bool {
         [Raft::INFO.id, Paxos::INFO.id].contains(&protocol)
     }
 
-    /// Returns the present state of a run of Raft or Paxos, without Raft's commands. An error is one sentence.
+    /// Captures the current state of a Raft or Paxos run. Raft entries keep their terms, but not their commands.
     pub fn of_run(world: &World) -> Result<Position, String> {
         let scenario = world.scenario();
         if !Position::suits(scenario.protocol.id) {
@@ -38,7 +38,9 @@ fn disks<P: Inspect>(world: &World) -> Option<Vec<P::Stable>> {
     let nodes: &Nodes<P> = world.cluster().any().downcast_ref()?;
     let disks = nodes.members.iter().map(|member| {
         let mut disk = member.disk.clone();
-        member.writes.iter().for_each(|write| disk.apply(write));
+        for write in member.writes.iter() {
+            disk.apply(write);
+        }
         disk
     });
     Some(disks.collect())
@@ -66,39 +68,41 @@ fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, String> {
 }
 
 fn server(world: &World, node: NodeId, disk: &RaftStable) -> Result<Server, String> {
-    let (log, length) = (&disk.log, disk.log.last_index());
+    let log = &disk.log;
+    let length = disk.log.last_index();
     if log.base() > 0 {
         return Err(format!("A position has whole logs, and {node} has replaced entries by a snapshot."));
     }
     if length as usize > MAX_ENTRIES {
         return Err(format!("A position has up to {MAX_ENTRIES} entries in a log, and {node} has {length}."));
     }
-    let typed = |term: u64| {
-        let typed = Term::try_from(term).ok().filter(|term| *term <= MAX_TERM);
-        typed.ok_or_else(|| format!("A position has terms up to {MAX_TERM}, and {node} has reached term {term}."))
+    let checked_term = |term: u64| {
+        let in_range = Term::try_from(term).ok().filter(|term| *term <= MAX_TERM);
+        in_range.ok_or_else(|| format!("A position has terms up to {MAX_TERM}, and {node} has reached term {term}."))
     };
-    // A broken variant keeps its term only in memory.
-    let term = typed(world.cluster().summary(node).map_or(disk.current_term.into(), |summary| summary.epoch))?;
+    // Prefer the term in memory, because one deliberately broken variant of Raft does not persist it.
+    let term = checked_term(world.cluster().summary(node).map_or(disk.current_term.into(), |summary| summary.epoch))?;
     let entries = (1..=length).filter_map(|index| log.get(index));
-    let log = entries.map(|entry| Ok(Some(Entry::of(typed(entry.term.into())?)))).collect::<Result<_, String>>()?;
+    let log =
+        entries.map(|entry| Ok(Some(Entry::of(checked_term(entry.term.into())?)))).collect::<Result<_, String>>()?;
     Ok(Server { name: node.to_string(), log: Some(log), term: Some(term), down: is_down(world, node) })
 }
 
 fn acceptors(world: &World, disks: &[paxos::stable::Disk]) -> Result<Acceptors, String> {
-    let typed = |ballot: u64| {
+    let checked_ballot = |ballot: u64| {
         let round = u32::try_from(ballot).map_err(|_| format!("Ballot {ballot} is too high for a position."))?;
         Ok::<_, String>(Ballot { round, proposer: None })
     };
     let nodes = NodeId::all(disks.len()).zip(disks).map(|(node, disk)| {
-        // A broken variant keeps its promise only in memory.
+        // Prefer the promise in memory, because one deliberately broken variant of Paxos does not persist it.
         let in_memory = world.cluster().data(node).into_iter().find(|(name, _)| *name == "maxBal");
         let promised = match in_memory.and_then(|(_, ballot)| ballot.number()).unwrap_or(disk.promised.0) {
             0 => Promised::Nothing,
-            ballot => Promised::Ballot(typed(ballot)?),
+            ballot => Promised::Ballot(checked_ballot(ballot)?),
         };
         let accepted = disk.accepted.map(|accepted| {
             let value = world.values().show(accepted.command.value);
-            typed(accepted.ballot.0).map(|ballot| Proposal { ballot, value })
+            checked_ballot(accepted.ballot.0).map(|ballot| Proposal { ballot, value })
         });
         let state = AcceptorState::new(promised, accepted.transpose()?);
         Ok(Acceptor { name: node.to_string(), state: Some(state), down: is_down(world, node) })

@@ -1,9 +1,11 @@
-//! A diagram as an execution: its messages, an order in which its events can happen, and their vector clocks.
+//! Derives an execution from a space–time diagram of broadcasts: its messages, a global order of its events, and their
+//! vector clocks. Each process is one row of the diagram, and a `Cell` identifies one event.
 //!
-//! Courses leave out of a diagram what they take for granted, so three things can be missing:
+//! Diagrams in course material often omit events, so the following defaults apply:
 //! - If no process delivers anything, each message is delivered when it is received.
 //! - If no process delivers a message of its own, each sender has its message from the moment that it sends it.
-//! - A message without a send has an unknown sender. It gets an entry of its own in the clocks, so it follows no other message.
+//! - A message without a send has an unknown sender. It gets an entry of its own in the clocks, so it follows no other
+//!   message.
 
 use crate::answer::Cell;
 use crate::position::{Diagram, Event};
@@ -17,7 +19,7 @@ pub struct Message<'a> {
     pub send: Option<Cell>,
     /// Its entry in the clocks: the row of its sender, or a number after the last row.
     pub(super) sender: usize,
-    /// The sender's number for it, from 1.
+    /// Its sequence number at the sender, starting at 1.
     pub(super) number: u32,
     /// For each sender, how many of its messages are in the causal past, which includes the message itself.
     pub(super) past: Vec<u32>,
@@ -30,14 +32,14 @@ pub(super) struct Delivery {
     pub cell: Cell,
 }
 
-/// What follows from a diagram. A message is named by its index, and a cause has a lower index than its effects.
+/// An analysed diagram. Messages are identified by their index in `messages`, where causes precede their effects.
 #[derive(Clone, Debug)]
 pub struct Execution<'a> {
     pub diagram: &'a Diagram,
     pub messages: Vec<Message<'a>>,
     /// All events. Unless they form a cycle, each message is sent before it arrives.
     pub order: Vec<Cell>,
-    /// Arrivals that wait for each other. The message of each is sent after the next one, and that of the last after the first.
+    /// Arrivals that form a causal cycle, if any. Each one's message is sent after the next arrival in the cycle.
     pub(super) cycle: Vec<Cell>,
     /// For each row, its deliveries without repetitions.
     pub(super) deliveries: Vec<Vec<Delivery>>,
@@ -46,7 +48,7 @@ pub struct Execution<'a> {
     /// Whether the diagram leaves out that senders deliver their own messages.
     pub(super) omits_own_deliveries: bool,
     /// For each row, the index of each event's message.
-    indices: Vec<Vec<Option<usize>>>,
+    message_indices: Vec<Vec<Option<usize>>>,
     /// For each row, its clock after each event.
     clocks: Vec<Vec<Vec<u32>>>,
 }
@@ -55,7 +57,8 @@ impl<'a> Execution<'a> {
     /// Analyses a diagram, which need not be possible.
     pub fn of(diagram: &'a Diagram) -> Execution<'a> {
         let rows = diagram.nodes.len();
-        let any = |is: fn(&Event) -> bool| diagram.nodes.iter().flat_map(|node| &node.events).any(is);
+        let has_event =
+            |predicate: fn(&Event) -> bool| diagram.nodes.iter().flat_map(|node| &node.events).any(predicate);
         let (order, cycle) = schedule(diagram);
         let mut execution = Execution {
             diagram,
@@ -63,54 +66,62 @@ impl<'a> Execution<'a> {
             order,
             cycle,
             deliveries: vec![Vec::new(); rows],
-            delivers_on_receipt: any(|event| matches!(event, Event::Receive(_)))
-                && !any(|event| matches!(event, Event::Deliver(_))),
+            delivers_on_receipt: has_event(|event| matches!(event, Event::Receive(_)))
+                && !has_event(|event| matches!(event, Event::Deliver(_))),
             omits_own_deliveries: false,
-            indices: vec![Vec::new(); rows],
+            message_indices: vec![Vec::new(); rows],
             clocks: vec![Vec::new(); rows],
         };
-        let senders = execution.find_messages();
-        execution.run_clocks(senders);
-        let mut sent = execution.messages.iter().enumerate().filter_map(|(index, m)| Some((index, m.send?.row)));
-        execution.omits_own_deliveries = any(|event| matches!(event, Event::Send(_)))
+        let clock_len = execution.find_messages();
+        execution.compute_clocks(clock_len);
+        let mut sent =
+            execution.messages.iter().enumerate().filter_map(|(index, message)| Some((index, message.send?.row)));
+        execution.omits_own_deliveries = has_event(|event| matches!(event, Event::Send(_)))
             && sent.all(|(index, row)| execution.delivery(row, index).is_none());
         execution
     }
 
     /// Lists the messages, and returns the number of entries in a clock.
     fn find_messages(&mut self) -> usize {
-        let mut senders = self.rows();
+        let mut clock_len = self.row_count();
         for cell in &self.order {
-            let index = name_of(&self.diagram.nodes[cell.row].events[cell.column]).map(|name| {
-                self.messages.iter().position(|message| message.name == name).unwrap_or_else(|| {
-                    let send = send_of(self.diagram, name);
-                    let sender = send.map_or(senders, |send| send.row);
-                    senders += usize::from(send.is_none());
-                    self.messages.push(Message { name, send, sender, number: 1, past: Vec::new() });
-                    self.messages.len() - 1
-                })
+            let name = name_of(self.event(*cell));
+            let index = name.map(|name| {
+                if let Some(index) = self.messages.iter().position(|message| message.name == name) {
+                    return index;
+                }
+                let send = send_of(self.diagram, name);
+                let sender = send.map_or(clock_len, |send| send.row);
+                if send.is_none() {
+                    clock_len += 1;
+                }
+                self.messages.push(Message { name, send, sender, number: 1, past: Vec::new() });
+                self.messages.len() - 1
             });
-            self.indices[cell.row].push(index);
+            self.message_indices[cell.row].push(index);
         }
-        senders
+        clock_len
     }
 
     /// Finds the deliveries, the causal past of each message, and the clock of each event.
-    fn run_clocks(&mut self, senders: usize) {
+    fn compute_clocks(&mut self, clock_len: usize) {
         for message in &mut self.messages {
-            message.past = (0..senders).map(|sender| u32::from(sender == message.sender)).collect();
+            message.past = (0..clock_len).map(|sender| u32::from(sender == message.sender)).collect();
         }
         for cell in self.order.clone() {
-            let mut clock = self.clocks[cell.row].last().cloned().unwrap_or_else(|| vec![0; senders]);
+            let mut clock = self.clocks[cell.row].last().cloned().unwrap_or_else(|| vec![0; clock_len]);
             match self.message_at(cell) {
                 Some(index) if self.messages[index].send == Some(cell) => {
                     clock[cell.row] += 1;
                     let message = &mut self.messages[index];
-                    (message.number, message.past) = (clock[cell.row], clock.clone());
+                    message.number = clock[cell.row];
+                    message.past = clock.clone();
                 }
                 Some(index) if self.delivers(cell) && self.delivery(cell.row, index).is_none() => {
                     self.deliveries[cell.row].push(Delivery { message: index, cell });
-                    clock.iter_mut().zip(&self.messages[index].past).for_each(|(own, past)| *own = (*own).max(*past));
+                    for (entry, past) in clock.iter_mut().zip(&self.messages[index].past) {
+                        *entry = (*entry).max(*past);
+                    }
                 }
                 _ => {}
             }
@@ -134,12 +145,12 @@ impl<'a> Execution<'a> {
 
     /// Returns the message of an event, or `None` for a crash.
     pub fn message_at(&self, cell: Cell) -> Option<usize> {
-        self.indices[cell.row][cell.column]
+        self.message_indices[cell.row][cell.column]
     }
 
     /// Returns the events of a row.
     pub fn cells(&self, row: usize) -> impl Iterator<Item = Cell> + use<> {
-        (0..self.indices[row].len()).map(move |column| Cell { row, column })
+        (0..self.message_indices[row].len()).map(move |column| Cell { row, column })
     }
 
     /// Returns the first event at which a row receives or delivers a message.
@@ -158,24 +169,25 @@ impl<'a> Execution<'a> {
         self.cells(row).find(|cell| *self.event(*cell) == Event::Crash)
     }
 
-    /// Returns the vector clock of a process after it sends or delivers. A cycle or a missing send leaves the clocks undefined.
+    /// Returns the vector clock of a process after it sends or delivers. A cycle or a missing send leaves the clocks
+    /// undefined.
     pub fn clock(&self, cell: Cell) -> Option<String> {
-        let counts = self.delivers(cell) || matches!(self.event(cell), Event::Send(_));
-        (counts && self.cycle.is_empty() && self.without_send().is_empty())
-            .then(|| vector(&self.clocks[cell.row][cell.column]))
+        let updates_clock = self.delivers(cell) || matches!(self.event(cell), Event::Send(_));
+        if !updates_clock || !self.cycle.is_empty() || !self.unsent_messages().is_empty() {
+            return None;
+        }
+        Some(format_clock(&self.clocks[cell.row][cell.column]))
     }
 
-    pub(super) fn rows(&self) -> usize {
+    pub(super) fn row_count(&self) -> usize {
         self.diagram.nodes.len()
     }
 
-    /// Returns the name of a row.
-    pub(super) fn process(&self, row: usize) -> &'a str {
+    pub(super) fn process_name(&self, row: usize) -> &'a str {
         &self.diagram.nodes[row].name
     }
 
-    /// Returns the name of a message.
-    pub(super) fn name(&self, message: usize) -> &'a str {
+    pub(super) fn message_name(&self, message: usize) -> &'a str {
         self.messages[message].name
     }
 
@@ -188,30 +200,31 @@ impl<'a> Execution<'a> {
         }
     }
 
-    /// Returns the event from which on a row has a message: its delivery, or the send that stands for it.
-    pub(super) fn has_since(&self, row: usize, message: usize) -> Option<Cell> {
-        let own = self.messages[message].send.filter(|send| self.omits_own_deliveries && send.row == row);
-        self.delivery(row, message).or(own)
+    /// Returns the event at which a process delivers a message. If the diagram omits the senders' own deliveries, a
+    /// send counts as one.
+    pub(super) fn effective_delivery(&self, row: usize, message: usize) -> Option<Cell> {
+        let own_send = self.messages[message].send.filter(|send| self.omits_own_deliveries && send.row == row);
+        self.delivery(row, message).or(own_send)
     }
 
     /// Returns the messages whose send the diagram does not show.
-    pub(super) fn without_send(&self) -> Vec<usize> {
+    pub(super) fn unsent_messages(&self) -> Vec<usize> {
         (0..self.messages.len()).filter(|index| self.messages[*index].send.is_none()).collect()
     }
 
-    /// Returns for each row its messages, in the order of the events that `place` gives them there.
-    pub(super) fn sequences(&self, place: fn(&Self, usize, usize) -> Option<Cell>) -> Vec<Vec<usize>> {
+    /// Returns each process's messages in delivery order. `locate` finds the delivery for a row and a message.
+    pub(super) fn sequences(&self, locate: fn(&Self, usize, usize) -> Option<Cell>) -> Vec<Vec<usize>> {
         let sequence = |row| {
-            let message = |cell| self.message_at(cell).filter(|message| place(self, row, *message) == Some(cell));
+            let message = |cell| self.message_at(cell).filter(|message| locate(self, row, *message) == Some(cell));
             self.cells(row).filter_map(message).collect()
         };
-        (0..self.rows()).map(sequence).collect()
+        (0..self.row_count()).map(sequence).collect()
     }
 
     /// Returns the beginning of a clause, as in "n1 delivers" or "n1 and n2 deliver".
     pub(super) fn who_delivers(&self, rows: impl ExactSizeIterator<Item = usize>) -> String {
         let verb = form(rows.len(), "delivers", "deliver");
-        format!("{} {verb}", and(rows.map(|row| self.process(row))))
+        format!("{} {verb}", and(rows.map(|row| self.process_name(row))))
     }
 }
 
@@ -222,8 +235,8 @@ impl Message<'_> {
     }
 }
 
-/// Returns a clock as in "[1, 0, 2]".
-pub(super) fn vector(clock: &[u32]) -> String {
+/// Formats a vector clock as in "[1, 0, 2]".
+pub(super) fn format_clock(clock: &[u32]) -> String {
     format!("[{}]", Vec::from_iter(clock.iter().map(u32::to_string)).join(", "))
 }
 
@@ -241,34 +254,37 @@ fn send_of(diagram: &Diagram, name: &str) -> Option<Cell> {
     })
 }
 
-/// Lets the processes take turns. Returns the order of the events, and the first cycle that had to be broken.
+/// Schedules the processes round-robin. Returns the order of the events, and the first causal cycle, if any.
 fn schedule(diagram: &Diagram) -> (Vec<Cell>, Vec<Cell>) {
     let rows = 0..diagram.nodes.len();
-    let (mut order, mut cycle, mut next) = (Vec::new(), Vec::new(), vec![0; rows.len()]);
-    // The row that has yet to send the message of a row's next event.
-    let awaited = |next: &[usize], row: usize| match &diagram.nodes[row].events[next[row]] {
+    let mut order = Vec::new();
+    let mut cycle = Vec::new();
+    let mut next_column = vec![0; rows.len()];
+    // Returns the process that must first send the message of this row's next event.
+    let blocked_by = |next_column: &[usize], row: usize| match &diagram.nodes[row].events[next_column[row]] {
         Event::Receive(name) | Event::Deliver(name) => {
-            send_of(diagram, name).filter(|send| next[send.row] <= send.column).map(|send| send.row)
+            send_of(diagram, name).filter(|send| next_column[send.row] <= send.column).map(|send| send.row)
         }
         Event::Send(_) | Event::Crash => None,
     };
     loop {
-        let unfinished = Vec::from_iter(rows.clone().filter(|row| next[*row] < diagram.nodes[*row].events.len()));
+        let unfinished =
+            Vec::from_iter(rows.clone().filter(|row| next_column[*row] < diagram.nodes[*row].events.len()));
         let Some(&first) = unfinished.first() else { return (order, cycle) };
-        let mut ready = Vec::from_iter(unfinished.into_iter().filter(|row| awaited(&next, *row).is_none()));
+        let mut ready = Vec::from_iter(unfinished.into_iter().filter(|row| blocked_by(&next_column, *row).is_none()));
         if ready.is_empty() {
             // Every row waits for another one, so a walk of as many steps as there are rows ends on a cycle.
-            let walk = |from| std::iter::successors(Some(from), |row| awaited(&next, *row));
+            let walk = |from| std::iter::successors(Some(from), |row| blocked_by(&next_column, *row));
             let start = walk(first).nth(rows.len()).unwrap_or(first);
             if cycle.is_empty() {
                 let others = walk(start).skip(1).take_while(|row| *row != start);
-                cycle = [start].into_iter().chain(others).map(|row| Cell { row, column: next[row] }).collect();
+                cycle = [start].into_iter().chain(others).map(|row| Cell { row, column: next_column[row] }).collect();
             }
             ready.push(start);
         }
         for row in ready {
-            order.push(Cell { row, column: next[row] });
-            next[row] += 1;
+            order.push(Cell { row, column: next_column[row] });
+            next_column[row] += 1;
         }
     }
 }

@@ -1,110 +1,134 @@
-//! What a diagram shows beside the orders: messages that are delivered twice, without a send, or not at all.
+//! Checks a broadcast diagram for the guarantees other than ordering: no creation, no duplication, validity and
+//! agreement.
 //!
 //! The properties are those of Cachin, Guerraoui and Rodrigues, §3.2 to §3.4.
 
 use super::execution::Execution;
-use super::verdict::abridged;
+use super::verdict::abridged_list;
 use crate::answer::{Cell, Finding};
 use consensus_engine::internal::english::{self, form};
 
 const AGREEMENT: &str = "Agreement holds: all correct processes deliver the same messages.";
 
-/// Returns a finding for each of these things that the diagram shows.
+/// Reports messages that are never sent, delivered twice, or not delivered.
 pub fn findings(execution: &Execution<'_>) -> Vec<Finding> {
-    [without_send(execution), duplicates(execution), undelivered(execution), reliability(execution)]
-        .into_iter()
-        .flatten()
-        .collect()
+    [
+        check_no_creation(execution),
+        check_no_duplication(execution),
+        find_undelivered(execution),
+        check_reliability(execution),
+    ]
+    .into_iter()
+    .flatten()
+    .collect()
 }
 
-/// Returns the messages without a send, if others have one. That can be a slip or a violation, whereas delivery orders without
-/// any send are a common question.
-pub fn stray(execution: &Execution<'_>) -> Option<String> {
-    let unsent = execution.without_send();
-    (!unsent.is_empty() && unsent.len() < execution.messages.len())
-        .then(|| abridged(unsent.iter().map(|message| execution.name(*message).to_owned())))
+/// Names the messages that lack a send, which may be a typing error or a violation. Returns `None` if all messages lack
+/// one, because exercises often show only deliveries.
+pub fn describe_unsent(execution: &Execution<'_>) -> Option<String> {
+    let unsent = execution.unsent_messages();
+    if unsent.is_empty() || unsent.len() == execution.messages.len() {
+        return None;
+    }
+    Some(abridged_list(unsent.iter().map(|message| execution.message_name(*message).to_owned())))
 }
 
-/// Names the processes that receive messages and deliver none. They break no order, which can be a slip.
-pub fn only_receiving(execution: &Execution<'_>) -> Option<String> {
+/// Names the processes that receive messages but deliver none. They trivially satisfy every order, and the user may
+/// have forgotten their deliveries.
+pub fn describe_non_delivering(execution: &Execution<'_>) -> Option<String> {
     let receives =
         |cell| execution.message_at(cell).is_some_and(|message| execution.arrival(cell.row, message) == Some(cell));
     let is_idle = |row: &usize| {
         execution.cells(*row).any(receives) && !execution.cells(*row).any(|cell| execution.delivers(cell))
     };
-    let names = Vec::from_iter((0..execution.rows()).filter(is_idle).map(|row| execution.process(row)));
+    let names = Vec::from_iter((0..execution.row_count()).filter(is_idle).map(|row| execution.process_name(row)));
     let verb = form(names.len(), "delivers", "deliver");
     (!names.is_empty()).then(|| format!("{} {verb} nothing.", english::and(&names)))
 }
 
-fn without_send(execution: &Execution<'_>) -> Option<Finding> {
-    let names = stray(execution)?;
-    Some(Finding::says(format!(
-        "The diagram has no send of {names}. If it shows every event, it cannot occur, because a message arrives only if it \
-         was sent (no creation)."
+fn check_no_creation(execution: &Execution<'_>) -> Option<Finding> {
+    let names = describe_unsent(execution)?;
+    Some(Finding::new(format!(
+        "The diagram has no send of {names}. If it shows every event, it cannot occur, because a message arrives \
+         only if it was sent (no creation)."
     )))
 }
 
-/// Returns the events that pass a test, each with its message, and a list of them as in "n1 delivers a".
-fn events(execution: &Execution<'_>, verb: &str, test: impl Fn(Cell, usize) -> bool) -> Option<(String, Vec<Cell>)> {
-    let all = (0..execution.rows()).flat_map(|row| execution.cells(row));
+/// Finds the events for which `predicate(cell, message)` holds. Returns a text such as "n1 delivers a" and their cells,
+/// or `None` if there are none.
+fn describe_events(
+    execution: &Execution<'_>,
+    verb: &str,
+    predicate: impl Fn(Cell, usize) -> bool,
+) -> Option<(String, Vec<Cell>)> {
+    let all = (0..execution.row_count()).flat_map(|row| execution.cells(row));
     let found = all
         .filter_map(|cell| Some((cell, execution.message_at(cell)?)))
-        .filter(|(cell, message)| test(*cell, *message));
+        .filter(|(cell, message)| predicate(*cell, *message));
     let (mut clauses, cells): (Vec<_>, Vec<_>) = found
-        .map(|(cell, message)| (format!("{} {verb} {}", execution.process(cell.row), execution.name(message)), cell))
+        .map(|(cell, message)| {
+            (format!("{} {verb} {}", execution.process_name(cell.row), execution.message_name(message)), cell)
+        })
         .unzip();
     clauses.dedup();
-    (!cells.is_empty()).then(|| (abridged(clauses), cells))
+    (!cells.is_empty()).then(|| (abridged_list(clauses), cells))
 }
 
-fn duplicates(execution: &Execution<'_>) -> Option<Finding> {
+fn check_no_duplication(execution: &Execution<'_>) -> Option<Finding> {
     // Where receives count as deliveries, a second one is only a copy from the network.
     let is_repeated = |cell: Cell, message: usize| {
         !execution.delivers_on_receipt
             && execution.delivers(cell)
             && execution.delivery(cell.row, message) != Some(cell)
     };
-    let (list, cells) = events(execution, "delivers", is_repeated)?;
+    let (list, cells) = describe_events(execution, "delivers", is_repeated)?;
     let text = format!(
         "{list} more than once. Every kind of broadcast forbids that (no duplication, or integrity). The orders \
          are judged by the first delivery."
     );
-    Some(Finding { cells, ..Finding::says(text) })
+    Some(Finding { cells, ..Finding::new(text) })
 }
 
-fn undelivered(execution: &Execution<'_>) -> Option<Finding> {
+fn find_undelivered(execution: &Execution<'_>) -> Option<Finding> {
     let is_held = |cell: Cell, message: usize| {
         execution.arrival(cell.row, message) == Some(cell) && execution.delivery(cell.row, message).is_none()
     };
-    let (list, cells) = events(execution, "receives", is_held)?;
+    let (list, cells) = describe_events(execution, "receives", is_held)?;
     let text = format!("{list} without delivering it. The orders constrain only deliveries.");
-    Some(Finding { cells, ..Finding::says(text) })
+    Some(Finding { cells, ..Finding::new(text) })
 }
 
-/// Judges validity, agreement and uniform agreement, if a process crashes or misses a message.
-fn reliability(execution: &Execution<'_>) -> Option<Finding> {
-    let (correct, crashed): (Vec<_>, Vec<_>) = (0..execution.rows()).partition(|row| execution.crash(*row).is_none());
-    // Returns the first message that a correct process misses although `reason` gives a reason to deliver it.
-    let breach = |reason: &dyn Fn(usize) -> Option<String>| {
+/// Checks validity, agreement and uniform agreement. Returns `None` if no process crashes or misses a message, or if
+/// all crash.
+fn check_reliability(execution: &Execution<'_>) -> Option<Finding> {
+    let (correct, crashed): (Vec<_>, Vec<_>) =
+        (0..execution.row_count()).partition(|row| execution.crash(*row).is_none());
+    // Describes the first message that a correct process fails to deliver. `obligation` says why a message must be
+    // delivered, or returns `None` if it need not be.
+    let find_violation = |obligation: &dyn Fn(usize) -> Option<String>| {
         (0..execution.messages.len()).find_map(|message| {
-            let missing = Vec::from_iter(correct.iter().filter(|row| execution.has_since(**row, message).is_none()));
-            let (verb, names) = (form(missing.len(), "does", "do"), missing.iter().map(|row| execution.process(**row)));
-            let reason = reason(message).filter(|_| !missing.is_empty())?;
+            let missing =
+                Vec::from_iter(correct.iter().filter(|row| execution.effective_delivery(**row, message).is_none()));
+            if missing.is_empty() {
+                return None;
+            }
+            let reason = obligation(message)?;
+            let verb = form(missing.len(), "does", "do");
+            let names = missing.iter().map(|row| execution.process_name(**row));
             Some(format!("{reason}, but {} {verb} not deliver it", english::and(names)))
         })
     };
-    let validity = breach(&|message| {
+    let validity = find_violation(&|message| {
         let sender = execution.messages[message].send.map(|send| send.row).filter(|row| correct.contains(row))?;
-        Some(format!("{} sends {}", execution.process(sender), execution.name(message)))
+        Some(format!("{} sends {}", execution.process_name(sender), execution.message_name(message)))
     });
-    let agreement = breach(&|message| {
-        let row = correct.iter().find(|row| execution.has_since(**row, message).is_some())?;
-        Some(format!("{} delivers {}", execution.process(*row), execution.name(message)))
+    let agreement = find_violation(&|message| {
+        let row = correct.iter().find(|row| execution.effective_delivery(**row, message).is_some())?;
+        Some(format!("{} delivers {}", execution.process_name(*row), execution.message_name(message)))
     });
-    let uniform = breach(&|message| {
+    let uniform = find_violation(&|message| {
         let row = crashed.iter().find(|row| execution.delivery(**row, message).is_some())?;
-        Some(format!("{} delivers {} before it crashes", execution.process(*row), execution.name(message)))
+        Some(format!("{} delivers {} before it crashes", execution.process_name(*row), execution.message_name(message)))
     });
     if crashed.is_empty() {
         let (names, why) = match (validity, agreement) {
@@ -112,13 +136,13 @@ fn reliability(execution: &Execution<'_>) -> Option<Finding> {
             (Some(why), None) => ("validity", why),
             (None, why) => ("agreement", why?),
         };
-        return Some(Finding::says(format!(
+        return Some(Finding::new(format!(
             "{why}. If the run ends here, the broadcast is not reliable: it breaks {names}."
         )));
     }
     let validity = match validity {
         Some(why) => format!(" The validity of best-effort broadcast is broken: {why}."),
-        None if !execution.without_send().is_empty() => String::new(),
+        None if !execution.unsent_messages().is_empty() => String::new(),
         None => " Validity holds: it covers only correct senders, and every correct process delivers their messages."
             .to_owned(),
     };
@@ -129,7 +153,8 @@ fn reliability(execution: &Execution<'_>) -> Option<Finding> {
             format!("{AGREEMENT} Uniform agreement holds: they also deliver whatever a crashed process delivered.")
         }
     };
-    let (names, verb) = (correct.iter().map(|row| execution.process(*row)), form(correct.len(), "is", "are"));
+    let names = correct.iter().map(|row| execution.process_name(*row));
+    let verb = form(correct.len(), "is", "are");
     let text = format!("If the run ends here, only {} {verb} correct.{validity} {agreement}", english::and(names));
-    (!correct.is_empty()).then(|| Finding::says(text))
+    (!correct.is_empty()).then(|| Finding::new(text))
 }

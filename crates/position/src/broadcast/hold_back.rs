@@ -1,13 +1,14 @@
-//! What FIFO broadcast and causal broadcast would do if the messages were sent and arrived as in the diagram.
+//! Replays the sends and arrivals of a diagram under FIFO or causal broadcast, to show which messages that protocol
+//! would keep in its hold-back queue, and until when.
 
-use super::execution::{Execution, Message, vector};
+use super::execution::{Execution, Message, format_clock};
 use super::rules::Order;
-use super::verdict::abridged;
+use super::verdict::abridged_list;
 use crate::answer::{Cell, Detail, Finding};
 use consensus_engine::internal::english;
 
 /// A message that a process cannot deliver when it arrives.
-struct Wait {
+struct HeldMessage {
     message: usize,
     arrival: Cell,
     /// The messages that it waits for.
@@ -21,8 +22,9 @@ struct Wait {
 struct Process {
     /// For each sender, how many of its messages the process has delivered.
     delivered: Vec<u32>,
+    /// The hold-back queue.
     pending: Vec<usize>,
-    /// Each delivery, with `delivered` after it.
+    /// A label for each delivery: the message's name and the value of `delivered` afterwards.
     log: Vec<String>,
 }
 
@@ -30,34 +32,39 @@ struct Process {
 struct Simulation<'a> {
     execution: &'a Execution<'a>,
     order: Order,
-    /// The messages, with the stamps that they get in this run.
+    /// The messages, with the vector clocks that they get in this replay.
     messages: Vec<Message<'a>>,
     processes: Vec<Process>,
-    waits: Vec<Wait>,
+    held: Vec<HeldMessage>,
 }
 
-/// Returns what the protocol of an order holds back, and in which order each process then delivers.
+/// Describes what a protocol that enforces `order` holds back, and the resulting deliveries of each process.
 pub fn detail(execution: &Execution<'_>, order: Order) -> Detail {
-    let process = Process { delivered: vec![0; execution.rows()], ..Process::default() };
+    let process = Process { delivered: vec![0; execution.row_count()], ..Process::default() };
     let mut simulation = Simulation {
         execution,
         order,
         messages: execution.messages.clone(),
-        processes: vec![process; execution.rows()],
-        waits: Vec::new(),
+        processes: vec![process; execution.row_count()],
+        held: Vec::new(),
     };
-    execution.order.iter().for_each(|cell| simulation.play(*cell));
+    for cell in &execution.order {
+        simulation.play(*cell);
+    }
     Detail { title: format!("What {} broadcast would hold back", order.name()), findings: simulation.findings() }
 }
 
 impl Simulation<'_> {
+    /// Replays one event of the diagram.
     fn play(&mut self, cell: Cell) {
         let Some(index) = self.execution.message_at(cell) else { return };
         let message = &mut self.messages[index];
         if message.send == Some(cell) {
-            // What the sender still holds back is no cause. Neither is what the diagram lets it deliver only later.
+            // A message depends only on what its sender has delivered both in this replay and in the diagram.
             let delivered = &self.processes[cell.row].delivered;
-            message.past.iter_mut().zip(delivered).for_each(|(past, delivered)| *past = (*past).min(*delivered));
+            for (past, delivered) in message.past.iter_mut().zip(delivered) {
+                *past = (*past).min(*delivered);
+            }
             message.past[cell.row] = message.number;
         }
         // A sender has its own message at once, unless the diagram shows it arriving.
@@ -66,22 +73,22 @@ impl Simulation<'_> {
         }
     }
 
+    /// Queues a message that arrives at `cell`, then delivers every queued message that the order allows.
     fn arrive(&mut self, index: usize, cell: Cell) {
         let missing = self.missing(cell.row, index);
         if !missing.is_empty() {
-            self.waits.push(Wait { message: index, arrival: cell, missing, release: None });
+            self.held.push(HeldMessage { message: index, arrival: cell, missing, release: None });
         }
         let process = &mut self.processes[cell.row];
         process.pending.push(index);
-        while let Some(at) =
-            process.pending.iter().position(|each| self.order.allows(&self.messages[*each], &process.delivered))
+        while let Some(offset) =
+            process.pending.iter().position(|pending| self.order.allows(&self.messages[*pending], &process.delivered))
         {
-            let next = process.pending.remove(at);
+            let next = process.pending.remove(offset);
             process.delivered[self.messages[next].sender] += 1;
-            process.log.push(format!("{} {}", self.messages[next].name, vector(&process.delivered)));
-            if let Some(wait) = self.waits.iter_mut().find(|wait| wait.message == next && wait.arrival.row == cell.row)
-            {
-                wait.release = Some((index, cell));
+            process.log.push(format!("{} {}", self.messages[next].name, format_clock(&process.delivered)));
+            if let Some(held) = self.held.iter_mut().find(|held| held.message == next && held.arrival.row == cell.row) {
+                held.release = Some((index, cell));
             }
         }
     }
@@ -89,7 +96,7 @@ impl Simulation<'_> {
     /// Returns the messages that a row has yet to deliver before a message.
     fn missing(&self, row: usize, message: usize) -> Vec<usize> {
         let is_missing = |earlier: &Message<'_>| {
-            self.order.relates(earlier, &self.messages[message])
+            self.order.must_precede(earlier, &self.messages[message])
                 && earlier.number > self.processes[row].delivered[earlier.sender]
         };
         (0..message).filter(|earlier| is_missing(&self.messages[*earlier])).collect()
@@ -97,40 +104,52 @@ impl Simulation<'_> {
 
     fn findings(&self) -> Vec<Finding> {
         let execution = self.execution;
-        let mut findings = Vec::from_iter(self.waits.iter().map(|wait| self.explain(wait)));
+        let mut findings = Vec::from_iter(self.held.iter().map(|held| self.explain(held)));
         if findings.is_empty() {
-            findings.push(Finding::says("Every message could be delivered as soon as it arrives."));
+            findings.push(Finding::new("Every message could be delivered as soon as it arrives."));
         }
         if self.order == Order::Causal {
-            let changed = self.messages.iter().zip(&execution.messages).filter(|(now, drawn)| now.past != drawn.past);
-            findings.extend(changed.map(|(now, drawn)| {
-                let (name, new, old) = (now.name, vector(&now.past), vector(&drawn.past));
+            let changed = self
+                .messages
+                .iter()
+                .zip(&execution.messages)
+                .filter(|(replayed, original)| replayed.past != original.past);
+            findings.extend(changed.map(|(replayed, original)| {
+                let name = replayed.name;
+                let new = format_clock(&replayed.past);
+                let old = format_clock(&original.past);
                 let text = format!(
                     "{name} would carry {new} instead of {old}, because a message that is held back causes nothing yet."
                 );
-                Finding { cells: Vec::from_iter(now.send), ..Finding::says(text) }
+                Finding { cells: Vec::from_iter(replayed.send), ..Finding::new(text) }
             }));
         }
         let logs = self.processes.iter().enumerate().filter(|(_, process)| !process.log.is_empty());
         findings.extend(logs.map(|(row, process)| {
-            Finding::says(format!("{} would deliver {}.", execution.process(row), process.log.join(", then ")))
+            Finding::new(format!("{} would deliver {}.", execution.process_name(row), process.log.join(", then ")))
         }));
-        findings.push(Finding::says(
+        findings.push(Finding::new(
             "The vector after each delivery counts the messages that the process has delivered from each sender.",
         ));
         findings
     }
 
-    fn explain(&self, Wait { message, arrival, missing, release }: &Wait) -> Finding {
-        let (execution, row, held) = (self.execution, arrival.row, &self.messages[*message]);
-        let names = |messages: &[usize]| abridged(messages.iter().map(|message| execution.name(*message).to_owned()));
-        let stamp = match self.order {
-            Order::Fifo => format!("is message {} of {}", held.number, execution.process(held.sender)),
-            Order::Causal => format!("carries {}", vector(&held.past)),
+    /// Explains why and for how long a message is held back.
+    fn explain(&self, HeldMessage { message, arrival, missing, release }: &HeldMessage) -> Finding {
+        let execution = self.execution;
+        let row = arrival.row;
+        let held = &self.messages[*message];
+        let names = |messages: &[usize]| {
+            abridged_list(messages.iter().map(|message| execution.message_name(*message).to_owned()))
         };
-        let (process, name) = (execution.process(row), held.name);
-        let end = match release {
-            Some((last, _)) => format!("until {} arrives", execution.name(*last)),
+        let stamp = match self.order {
+            Order::Fifo => format!("is message {} of {}", held.number, execution.process_name(held.sender)),
+            Order::Causal => format!("carries {}", format_clock(&held.past)),
+        };
+        let process = execution.process_name(row);
+        let name = held.name;
+        let duration = match release {
+            Some((last, _)) => format!("until {} arrives", execution.message_name(*last)),
             None => {
                 let mut absent = self.missing(row, *message);
                 absent.retain(|message| !self.processes[row].pending.contains(message));
@@ -141,8 +160,10 @@ impl Simulation<'_> {
                 )
             }
         };
-        let text =
-            format!("{process} would hold back {name} {end}: {name} {stamp}, so it must follow {}.", names(missing));
-        Finding { cells: [*arrival].into_iter().chain(release.map(|(_, cell)| cell)).collect(), ..Finding::says(text) }
+        let text = format!(
+            "{process} would hold back {name} {duration}: {name} {stamp}, so it must follow {}.",
+            names(missing)
+        );
+        Finding { cells: [*arrival].into_iter().chain(release.map(|(_, cell)| cell)).collect(), ..Finding::new(text) }
     }
 }

@@ -1,14 +1,17 @@
-//! FIFO order and causal order: a process may deliver a message only after certain earlier ones.
+//! Checks a broadcast diagram for FIFO order or causal order, and explains the verdict.
+//!
+//! Both orders require a process to deliver certain earlier messages first. Messages are identified by their indexes in
+//! the `Execution`, and events by their cells in the diagram.
 
 use super::execution::{Delivery, Execution};
 use super::rules::{Order, disagreements};
-use super::verdict::{Verdict, Violation, abridged, clauses};
+use super::verdict::{Verdict, Violation, abridged_list, join_clauses};
 use crate::answer::{Cell, Finding};
 use consensus_engine::internal::english::{self, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, VecDeque};
 
-/// Two messages of which the later one is delivered too early. The clearest kind of pair sorts first.
+/// Two messages of which the later one is delivered too early. Pairs that are easier to explain sort first.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 struct Pair {
     /// Whether the earlier message is not delivered at all.
@@ -17,37 +20,45 @@ struct Pair {
     earlier: Reverse<usize>,
 }
 
-/// Judges one of the two orders.
-pub fn judge(execution: &Execution<'_>, order: Order) -> Verdict {
+/// Returns whether the diagram satisfies `order`, with the reason.
+pub fn check(execution: &Execution<'_>, order: Order) -> Verdict {
     let pairs = early_deliveries(execution, order);
+    let name = order.name();
     if !pairs.is_empty() {
-        let violations = Vec::from_iter(pairs.iter().map(|(pair, cells)| violation(execution, order, *pair, cells)));
-        // Every violation is marked, so that an unmarked delivery is never too early.
-        let at_fault = violations.iter().flat_map(|violation| violation.at_fault.iter().copied()).collect();
-        let mut verdict = Verdict { at_fault, ..Verdict::broken(order.name(), violations.into_iter()) };
-        if pairs.keys().all(|pair| pair.is_gap) {
-            verdict.add(
-                "A weaker definition allows this: it compares only the messages that a process does deliver, which suits \
-                 messages that are not sent to all.",
-            );
-        }
-        if pairs.values().flatten().all(|cell| execution.crash(cell.row).is_some()) {
-            verdict.add(
-                "Every process that breaks the order crashes, so a definition that covers only correct processes allows this.",
-            );
-        }
-        verdict
-    } else if execution.messages.len() < 2 {
-        Verdict::new(Some(true), order.name(), format!("It is {}: a violation needs two messages.", order.name()))
-    } else if !execution.without_send().is_empty() {
-        Verdict::new(None, order.name(), why_open(execution, order))
-    } else {
-        Verdict::new(
-            Some(true),
-            order.name(),
-            if order == Order::Fifo { why_fifo(execution) } else { why_causal(execution) },
-        )
+        return violated(execution, order, &pairs);
     }
+    if execution.messages.len() < 2 {
+        return Verdict::new(Some(true), name, format!("It is {name}: a violation needs two messages."));
+    }
+    if !execution.unsent_messages().is_empty() {
+        return Verdict::new(None, name, explain_undecided(execution, order));
+    }
+    let reason = match order {
+        Order::Fifo => explain_fifo(execution),
+        Order::Causal => explain_causal(execution),
+    };
+    Verdict::new(Some(true), name, reason)
+}
+
+/// Builds the verdict for a violated order, and mentions any weaker definition that still holds.
+fn violated(execution: &Execution<'_>, order: Order, pairs: &BTreeMap<Pair, Vec<Cell>>) -> Verdict {
+    let violations = Vec::from_iter(pairs.iter().map(|(pair, cells)| violation(execution, order, *pair, cells)));
+    // Mark all violations, so that the user can trust every unmarked delivery.
+    let at_fault = violations.iter().flat_map(|violation| violation.at_fault.iter().copied()).collect();
+    let mut verdict = Verdict { at_fault, ..Verdict::broken(order.name(), violations.into_iter()) };
+    if pairs.keys().all(|pair| pair.is_gap) {
+        verdict.add(
+            "A weaker definition allows this: it compares only the messages that a process does deliver, which suits \
+             messages that are not sent to all.",
+        );
+    }
+    if pairs.values().flatten().all(|cell| execution.crash(cell.row).is_some()) {
+        verdict.add(
+            "Every process that breaks the order crashes, so a definition that covers only correct processes allows \
+             this.",
+        );
+    }
+    verdict
 }
 
 /// Returns the pairs that break an order, each with the deliveries of its later message that come too early.
@@ -55,13 +66,13 @@ fn early_deliveries(execution: &Execution<'_>, order: Order) -> BTreeMap<Pair, V
     let messages = &execution.messages;
     let mut pairs = BTreeMap::<_, Vec<_>>::new();
     for &Delivery { message: later, cell } in execution.deliveries.iter().flatten() {
-        let is_missing = |message: &usize| match execution.has_since(cell.row, *message) {
+        let is_missing = |message: &usize| match execution.effective_delivery(cell.row, *message) {
             Some(since) => since >= cell,
-            // The process can be the unknown sender, whose own deliveries are left out.
+            // This process could be the message's unknown sender, whose own deliveries the diagram omits.
             None => messages[*message].send.is_some() || !execution.omits_own_deliveries,
         };
         let missing = Vec::from_iter((0..messages.len()).filter(is_missing));
-        // Of the causal past, the process has each sender's messages up to the first missing one.
+        // For each sender, count the messages in the causal past that were delivered without a gap.
         let mut delivered = messages[later].past.clone();
         for message in missing.iter().map(|message| &messages[*message]) {
             delivered[message.sender] = delivered[message.sender].min(message.number - 1);
@@ -69,7 +80,7 @@ fn early_deliveries(execution: &Execution<'_>, order: Order) -> BTreeMap<Pair, V
         if order.allows(&messages[later], &delivered) {
             continue;
         }
-        for earlier in missing.into_iter().filter(|earlier| order.relates(&messages[*earlier], &messages[later])) {
+        for earlier in missing.into_iter().filter(|earlier| order.must_precede(&messages[*earlier], &messages[later])) {
             let is_gap = execution.delivery(cell.row, earlier).is_none();
             pairs.entry(Pair { is_gap, later, earlier: Reverse(earlier) }).or_default().push(cell);
         }
@@ -77,9 +88,11 @@ fn early_deliveries(execution: &Execution<'_>, order: Order) -> BTreeMap<Pair, V
     pairs
 }
 
+/// Explains why the deliveries in `early` violate the order.
 fn violation(execution: &Execution<'_>, order: Order, pair: Pair, early: &[Cell]) -> Violation {
     let Pair { is_gap, later, earlier: Reverse(earlier) } = pair;
-    let (first, second) = (execution.name(earlier), execution.name(later));
+    let first = execution.message_name(earlier);
+    let second = execution.message_name(later);
     let subject = execution.who_delivers(early.iter().map(|cell| cell.row));
     let offence = format!("{subject} {second} {} {first}", if is_gap { "without having delivered" } else { "before" });
     let chain = chain(execution, earlier, later);
@@ -88,40 +101,46 @@ fn violation(execution: &Execution<'_>, order: Order, pair: Pair, early: &[Cell]
         Order::Fifo => {
             format!(
                 "{} sends {first} before {second}, but {offence}.",
-                execution.process(execution.messages[later].sender)
+                execution.process_name(execution.messages[later].sender)
             )
         }
         Order::Causal => {
-            let arrows = Vec::from_iter(chain.iter().map(|message| execution.name(*message))).join(" → ");
-            format!("{}, so {arrows}. But {offence}.", clauses(links.iter().map(|link| link.text.clone())))
+            let arrows = Vec::from_iter(chain.iter().map(|message| execution.message_name(*message))).join(" → ");
+            format!("{}, so {arrows}. But {offence}.", join_clauses(links.iter().map(|link| link.text.clone())))
         }
     };
     let late = early.iter().filter_map(|cell| execution.delivery(cell.row, earlier));
     let at_fault = Vec::from_iter(early.iter().copied().chain(late));
     let cells = links.into_iter().flat_map(|link| link.cells).chain(at_fault.iter().copied()).collect();
-    Violation { finding: Finding { cells, ..Finding::says(text) }, at_fault }
+    Violation { finding: Finding { cells, ..Finding::new(text) }, at_fault }
 }
 
-/// Returns the events of `later`'s sender that put `earlier` before it: its send or its delivery, and the send of `later`.
+/// Returns the two events that make `earlier` a direct cause of `later`: the sender of `later` first sends or delivers
+/// `earlier`, and then sends `later`.
 fn link_cells(execution: &Execution<'_>, earlier: usize, later: usize) -> Option<[Cell; 2]> {
     let send = execution.messages[later].send?;
     let own = execution.messages[earlier].send.filter(|own| own.row == send.row);
-    own.or_else(|| execution.delivery(send.row, earlier)).filter(|cause| *cause < send).map(|cause| [cause, send])
+    let cause = own.or_else(|| execution.delivery(send.row, earlier))?;
+    (cause < send).then_some([cause, send])
 }
 
 /// Returns the clause that says why `earlier` is a direct cause of `later`, if it is one.
 fn link(execution: &Execution<'_>, earlier: usize, later: usize) -> Option<Finding> {
     let [cause, send] = link_cells(execution, earlier, later)?;
-    let (process, first, second) = (execution.process(send.row), execution.name(earlier), execution.name(later));
-    let text = match execution.delivers(cause) {
-        true => format!("{process} delivered {first} before it sent {second}"),
-        false => format!("{process} sent {first} before {second}"),
+    let process = execution.process_name(send.row);
+    let first = execution.message_name(earlier);
+    let second = execution.message_name(later);
+    let text = if execution.delivers(cause) {
+        format!("{process} delivered {first} before it sent {second}")
+    } else {
+        format!("{process} sent {first} before {second}")
     };
-    Some(Finding { cells: vec![cause, send], ..Finding::says(text) })
+    Some(Finding { cells: vec![cause, send], ..Finding::new(text) })
 }
 
 /// Returns a shortest chain of direct causes from `earlier` to `later`, which it precedes.
 fn chain(execution: &Execution<'_>, earlier: usize, later: usize) -> Vec<usize> {
+    // Search breadth-first from `later`, and record for each cause the next message in the chain.
     let mut effect = vec![None; later + 1];
     let mut pending = VecDeque::from([later]);
     while let Some(message) = pending.pop_front() {
@@ -135,12 +154,12 @@ fn chain(execution: &Execution<'_>, earlier: usize, later: usize) -> Vec<usize> 
     std::iter::successors(Some(earlier), |message| effect[*message]).collect()
 }
 
-fn why_fifo(execution: &Execution<'_>) -> String {
-    let sends = (0..execution.rows()).filter_map(|row| {
+fn explain_fifo(execution: &Execution<'_>) -> String {
+    let sends = (0..execution.row_count()).filter_map(|row| {
         let own = Vec::from_iter(execution.messages.iter().filter(|message| message.sender == row).map(|own| own.name));
-        (own.len() > 1).then(|| format!("{} sends {}", execution.process(row), own.join(" before ")))
+        (own.len() > 1).then(|| format!("{} sends {}", execution.process_name(row), own.join(" before ")))
     });
-    match clauses(sends).as_str() {
+    match join_clauses(sends).as_str() {
         "" => "It is FIFO: FIFO order relates only messages of one sender, and no process sends two.".to_owned(),
         sends => format!(
             "It is FIFO: {sends}, and no process delivers a message ahead of an earlier one from the same sender. \
@@ -149,7 +168,7 @@ fn why_fifo(execution: &Execution<'_>) -> String {
     }
 }
 
-fn why_causal(execution: &Execution<'_>) -> String {
+fn explain_causal(execution: &Execution<'_>) -> String {
     let messages = &execution.messages;
     let precedes = |earlier: usize, later: usize| messages[earlier].precedes(&messages[later]);
     let pairs = (0..messages.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
@@ -159,23 +178,24 @@ fn why_causal(execution: &Execution<'_>) -> String {
     });
     let arrows = Vec::from_iter(direct.filter_map(|(earlier, later)| {
         let reason = link(execution, earlier, later)?.text;
-        Some(format!("{} → {} ({reason})", execution.name(earlier), execution.name(later)))
+        Some(format!("{} → {} ({reason})", execution.message_name(earlier), execution.message_name(later)))
     }));
     let mut text = match arrows.len() {
         0 => "It is causal: no process sends a message after it has sent or delivered another one. All messages are \
               therefore concurrent, and may be delivered in any order."
             .to_owned(),
-        n => {
-            let free =
+        count => {
+            let concurrent_example =
                 disagreements(&execution.sequences(Execution::delivery)).into_iter().next().map(|(first, second)| {
-                    let (first, second) = (execution.name(first), execution.name(second));
+                    let first = execution.message_name(first);
+                    let second = execution.message_name(second);
                     format!(" {first} and {second} are concurrent, so they may be delivered in either order.")
                 });
             format!(
                 "It is causal: no process delivers a message ahead of one that it depends on. The {} {}.{}",
-                form(n, "only dependency is", "direct dependencies are"),
-                abridged(arrows),
-                free.unwrap_or_default()
+                form(count, "only dependency is", "direct dependencies are"),
+                abridged_list(arrows),
+                concurrent_example.unwrap_or_default()
             )
         }
     };
@@ -185,16 +205,18 @@ fn why_causal(execution: &Execution<'_>) -> String {
         send.is_some_and(|send| execution.arrival(send.row, earlier).is_some_and(|arrival| arrival < send))
     });
     if let Some((earlier, later)) = undelivered {
-        let (process, first, second) =
-            (execution.process(messages[later].sender), execution.name(earlier), execution.name(later));
+        let process = execution.process_name(messages[later].sender);
+        let first = execution.message_name(earlier);
+        let second = execution.message_name(later);
         text += &format!(" {second} does not depend on {first}, which {process} had received but not delivered.");
     }
     text
 }
 
-fn why_open(execution: &Execution<'_>, order: Order) -> String {
-    let unsent = execution.without_send();
-    let names = abridged(unsent.iter().map(|message| execution.name(*message).to_owned()));
+/// Explains why missing sends leave the order undecided.
+fn explain_undecided(execution: &Execution<'_>, order: Order) -> String {
+    let unsent = execution.unsent_messages();
+    let names = abridged_list(unsent.iter().map(|message| execution.message_name(*message).to_owned()));
     let (unknown, condition) = match order {
         Order::Fifo => ("and in which order", "have different senders"),
         Order::Causal => ("and after which other messages", "are concurrent"),
@@ -202,7 +224,7 @@ fn why_open(execution: &Execution<'_>, order: Order) -> String {
     let mut text = format!("Whether it is {} depends on who sends {names}, {unknown}.", order.name());
     let mut pairs = disagreements(&execution.sequences(Execution::delivery)).into_iter();
     if let Some(pair) = pairs.find(|(first, second)| unsent.contains(first) || unsent.contains(second)) {
-        let both = english::and([pair.0, pair.1].map(|message| execution.name(message)));
+        let both = english::and([pair.0, pair.1].map(|message| execution.message_name(message)));
         text += &format!(
             " It can be {} only if {both} {condition}, because they are delivered in both orders.",
             order.name()

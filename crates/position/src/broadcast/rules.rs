@@ -1,6 +1,7 @@
-//! Asks the engine's properties about the deliveries of a diagram.
+//! Checks the deliveries in a broadcast diagram with the engine's FIFO, causal and total order properties.
 //!
-//! The engine's monitor stops at the first violation. Here, each delivery gets a history of its own, so every one is judged.
+//! The engine's monitor stops at the first violation. To find all of them, each delivery is checked separately against
+//! a minimal history.
 
 use super::execution::Message;
 use consensus_engine::properties::history::{BroadcastHistory, BroadcastMessage, OtherDelivery};
@@ -14,7 +15,7 @@ pub enum Order {
     Causal,
 }
 
-/// The history at one process, just before it delivers one message. The rules need not be told which.
+/// The history of one process just before it delivers one message.
 #[derive(Default)]
 struct BeforeDelivery<'a> {
     delivered: &'a [u32],
@@ -22,8 +23,9 @@ struct BeforeDelivery<'a> {
     others: &'a [OtherDelivery],
 }
 
-const PROCESS: NodeId = NodeId(0);
-const MESSAGE: BroadcastMessage = BroadcastMessage { id: 0, sender: NodeId(0), number: 1, delivered: NodeSet(0) };
+// The engine's properties take a process and a message as lookup keys. `BeforeDelivery` ignores both.
+const DUMMY_PROCESS: NodeId = NodeId(0);
+const DUMMY_MESSAGE: BroadcastMessage = BroadcastMessage { id: 0, sender: NodeId(0), number: 1, delivered: NodeSet(0) };
 
 impl BroadcastHistory for BeforeDelivery<'_> {
     fn delivered_by_sender(&self, _: NodeId) -> impl Iterator<Item = u32> {
@@ -47,19 +49,20 @@ impl Order {
         }
     }
 
-    /// Returns whether a process may deliver a message. `delivered` says how many messages of each sender it has delivered
-    /// without a gap.
+    /// Returns whether a process may deliver a message. `delivered` says how many messages of each sender it has
+    /// delivered without a gap.
     pub fn allows(self, message: &Message<'_>, delivered: &[u32]) -> bool {
         let history = BeforeDelivery { delivered, past: &message.past, ..BeforeDelivery::default() };
-        let message = BroadcastMessage { sender: NodeId(message.sender as u8), number: message.number, ..MESSAGE };
+        let message =
+            BroadcastMessage { sender: NodeId(message.sender as u8), number: message.number, ..DUMMY_MESSAGE };
         match self {
-            Order::Fifo => fifo_order::violation(&history, PROCESS, &message).is_none(),
-            Order::Causal => causal_order::violation(&history, PROCESS, &message).is_none(),
+            Order::Fifo => fifo_order::violation(&history, DUMMY_PROCESS, &message).is_none(),
+            Order::Causal => causal_order::violation(&history, DUMMY_PROCESS, &message).is_none(),
         }
     }
 
     /// Returns whether `later` must wait for `earlier`.
-    pub fn relates(self, earlier: &Message<'_>, later: &Message<'_>) -> bool {
+    pub fn must_precede(self, earlier: &Message<'_>, later: &Message<'_>) -> bool {
         earlier.precedes(later) && (self == Order::Causal || earlier.sender == later.sender)
     }
 }
@@ -67,17 +70,18 @@ impl Order {
 /// Returns pairs of messages that two of the sequences have in opposite orders. It is empty if total order holds.
 pub fn disagreements(sequences: &[Vec<usize>]) -> Vec<(usize, usize)> {
     let mut pairs = Vec::new();
-    for own in sequences {
+    for sequence in sequences {
         for (node, other) in (0..).map(NodeId).zip(sequences) {
+            // The one-based rank in `other` and the id of the latest common message so far.
             let mut last_common = (0, 0);
-            for &message in own {
-                let Some(index) = other.iter().position(|each| *each == message) else { continue };
+            for &message in sequence {
+                let Some(index) = other.iter().position(|delivered| *delivered == message) else { continue };
                 let rank = index as u32 + 1;
                 let history = BeforeDelivery {
                     others: &[OtherDelivery { node, rank, last_common }],
                     ..BeforeDelivery::default()
                 };
-                if let Some((_, first)) = total_order::violation(&history, PROCESS, &MESSAGE) {
+                if let Some((_, first)) = total_order::violation(&history, DUMMY_PROCESS, &DUMMY_MESSAGE) {
                     pairs.push((message.min(first as usize), message.max(first as usize)));
                 }
                 last_common = last_common.max((rank, message as u32));

@@ -1,22 +1,23 @@
-//! Total order: two processes that deliver the same two messages deliver them in the same order.
+//! Checks a broadcast diagram for total order: any two processes that both deliver two messages deliver them in the
+//! same order.
 //!
-//! Courses differ on stricter forms of it, so a "yes" names those that the diagram breaks.
+//! Some courses use stricter definitions, so a positive verdict also names the ones that the diagram violates.
 
 use super::execution::Execution;
 use super::rules::disagreements;
-use super::verdict::{Verdict, Violation, clauses};
+use super::verdict::{Verdict, Violation, join_clauses};
 use crate::answer::{Cell, Finding};
 
 const ADJECTIVE: &str = "totally ordered";
 
-/// Judges total order.
-pub fn judge(execution: &Execution<'_>) -> Verdict {
-    // If all deliveries are implied, so are those of a sender's own messages.
-    let place = if execution.delivers_on_receipt { Execution::has_since } else { Execution::delivery };
-    let sequences = execution.sequences(place);
+/// Returns whether the diagram is totally ordered, with the reason.
+pub fn check(execution: &Execution<'_>) -> Verdict {
+    // If receives count as deliveries, a send also counts as the sender's own delivery.
+    let locate = if execution.delivers_on_receipt { Execution::effective_delivery } else { Execution::delivery };
+    let sequences = execution.sequences(locate);
     let pairs = disagreements(&sequences);
     if !pairs.is_empty() {
-        let violations = pairs.iter().map(|pair| violation(execution, place, *pair));
+        let violations = pairs.iter().map(|pair| violation(execution, locate, *pair));
         let mut verdict = Verdict::broken(ADJECTIVE, violations);
         if disagreements(&execution.sequences(Execution::delivery)).is_empty() {
             verdict.add(
@@ -24,7 +25,7 @@ pub fn judge(execution: &Execution<'_>) -> Verdict {
             );
         }
         let correct = execution
-            .sequences(Execution::has_since)
+            .sequences(Execution::effective_delivery)
             .into_iter()
             .enumerate()
             .filter(|(row, _)| execution.crash(*row).is_none());
@@ -40,77 +41,82 @@ pub fn judge(execution: &Execution<'_>) -> Verdict {
         Ok(order) => with_common_order(execution, &sequences, &order),
         Err(cycle) => without_common_order(execution, &cycle),
     };
-    if let Some(pair) = disagreements(&execution.sequences(Execution::has_since)).first() {
-        let conflict = violation(execution, Execution::has_since, *pair).finding.text;
+    if let Some(pair) = disagreements(&execution.sequences(Execution::effective_delivery)).first() {
+        let conflict = violation(execution, Execution::effective_delivery, *pair).finding.text;
         if verdict.adjective == ADJECTIVE {
             verdict.adjective = "totally ordered in the deliveries shown";
         }
         verdict.add(&format!(
-            "The senders' own deliveries are not shown. If each sender delivers its message as it sends it, total order \
-             is broken: {conflict}"
+            "The senders' own deliveries are not shown. If each sender delivers its message as it sends it, total \
+             order is broken: {conflict}"
         ));
     }
     verdict
 }
 
-/// Returns who delivers two messages in which order. `place` says at which event a row delivers a message.
+/// Describes which processes deliver two messages in which order. `locate` finds the delivery for a row and a message.
 fn violation<'a>(
     execution: &Execution<'a>,
-    place: fn(&Execution<'a>, usize, usize) -> Option<Cell>,
+    locate: fn(&Execution<'a>, usize, usize) -> Option<Cell>,
     (first, second): (usize, usize),
 ) -> Violation {
-    let both =
-        (0..execution.rows()).filter_map(|row| Some([place(execution, row, first)?, place(execution, row, second)?]));
+    let both = (0..execution.row_count())
+        .filter_map(|row| Some([locate(execution, row, first)?, locate(execution, row, second)?]));
     let (forward, backward): (Vec<_>, Vec<_>) = both.partition(|[first, second]| first < second);
-    let [these, those] =
+    let [forward_subject, backward_subject] =
         [&forward, &backward].map(|side| execution.who_delivers(side.iter().map(|[cell, _]| cell.row)));
-    let (first, second) = (execution.name(first), execution.name(second));
-    let text = format!("{these} {first} before {second}, but {those} {second} before {first}.");
-    // One process of each side shows it.
+    let first = execution.message_name(first);
+    let second = execution.message_name(second);
+    let text = format!("{forward_subject} {first} before {second}, but {backward_subject} {second} before {first}.");
+    // Marking one process for each order is enough to show the conflict.
     let at_fault = forward.first().into_iter().chain(backward.first()).flatten().copied().collect();
-    Violation { finding: Finding { cells: [forward, backward].concat().concat(), ..Finding::says(text) }, at_fault }
+    Violation { finding: Finding { cells: [forward, backward].concat().concat(), ..Finding::new(text) }, at_fault }
 }
 
-/// A row that delivers one message before another.
+/// An edge in the delivery order: process `row` delivers message `from` before message `to`.
 #[derive(Clone, Copy)]
-struct Step {
+struct Edge {
     row: usize,
     from: usize,
     to: usize,
 }
 
-/// Returns an order of the delivered messages that every sequence follows, or else a cycle that rules it out.
-fn common_order(messages: usize, sequences: &[Vec<usize>]) -> Result<Vec<usize>, Vec<Step>> {
-    let mut rest = sequences.to_vec();
+/// Sorts the delivered messages topologically. Returns an order that every sequence follows, or a cycle if there is
+/// none.
+fn common_order(message_count: usize, sequences: &[Vec<usize>]) -> Result<Vec<usize>, Vec<Edge>> {
+    let mut remaining = sequences.to_vec();
     let mut order = Vec::new();
     loop {
-        // The first remaining message of a row that has `to` further back.
+        // Returns an edge into `to` from the head of a remaining sequence, if there is one.
         let blocker = |to: usize| {
-            let row = rest.iter().position(|sequence| sequence.iter().skip(1).any(|message| *message == to))?;
-            Some(Step { row, from: rest[row][0], to })
+            let row = remaining.iter().position(|sequence| sequence.iter().skip(1).any(|message| *message == to))?;
+            Some(Edge { row, from: remaining[row][0], to })
         };
-        let mut heads = rest.iter().filter_map(|sequence| sequence.first().copied()).peekable();
-        let Some(&any) = heads.peek() else { return Ok(order) };
+        let mut heads = remaining.iter().filter_map(|sequence| sequence.first().copied()).peekable();
+        let Some(&first_head) = heads.peek() else { return Ok(order) };
         let Some(next) = heads.filter(|head| blocker(*head).is_none()).min() else {
             // Every head has a blocker, so a walk of as many steps as there are messages ends on a cycle.
-            let walk = std::iter::successors(blocker(any), |step| blocker(step.from)).skip(messages);
-            let mut cycle: Vec<Step> = Vec::new();
-            for step in walk {
-                if cycle.first().is_some_and(|first| first.to == step.to) {
+            let walk = std::iter::successors(blocker(first_head), |edge| blocker(edge.from)).skip(message_count);
+            let mut cycle: Vec<Edge> = Vec::new();
+            for edge in walk {
+                if cycle.first().is_some_and(|first| first.to == edge.to) {
                     break;
                 }
-                cycle.push(step);
+                cycle.push(edge);
             }
             cycle.reverse();
             return Err(cycle);
         };
-        rest.iter_mut().for_each(|sequence| sequence.retain(|message| *message != next));
+        for sequence in remaining.iter_mut() {
+            sequence.retain(|message| *message != next);
+        }
         order.push(next);
     }
 }
 
+/// Builds the verdict for processes that all follow `order`, and points out a process that skips a message.
 fn with_common_order(execution: &Execution<'_>, sequences: &[Vec<usize>], order: &[usize]) -> Verdict {
-    let names = Vec::from_iter(order.iter().map(|message| execution.name(*message))).join(", ");
+    let names = Vec::from_iter(order.iter().map(|message| execution.message_name(*message))).join(", ");
     let reason = if sequences.iter().all(|sequence| sequence.len() < 2) {
         "no process is shown delivering two messages, so no two processes can disagree.".to_owned()
     } else if sequences.iter().all(|sequence| sequence == order) {
@@ -121,38 +127,41 @@ fn with_common_order(execution: &Execution<'_>, sequences: &[Vec<usize>], order:
         )
     };
     let mut verdict = Verdict::new(Some(true), ADJECTIVE, format!("It is {ADJECTIVE}: {reason}"));
-    let steps = sequences
+    let edges = sequences
         .iter()
         .enumerate()
-        .flat_map(|(row, sequence)| sequence.windows(2).map(move |ends| Step { row, from: ends[0], to: ends[1] }));
-    let gap = steps
-        .flat_map(|step| (0..sequences.len()).map(move |other| (step, other)))
-        .find(|(step, other)| sequences[*other].contains(&step.to) && execution.has_since(*other, step.from).is_none());
-    if let Some((Step { row, from, to }, other)) = gap {
-        let (process, other, from, to) =
-            (execution.process(row), execution.process(other), execution.name(from), execution.name(to));
+        .flat_map(|(row, sequence)| sequence.windows(2).map(move |ends| Edge { row, from: ends[0], to: ends[1] }));
+    let gap = edges.flat_map(|edge| (0..sequences.len()).map(move |other| (edge, other))).find(|(edge, other)| {
+        sequences[*other].contains(&edge.to) && execution.effective_delivery(*other, edge.from).is_none()
+    });
+    if let Some((Edge { row, from, to }, other)) = gap {
+        let process = execution.process_name(row);
+        let other = execution.process_name(other);
+        let from = execution.message_name(from);
+        let to = execution.message_name(to);
         verdict.add(&format!(
-            "A stricter definition also forbids gaps, and is broken: {process} delivers {from} before {to}, but {other} \
-             delivers {to} without {from}."
+            "A stricter definition also forbids gaps, and is broken: {process} delivers {from} before {to}, but \
+             {other} delivers {to} without {from}."
         ));
     }
     verdict
 }
 
-fn without_common_order(execution: &Execution<'_>, cycle: &[Step]) -> Verdict {
-    let steps = clauses(cycle.iter().map(|step| {
+/// Builds the verdict for processes that agree pairwise, although no single order fits them all.
+fn without_common_order(execution: &Execution<'_>, cycle: &[Edge]) -> Verdict {
+    let edges = join_clauses(cycle.iter().map(|edge| {
         format!(
             "{} delivers {} before {}",
-            execution.process(step.row),
-            execution.name(step.from),
-            execution.name(step.to)
+            execution.process_name(edge.row),
+            execution.message_name(edge.from),
+            execution.message_name(edge.to)
         )
     }));
     let text = format!(
-        "It is {ADJECTIVE} pair by pair: no two processes deliver the same two messages in opposite orders. But no single \
-         order fits all processes, because {steps}. A definition that asks for one global order is broken."
+        "It is {ADJECTIVE} pair by pair: no two processes deliver the same two messages in opposite orders. But no \
+         single order fits all processes, because {edges}. A definition that asks for one global order is broken."
     );
-    let cells = cycle.iter().flat_map(|step| [step.from, step.to].map(|message| execution.delivery(step.row, message)));
+    let cells = cycle.iter().flat_map(|edge| [edge.from, edge.to].map(|message| execution.delivery(edge.row, message)));
     let mut verdict = Verdict::new(Some(true), "totally ordered pair by pair", text);
     verdict.finding.cells = cells.flatten().collect();
     verdict

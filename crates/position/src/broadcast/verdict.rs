@@ -1,22 +1,23 @@
-//! What is said about one order.
+//! The verdict on one ordering guarantee (FIFO, causal or total) of a broadcast diagram, and helpers for its text.
 
 use crate::answer::{Cell, Detail, Finding};
 use consensus_engine::internal::english::{self, count};
 
-/// The most violations that a finding spells out, and the most that follow in the details.
-const SPELLED_OUT: usize = 2;
-const FURTHER: usize = 20;
-/// The most items of a list in a sentence.
-const LISTED: usize = 8;
+/// The maximum number of violations in the main finding.
+const MAX_MAIN_VIOLATIONS: usize = 2;
+/// The maximum number of further violations in the details.
+const MAX_FURTHER_VIOLATIONS: usize = 20;
+/// The maximum number of items that a sentence lists.
+const MAX_LISTED_ITEMS: usize = 8;
 
-/// Whether a diagram keeps an order, and why.
+/// Whether a diagram satisfies an order, and why.
 pub struct Verdict {
-    /// `None` means that the diagram leaves it open.
+    /// `None` if the diagram has too little information to decide.
     pub holds: Option<bool>,
-    /// What the headline calls a diagram that keeps the order.
+    /// The order's name in the headline, such as "causal" or "totally ordered".
     pub adjective: &'static str,
     pub finding: Finding,
-    /// The deliveries that the finding blames.
+    /// The deliveries to highlight as violations.
     pub at_fault: Vec<Cell>,
     /// The violations that the finding leaves out.
     pub further: Option<Detail>,
@@ -29,27 +30,31 @@ pub struct Violation {
 }
 
 impl Verdict {
-    /// Returns a verdict that blames no delivery.
+    /// Creates a verdict without violations.
     pub fn new(holds: Option<bool>, adjective: &'static str, text: String) -> Verdict {
-        Verdict { holds, adjective, finding: Finding::says(text), at_fault: Vec::new(), further: None }
+        Verdict { holds, adjective, finding: Finding::new(text), at_fault: Vec::new(), further: None }
     }
 
-    /// Returns the verdict on a broken order. There is at least one violation, and the clearest one comes first and is marked.
+    /// Creates a negative verdict. `violations` must not be empty. Only the first is highlighted, so it should be the
+    /// clearest.
     pub fn broken(adjective: &'static str, mut violations: impl ExactSizeIterator<Item = Violation>) -> Verdict {
         let mut verdict = Verdict::new(Some(false), adjective, format!("It is not {adjective}:"));
-        for (index, Violation { finding, at_fault }) in violations.by_ref().take(SPELLED_OUT).enumerate() {
-            verdict.add(&if index == 0 { finding.text } else { format!("Also, {}", finding.text) });
-            verdict.finding.cells.extend(finding.cells);
+        for (index, Violation { finding, at_fault }) in violations.by_ref().take(MAX_MAIN_VIOLATIONS).enumerate() {
             if index == 0 {
+                verdict.add(&finding.text);
                 verdict.at_fault = at_fault;
+            } else {
+                verdict.add(&format!("Also, {}", finding.text));
             }
+            verdict.finding.cells.extend(finding.cells);
         }
         if violations.len() > 0 {
             verdict.add("There are further violations.");
-            let mut findings = Vec::from_iter(violations.by_ref().take(FURTHER).map(|violation| violation.finding));
+            let mut findings =
+                Vec::from_iter(violations.by_ref().take(MAX_FURTHER_VIOLATIONS).map(|violation| violation.finding));
             if violations.len() > 0 {
                 findings
-                    .push(Finding::says(format!("The list leaves out {}.", count(violations.len(), "more", "more"))));
+                    .push(Finding::new(format!("The list leaves out {}.", count(violations.len(), "more", "more"))));
             }
             verdict.further = Some(Detail { title: format!("More reasons why it is not {adjective}"), findings });
         }
@@ -63,17 +68,17 @@ impl Verdict {
 }
 
 /// Returns a list as in "a, b and c". A long list ends with the number of items that it leaves out.
-pub fn abridged(items: impl IntoIterator<Item = String>) -> String {
+pub fn abridged_list(items: impl IntoIterator<Item = String>) -> String {
     let mut items = Vec::from_iter(items);
-    if items.len() > LISTED {
-        let rest = items.split_off(LISTED - 1);
+    if items.len() > MAX_LISTED_ITEMS {
+        let rest = items.split_off(MAX_LISTED_ITEMS - 1);
         items.push(count(rest.len(), "more", "more"));
     }
     english::and(items)
 }
 
 /// Joins clauses as in "n0 sends a, n1 sends b, and n2 sends c".
-pub fn clauses(clauses: impl IntoIterator<Item = String>) -> String {
+pub fn join_clauses(clauses: impl IntoIterator<Item = String>) -> String {
     let mut clauses = Vec::from_iter(clauses);
     if let [_, .., last] = &mut clauses[..] {
         last.insert_str(0, "and ");

@@ -1,8 +1,9 @@
-//! A run of the engine in which every message is sent, arrives and is delivered as in the diagram.
+//! Builds a witness for a broadcast diagram: a simulated run in which every message is sent, received and delivered as
+//! the diagram shows.
 
 use super::execution::Execution;
 use crate::answer::{Cell, Run};
-use crate::player::{Messages, Player, id, renaming};
+use crate::player::{MessageFilter, Player, describe_renaming, node_id};
 use crate::position::Event;
 use consensus_engine::scenario::Count;
 use serde_json::json;
@@ -12,20 +13,25 @@ const PROTOCOLS: [&str; 3] = ["best-effort", "fifo", "causal"];
 
 /// Returns a run of a possible diagram, or `None` if no protocol delivers as the diagram does.
 pub fn run(execution: &Execution<'_>) -> Option<Run> {
-    if execution.messages.is_empty() || !execution.without_send().is_empty() {
+    if execution.messages.is_empty() || !execution.unsent_messages().is_empty() {
         return None;
     }
     let player = PROTOCOLS.into_iter().find_map(|protocol| play(execution, protocol))?;
-    let own = execution.omits_own_deliveries.then(|| "Each node delivers its own message as it sends it.".to_owned());
-    let names = Vec::from_iter((0..execution.rows()).map(|row| execution.process(row)));
-    let first =
-        "The run opens at the end of your diagram. Messages that have not arrived are still in flight.".to_owned();
-    let watch = Vec::from_iter([first].into_iter().chain(own).chain(renaming(&names))).join(" ");
+    let mut sentences = vec![
+        "The run opens at the end of your diagram. Messages that have not arrived are still in flight.".to_owned(),
+    ];
+    if execution.omits_own_deliveries {
+        sentences.push("Each node delivers its own message as it sends it.".to_owned());
+    }
+    let names = Vec::from_iter((0..execution.row_count()).map(|row| execution.process_name(row)));
+    sentences.extend(describe_renaming(&names));
+    let watch = sentences.join(" ");
     Some(Run { scenario: player.scenario("Your broadcast diagram", &watch, None), panels: Vec::new() })
 }
 
+/// Replays the diagram's sends and arrivals. Returns `None` if `protocol` delivers differently from the diagram.
 fn play(execution: &Execution<'_>, protocol: &str) -> Option<Player> {
-    let mut player = Player::new(protocol, execution.rows(), json!({})).ok()?;
+    let mut player = Player::new(protocol, execution.row_count(), json!({})).ok()?;
     for &cell in &execution.order {
         let Some(index) = execution.message_at(cell) else { continue };
         let message = &execution.messages[index];
@@ -36,41 +42,47 @@ fn play(execution: &Execution<'_>, protocol: &str) -> Option<Player> {
                 execution.messages[*earlier].sender == message.sender
                     && execution.arrival(cell.row, *earlier).is_none_or(|arrival| arrival > cell)
             };
-            let data = Messages { kind: Some("Data"), ..Messages::between(message.sender, cell.row) };
-            player.deliver_one(data, (0..index).filter(is_in_flight).count()).ok()?;
+            let data = MessageFilter { kind: Some("Data"), ..MessageFilter::between(message.sender, cell.row) };
+            let overtaken = (0..index).filter(is_in_flight).count();
+            player.deliver_one(data, overtaken).ok()?;
         } else {
             continue;
         }
-        if delivered(&player, cell.row) != expected(execution, cell) {
+        if actual_deliveries(&player, cell.row) != expected_deliveries(execution, cell) {
             return None;
         }
     }
-    player.deliver(Messages::of("Ack"), Count::All).ok()?;
+    player.deliver(MessageFilter::of("Ack"), Count::All).ok()?;
     // A crash is the last event of its row, so it can wait until the end.
-    for row in (0..execution.rows()).filter(|row| execution.crash(*row).is_some()) {
+    for row in (0..execution.row_count()).filter(|row| execution.crash(*row).is_some()) {
         player.crash(row).ok()?;
     }
     Some(player)
 }
 
-/// Returns what a row has delivered from its start until the next message is sent or arrives there after `cell`.
-fn expected<'a>(execution: &Execution<'a>, cell: Cell) -> Vec<&'a str> {
+/// Returns the messages that a process should have delivered once it has handled the event at `cell`: all its
+/// deliveries before its next send or arrival.
+fn expected_deliveries<'a>(execution: &Execution<'a>, cell: Cell) -> Vec<&'a str> {
     let row = cell.row;
-    let messages = execution.cells(row).filter_map(|at| Some((at, execution.message_at(at)?)));
-    let is_input = |at: Cell, message: usize| match execution.messages[message].sender == row {
-        true => matches!(execution.event(at), Event::Send(_)),
-        false => execution.arrival(row, message) == Some(at),
+    let messages = execution.cells(row).filter_map(|event_cell| Some((event_cell, execution.message_at(event_cell)?)));
+    let is_input = |event_cell: Cell, message: usize| {
+        if execution.messages[message].sender == row {
+            matches!(execution.event(event_cell), Event::Send(_))
+        } else {
+            execution.arrival(row, message) == Some(event_cell)
+        }
     };
     messages
-        .take_while(|&(at, message)| at <= cell || !is_input(at, message))
-        .filter(|&(at, message)| {
-            matches!(execution.event(at), Event::Deliver(_)) || execution.has_since(row, message) == Some(at)
+        .take_while(|&(event_cell, message)| event_cell <= cell || !is_input(event_cell, message))
+        .filter(|&(event_cell, message)| {
+            matches!(execution.event(event_cell), Event::Deliver(_))
+                || execution.effective_delivery(row, message) == Some(event_cell)
         })
-        .map(|(_, message)| execution.name(message))
+        .map(|(_, message)| execution.message_name(message))
         .collect()
 }
 
-fn delivered(player: &Player, row: usize) -> Vec<String> {
+fn actual_deliveries(player: &Player, row: usize) -> Vec<String> {
     let world = player.world();
-    world.application(id(row)).values().map(|value| world.values().show(value)).collect()
+    world.application(node_id(row)).values().map(|value| world.values().show(value)).collect()
 }

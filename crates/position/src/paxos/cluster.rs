@@ -1,4 +1,7 @@
-//! The rows of a position in the form that the search and the arguments use.
+//! The states of Paxos acceptors in the numeric form that the solver uses, with queries about what each acceptor may
+//! have promised or accepted.
+//!
+//! Each acceptor is one row of the user's input. Ballots are replaced by their ranks, and values by indexes.
 
 use super::numbering::{Numbering, Rank};
 use crate::answer::Cell;
@@ -10,12 +13,13 @@ use std::collections::BTreeSet;
 /// An index into [`Cluster::values`].
 pub type Value = usize;
 
-/// The columns of a row's cells.
+/// The table column that shows an acceptor's promise.
 pub const PROMISE: usize = 0;
+/// The table column that shows an acceptor's accepted proposal.
 pub const PROPOSAL: usize = 1;
 
-/// A number of unused ballots that no history exhausts.
-pub const PLENTY: Rank = 1000;
+/// More unused ballots than any history needs.
+pub const SPARE_BALLOTS: Rank = 1000;
 
 /// One acceptor.
 #[derive(Clone, Debug, Default)]
@@ -24,9 +28,9 @@ pub struct Row {
     /// Its promise, or 0 for none, if that is known.
     pub promised: Option<Rank>,
     pub accepted: Option<(Rank, Value)>,
-    /// All proposals that it has accepted, if its history is typed.
+    /// All proposals that it has accepted, if its history is given.
     pub all_accepted: Option<Vec<(Rank, Value)>>,
-    /// All ballots that it has promised, if its history is typed with them.
+    /// All ballots that it has promised, if its history is given and includes the Prepare messages.
     pub all_promised: Option<Vec<Rank>>,
 }
 
@@ -46,16 +50,16 @@ impl Row {
 /// All acceptors.
 #[derive(Clone)]
 pub struct Cluster<'a> {
-    pub typed: &'a Acceptors,
+    pub input: &'a Acceptors,
     pub numbering: Numbering,
     pub rows: Vec<Row>,
-    /// The typed values, and then one that stands for every other value.
+    /// The given values, followed by one fresh value that represents all others.
     pub values: Vec<&'a str>,
 }
 
 impl<'a> Cluster<'a> {
-    pub fn of(typed: &'a Acceptors) -> Cluster<'a> {
-        let numbering = Numbering::of(typed);
+    pub fn of(input: &'a Acceptors) -> Cluster<'a> {
+        let numbering = Numbering::of(input);
         let mut values: Vec<&str> = Vec::new();
         let row = |node: &'a Acceptor| {
             let Some(state) = &node.state else { return Row::default() };
@@ -71,7 +75,8 @@ impl<'a> Cluster<'a> {
                 });
                 (numbering.rank(proposal.ballot), value)
             };
-            let (accepted, has_history) = (state.accepted.as_ref().map(&mut ranked), !state.history.is_empty());
+            let accepted = state.accepted.as_ref().map(&mut ranked);
+            let has_history = !state.history.is_empty();
             let all_accepted =
                 has_history.then(|| state.requests(true).filter_map(Request::proposal).map(ranked).collect());
             let prepares = state.requests(true).filter(|request| request.proposal().is_none());
@@ -79,21 +84,22 @@ impl<'a> Cluster<'a> {
                 .then(|| prepares.map(|request| numbering.rank(request.ballot())).collect());
             Row { is_known: true, promised, accepted, all_accepted, all_promised }
         };
-        let rows = typed.nodes.iter().map(row).collect();
+        let rows = input.nodes.iter().map(row).collect();
         values.push(unused_value(&values));
-        Cluster { typed, numbering, rows, values }
+        Cluster { input, numbering, rows, values }
     }
 
-    /// Returns the cluster with [`PLENTY`] of unused ballots below each typed one.
+    /// Returns a copy with all ranks multiplied by [`SPARE_BALLOTS`], which leaves unused ballots between the given
+    /// ones.
     pub fn spread(&self) -> Cluster<'a> {
         let spread = |row: &Row| Row {
-            promised: row.promised.map(|rank| rank * PLENTY),
-            accepted: row.accepted.map(|(rank, value)| (rank * PLENTY, value)),
+            promised: row.promised.map(|rank| rank * SPARE_BALLOTS),
+            accepted: row.accepted.map(|(rank, value)| (rank * SPARE_BALLOTS, value)),
             all_accepted: row
                 .all_accepted
                 .as_ref()
-                .map(|all| all.iter().map(|(rank, value)| (rank * PLENTY, *value)).collect()),
-            all_promised: row.all_promised.as_ref().map(|all| all.iter().map(|rank| rank * PLENTY).collect()),
+                .map(|all| all.iter().map(|(rank, value)| (rank * SPARE_BALLOTS, *value)).collect()),
+            all_promised: row.all_promised.as_ref().map(|all| all.iter().map(|rank| rank * SPARE_BALLOTS).collect()),
             is_known: row.is_known,
         };
         Cluster { rows: self.rows.iter().map(spread).collect(), ..self.clone() }
@@ -106,8 +112,8 @@ impl<'a> Cluster<'a> {
         enlarged
     }
 
-    /// Returns the value that stands for all that are not typed.
-    pub fn other_value(&self) -> Value {
+    /// Returns the value that represents all values that the input does not mention.
+    pub fn fresh_value(&self) -> Value {
         self.values.len() - 1
     }
 
@@ -115,9 +121,11 @@ impl<'a> Cluster<'a> {
         majority(self.rows.len())
     }
 
-    /// Returns the fewest rows that meet every majority. Once that many have accepted something, every later ballot adopts a
-    /// value that they hold then. So this is also the greatest number of values in a position.
-    pub fn most_values(&self) -> usize {
+    /// Returns the maximum number of different values that the acceptors can hold at once.
+    ///
+    /// This is the size of the smallest set that intersects every majority: once that many acceptors have accepted
+    /// something, every later ballot must adopt one of their values.
+    pub fn max_values(&self) -> usize {
         self.rows.len() - self.majority() + 1
     }
 
@@ -126,11 +134,11 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn up(&self) -> NodeSet {
-        self.all().iter().filter(|node| self.typed.nodes.get(node.index()).is_none_or(|typed| !typed.down)).collect()
+        self.all().iter().filter(|node| self.input.nodes.get(node.index()).is_none_or(|input| !input.down)).collect()
     }
 
-    pub fn select(&self, wanted: impl Fn(&Row) -> bool) -> NodeSet {
-        self.all().iter().filter(|node| wanted(&self.rows[node.index()])).collect()
+    pub fn select(&self, predicate: impl Fn(&Row) -> bool) -> NodeSet {
+        self.all().iter().filter(|node| predicate(&self.rows[node.index()])).collect()
     }
 
     pub fn unknown(&self) -> NodeSet {
@@ -147,18 +155,18 @@ impl<'a> Cluster<'a> {
         self.select(|row| row.promises().contains(&ballot))
     }
 
-    /// Returns the rows whose history is typed.
-    pub fn histories(&self) -> NodeSet {
+    /// Returns the rows whose history is given.
+    pub fn rows_with_history(&self) -> NodeSet {
         self.select(|row| row.all_accepted.is_some())
     }
 
-    /// Returns the rows that can have promised `ballot`.
+    /// Returns the rows that may have promised `ballot`.
     pub fn may_have_promised(&self, ballot: Rank) -> NodeSet {
         let listed = self.select(|row| row.all_promised.is_some());
         self.may_have_promised_from(ballot).difference(listed).union(self.promisers(ballot))
     }
 
-    /// Returns the rows that can have promised `ballot` or a higher one.
+    /// Returns the rows that may have promised `ballot` or a higher one.
     pub fn may_have_promised_from(&self, ballot: Rank) -> NodeSet {
         self.select(|row| row.promised.is_none() || row.promises().last().is_some_and(|last| *last >= ballot))
     }
@@ -168,12 +176,12 @@ impl<'a> Cluster<'a> {
         self.may_have_promised(ballot).union(self.may_still_accept(ballot))
     }
 
-    /// Returns the rows that can have accepted a proposal of `ballot` without showing it.
+    /// Returns the rows that may have accepted a proposal of `ballot` without showing it.
     pub fn may_have_accepted(&self, ballot: Rank) -> NodeSet {
-        self.may_have_accepted_above(ballot).difference(self.histories())
+        self.may_have_accepted_above(ballot).difference(self.rows_with_history())
     }
 
-    /// Returns the rows that can have accepted a proposal above `ballot`.
+    /// Returns the rows that may have accepted a proposal above `ballot`.
     pub fn may_have_accepted_above(&self, ballot: Rank) -> NodeSet {
         self.select(|row| !row.is_known || row.accepted.is_some_and(|(rank, _)| rank > ballot))
     }
@@ -188,23 +196,23 @@ impl<'a> Cluster<'a> {
         self.select(|row| row.promised.zip(row.accepted).is_some_and(|(promised, (rank, _))| promised < rank))
     }
 
-    /// Returns the typed proposals, in ascending order.
+    /// Returns the given proposals, in ascending order.
     pub fn proposals(&self) -> Vec<(Rank, Value)> {
         self.rows.iter().flat_map(Row::proposals).copied().collect::<BTreeSet<_>>().into_iter().collect()
     }
 
-    /// Returns the highest typed proposal of some rows.
+    /// Returns the highest given proposal of some rows.
     pub fn highest(&self, rows: NodeSet) -> Option<(Rank, Value)> {
         rows.iter().filter_map(|node| self.rows[node.index()].accepted).max()
     }
 
-    /// Returns the typed ballots, whether promised or accepted.
+    /// Returns the given ballots, whether promised or accepted.
     pub fn ballots(&self) -> BTreeSet<Rank> {
         let accepted = self.rows.iter().flat_map(Row::proposals).map(|(rank, _)| rank);
         self.rows.iter().flat_map(Row::promises).chain(accepted).copied().collect()
     }
 
-    /// Returns the smallest majorities among `members`, in the order of a dictionary.
+    /// Returns the minimal majorities among `members`, in lexicographic order.
     pub fn quorums(&self, members: NodeSet) -> Vec<NodeSet> {
         let mut quorums: Vec<NodeSet> = subsets(members).filter(|set| set.len() == self.majority()).collect();
         quorums.sort_by_key(|quorum| std::cmp::Reverse(quorum.0.reverse_bits()));
@@ -216,26 +224,26 @@ impl<'a> Cluster<'a> {
     }
 
     pub fn name(&self, node: NodeId) -> &'a str {
-        &self.typed.nodes[node.index()].name
+        &self.input.nodes[node.index()].name
     }
 
     /// Returns the names of rows as in "S1 and S2".
-    pub fn and(&self, rows: NodeSet) -> String {
+    pub fn names(&self, rows: NodeSet) -> String {
         and(rows.iter().map(|node| self.name(node)))
     }
 
     /// Returns the names of rows as in "S1 or S2".
-    pub fn or(&self, rows: NodeSet) -> String {
+    pub fn names_with_or(&self, rows: NodeSet) -> String {
         or(rows.iter().map(|node| self.name(node)))
     }
 
     /// Returns a proposal as in "red from ballot 3".
-    pub fn proposal(&self, (rank, value): (Rank, Value)) -> String {
+    pub fn describe_proposal(&self, (rank, value): (Rank, Value)) -> String {
         format!("{} from ballot {}", self.values[value], self.ballot(rank))
     }
 
-    /// Returns the words "a majority (two of three)".
-    pub fn a_majority(&self) -> String {
+    /// Returns a phrase such as "a majority (two of three)".
+    pub fn describe_majority(&self) -> String {
         format!("a majority ({} of {})", number(self.majority()), number(self.rows.len()))
     }
 }
@@ -245,18 +253,19 @@ pub fn cells(rows: NodeSet, column: usize) -> Vec<Cell> {
     rows.iter().map(|node| Cell { row: node.index(), column }).collect()
 }
 
-/// Returns all subsets, from the empty one on.
+/// Returns all subsets of `set`, starting with the empty one.
 pub fn subsets(set: NodeSet) -> impl Iterator<Item = NodeSet> {
-    std::iter::successors(Some(0), move |last: &u32| Some(last.wrapping_sub(set.0) & set.0).filter(|next| *next > 0))
-        .map(NodeSet)
+    // `(subset - mask) & mask` is the next larger submask, and wraps around to 0 after the last.
+    let next_subset = move |subset: &u32| Some(subset.wrapping_sub(set.0) & set.0).filter(|next| *next > 0);
+    std::iter::successors(Some(0), next_subset).map(NodeSet)
 }
 
-/// Returns a value that is not typed, but looks like the typed ones.
-fn unused_value(typed: &[&str]) -> &'static str {
-    let candidates = match typed.first().map(|value| value.as_bytes()) {
+/// Returns a value that is not given, but looks like the given ones.
+fn unused_value(used: &[&str]) -> &'static str {
+    let candidates = match used.first().map(|value| value.as_bytes()) {
         Some([b'A'..=b'Z']) => "X Y Z W V U T R",
         Some([b'a'..=b'z']) => "x y z w v u t r",
         _ => "red blue green yellow orange white black grey",
     };
-    candidates.split(' ').find(|value| !typed.contains(value)).unwrap_or("other")
+    candidates.split(' ').find(|value| !used.contains(value)).unwrap_or("other")
 }

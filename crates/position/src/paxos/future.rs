@@ -1,4 +1,7 @@
-//! What can follow a position: the value of a new ballot after each majority of promises, and the values that can be chosen.
+//! Explains what can happen next, given the states of Paxos acceptors (the *position*, with one row per acceptor):
+//! which value a new ballot proposes after promises from each majority, and which values can still be chosen.
+//!
+//! A *report* is the accepted proposal that an acceptor includes in its promise.
 
 use super::chosen::Chosen;
 use super::cluster::{Cluster, PROPOSAL, Value, cells};
@@ -12,8 +15,8 @@ use consensus_engine::protocol::NodeSet;
 use std::cmp::Reverse;
 use std::collections::BTreeMap;
 
-/// The greatest number of majorities that a sentence lists.
-const LISTED: usize = 3;
+/// The maximum number of majorities that a sentence lists.
+const MAX_LISTED_QUORUMS: usize = 3;
 
 /// A position that can occur, with what is known about it.
 pub struct Future<'a> {
@@ -23,38 +26,45 @@ pub struct Future<'a> {
     pub budget: &'a Budget,
 }
 
-/// The majorities of running acceptors whose typed rows report the same proposal.
-struct Group {
+/// The majorities of running acceptors that have the same highest known report.
+struct QuorumGroup {
     report: Option<(Rank, Value)>,
     /// Whether each majority includes an unknown row. Otherwise none does.
     has_unknown: bool,
     quorums: Vec<NodeSet>,
-    /// Each value that can follow, with a majority and a history that lead to it. The other value means any value.
+    /// Each value that the ballot can propose, with a majority and a history that lead to it. The cluster's fresh value
+    /// means that any value is possible.
     outcomes: BTreeMap<Value, (NodeSet, History)>,
 }
 
 impl Future<'_> {
-    /// Returns the findings, and the outcome of each single majority.
+    /// Returns the main findings, and a detailed list with the outcome for each majority.
     pub fn findings(&self) -> Result<(Vec<Finding>, Vec<Detail>), GaveUp> {
         let groups = self.groups()?;
-        let mut findings = self.new_ballot(&groups);
+        let mut findings = self.explain_new_ballot(&groups);
         match self.chosen.value() {
-            Some(value) => findings.push(self.after_choice(value)?),
-            None => findings.extend(self.open_values(&groups)?),
+            Some(value) => findings.push(self.explain_late_acceptances(value)?),
+            None => findings.extend(self.explain_choosable_values(&groups)?),
         }
-        let mut each: Vec<Finding> = Vec::new();
+        let mut per_quorum: Vec<Finding> = Vec::new();
         for quorum in self.cluster.quorums(self.cluster.up()) {
             let Some(group) = groups.iter().find(|group| group.quorums.contains(&quorum)) else { continue };
-            let report = group.report.map_or("none".to_owned(), |report| self.cluster.proposal(report));
-            let (names, known) = (self.cluster.and(quorum), if group.has_unknown { " known" } else { "" });
-            let text = format!("{names}: {} (highest{known} report: {report}).", self.outcome(group));
-            each.push(Finding { text, cells: cells(quorum, PROPOSAL), proof: None });
+            let report = group.report.map_or("none".to_owned(), |report| self.cluster.describe_proposal(report));
+            let names = self.cluster.names(quorum);
+            let known = if group.has_unknown { " known" } else { "" };
+            let text = format!("{names}: {} (highest{known} report: {report}).", self.describe_outcome(group));
+            per_quorum.push(Finding { text, cells: cells(quorum, PROPOSAL), proof: None });
         }
         let title = "The value after each majority of promises".to_owned();
-        Ok((findings, Vec::from_iter((each.len() > groups.len()).then_some(Detail { title, findings: each }))))
+        let mut details = Vec::new();
+        if per_quorum.len() > groups.len() {
+            details.push(Detail { title, findings: per_quorum });
+        }
+        Ok((findings, details))
     }
 
-    fn groups(&self) -> Result<Vec<Group>, GaveUp> {
+    /// Groups the majorities of running acceptors, with the highest report first.
+    fn groups(&self) -> Result<Vec<QuorumGroup>, GaveUp> {
         let cluster = self.cluster;
         let mut quorums: BTreeMap<_, Vec<NodeSet>> = BTreeMap::new();
         for quorum in cluster.quorums(cluster.up()) {
@@ -62,101 +72,112 @@ impl Future<'_> {
             quorums.entry(key).or_default().push(quorum);
         }
         let groups = quorums.into_iter().map(|((Reverse(report), has_unknown), quorums)| {
-            let mut outcomes = BTreeMap::new();
-            if has_unknown && self.chosen.value().is_none() {
-                // Unknown rows are interchangeable, so only their number matters.
-                let unknown = |quorum: &NodeSet| quorum.intersection(cluster.unknown()).len();
-                let samples: BTreeMap<usize, NodeSet> = quorums.iter().rev().map(|set| (unknown(set), *set)).collect();
-                for value in self.values() {
-                    for members in samples.values().copied() {
-                        if let Some(history) = self.search(Goal::Propose { value, members, late: None })? {
-                            outcomes.insert(value, (members, history));
-                            break;
-                        }
-                    }
-                    if outcomes.contains_key(&cluster.other_value()) {
-                        break;
-                    }
-                }
+            let outcomes = if has_unknown && self.chosen.value().is_none() {
+                self.search_outcomes(&quorums)?
             } else {
-                let value = self.chosen.value().or(report.map(|(_, value)| value)).unwrap_or(cluster.other_value());
-                outcomes.insert(value, (quorums[0], self.history.clone()));
-            }
-            Ok(Group { report, has_unknown, quorums, outcomes })
+                let value = self.chosen.value().or(report.map(|(_, value)| value)).unwrap_or(cluster.fresh_value());
+                BTreeMap::from([(value, (quorums[0], self.history.clone()))])
+            };
+            Ok(QuorumGroup { report, has_unknown, quorums, outcomes })
         });
         groups.collect()
     }
 
-    /// Says what a new ballot must propose.
-    fn new_ballot(&self, groups: &[Group]) -> Vec<Finding> {
+    /// Searches for the values that a new ballot can propose after promises from quorums that include unknown rows.
+    fn search_outcomes(&self, quorums: &[NodeSet]) -> Result<BTreeMap<Value, (NodeSet, History)>, GaveUp> {
+        let cluster = self.cluster;
+        let mut outcomes = BTreeMap::new();
+        // Unknown rows are interchangeable, so only their number matters.
+        let unknown = |quorum: &NodeSet| quorum.intersection(cluster.unknown()).len();
+        let samples: BTreeMap<usize, NodeSet> = quorums.iter().rev().map(|set| (unknown(set), *set)).collect();
+        for value in self.values() {
+            for members in samples.values().copied() {
+                if let Some(history) = self.search(Goal::Propose { value, members, late: None })? {
+                    outcomes.insert(value, (members, history));
+                    break;
+                }
+            }
+            if outcomes.contains_key(&cluster.fresh_value()) {
+                break;
+            }
+        }
+        Ok(outcomes)
+    }
+
+    /// Explains what a new ballot must propose.
+    fn explain_new_ballot(&self, groups: &[QuorumGroup]) -> Vec<Finding> {
         let cluster = self.cluster;
         let [first, rest @ ..] = groups else {
             let text = "Fewer than a majority are up, so a new ballot can propose nothing until an acceptor restarts.";
-            return vec![Finding::says(text)];
+            return vec![Finding::new(text)];
         };
-        let is_same = |group: &Group| group.outcomes.keys().eq(first.outcomes.keys());
+        let is_same = |group: &QuorumGroup| group.outcomes.keys().eq(first.outcomes.keys());
         let values: Vec<Value> = first.outcomes.keys().copied().collect();
         match values[..] {
-            [value] if !rest.is_empty() && rest.iter().all(is_same) && value != cluster.other_value() => {
-                let (name, among) = (cluster.values[value], self.among_running());
+            [value] if !rest.is_empty() && rest.iter().all(is_same) && value != cluster.fresh_value() => {
+                let name = cluster.values[value];
+                let among = self.running_qualifier();
                 let words = format!("must propose {name}");
                 let text = format!("A new ballot {words}, because every majority{among} reports it as the highest.");
-                vec![self.proved(text, words, first, value)]
+                vec![self.finding_with_run(text, words, first, value)]
             }
-            _ => groups.iter().filter_map(|group| self.after_promises(group)).collect(),
+            _ => groups.iter().filter_map(|group| self.explain_group(group)).collect(),
         }
     }
 
-    fn among_running(&self) -> &'static str {
+    fn running_qualifier(&self) -> &'static str {
         if self.cluster.up() == self.cluster.all() { "" } else { " of running acceptors" }
     }
 
-    /// Says what a new ballot must propose after the promises of a group.
-    fn after_promises(&self, group: &Group) -> Option<Finding> {
+    /// Explains what a new ballot must propose after the promises of a group.
+    fn explain_group(&self, group: &QuorumGroup) -> Option<Finding> {
         let cluster = self.cluster;
         let known = group.report.map(|(_, value)| value);
-        // The run shows the most surprising outcome.
+        // Prefer to demonstrate a value other than the known report, because that outcome is less obvious.
         let value = group.outcomes.keys().copied().max_by_key(|value| (Some(*value) != known, *value))?;
-        let is_forced = group.outcomes.len() == 1 && value != cluster.other_value();
-        // A known report binds the proposer, whatever it then turns out to be.
+        let is_forced = group.outcomes.len() == 1 && value != cluster.fresh_value();
+        // With at least one report, the proposer has no free choice, even if the highest report is unknown.
         let words = match (is_forced, known) {
-            (true, _) => format!("must propose {}", self.outcome(group)),
+            (true, _) => format!("must propose {}", self.describe_outcome(group)),
             (false, Some(_)) => "must adopt the highest report".to_owned(),
-            (false, None) => format!("may propose {}", self.outcome(group)),
+            (false, None) => format!("may propose {}", self.describe_outcome(group)),
         };
-        let pool = group.quorums.iter().fold(NodeSet::default(), |all, quorum| all.union(*quorum));
-        let unknown = cluster.or(pool.intersection(cluster.unknown()));
-        let reason = match (group.report.map(|report| cluster.proposal(report)), group.has_unknown) {
+        let members = group.quorums.iter().fold(NodeSet::default(), |all, quorum| all.union(*quorum));
+        let unknown = cluster.names_with_or(members.intersection(cluster.unknown()));
+        let reason = match (group.report.map(|report| cluster.describe_proposal(report)), group.has_unknown) {
             (Some(report), false) => format!(", because the highest report is {report}"),
             (None, false) => ", because no promise reports one".to_owned(),
             (_, true) if is_forced => format!(", whatever {unknown} has accepted"),
             (Some(report), true) => format!(": it is {report} unless {unknown} reports a later proposal"),
             (None, true) => format!(": it is free unless {unknown} reports a proposal"),
         };
-        let promisers = self.describe(group, pool);
+        let promisers = self.describe_quorums(group, members);
         let text = format!("With promises from {promisers}, a new ballot {words}{reason}.");
-        Some(self.proved(text, words, group, value))
+        Some(self.finding_with_run(text, words, group, value))
     }
 
-    fn outcome(&self, group: &Group) -> String {
-        if group.outcomes.contains_key(&self.cluster.other_value()) {
+    fn describe_outcome(&self, group: &QuorumGroup) -> String {
+        if group.outcomes.contains_key(&self.cluster.fresh_value()) {
             return if group.report.is_some() { "the highest report" } else { "any value" }.to_owned();
         }
         or(group.outcomes.keys().map(|value| self.cluster.values[*value]))
     }
 
-    /// Names the majorities of a group, whose rows together are `pool`.
-    fn describe(&self, group: &Group, pool: NodeSet) -> String {
+    /// Describes a group's majorities, by listing them or by a rule. `members` is their union.
+    fn describe_quorums(&self, group: &QuorumGroup, members: NodeSet) -> String {
         let cluster = self.cluster;
-        if group.quorums.len() <= LISTED && group.quorums.len() < cluster.quorums(cluster.up()).len().max(2) {
-            return group.quorums.iter().map(|quorum| cluster.and(*quorum)).collect::<Vec<_>>().join(", or from ");
+        if group.quorums.len() <= MAX_LISTED_QUORUMS && group.quorums.len() < cluster.quorums(cluster.up()).len().max(2)
+        {
+            return group.quorums.iter().map(|quorum| cluster.names(*quorum)).collect::<Vec<_>>().join(", or from ");
         }
         let holders = group.report.map(|(rank, _)| cluster.holders(rank));
         let needed = holders.into_iter().chain(group.has_unknown.then(|| cluster.unknown()));
-        let needed = needed.map(|rows| rows.intersection(pool));
-        let binding = needed.filter(|rows| pool.difference(*rows).len() >= cluster.majority());
-        let included = binding.map(|rows| cluster.or(rows)).collect::<Vec<_>>().join(", and also ");
-        let (among, excluded) = (self.among_running(), cluster.or(cluster.up().difference(pool)));
+        let needed = needed.map(|rows| rows.intersection(members));
+        // Mention a required set only if some majority could avoid it.
+        let binding = needed.filter(|rows| members.difference(*rows).len() >= cluster.majority());
+        let included = binding.map(|rows| cluster.names_with_or(rows)).collect::<Vec<_>>().join(", and also ");
+        let among = self.running_qualifier();
+        let excluded = cluster.names_with_or(cluster.up().difference(members));
         match (included.is_empty(), excluded.is_empty()) {
             (true, true) => format!("any majority{among}"),
             (true, false) => format!("any majority{among} without {excluded}"),
@@ -166,64 +187,74 @@ impl Future<'_> {
     }
 
     /// Returns a finding with the run in which a group leads to `value`.
-    fn proved(&self, text: String, words: String, group: &Group, value: Value) -> Finding {
+    fn finding_with_run(&self, text: String, words: String, group: &QuorumGroup, value: Value) -> Finding {
         let (quorum, history) = &group.outcomes[&value];
         let holders = group.report.map(|(rank, _)| self.cluster.holders(rank)).unwrap_or_default();
-        let proof = self.choice(history, *quorum, value).map(|run| Proof { words, run });
+        let proof = self.run_that_chooses(history, *quorum, value).map(|run| Proof { words, run });
         Finding { text, cells: cells(holders.intersection(self.cluster.up()), PROPOSAL), proof }
     }
 
-    fn choice(&self, history: &History, quorum: NodeSet, value: Value) -> Option<Run> {
+    fn run_that_chooses(&self, history: &History, quorum: NodeSet, value: Value) -> Option<Run> {
         let title = format!("A new ballot chooses {}", self.cluster.values[value]);
-        script::go_on(self.cluster, history, Some((quorum, value)), &title)
+        script::continue_from_position(self.cluster, history, Some((quorum, value)), &title)
     }
 
-    /// Says which values can be chosen while none is certain, and shows those that no group leads to.
-    fn open_values(&self, groups: &[Group]) -> Result<Vec<Finding>, GaveUp> {
-        let (cluster, other) = (self.cluster, self.cluster.other_value());
+    /// Explains which values can be chosen if none is certain yet, including those that need a restart or a delayed
+    /// message.
+    fn explain_choosable_values(&self, groups: &[QuorumGroup]) -> Result<Vec<Finding>, GaveUp> {
+        let cluster = self.cluster;
+        let other = self.cluster.fresh_value();
         let is_direct = |value: &Value| groups.iter().any(|group| group.outcomes.contains_key(value));
         if is_direct(&other) {
             let opening = if self.chosen == Chosen::No { "Any" } else { "Depending on what has happened, any" };
-            return Ok(vec![Finding::says(format!("{opening} value can still be chosen."))]);
+            return Ok(vec![Finding::new(format!("{opening} value can still be chosen."))]);
         }
-        let mut detours = Vec::new();
+        let mut indirect_choices = Vec::new();
         for value in self.values().filter(|value| !is_direct(value)) {
-            detours.extend(self.detour(value)?);
-            if value == other && !detours.is_empty() {
+            indirect_choices.extend(self.explain_indirect_choice(value)?);
+            if value == other && !indirect_choices.is_empty() {
                 break;
             }
         }
         let direct = or((0..other).filter(is_direct).map(|value| cluster.values[value]));
         let restart = if cluster.up() == cluster.all() { "" } else { "an acceptor restarts or " };
-        let text = match detours.is_empty() {
-            true => format!("Only {direct} can still be chosen."),
-            false if groups.is_empty() => return Ok(detours),
-            false => format!("Unless {restart}an older ballot is still under way, only {direct} can still be chosen."),
+        if groups.is_empty() && !indirect_choices.is_empty() {
+            return Ok(indirect_choices);
+        }
+        let text = if indirect_choices.is_empty() {
+            format!("Only {direct} can still be chosen.")
+        } else {
+            format!("Unless {restart}an older ballot is still under way, only {direct} can still be chosen.")
         };
-        Ok([Finding::says(text)].into_iter().chain(detours).collect())
+        Ok([Finding::new(text)].into_iter().chain(indirect_choices).collect())
     }
 
-    /// Says how `value` can be chosen after a restart or a delayed message, if it can.
-    fn detour(&self, value: Value) -> Result<Option<Finding>, GaveUp> {
-        let (cluster, members) = (self.cluster, self.cluster.all());
+    /// Explains how `value` can be chosen after a restart or a delayed message, if it can.
+    fn explain_indirect_choice(&self, value: Value) -> Result<Option<Finding>, GaveUp> {
+        let cluster = self.cluster;
+        let members = self.cluster.all();
         let mut without_run = None;
         for late in [None].into_iter().chain(members.iter().map(Some)) {
             let Some(history) = self.search(Goal::Propose { value, members, late })? else { continue };
             let Some(quorum) = history.next_quorum(cluster, members, value) else { continue };
             let down = quorum.union(NodeSet::from_iter(late)).difference(cluster.up());
-            let restart = format!("{} {}", cluster.and(down), form(down.len(), "restarts", "restart"));
-            let mut events = Vec::from_iter((!down.is_empty()).then_some(restart));
+            let restart = format!("{} {}", cluster.names(down), form(down.len(), "restarts", "restart"));
+            let mut events = Vec::new();
+            if !down.is_empty() {
+                events.push(restart);
+            }
             for (vote, late) in history.late() {
-                let promisers = cluster.and(history.eventual_quorum(cluster, vote).unwrap_or_default());
+                let promisers = cluster.names(history.eventual_quorum(cluster, vote).unwrap_or_default());
                 events
                     .push(format!("ballot {} proposes it with promises from {promisers}", cluster.ballot(vote.ballot)));
                 events.push(format!("{} accepts it late", cluster.name(late)));
             }
-            events.push(format!("a new ballot gets its promises from {}", cluster.and(quorum)));
-            let (words, example) = ("can be chosen".to_owned(), value == cluster.other_value());
-            let opening = if example { "A new value such as" } else { "The value" };
+            events.push(format!("a new ballot gets its promises from {}", cluster.names(quorum)));
+            let words = "can be chosen".to_owned();
+            let is_fresh = value == cluster.fresh_value();
+            let opening = if is_fresh { "A new value such as" } else { "The value" };
             let text = format!("{opening} {} {words} if {}.", cluster.values[value], and(events));
-            let proof = self.choice(&history, quorum, value).map(|run| Proof { words, run });
+            let proof = self.run_that_chooses(&history, quorum, value).map(|run| Proof { words, run });
             let finding = Finding { text, cells: Vec::new(), proof };
             if finding.proof.is_some() {
                 return Ok(Some(finding));
@@ -233,34 +264,36 @@ impl Future<'_> {
         Ok(without_run)
     }
 
-    /// Says whether an acceptor can still accept another value than the chosen one.
-    fn after_choice(&self, chosen: Value) -> Result<Finding, GaveUp> {
+    /// Explains whether an acceptor can still accept another value than the chosen one.
+    fn explain_late_acceptances(&self, chosen: Value) -> Result<Finding, GaveUp> {
         let cluster = self.cluster;
-        let (mut rows, mut run) = (NodeSet::default(), None);
+        let mut rows = NodeSet::default();
+        let mut run = None;
         for late in cluster.all().iter() {
             for value in self.values().filter(|value| *value != chosen) {
                 let Some(history) = self.search(Goal::Accept { value, late })? else { continue };
                 let title =
                     format!("{} accepts {}, although a value is chosen", cluster.name(late), cluster.values[value]);
-                run = run.or_else(|| script::go_on(cluster, &history, None, &title));
+                run = run.or_else(|| script::continue_from_position(cluster, &history, None, &title));
                 rows.insert(late);
                 break;
             }
         }
         if rows.is_empty() {
-            return Ok(Finding::says("No other value can ever be chosen, or even be accepted from now on."));
+            return Ok(Finding::new("No other value can ever be chosen, or even be accepted from now on."));
         }
         let words = "can still accept another value".to_owned();
         let text = format!(
-            "No other value can ever be chosen. But {} {words} from an older ballot that is still under way, as long as \
-             {} promised no higher one.",
-            cluster.and(rows),
+            "No other value can ever be chosen. But {} {words} from an older ballot that is still under way, as long \
+             as {} promised no higher one.",
+            cluster.names(rows),
             form(rows.len(), "it has", "they have"),
         );
         Ok(Finding { text, cells: Vec::new(), proof: run.map(|run| Proof { words, run }) })
     }
 
-    /// Returns the other value and then the typed ones. Whatever the other value can do, every value can.
+    /// Returns the fresh value first, then the given ones. Any outcome that is possible for the fresh value is possible
+    /// for all.
     fn values(&self) -> impl Iterator<Item = Value> {
         (0..self.cluster.values.len()).rev()
     }

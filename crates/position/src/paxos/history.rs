@@ -1,4 +1,6 @@
-//! The proposals of a run that leads to a position, and the promises behind them.
+//! A Paxos history: the accepted proposals that lead to a position (the acceptor states that the user entered).
+//!
+//! A history does not store promises. Its methods find a quorum whose promises justify each proposal.
 
 use super::cluster::{Cluster, Value};
 use super::numbering::Rank;
@@ -9,9 +11,9 @@ use consensus_engine::protocol::{NodeId, NodeSet};
 pub struct Vote {
     pub ballot: Rank,
     pub value: Value,
-    /// The rows that accept it before the position.
+    /// The acceptors that accept it before the position is reached.
     pub acceptors: NodeSet,
-    /// The row that accepts it after the position.
+    /// The acceptor that accepts it afterwards, because its Accept message is delayed.
     pub late: Option<NodeId>,
 }
 
@@ -21,7 +23,7 @@ impl Vote {
     }
 }
 
-/// All proposals that some row accepts, in ascending order.
+/// All proposals that at least one acceptor accepts, in ballot order.
 #[derive(Clone, Debug)]
 pub struct History {
     pub votes: Vec<Vote>,
@@ -41,8 +43,10 @@ impl History {
         quorums
     }
 
-    /// Returns the most natural majority that has promised the ballot of `vote` before the position. Returns `None` if the
-    /// ballot needs a later promise, which only a vote without other acceptors than a late one can.
+    /// Returns a majority that promised the ballot of `vote` before the position was reached. It prefers to include the
+    /// proposer, then the vote's acceptors, then the known promisers, and avoids acceptors with unknown state.
+    ///
+    /// Returns `None` if the ballot needs a later promise. That happens only if its sole acceptor is the late one.
     pub fn quorum(&self, cluster: &Cluster<'_>, vote: &Vote) -> Option<NodeSet> {
         let lower = self.votes.iter().filter(|lower| lower.ballot < vote.ballot);
         let members = cluster.may_have_promised(vote.ballot).difference(lower.filter_map(|lower| lower.late).collect());
@@ -61,13 +65,14 @@ impl History {
         self.quorum(cluster, vote).or_else(later)
     }
 
-    /// Returns a majority among `members` after whose promises a new ballot can propose `value`, with the fewest crashed rows.
+    /// Returns a majority among `members` that lets a new ballot propose `value`, with as few crashed acceptors as
+    /// possible.
     pub fn next_quorum(&self, cluster: &Cluster<'_>, members: NodeSet, value: Value) -> Option<NodeSet> {
         let quorums = self.quorums(cluster, members, Rank::MAX, value);
         quorums.into_iter().min_by_key(|quorum| quorum.difference(cluster.up()).len())
     }
 
-    /// Returns the votes that a row accepts after the position.
+    /// Returns each vote that is accepted after the position is reached, with its late acceptor.
     pub fn late(&self) -> impl Iterator<Item = (&Vote, NodeId)> {
         self.votes.iter().filter_map(|vote| Some((vote, vote.late?)))
     }

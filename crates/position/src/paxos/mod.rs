@@ -1,13 +1,18 @@
-//! The acceptors of single-decree Paxos (L. Lamport, *Paxos Made Simple*, 2001, §2.2).
+//! Analyses the acceptor states of single-decree Paxos (L. Lamport, *Paxos Made Simple*, 2001, §2.2): whether they can
+//! occur, whether a value is chosen, and what can happen next.
 //!
 //! # Model
-//! The rows are all acceptors, and a quorum is a majority. Proposers are apart from them and any number, and each ballot
-//! belongs to one. Messages can be lost or delayed, and disks are never lost. An acceptor can accept a ballot that it has not
-//! promised, and refuses every ballot below one that it has promised or accepted. A promise below the accepted ballot is the last
-//! Prepare that the acceptor answered. A typed history is complete: its acceptor has promised and accepted nothing else.
+//! The input has one row for every acceptor, and a quorum is a majority. There can be any number of separate proposers,
+//! and each ballot belongs to one of them. Messages can be lost or delayed, but disks are never lost. An acceptor can
+//! accept a ballot that it has not promised, and rejects every ballot below one that it has promised or accepted. A
+//! promise below the accepted ballot is the last Prepare that the acceptor answered. If a row lists an acceptor's
+//! messages, that list is complete.
 //!
-//! The files: `numbering` and `cluster` the position in numbers · `search` and `history` how it came about · `refutation`
-//! why it cannot occur · `chosen` whether a value is chosen · `future` what can follow · `script` the runs.
+//! # Modules
+//! - `numbering` and `cluster` convert the input to numbers.
+//! - `search` finds a `history` that leads to the state, and `refutation` explains why none exists.
+//! - `chosen` decides whether a value is chosen, and `future` what can happen next.
+//! - `script` turns a history into a simulated run.
 
 mod chosen;
 mod cluster;
@@ -21,53 +26,56 @@ mod search;
 use crate::answer::{Answer, Effort, Facts, Finding};
 use crate::position::{Acceptors, MAX_NODES, Request};
 use chosen::Chosen;
-use cluster::{Cluster, PLENTY, PROMISE, cells};
+use cluster::{Cluster, PROMISE, SPARE_BALLOTS, cells};
 use consensus_engine::internal::english::{and, form, number};
 use future::Future;
 use history::History;
 use refutation::Refutation;
 use search::{Budget, GaveUp, Goal, search};
 
-/// Answers the states of some acceptors.
+/// Decides whether the acceptor states can occur, and explains the result.
 pub fn answer(acceptors: &Acceptors, effort: Effort) -> Answer {
-    let (cluster, budget) = (Cluster::of(acceptors), Budget::new(effort));
+    let cluster = Cluster::of(acceptors);
+    let budget = Budget::new(effort);
     let answer = match refutation::by_rule(&cluster) {
-        Some(refutation) => Ok(impossible(&cluster, refutation, &budget)),
+        Some(refutation) => Ok(impossible_answer(&cluster, refutation, &budget)),
         None => Chosen::decide(&cluster, &budget).map(|verdict| match verdict {
-            Some((chosen, history)) => possible(&cluster, chosen, &history, &budget),
-            None => impossible(&cluster, refutation::by_search(&cluster), &budget),
+            Some((chosen, history)) => possible_answer(&cluster, chosen, &history, &budget),
+            None => impossible_answer(&cluster, refutation::by_search(&cluster), &budget),
         }),
     };
-    // A quick answer is complete or missing, so that the caller knows when to try harder.
-    let mut answer = answer.ok().filter(|_| effort == Effort::Full || !budget.is_spent()).unwrap_or_else(|| {
-        Answer::new(None, "The search gave up before it found an answer.", Facts::Paxos { chosen: None })
-    });
+    // Discard a partial answer of a quick search, so that the caller retries with full effort.
+    let mut answer = match answer {
+        Ok(answer) if effort == Effort::Full || !budget.is_spent() => answer,
+        _ => Answer::new(None, "The search gave up before it found an answer.", Facts::Paxos { chosen: None }),
+    };
     let general = format!(
-        "The rows are all the acceptors, and none has lost its disk. Ballots are {}, and a new ballot is above every promise.",
+        "The rows are all the acceptors, and none has lost its disk. Ballots are {}, and a new ballot is above every \
+         promise.",
         cluster.numbering.describe()
     );
     answer.assumptions.insert_str(0, &general);
-    if !cluster.histories().is_empty() {
-        let is_whole = cluster.rows.iter().any(|row| row.all_promised.is_some());
-        let listed = if is_whole { "Prepare and Accept" } else { "Accept" };
+    if !cluster.rows_with_history().is_empty() {
+        let lists_prepares = cluster.rows.iter().any(|row| row.all_promised.is_some());
+        let listed = if lists_prepares { "Prepare and Accept" } else { "Accept" };
         answer.assumptions += &format!(" A history lists every {listed} that reached its acceptor.");
     }
-    answer.findings.splice(0..0, refusals(acceptors));
+    answer.findings.splice(0..0, describe_rejections(acceptors));
     answer
 }
 
-/// Says which messages of the histories have no effect.
-fn refusals(acceptors: &Acceptors) -> Option<Finding> {
+/// Lists the messages in the input that their acceptors reject.
+fn describe_rejections(acceptors: &Acceptors) -> Option<Finding> {
     let clauses = acceptors.nodes.iter().filter_map(|node| {
-        let refused = and(node.state.as_ref()?.requests(false).map(Request::to_string));
-        (!refused.is_empty()).then(|| format!("{} refuses {refused}", node.name))
+        let rejected = and(node.state.as_ref()?.requests(false).map(Request::to_string));
+        (!rejected.is_empty()).then(|| format!("{} refuses {rejected}", node.name))
     });
     let clauses = and(clauses);
     let rule = "An acceptor that has seen a ballot promises only higher ones, and accepts no lower one";
-    (!clauses.is_empty()).then(|| Finding::says(format!("{rule}, so {clauses}.")))
+    (!clauses.is_empty()).then(|| Finding::new(format!("{rule}, so {clauses}.")))
 }
 
-fn possible(cluster: &Cluster<'_>, chosen: Chosen, history: &History, budget: &Budget) -> Answer {
+fn possible_answer(cluster: &Cluster<'_>, chosen: Chosen, history: &History, budget: &Budget) -> Answer {
     let lagging = cluster.lagging_promises();
     let condition = if lagging.is_empty() { "" } else { " if accepting does not raise the promise" };
     let headline = format!("This state can occur{condition}, {}.", chosen.clause(cluster));
@@ -77,59 +85,64 @@ fn possible(cluster: &Cluster<'_>, chosen: Chosen, history: &History, budget: &B
         let text = format!(
             "{} {} accepted a ballot above {} promise. Paxos Made Simple allows that. Where accepting also raises the \
              promise, as in many courses and in the run shown here, this state cannot occur.",
-            cluster.and(lagging),
+            cluster.names(lagging),
             form(lagging.len(), "has", "have"),
             form(lagging.len(), "its", "their"),
         );
         answer.findings.push(Finding { text, cells: cells(lagging, PROMISE), proof: None });
     }
     if !matches!(chosen, Chosen::Earlier(_)) {
-        answer.findings.extend(cluster.proposals().into_iter().filter_map(|upper| refutation::need(cluster, upper)));
+        answer.findings.extend(
+            cluster.proposals().into_iter().filter_map(|upper| refutation::explain_required_report(cluster, upper)),
+        );
     }
-    answer.findings.extend(surprises(cluster, history));
+    answer.findings.extend(explain_history(cluster, history));
     answer.findings.extend(chosen.findings(cluster, history));
     if matches!(chosen, Chosen::Earlier(_))
         && let Ok(Some((Chosen::Perhaps(_), spread))) = Chosen::decide(&cluster.spread(), budget)
     {
-        answer.findings.extend(missing_numbers(cluster, &spread, "no value would have to be chosen"));
+        answer.findings.extend(explain_ballot_shortage(cluster, &spread, "no value would have to be chosen"));
     }
     match (Future { cluster, chosen, history, budget }).findings() {
         Ok((findings, details)) => {
             answer.findings.extend(findings);
             answer.details = details;
         }
-        Err(GaveUp) => answer.findings.push(Finding::says("The search for what can happen next gave up.")),
+        Err(GaveUp) => answer.findings.push(Finding::new("The search for what can happen next gave up.")),
     }
     answer.witness = script::reach(cluster, history, "A run that leads to the typed acceptors");
     answer
 }
 
 /// Explains the ballots of a history that change the value, and the acceptances that the rows do not show.
-fn surprises(cluster: &Cluster<'_>, history: &History) -> Option<Finding> {
+fn explain_history(cluster: &Cluster<'_>, history: &History) -> Option<Finding> {
     let mut sentences = Vec::new();
     for (index, vote) in history.votes.iter().enumerate() {
-        let (ballot, value) = (cluster.ballot(vote.ballot), cluster.values[vote.value]);
+        let ballot = cluster.ballot(vote.ballot);
+        let value = cluster.values[vote.value];
         if let Some(before) = history.votes[..index].last().filter(|before| before.value != vote.value) {
             let quorum = history.quorum(cluster, vote)?;
             let report = match history.report(quorum, vote.ballot) {
-                Some(report) => format!("whose highest report was {}", cluster.proposal(report)),
+                Some(report) => format!("whose highest report was {}", cluster.describe_proposal(report)),
                 None => "which had accepted nothing yet".to_owned(),
             };
-            let (before, names) = (cluster.values[before.value], cluster.and(quorum));
+            let before = cluster.values[before.value];
+            let names = cluster.names(quorum);
             sentences.push(format!(
-                "An earlier ballot proposed {before}, but ballot {ballot} was free to propose {value} if its promises came from \
-                 {names}, {report}."
+                "An earlier ballot proposed {before}, but ballot {ballot} was free to propose {value} if its \
+                 promises came from {names}, {report}."
             ));
         }
         if cluster.holders(vote.ballot).is_empty() {
-            let names = cluster.and(vote.acceptors);
+            let names = cluster.names(vote.acceptors);
             sentences.push(format!("{names} may have accepted {value} in ballot {ballot}, although no row shows it."));
         }
     }
-    (!sentences.is_empty()).then(|| Finding::says(sentences.join(" ")))
+    (!sentences.is_empty()).then(|| Finding::new(sentences.join(" ")))
 }
 
-fn impossible(cluster: &Cluster<'_>, refutation: Refutation, budget: &Budget) -> Answer {
+/// Builds the answer for an impossible state, and names the assumptions without which it could occur.
+fn impossible_answer(cluster: &Cluster<'_>, refutation: Refutation, budget: &Budget) -> Answer {
     let Refutation { claim, steps, depends_on_numbers } = refutation;
     let headline = format!("This state cannot occur: {claim}.");
     let mut answer = Answer::new(Some(false), headline, Facts::Paxos { chosen: None });
@@ -137,43 +150,49 @@ fn impossible(cluster: &Cluster<'_>, refutation: Refutation, budget: &Budget) ->
     answer.at_fault.sort_unstable();
     answer.at_fault.dedup();
     answer.findings = steps;
-    let history = |cluster: &Cluster<'_>| search(cluster, Goal::Reach, budget).ok().flatten();
-    if depends_on_numbers && let Some(spread) = history(&cluster.spread()) {
-        answer.findings.extend(missing_numbers(cluster, &spread, "the state could occur"));
+    let find_history = |cluster: &Cluster<'_>| search(cluster, Goal::Reach, budget).ok().flatten();
+    if depends_on_numbers && let Some(spread) = find_history(&cluster.spread()) {
+        answer.findings.extend(explain_ballot_shortage(cluster, &spread, "the state could occur"));
     }
-    let silent = cluster.select(|row| row.promised == Some(0));
+    let without_promise = cluster.select(|row| row.promised == Some(0));
     let mut relaxed = cluster.clone();
-    silent.iter().for_each(|node| relaxed.rows[node.index()].promised = None);
-    if !silent.is_empty() && history(&relaxed).is_some() {
-        let text = format!(
-            "This depends on {} having promised nothing. If the question does not say so, type “promised ?”: the state can \
-             then occur.",
-            cluster.and(silent),
-        );
-        answer.findings.push(Finding { text, cells: cells(silent, PROMISE), proof: None });
+    for node in without_promise.iter() {
+        relaxed.rows[node.index()].promised = None;
     }
-    // Clusters have an odd size, and an exercise may show only some of the rows.
+    if !without_promise.is_empty() && find_history(&relaxed).is_some() {
+        let text = format!(
+            "This depends on {} having promised nothing. If the question does not say so, type “promised ?”: the \
+             state can then occur.",
+            cluster.names(without_promise),
+        );
+        answer.findings.push(Finding { text, cells: cells(without_promise, PROMISE), proof: None });
+    }
+    // An exercise may show only some of the acceptors, so try the next larger odd cluster size.
     let nodes = (cluster.rows.len() + 1) | 1;
-    if nodes <= MAX_NODES && history(&cluster.enlarged(nodes)).is_some() {
+    if nodes <= MAX_NODES && find_history(&cluster.enlarged(nodes)).is_some() {
         answer.assumptions =
             format!(" In a cluster of {}, with ? for the other rows, the state can occur.", number(nodes));
     }
     answer
 }
 
-/// Says where the ballots of a history of [`Cluster::spread`] lack numbers in the cluster itself.
-fn missing_numbers(cluster: &Cluster<'_>, spread: &History, consequence: &str) -> Option<Finding> {
-    let typed = cluster.ballots();
-    let mut gaps = [0].into_iter().chain(typed.iter().copied()).zip(typed.iter().copied());
+/// Names two given ballots that have too few numbers between them for `spread`, a history that was found for
+/// [`Cluster::spread`].
+fn explain_ballot_shortage(cluster: &Cluster<'_>, spread: &History, consequence: &str) -> Option<Finding> {
+    let ballots = cluster.ballots();
+    let mut gaps = [0].into_iter().chain(ballots.iter().copied()).zip(ballots.iter().copied());
     let (lower, upper) = gaps.find(|(lower, upper)| {
-        let between = spread.votes.iter().filter(|vote| (lower * PLENTY + 1..upper * PLENTY).contains(&vote.ballot));
+        let between = spread
+            .votes
+            .iter()
+            .filter(|vote| (lower * SPARE_BALLOTS + 1..upper * SPARE_BALLOTS).contains(&vote.ballot));
         between.count() as u64 >= upper - lower
     })?;
-    let place = match lower {
+    let range = match lower {
         0 => format!("below {}", cluster.ballot(upper)),
         _ => format!("between {} and {}", cluster.ballot(lower), cluster.ballot(upper)),
     };
-    Some(Finding::says(format!(
-        "This depends on the numbers: with room for more ballots, for example {place}, {consequence}."
+    Some(Finding::new(format!(
+        "This depends on the numbers: with room for more ballots, for example {range}, {consequence}."
     )))
 }

@@ -1,58 +1,61 @@
-//! The ballots that exist, numbered from 1 without gaps.
+//! Maps Paxos ballots, written as `5` or as `5.1` (round and proposer), to consecutive integers called ranks. The
+//! solver uses ranks to count how many ballots fit between two others.
 
 use crate::position::{Acceptors, Ballot, Promised, Request};
 use consensus_engine::protocol::NodeId;
 use std::ops::RangeInclusive;
 
-/// The place of a ballot among all ballots, from 1. A ballot without a proposer's number is its own rank.
+/// The one-based index of a ballot among all possible ballots. A ballot without a proposer is its own rank.
 pub type Rank = u64;
 
-/// Converts between typed ballots, ranks and the ballots of the engine.
+/// Converts between the user's ballots, ranks, and the ballot numbers in a simulated run.
 #[derive(Clone, Debug)]
 pub struct Numbering {
     first_round: u32,
-    /// The numbers of the proposers, if ballots have the form `5.1`. The first one is that of the first row.
+    /// The range of proposer ids, if ballots have the form `5.1`. The first id belongs to the first node.
     proposers: Option<RangeInclusive<u64>>,
     nodes: u64,
 }
 
 impl Numbering {
-    /// Returns the numbering of a position. Proposers count from 1, unless a ballot or the first row has the number 0.
+    /// Infers the numbering from the input. Proposer ids start at 1, unless a ballot or the first node's name uses 0.
     pub fn of(acceptors: &Acceptors) -> Numbering {
-        let typed = acceptors.states().flat_map(|state| {
+        let ballots = acceptors.states().flat_map(|state| {
             let promised = if let Promised::Ballot(ballot) = state.promised { Some(ballot) } else { None };
             let accepted = state.accepted.as_ref().map(|proposal| proposal.ballot);
             promised.into_iter().chain(accepted).chain(state.history.iter().map(Request::ballot))
         });
         let nodes = acceptors.nodes.len() as u64;
-        let numbers = typed.clone().filter_map(|ballot| ballot.proposer.map(u64::from));
+        let proposer_ids = ballots.clone().filter_map(|ballot| ballot.proposer.map(u64::from));
         let name = acceptors.nodes.first().map_or("", |node| &node.name);
-        let has_zero = name.trim_matches(|letter: char| !letter.is_ascii_digit()) == "0";
-        let first = numbers.clone().fold(u64::from(!has_zero), u64::min);
-        let proposers = numbers.max().map(|last| first..=last.max(first + nodes - 1));
-        Numbering { first_round: typed.map(|ballot| ballot.round).fold(1, u32::min), proposers, nodes }
+        let has_zero = name.trim_matches(|character: char| !character.is_ascii_digit()) == "0";
+        let first = proposer_ids.clone().fold(u64::from(!has_zero), u64::min);
+        let proposers = proposer_ids.max().map(|last| first..=last.max(first + nodes - 1));
+        Numbering { first_round: ballots.map(|ballot| ballot.round).fold(1, u32::min), proposers, nodes }
     }
 
     /// Returns the number of the first proposer, and the number of ballots in a round.
     fn layout(&self) -> (u64, u64) {
-        self.proposers.as_ref().map_or((0, 1), |all| (*all.start(), all.end() - all.start() + 1))
+        self.proposers.as_ref().map_or((0, 1), |ids| (*ids.start(), ids.end() - ids.start() + 1))
     }
 
     pub fn rank(&self, ballot: Ballot) -> Rank {
-        let (first, width) = self.layout();
-        u64::from(ballot.round - self.first_round) * width + ballot.proposer.map_or(0, |own| u64::from(own) - first) + 1
+        let (first, per_round) = self.layout();
+        let round_offset = u64::from(ballot.round - self.first_round) * per_round;
+        let proposer_offset = ballot.proposer.map_or(0, |proposer| u64::from(proposer) - first);
+        round_offset + proposer_offset + 1
     }
 
     pub fn ballot(&self, rank: Rank) -> Ballot {
-        let (first, width) = self.layout();
-        let round = u32::try_from((rank - 1) / width + u64::from(self.first_round)).unwrap_or(u32::MAX);
-        Ballot { round, proposer: self.proposers.as_ref().map(|_| (first + (rank - 1) % width) as u8) }
+        let (first, per_round) = self.layout();
+        let round = u32::try_from((rank - 1) / per_round + u64::from(self.first_round)).unwrap_or(u32::MAX);
+        Ballot { round, proposer: self.proposers.as_ref().map(|_| (first + (rank - 1) % per_round) as u8) }
     }
 
-    /// Returns the number of a ballot in a run, which has the typed digits: 5.1 becomes 51.
-    pub fn in_run(&self, rank: Rank) -> u64 {
+    /// Returns the ballot number to use in a simulated run. It keeps the user's digits: 5.1 becomes 51.
+    pub fn simulated_ballot(&self, rank: Rank) -> u64 {
         let Ballot { round, proposer } = self.ballot(rank);
-        let shift = self.proposers.as_ref().map_or(1, |all| 10_u64.pow((*all.end()).max(1).ilog10() + 1));
+        let shift = self.proposers.as_ref().map_or(1, |ids| 10_u64.pow((*ids.end()).max(1).ilog10() + 1));
         u64::from(round) * shift + proposer.map_or(0, u64::from)
     }
 
@@ -62,13 +65,13 @@ impl Numbering {
         (self.proposers.is_some() && row < self.nodes).then_some(NodeId(row as u8))
     }
 
-    /// Returns the first of `ranks` that names a suitable proposer, or else the first of all.
-    pub fn pick(&self, ranks: RangeInclusive<Rank>, suits: impl Fn(NodeId) -> bool) -> Rank {
+    /// Returns the first rank in `ranks` whose proposer is suitable, or the start of the range if there is none.
+    pub fn pick(&self, ranks: RangeInclusive<Rank>, is_suitable: impl Fn(NodeId) -> bool) -> Rank {
         let mut round = ranks.clone().take(self.layout().1 as usize);
-        round.find(|rank| self.proposer(*rank).is_some_and(&suits)).unwrap_or(*ranks.start())
+        round.find(|rank| self.proposer(*rank).is_some_and(&is_suitable)).unwrap_or(*ranks.start())
     }
 
-    /// Returns which ballots exist, as the end of "Ballots are".
+    /// Describes the numbering, to complete a sentence that starts with "Ballots are".
     pub fn describe(&self) -> String {
         match &self.proposers {
             None => "whole numbers from 1".to_owned(),

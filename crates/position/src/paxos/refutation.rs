@@ -1,4 +1,7 @@
-//! Why a position cannot occur.
+//! Explains why a set of Paxos acceptor states (a *position*, with one row per acceptor) cannot occur.
+//!
+//! Each rule recognises one kind of contradiction and writes a short proof. A proposal is a pair of ballot rank and
+//! value. Its *holders* are the acceptors known to have accepted it, and they *report* it in later promises.
 
 use super::cluster::{Cluster, PROMISE, PROPOSAL, Value, cells};
 use super::numbering::Rank;
@@ -7,25 +10,30 @@ use consensus_engine::internal::english::{and, form, number};
 use consensus_engine::protocol::NodeSet;
 use std::collections::BTreeSet;
 
-/// An argument.
+/// A proof that a position cannot occur.
 pub struct Refutation {
-    /// The end of "This state cannot occur:".
+    /// The text that follows "This state cannot occur:".
     pub claim: String,
     pub steps: Vec<Finding>,
-    /// Whether it uses that the numbers between two ballots are limited.
+    /// Whether the proof relies on there being too few unused ballot numbers between two given ones.
     pub depends_on_numbers: bool,
 }
 
-/// Returns the simplest of the arguments that need no search.
+/// Tries the rules that need no search, simplest first, and returns the first refutation.
 pub fn by_rule(cluster: &Cluster<'_>) -> Option<Refutation> {
     let proposals = cluster.proposals();
+    if let Some(pair) = proposals.windows(2).find(|pair| pair[0].0 == pair[1].0) {
+        return Some(two_values(cluster, pair[0], pair[1]));
+    }
+    // All pairs of a lower and a higher proposal with different values.
     let pairs = || {
         let below = |upper: (Rank, Value)| proposals.iter().rev().filter(move |lower| lower.0 < upper.0);
         let pairs = proposals.iter().flat_map(move |upper| below(*upper).map(move |lower| (*lower, *upper)));
         pairs.filter(|(lower, upper)| lower.1 != upper.1)
     };
-    (proposals.windows(2).find(|pair| pair[0].0 == pair[1].0).map(|pair| two_values(cluster, pair[0], pair[1])))
-        .or_else(|| proposals.iter().find_map(|proposal| too_few_promises(cluster, *proposal)))
+    proposals
+        .iter()
+        .find_map(|proposal| too_few_promises(cluster, *proposal))
         .or_else(|| pairs().find_map(|(lower, upper)| always_reported(cluster, lower, upper)))
         .or_else(|| proposals.iter().find_map(|proposal| never_reported(cluster, *proposal)))
         .or_else(|| too_many_values(cluster))
@@ -35,16 +43,17 @@ pub fn by_rule(cluster: &Cluster<'_>) -> Option<Refutation> {
 
 /// Returns the argument for a position that only the search refutes.
 pub fn by_search(cluster: &Cluster<'_>) -> Refutation {
-    let mut steps: Vec<Finding> = cluster.proposals().into_iter().filter_map(|upper| need(cluster, upper)).collect();
-    steps.push(Finding::says(
-        "A proposal that is reported in this way needs a ballot and a majority of promises of its own, and its acceptor \
-         reports it to every later ballot. A search of all such ballots found none that explain every row.",
+    let mut steps: Vec<Finding> =
+        cluster.proposals().into_iter().filter_map(|upper| explain_required_report(cluster, upper)).collect();
+    steps.push(Finding::new(
+        "A proposal that is reported in this way needs a ballot and a majority of promises of its own, and its \
+         acceptor reports it to every later ballot. A search of all such ballots found none that explain every row.",
     ));
     Refutation { claim: "no order of ballots explains all accepted values".to_owned(), steps, depends_on_numbers: true }
 }
 
-/// Says which report a proposal needs, if the typed rows alone would have forced another value on it.
-pub fn need(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Finding> {
+/// Explains which unseen report a proposal requires, if the known reports would have forced a different value.
+pub fn explain_required_report(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Finding> {
     let members = cluster.may_have_promised(ballot);
     let mut reporters = NodeSet::default();
     for (rank, other) in cluster.proposals().into_iter().rev().filter(|(rank, _)| *rank < ballot) {
@@ -54,14 +63,20 @@ pub fn need(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Fin
         }
         reporters = reporters.union(holders);
         if members.difference(reporters).len() < cluster.majority() {
-            let (upper, lower, value) = (cluster.ballot(ballot), cluster.ballot(rank), cluster.values[value]);
+            let upper = cluster.ballot(ballot);
+            let lower = cluster.ballot(rank);
+            let value = cluster.values[value];
             let absent = cluster.all().difference(members);
+            let every = if absent.is_empty() {
+                "Every".to_owned()
+            } else {
+                format!("{}, so every", describe_promises(cluster, absent))
+            };
             let text = format!(
-                "{}very majority that promised ballot {upper} includes {}, and {}. So ballot {upper} could propose \
+                "{every} majority that promised ballot {upper} includes {}, and {}. So ballot {upper} could propose \
                  {value} only if another acceptor reported {value} from a ballot between {lower} and {upper}.",
-                if absent.is_empty() { "E".to_owned() } else { format!("{}, so e", promises(cluster, absent)) },
-                cluster.or(reporters),
-                reports(cluster, reporters, ballot),
+                cluster.names_with_or(reporters),
+                describe_reports(cluster, reporters, ballot),
             );
             let cells = [cells(reporters.union(cluster.holders(ballot)), PROPOSAL), cells(absent, PROMISE)].concat();
             return Some(step(text, cells));
@@ -70,38 +85,41 @@ pub fn need(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> Option<Fin
     None
 }
 
+/// Refutes two different values in the same ballot.
 fn two_values(cluster: &Cluster<'_>, first: (Rank, Value), second: (Rank, Value)) -> Refutation {
     let rows = cluster.select(|row| row.proposals().contains(&first) || row.proposals().contains(&second));
-    let text = format!("{}, but {}.", accepted(cluster, first), accepted(cluster, second));
+    let text = format!("{}, but {}.", describe_acceptance(cluster, first), describe_acceptance(cluster, second));
     let rule = "A ballot belongs to one proposer, which proposes only one value in it.";
     Refutation {
         claim: format!("ballot {} has two values", cluster.ballot(first.0)),
-        steps: vec![step(text, cells(rows, PROPOSAL)), Finding::says(rule)],
+        steps: vec![step(text, cells(rows, PROPOSAL)), Finding::new(rule)],
         depends_on_numbers: false,
     }
 }
 
+/// Refutes a proposal whose ballot cannot have been promised by a majority.
 fn too_few_promises(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> Option<Refutation> {
-    let (members, ballot) = (cluster.may_have_promised(proposal.0), cluster.ballot(proposal.0));
+    let members = cluster.may_have_promised(proposal.0);
+    let ballot = cluster.ballot(proposal.0);
     let absent = cluster.all().difference(members);
-    (members.len() < cluster.majority()).then(|| {
-        let (accepted, majority) = (accepted(cluster, proposal), cluster.a_majority());
-        let first = format!("{accepted}. A proposer sends Accept only after {majority} has promised its ballot.");
-        let rest = if members.is_empty() { "no acceptor".to_owned() } else { format!("only {}", cluster.and(members)) };
-        let rule = if absent.is_subset(cluster.histories()) { "So" } else { "A promise never decreases, so" };
-        let second = format!("But {}. {rule} {rest} could have promised ballot {ballot}.", promises(cluster, absent));
-        Refutation {
-            claim: format!("no majority has promised ballot {ballot}"),
-            steps: vec![
-                step(first, cells(cluster.holders(proposal.0), PROPOSAL)),
-                step(second, cells(absent, PROMISE)),
-            ],
-            depends_on_numbers: false,
-        }
+    if members.len() >= cluster.majority() {
+        return None;
+    }
+    let accepted = describe_acceptance(cluster, proposal);
+    let majority = cluster.describe_majority();
+    let first = format!("{accepted}. A proposer sends Accept only after {majority} has promised its ballot.");
+    let rest = if members.is_empty() { "no acceptor".to_owned() } else { format!("only {}", cluster.names(members)) };
+    let rule = if absent.is_subset(cluster.rows_with_history()) { "So" } else { "A promise never decreases, so" };
+    let second =
+        format!("But {}. {rule} {rest} could have promised ballot {ballot}.", describe_promises(cluster, absent));
+    Some(Refutation {
+        claim: format!("no majority has promised ballot {ballot}"),
+        steps: vec![step(first, cells(cluster.holders(proposal.0), PROPOSAL)), step(second, cells(absent, PROMISE))],
+        depends_on_numbers: false,
     })
 }
 
-/// Every majority after `lower` includes one of its holders.
+/// Refutes `upper` if every later majority includes a holder of `lower`, which forces the value of `lower`.
 fn always_reported(cluster: &Cluster<'_>, lower: (Rank, Value), upper: (Rank, Value)) -> Option<Refutation> {
     let holders = cluster.holders(lower.0);
     let mut absent = cluster.all().difference(cluster.may_have_promised_from(lower.0 + 1));
@@ -111,57 +129,66 @@ fn always_reported(cluster: &Cluster<'_>, lower: (Rank, Value), upper: (Rank, Va
     if cluster.all().difference(holders).difference(absent).len() >= cluster.majority() {
         return None;
     }
-    let (reporters, ballot, value) = (holders.difference(absent), cluster.ballot(lower.0), cluster.values[lower.1]);
-    let mut first = accepted(cluster, lower);
+    let reporters = holders.difference(absent);
+    let ballot = cluster.ballot(lower.0);
+    let value = cluster.values[lower.1];
+    let mut first = describe_acceptance(cluster, lower);
     if holders.len() >= cluster.majority() {
-        first += &format!(". That is {}, so {value} is chosen", cluster.a_majority());
+        first += &format!(". That is {}, so {value} is chosen", cluster.describe_majority());
     }
     let mut steps = vec![step(first + ".", cells(holders, PROPOSAL))];
-    steps.extend(left_out(cluster, absent, &format!("any ballot above {ballot}")));
-    steps.push(Finding::says(format!(
+    steps.extend(explain_non_promisers(cluster, absent, &format!("any ballot above {ballot}")));
+    steps.push(Finding::new(format!(
         "Every later ballot needs promises from {}, which includes {}. That acceptor accepted {value} before it \
          promised, or it would have refused ballot {ballot}, so it reports {value}. A proposer must adopt the highest \
          report, so the next proposal after ballot {ballot} is {value}, and by induction so is every later one.",
-        cluster.a_majority(),
-        cluster.or(reporters),
+        cluster.describe_majority(),
+        cluster.names_with_or(reporters),
     )));
-    steps.push(step(format!("But {}.", accepted(cluster, upper)), cells(cluster.holders(upper.0), PROPOSAL)));
+    steps
+        .push(step(format!("But {}.", describe_acceptance(cluster, upper)), cells(cluster.holders(upper.0), PROPOSAL)));
     Some(Refutation { claim: could_not_propose(cluster, upper), steps, depends_on_numbers: false })
 }
 
-/// The rows show all acceptances, and lack the report that `proposal` needs.
+/// Refutes a proposal that requires an unseen report, if the input shows every acceptance.
 fn never_reported(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> Option<Refutation> {
-    let need = need(cluster, proposal).filter(|_| cluster.may_have_accepted(0).is_empty())?;
+    if !cluster.may_have_accepted(0).is_empty() {
+        return None;
+    }
+    let requirement = explain_required_report(cluster, proposal)?;
     let text = "The histories show no such report, and a proposer must adopt the highest one that it gets.";
-    let steps = vec![need, Finding::says(text)];
+    let steps = vec![requirement, Finding::new(text)];
     Some(Refutation { claim: could_not_propose(cluster, proposal), steps, depends_on_numbers: false })
 }
 
+/// Refutes a position with more different values than the acceptors can hold at once.
 fn too_many_values(cluster: &Cluster<'_>) -> Option<Refutation> {
     let is_held = |value: &Value| cluster.rows.iter().any(|row| row.accepted.is_some_and(|(_, own)| own == *value));
-    let values: Vec<&str> = (0..cluster.other_value()).filter(is_held).map(|value| cluster.values[value]).collect();
-    let most = cluster.most_values();
-    (values.len() > most).then(|| {
-        let (most, rows) = (number(most), cluster.select(|row| row.accepted.is_some()));
-        let rule = format!(
-            "A ballot can bring in a new value only if {} promises it without having accepted anything.",
-            cluster.a_majority()
-        );
-        let limit = format!(
-            "Take the ballots in ascending order, up to the one after which {most} acceptors have accepted something. \
-             At that point they hold at most {most} values. Every majority includes one of them, so each later ballot \
-             hears of an accepted value and must adopt it."
-        );
-        let facts = format!("But the rows show {} values: {}.", number(values.len()), and(&values));
-        Refutation {
-            claim: format!("{} acceptors can hold at most {most} different values", number(cluster.rows.len())),
-            steps: vec![Finding::says(rule), Finding::says(limit), step(facts, cells(rows, PROPOSAL))],
-            depends_on_numbers: false,
-        }
+    let values: Vec<&str> = (0..cluster.fresh_value()).filter(is_held).map(|value| cluster.values[value]).collect();
+    let max_values = cluster.max_values();
+    if values.len() <= max_values {
+        return None;
+    }
+    let max_values = number(max_values);
+    let rows = cluster.select(|row| row.accepted.is_some());
+    let rule = format!(
+        "A ballot can bring in a new value only if {} promises it without having accepted anything.",
+        cluster.describe_majority()
+    );
+    let limit = format!(
+        "Take the ballots in ascending order, up to the one after which {max_values} acceptors have accepted \
+         something. At that point they hold at most {max_values} values. Every majority includes one of them, so \
+         each later ballot hears of an accepted value and must adopt it."
+    );
+    let facts = format!("But the rows show {} values: {}.", number(values.len()), and(&values));
+    Some(Refutation {
+        claim: format!("{} acceptors can hold at most {max_values} different values", number(cluster.rows.len())),
+        steps: vec![Finding::new(rule), Finding::new(limit), step(facts, cells(rows, PROPOSAL))],
+        depends_on_numbers: false,
     })
 }
 
-/// Two new values follow `lower`, but only one majority avoids its holders.
+/// Refutes two new values after `lower` if only one majority avoids the holders of `lower`.
 fn one_majority_left(cluster: &Cluster<'_>, lower: (Rank, Value)) -> Option<Refutation> {
     let later = cluster.proposals().into_iter().filter(|(rank, value)| *rank > lower.0 && *value != lower.1);
     let first = later.clone().next()?;
@@ -171,23 +198,24 @@ fn one_majority_left(cluster: &Cluster<'_>, lower: (Rank, Value)) -> Option<Refu
     if members.len() != cluster.majority() || !cluster.may_have_accepted_above(lower.0).is_subset(members) {
         return None;
     }
-    let (ballot, absent) = (cluster.ballot(lower.0), cluster.all().difference(members).difference(holders));
+    let ballot = cluster.ballot(lower.0);
+    let absent = cluster.all().difference(members).difference(holders);
     let [old, one, other] = [lower, first, second].map(|(_, value)| cluster.values[value]);
     let rows = holders.union(cluster.holders(first.0)).union(cluster.holders(second.0));
-    let facts = and([lower, first, second].map(|proposal| accepted(cluster, proposal)));
+    let facts = and([lower, first, second].map(|proposal| describe_acceptance(cluster, proposal)));
     let mut steps = vec![step(facts + ".", cells(rows, PROPOSAL))];
-    steps.extend(left_out(cluster, absent, &format!("any ballot above {ballot}")));
-    steps.push(Finding::says(format!(
-        "Take the first ballot above {ballot} in which {one} was accepted, and the first in which {other} was. A promise \
-         from {} would have reported {old} and forced another value on either, so both got their promises from {}, \
-         the only other majority.",
-        cluster.or(holders),
-        cluster.and(members),
+    steps.extend(explain_non_promisers(cluster, absent, &format!("any ballot above {ballot}")));
+    steps.push(Finding::new(format!(
+        "Take the first ballot above {ballot} in which {one} was accepted, and the first in which {other} was. A \
+         promise from {} would have reported {old} and forced another value on either, so both got their promises \
+         from {}, the only other majority.",
+        cluster.names_with_or(holders),
+        cluster.names(members),
     )));
-    steps.push(Finding::says(format!(
+    steps.push(Finding::new(format!(
         "But {} accepted the earlier of these two proposals, and so reported a proposal above ballot {ballot} to the \
          later ballot. Its proposer had to adopt the highest report, and could not bring in a new value.",
-        cluster.or(members),
+        cluster.names_with_or(members),
     )));
     Some(Refutation {
         claim: format!("{one} and {other} cannot both have been proposed after {old}"),
@@ -196,7 +224,8 @@ fn one_majority_left(cluster: &Cluster<'_>, lower: (Rank, Value)) -> Option<Refu
     })
 }
 
-/// The numbers just above `lower` are taken by other values, and every majority after them includes one of their holders.
+/// Refutes `upper` if the consecutive ballots from `lower` on have other values, and every later majority includes one
+/// of their holders.
 fn no_ballot_between(cluster: &Cluster<'_>, lower: (Rank, Value), upper: (Rank, Value)) -> Option<Refutation> {
     let proposals = cluster.proposals();
     let is_taken = |rank: &Rank| proposals.iter().any(|(own, value)| own == rank && *value != upper.1);
@@ -206,22 +235,24 @@ fn no_ballot_between(cluster: &Cluster<'_>, lower: (Rank, Value), upper: (Rank, 
     if members.difference(holders).len() >= cluster.majority() {
         return None;
     }
-    let (from, to, value) = (cluster.ballot(lower.0), cluster.ballot(first), cluster.values[upper.1]);
+    let from = cluster.ballot(lower.0);
+    let to = cluster.ballot(first);
+    let value = cluster.values[upper.1];
     let taken = and((lower.0..first).map(|rank| cluster.ballot(rank).to_string()));
     let reporters = holders.intersection(members);
     let opening = format!(
         "{}. Ballots {taken} proposed other values, so the first ballot above {from} that proposed {value} is {to}{}.",
-        accepted(cluster, upper),
+        describe_acceptance(cluster, upper),
         if first < upper.0 { " or a higher one" } else { "" },
     );
     let mut steps = vec![step(opening, cells(cluster.holders(upper.0).union(holders), PROPOSAL))];
-    steps.extend(left_out(cluster, cluster.all().difference(members), "that ballot"));
-    steps.push(Finding::says(format!(
+    steps.extend(explain_non_promisers(cluster, cluster.all().difference(members), "that ballot"));
+    steps.push(Finding::new(format!(
         "That ballot needed promises from {}, which includes {}, and {}. So the highest report was of ballot {from} \
          or later, it was not {value}, and the proposer had to adopt it.",
-        cluster.a_majority(),
-        cluster.or(reporters),
-        reports(cluster, reporters, first),
+        cluster.describe_majority(),
+        cluster.names_with_or(reporters),
+        describe_reports(cluster, reporters, first),
     )));
     Some(Refutation { claim: could_not_propose(cluster, upper), steps, depends_on_numbers: true })
 }
@@ -234,33 +265,36 @@ fn could_not_propose(cluster: &Cluster<'_>, (ballot, value): (Rank, Value)) -> S
     format!("ballot {} could not have proposed {}", cluster.ballot(ballot), cluster.values[value])
 }
 
-/// Says that the promises of `absent` are too low for `ballots`, unless it is empty.
-fn left_out(cluster: &Cluster<'_>, absent: NodeSet, ballots: &str) -> Option<Finding> {
+/// Explains that the promises of `absent` are too low for `ballots`, unless it is empty.
+fn explain_non_promisers(cluster: &Cluster<'_>, absent: NodeSet, ballots: &str) -> Option<Finding> {
     let subject = form(absent.len(), "it has", "they have");
-    let text = format!("{}, so {subject} not promised {ballots}.", promises(cluster, absent));
+    let text = format!("{}, so {subject} not promised {ballots}.", describe_promises(cluster, absent));
     (!absent.is_empty()).then(|| step(text, cells(absent, PROMISE)))
 }
 
 /// Returns a clause such as "S1 and S2 have accepted red in ballot 3".
-pub fn accepted(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> String {
+pub fn describe_acceptance(cluster: &Cluster<'_>, proposal: (Rank, Value)) -> String {
     let rows = cluster.select(|row| row.proposals().contains(&proposal));
-    let (have, value) = (form(rows.len(), "has", "have"), cluster.values[proposal.1]);
-    format!("{} {have} accepted {value} in ballot {}", cluster.and(rows), cluster.ballot(proposal.0))
+    let have = form(rows.len(), "has", "have");
+    let value = cluster.values[proposal.1];
+    format!("{} {have} accepted {value} in ballot {}", cluster.names(rows), cluster.ballot(proposal.0))
 }
 
-/// Returns a clause such as "S1 reports red from ballot 3 and S2 reports blue from ballot 4", for the promises of `ballot`.
-fn reports(cluster: &Cluster<'_>, rows: NodeSet, ballot: Rank) -> String {
+/// Returns a clause such as "S1 reports red from ballot 3 and S2 reports blue from ballot 4", for the promises of
+/// `ballot`.
+fn describe_reports(cluster: &Cluster<'_>, rows: NodeSet, ballot: Rank) -> String {
     and(cluster.proposals().into_iter().filter_map(|proposal| {
         let holders = cluster
             .select(|row| row.proposals().iter().rfind(|(rank, _)| *rank < ballot) == Some(&proposal))
             .intersection(rows);
         let report = form(holders.len(), "reports", "report");
-        (!holders.is_empty()).then(|| format!("{} {report} {}", cluster.and(holders), cluster.proposal(proposal)))
+        (!holders.is_empty())
+            .then(|| format!("{} {report} {}", cluster.names(holders), cluster.describe_proposal(proposal)))
     }))
 }
 
 /// Returns a clause such as "S1 has promised only ballot 2 and S2 has promised nothing".
-fn promises(cluster: &Cluster<'_>, rows: NodeSet) -> String {
+fn describe_promises(cluster: &Cluster<'_>, rows: NodeSet) -> String {
     let lists: BTreeSet<&[Rank]> = rows.iter().map(|node| cluster.rows[node.index()].promises()).collect();
     and(lists.into_iter().map(|ranks| {
         let promisers = cluster.select(|row| row.promises() == ranks).intersection(rows);
@@ -269,6 +303,6 @@ fn promises(cluster: &Cluster<'_>, rows: NodeSet) -> String {
             0 => "nothing".to_owned(),
             count => format!("only {} {ballots}", form(count, "ballot", "ballots")),
         };
-        format!("{} {} promised {what}", cluster.and(promisers), form(promisers.len(), "has", "have"))
+        format!("{} {} promised {what}", cluster.names(promisers), form(promisers.len(), "has", "have"))
     }))
 }

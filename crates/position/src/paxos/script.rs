@@ -1,14 +1,15 @@
-//! A history as a run of the engine, one ballot after the other.
+//! Turns a Paxos history into a simulated run that reaches a position (the acceptor states that the user entered), one
+//! ballot at a time. Each ballot gets a panel: a captioned snapshot of the acceptors.
 //!
-//! The scenario assigns each ballot to a node among its promisers. Messages that the history has no use for are dropped, so no
-//! node learns a decision before the position. A node's messages to itself cannot be dropped: a proposer that must not accept
-//! its own proposal crashes at the moment at which it sends it.
+//! The proposer of a ballot is one of the nodes that promise it. Messages that the history does not need are dropped,
+//! so no node learns a decision early. A node's messages to itself cannot be dropped, so a proposer that must not
+//! accept its own proposal crashes just after sending it.
 
-use super::cluster::{Cluster, PLENTY, Value};
+use super::cluster::{Cluster, SPARE_BALLOTS, Value};
 use super::history::{History, Vote};
 use super::numbering::Rank;
 use crate::answer::{Panel, Run};
-use crate::player::{Messages, Player, renaming};
+use crate::player::{MessageFilter, Player, describe_renaming};
 use crate::position::{Acceptors, Position, Promised};
 use consensus_engine::internal::english::form;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -31,18 +32,23 @@ struct Attempt {
 pub fn reach(cluster: &Cluster<'_>, history: &History, title: &str) -> Option<Run> {
     let attempts = attempts(cluster, history, None)?;
     let mut script = Script::reach(cluster, history, &attempts, &attempts).ok()?;
-    script.player.tidy().ok()?;
+    script.player.quiesce().ok()?;
     Some(script.finish(title, None))
 }
 
-/// Returns a run that opens in the position. The late acceptances of the history follow, and then, if `next` is given, a new
-/// ballot that chooses its value with the promises of its quorum.
-pub fn go_on(cluster: &Cluster<'_>, history: &History, next: Option<(NodeSet, Value)>, title: &str) -> Option<Run> {
+/// Returns a run that opens in the position. The late acceptances of the history follow, and then, if `next` is given,
+/// a new ballot that chooses its value with the promises of its quorum.
+pub fn continue_from_position(
+    cluster: &Cluster<'_>,
+    history: &History,
+    next: Option<(NodeSet, Value)>,
+    title: &str,
+) -> Option<Run> {
     let attempts = attempts(cluster, history, next)?;
     let (past, future) = attempts.split_at(attempts.len() - usize::from(next.is_some()));
     let mut script = Script::reach(cluster, history, &attempts, past).ok()?;
     if history.late().next().is_none() {
-        script.player.tidy().ok()?;
+        script.player.quiesce().ok()?;
     }
     let opens_at_us = script.player.mark();
     script.panels.clear();
@@ -51,7 +57,7 @@ pub fn go_on(cluster: &Cluster<'_>, history: &History, next: Option<(NodeSet, Va
     Some(script.finish(title, Some(opens_at_us)))
 }
 
-/// Returns all ballots of a run, each with a proposer. A node has only one value of its own.
+/// Plans all ballots of a run and assigns their proposers. Each node can get only one value from a client.
 fn attempts(cluster: &Cluster<'_>, history: &History, next: Option<(NodeSet, Value)>) -> Option<Vec<Attempt>> {
     let ballots: BTreeSet<Rank> = history.votes.iter().map(|vote| vote.ballot).chain(cluster.ballots()).collect();
     let mut phases = Vec::new();
@@ -63,30 +69,33 @@ fn attempts(cluster: &Cluster<'_>, history: &History, next: Option<(NodeSet, Val
     }
     if let Some((quorum, value)) = next {
         let first = phases.last().map_or(1, |(ballot, _)| ballot + 1);
-        let ballot = cluster.numbering.pick(first..=first + PLENTY, |node| quorum.contains(node));
+        let ballot = cluster.numbering.pick(first..=first + SPARE_BALLOTS, |node| quorum.contains(node));
         phases.push((ballot, Some((quorum, Vote { ballot, value, acceptors: quorum, late: None }))));
     }
-    let mut own: Vec<Option<Value>> = vec![None; cluster.rows.len()];
+    let mut client_values: Vec<Option<Value>> = vec![None; cluster.rows.len()];
     let attempts = phases.into_iter().map(|(ballot, phase_2): (Rank, Option<(NodeSet, Vote)>)| {
         let (candidates, acceptors, value) = match phase_2 {
             Some((quorum, vote)) => (quorum, vote.acceptors, vote.value),
-            None => (cluster.promisers(ballot), cluster.all(), cluster.other_value()),
+            None => (cluster.promisers(ballot), cluster.all(), cluster.fresh_value()),
         };
-        let is_free = phase_2.is_some() && history.report(candidates, ballot).is_none();
+        let has_free_choice = phase_2.is_some() && history.report(candidates, ballot).is_none();
         // A message from a node to itself cannot be delayed.
         let late = phase_2.and_then(|(_, vote)| vote.late);
-        let fits =
-            |node: &NodeId| late != Some(*node) && (!is_free || own[node.index()].is_none_or(|own| own == value));
+        let has_other_value = |node: &NodeId| client_values[node.index()].is_some_and(|requested| requested != value);
+        let can_propose = |node: &NodeId| late != Some(*node) && (!has_free_choice || !has_other_value(node));
         let named = cluster.numbering.proposer(ballot);
-        let oddity = |node: &NodeId| (named != Some(*node), !acceptors.contains(*node), own[node.index()].is_some());
-        let proposer = candidates.iter().filter(fits).min_by_key(oddity)?;
-        let request = own[proposer.index()].is_none().then_some(value);
-        own[proposer.index()].get_or_insert(value);
+        // Prefer the node that the ballot names, then one that accepts it, then one that has not proposed yet.
+        let penalty =
+            |node: &NodeId| (named != Some(*node), !acceptors.contains(*node), client_values[node.index()].is_some());
+        let proposer = candidates.iter().filter(can_propose).min_by_key(penalty)?;
+        let request = client_values[proposer.index()].is_none().then_some(value);
+        client_values[proposer.index()].get_or_insert(value);
         Some(Attempt { ballot, proposer, request, phase_2 })
     });
     attempts.collect()
 }
 
+/// A run under construction.
 struct Script<'a> {
     cluster: &'a Cluster<'a>,
     history: &'a History,
@@ -96,14 +105,15 @@ struct Script<'a> {
 }
 
 impl<'a> Script<'a> {
-    /// Plays the ballots `past` and the crashes.
+    /// Plays the ballots in `past`, crashes the nodes that are down, and checks that the result is the position.
     fn reach(
         cluster: &'a Cluster<'a>,
         history: &'a History,
         attempts: &'a [Attempt],
         past: &[Attempt],
     ) -> Result<Script<'a>, String> {
-        let ballots: Vec<u64> = attempts.iter().map(|attempt| cluster.numbering.in_run(attempt.ballot)).collect();
+        let ballots: Vec<u64> =
+            attempts.iter().map(|attempt| cluster.numbering.simulated_ballot(attempt.ballot)).collect();
         let proposers: Vec<u8> = attempts.iter().map(|attempt| attempt.proposer.0).collect();
         let settings = json!({ "distinguished_learner": true, "ballots": ballots, "proposers": proposers });
         let player = Player::new("paxos", cluster.rows.len(), settings)?;
@@ -114,13 +124,17 @@ impl<'a> Script<'a> {
             script.add_panel(attempt)?;
         }
         let down = cluster.all().difference(cluster.up());
-        down.iter().try_for_each(|node| script.player.crash(node.index()))?;
+        for node in down.iter() {
+            script.player.crash(node.index())?;
+        }
         let state = script.state()?;
-        if !script.is_typed(&state) {
+        if !script.matches_input(&state) {
             return Err("The run has missed the position.".to_owned());
         }
-        if let Some(last) = script.panels.last_mut().filter(|_| !down.is_empty()) {
-            last.caption += &format!(" Then {} {}.", cluster.and(down), form(down.len(), "crashes", "crash"));
+        if !down.is_empty()
+            && let Some(last) = script.panels.last_mut()
+        {
+            last.caption += &format!(" Then {} {}.", cluster.names(down), form(down.len(), "crashes", "crash"));
             last.state = Position::Paxos(state);
         }
         Ok(script)
@@ -128,7 +142,8 @@ impl<'a> Script<'a> {
 
     /// Plays a ballot up to its acceptances.
     fn play(&mut self, attempt: &Attempt) -> Result<(), String> {
-        let (cluster, proposer) = (self.cluster, attempt.proposer.index());
+        let cluster = self.cluster;
+        let proposer = attempt.proposer.index();
         if self.player.world().cluster().summary(attempt.proposer).is_some_and(|node| node.role == "proposer") {
             // A proposer stays in its ballot until it hears of a higher one or restarts.
             self.player.crash(proposer)?;
@@ -142,9 +157,9 @@ impl<'a> Script<'a> {
         let Some((quorum, vote)) = attempt.phase_2 else { return self.deliver(attempt, "Prepare", promisers) };
         self.deliver(attempt, "Prepare", quorum)?;
         if vote.acceptors.contains(attempt.proposer) {
-            self.player.deliver(Messages::of("Promise"), Count::All)?;
+            self.player.deliver(MessageFilter::of("Promise"), Count::All)?;
         } else {
-            self.player.deliver_and_crash(Messages::of("Promise"), proposer)?;
+            self.player.deliver_and_crash(MessageFilter::of("Promise"), proposer)?;
             self.player.restart(proposer)?;
         }
         self.deliver(attempt, "Prepare", promisers.difference(quorum))?;
@@ -153,30 +168,34 @@ impl<'a> Script<'a> {
 
     /// Delivers the proposer's messages of one kind to some rows.
     fn deliver(&mut self, attempt: &Attempt, kind: &'static str, to: NodeSet) -> Result<(), String> {
-        let messages = Messages { from: Some(attempt.proposer.index()), ..Messages::of(kind) };
-        to.iter().try_for_each(|to| self.player.deliver(Messages { to: Some(to.index()), ..messages }, Count::All))
+        let messages = MessageFilter { from: Some(attempt.proposer.index()), ..MessageFilter::of(kind) };
+        to.iter().try_for_each(|to| self.player.deliver(MessageFilter { to: Some(to.index()), ..messages }, Count::All))
     }
 
     /// Drops what a ballot has left in flight, except for the messages to a row that accepts a proposal late.
     fn drop_rest(&mut self, attempt: &Attempt) -> Result<(), String> {
         let Some((_, late)) = self.history.late().find(|(vote, _)| vote.ballot <= attempt.ballot) else {
-            return self.player.drop(Messages::default(), Count::All);
+            return self.player.drop(MessageFilter::default(), Count::All);
         };
         let others = self.cluster.all().difference(NodeSet::of(late)).iter();
-        let mut useless = others.map(|to| Messages { to: Some(to.index()), ..Messages::default() });
-        useless.try_for_each(|messages| self.player.drop(messages, Count::All))?;
-        self.player.drop(Messages::of("Prepare"), Count::All)
+        for to in others {
+            self.player.drop(MessageFilter { to: Some(to.index()), ..MessageFilter::default() }, Count::All)?;
+        }
+        self.player.drop(MessageFilter::of("Prepare"), Count::All)
     }
 
     /// Delivers the delayed Accept of a ballot, if it has one.
     fn accept_late(&mut self, attempt: &Attempt) -> Result<(), String> {
         let Some((_, Vote { late: Some(late), value, .. })) = attempt.phase_2 else { return Ok(()) };
-        let (cluster, proposer) = (self.cluster, attempt.proposer.index());
+        let cluster = self.cluster;
+        let proposer = attempt.proposer.index();
         let restarts = self.restart(NodeSet::of(late))?;
-        let accept = Messages { kind: Some("Accept"), ..Messages::between(proposer, late.index()) };
+        let accept = MessageFilter { kind: Some("Accept"), ..MessageFilter::between(proposer, late.index()) };
         self.player.deliver(accept, Count::Number(1))?;
-        self.player.drop(Messages::default(), Count::All)?;
-        let (name, value, ballot) = (cluster.name(late), cluster.values[value], cluster.ballot(attempt.ballot));
+        self.player.drop(MessageFilter::default(), Count::All)?;
+        let name = cluster.name(late);
+        let value = cluster.values[value];
+        let ballot = cluster.ballot(attempt.ballot);
         self.panels.push(Panel {
             title: format!("A delayed Accept of ballot {ballot} arrives"),
             caption: format!("{restarts}{name} has promised no higher ballot, so it accepts {value}."),
@@ -191,16 +210,23 @@ impl<'a> Script<'a> {
         let restarts = self.restart(attempt.phase_2.map(|(quorum, _)| quorum).unwrap_or_default())?;
         self.play(attempt)?;
         self.add_panel(attempt)?;
-        self.panels.last_mut().into_iter().for_each(|panel| panel.caption.insert_str(0, &restarts));
-        ["Prepare", "Accept"].into_iter().try_for_each(|kind| self.player.drop(Messages::of(kind), Count::All))?;
+        if let Some(panel) = self.panels.last_mut() {
+            panel.caption.insert_str(0, &restarts);
+        }
+        for kind in ["Prepare", "Accept"] {
+            self.player.drop(MessageFilter::of(kind), Count::All)?;
+        }
         self.player.settle()
     }
 
-    /// Restarts those of `rows` that are down, and returns a sentence about them with a space behind it.
+    /// Restarts the crashed nodes among `rows`. Returns a sentence about them with a trailing space, or an empty
+    /// string.
     fn restart(&mut self, rows: NodeSet) -> Result<String, String> {
         let down = rows.difference(self.player.world().up());
-        down.iter().try_for_each(|node| self.player.restart(node.index()))?;
-        let sentence = format!("{} {}. ", self.cluster.and(down), form(down.len(), "restarts", "restart"));
+        for node in down.iter() {
+            self.player.restart(node.index())?;
+        }
+        let sentence = format!("{} {}. ", self.cluster.names(down), form(down.len(), "restarts", "restart"));
         Ok(if down.is_empty() { String::new() } else { sentence })
     }
 
@@ -216,72 +242,79 @@ impl<'a> Script<'a> {
     }
 
     fn caption(&self, attempt: &Attempt) -> String {
-        let (cluster, proposer) = (self.cluster, self.cluster.name(attempt.proposer));
+        let cluster = self.cluster;
+        let proposer = self.cluster.name(attempt.proposer);
         let Some((quorum, Vote { ballot, value, acceptors, .. })) = attempt.phase_2 else {
             let rows = cluster.promisers(attempt.ballot);
             let promise = form(rows.len(), "promises", "promise");
-            return format!("{} {promise}, and the ballot gets no further.", cluster.and(rows));
+            return format!("{} {promise}, and the ballot gets no further.", cluster.names(rows));
         };
         let value = cluster.values[value];
         let choice = match self.history.report(quorum, ballot) {
             None => format!("No promise reports a value, so {proposer} proposes {value}"),
             Some(report) => {
-                format!("The highest report is {}, so {proposer} must propose it", cluster.proposal(report))
+                format!("The highest report is {}, so {proposer} must propose it", cluster.describe_proposal(report))
             }
         };
         let crash = if acceptors.contains(attempt.proposer) { "" } else { ", but crashes before it accepts it itself" };
-        let accept = format!("{} {} it", cluster.and(acceptors), form(acceptors.len(), "accepts", "accept"));
+        let accept = format!("{} {} it", cluster.names(acceptors), form(acceptors.len(), "accepts", "accept"));
         let outcome = match acceptors.len() {
             0 => "Its Accept is delayed.".to_owned(),
-            some if some < cluster.majority() => format!("Only {accept}."),
+            count if count < cluster.majority() => format!("Only {accept}."),
             _ => format!("{accept}, so {value} is chosen."),
         };
-        format!("{} {}. {choice}{crash}. {outcome}", cluster.and(quorum), form(quorum.len(), "promises", "promise"))
+        format!("{} {}. {choice}{crash}. {outcome}", cluster.names(quorum), form(quorum.len(), "promises", "promise"))
     }
 
-    /// Returns the state of the nodes, with the names and ballots as they were typed.
+    /// Returns the state of the nodes, with the names and ballots as they were given.
     fn state(&self) -> Result<Acceptors, String> {
         let cluster = self.cluster;
         let Position::Paxos(mut state) = Position::of_run(self.player.world())? else {
             return Err("The run is not one of Paxos.".to_owned());
         };
         let ranks = || self.attempts.iter().map(|attempt| attempt.ballot);
-        for (node, typed) in state.nodes.iter_mut().zip(&cluster.typed.nodes) {
-            node.name.clone_from(&typed.name);
+        for (node, input) in state.nodes.iter_mut().zip(&cluster.input.nodes) {
+            node.name.clone_from(&input.name);
             let Some(disk) = &mut node.state else { continue };
             let promised = if let Promised::Ballot(ballot) = &mut disk.promised { Some(ballot) } else { None };
             for ballot in promised.into_iter().chain(disk.accepted.as_mut().map(|proposal| &mut proposal.ballot)) {
-                let rank = ranks().find(|rank| cluster.numbering.in_run(*rank) == u64::from(ballot.round));
+                let rank = ranks().find(|rank| cluster.numbering.simulated_ballot(*rank) == u64::from(ballot.round));
                 *ballot = cluster.ballot(rank.ok_or("The run has a ballot that is not assigned.")?);
             }
         }
         Ok(state)
     }
 
-    /// Returns whether a state agrees with the typed rows. In the engine, an acceptance raises the promise.
-    fn is_typed(&self, state: &Acceptors) -> bool {
-        let rows = self.cluster.typed.nodes.iter().zip(&state.nodes).zip(self.cluster.all().iter());
-        rows.filter_map(|((typed, real), node)| Some((typed.state.as_ref()?, real.state.as_ref()?, node))).all(
-            |(typed, real, node)| {
-                let is_open = typed.promised == Promised::Unknown || self.cluster.lagging_promises().contains(node);
-                typed.accepted == real.accepted && (is_open || typed.promised == real.promised)
-            },
-        )
+    /// Returns whether a state agrees with the given rows. In the engine, an acceptance raises the promise.
+    fn matches_input(&self, state: &Acceptors) -> bool {
+        self.cluster.all().iter().all(|node| {
+            let Some(expected) = &self.cluster.input.nodes[node.index()].state else { return true };
+            let Some(actual) = &state.nodes[node.index()].state else { return true };
+            let allows_any_promise =
+                expected.promised == Promised::Unknown || self.cluster.lagging_promises().contains(node);
+            expected.accepted == actual.accepted && (allows_any_promise || expected.promised == actual.promised)
+        })
     }
 
+    /// Exports the run, with an introduction for the viewer.
     fn finish(self, title: &str, opens_at_us: Option<u64>) -> Run {
         let cluster = self.cluster;
         let names: Vec<&str> = cluster.all().iter().map(|node| cluster.name(node)).collect();
         let dotted = cluster.ballots().last().copied().filter(|rank| cluster.ballot(*rank).proposer.is_some());
         let numbers = dotted.map(|rank| {
-            let (typed, number) = (cluster.ballot(rank), cluster.numbering.in_run(rank));
-            format!("Ballots are written without the dot, so {typed} is {number}.")
+            let ballot = cluster.ballot(rank);
+            let number = cluster.numbering.simulated_ballot(rank);
+            format!("Ballots are written without the dot, so {ballot} is {number}.")
         });
         let story = match opens_at_us {
             Some(_) => self.panels.iter().map(|panel| format!("{}. {}", panel.title, panel.caption)).collect(),
-            None => vec!["The run has reached the position. Step back to see how. To play on, select a node: crash it, or let it propose.".to_owned()],
+            None => vec![
+                "The run has reached the position. Step back to see how. To play on, select a node: crash it, or let \
+                 it propose."
+                    .to_owned(),
+            ],
         };
-        let watch: Vec<String> = renaming(&names).into_iter().chain(numbers).chain(story).collect();
+        let watch: Vec<String> = describe_renaming(&names).into_iter().chain(numbers).chain(story).collect();
         Run { scenario: self.player.scenario(title, &watch.join(" "), opens_at_us), panels: self.panels }
     }
 }

@@ -1,12 +1,16 @@
-//! The search for the proposals that lead to a position.
+//! Searches for a Paxos history that leads to a position (the acceptor states that the user entered).
 //!
-//! An acceptor takes part in ballots in ascending order, so every run can be sorted by ballot. The search goes from the highest
-//! ballot down. Each proposal leaves a *demand*: a majority of promises must report its value as the highest, or report
-//! nothing. A lower ballot meets the demand if one of its members accepts that value. A member that accepts another value
-//! leaves the demand, which fails when fewer than a majority remain. Unused numbers can hold further ballots, and acceptors can
-//! have accepted proposals that they replaced later. The search tries all of these that meet a demand, the simplest first.
+//! An acceptor takes part in ballots in ascending order, so every run can be sorted by ballot. The search goes from the
+//! highest ballot down. Each proposal adds a *constraint* on the lower ballots: a majority of promises must report its
+//! value as the highest, or report nothing. The constraint's *members* are the acceptors that could be in that
+//! majority. It is met once a member accepts the value in a lower ballot. A member that accepts another value is
+//! removed, and the constraint fails when fewer than a majority remain.
+//!
+//! The position may hide events: ballots that it does not mention, and acceptances that were overwritten later. The
+//! search tries all of those that meet a constraint, cheapest history first. A *late* acceptance is one that happens
+//! after the position, because its message was delayed.
 
-use super::cluster::{Cluster, PLENTY, Value, subsets};
+use super::cluster::{Cluster, SPARE_BALLOTS, Value, subsets};
 use super::history::{History, Vote};
 use super::numbering::Rank;
 use crate::answer::Effort;
@@ -18,21 +22,15 @@ use std::collections::BinaryHeap;
 /// What a history must do, besides leading to the position.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Goal {
+    /// Nothing else is required.
     Reach,
     /// No majority accepts a proposal.
     ChooseNothing,
-    /// A new ballot can propose `value` after promises from a majority among `members`. Before that, `late` can accept older
-    /// ballots.
-    Propose {
-        value: Value,
-        members: NodeSet,
-        late: Option<NodeId>,
-    },
+    /// A new ballot can propose `value` after promises from a majority among `members`. Before that, `late` can accept
+    /// older ballots.
+    Propose { value: Value, members: NodeSet, late: Option<NodeId> },
     /// After the position, `late` accepts `value` from an older ballot.
-    Accept {
-        value: Value,
-        late: NodeId,
-    },
+    Accept { value: Value, late: NodeId },
 }
 
 /// The search has used up its steps.
@@ -60,22 +58,25 @@ impl Budget {
     }
 }
 
-/// What makes a history harder to tell.
-const UNTYPED_BALLOT_COST: usize = 8;
-const UNTYPED_ACCEPTANCE_COST: usize = 2;
+/// The budget that creating one search state uses.
+const STEPS_PER_STATE: usize = 8;
+
+// Penalties for events that make a history harder to explain.
+const HIDDEN_BALLOT_COST: usize = 8;
+const HIDDEN_ACCEPTANCE_COST: usize = 2;
 const FUTURE_PROMISES_COST: usize = 20;
 
-/// A typed ballot, or the unused numbers between two of them.
+/// One ballot of the position, or a range of unused ballots.
 #[derive(Clone, Copy)]
-struct Slot {
+struct BallotRange {
     first: Rank,
     last: Rank,
-    /// The typed value.
+    /// The value that the position shows for this ballot, if any.
     value: Option<Value>,
 }
 
 #[derive(Clone, Copy, PartialEq, Eq)]
-enum Kind {
+enum ConstraintKind {
     /// The promises come before the position.
     PastPromises,
     /// The promises can come after the position.
@@ -85,81 +86,89 @@ enum Kind {
 }
 
 #[derive(Clone, Copy)]
-struct Demand {
-    kind: Kind,
+struct Constraint {
+    kind: ConstraintKind,
     value: Value,
     members: NodeSet,
 }
 
-impl Demand {
-    fn implies(&self, other: &Demand) -> bool {
+impl Constraint {
+    fn implies(&self, other: &Constraint) -> bool {
         (self.kind, self.value) == (other.kind, other.value) && self.members.is_subset(other.members)
     }
 
     fn is_met(&self, value: Value, acceptors: NodeSet, late: NodeSet) -> bool {
         let counted = match self.kind {
-            Kind::PastPromises => acceptors,
-            Kind::FuturePromises => acceptors.union(late),
-            Kind::LateAcceptance => late,
+            ConstraintKind::PastPromises => acceptors,
+            ConstraintKind::FuturePromises => acceptors.union(late),
+            ConstraintKind::LateAcceptance => late,
         };
         self.value == value && !self.members.is_disjoint(counted)
     }
 }
 
-/// The situation below the ballots that are settled.
+/// A search state: the higher ballots are decided, and the lower ones must meet `constraints`.
 #[derive(Clone)]
 struct State {
-    /// The index of the next slot.
-    slot: usize,
-    /// The numbers of this slot that are taken.
+    /// The index of the ballot range to decide next.
+    range: usize,
+    /// The number of ballots in that range that already have a vote.
     used: Rank,
-    /// The acceptor that will still accept a lower ballot after the position, if any. It has no part in the past until then.
+    /// The acceptor that must still accept a lower ballot late, if any. It cannot have taken part in any ballot above
+    /// that one before the position.
     late: NodeSet,
-    demands: Vec<Demand>,
+    constraints: Vec<Constraint>,
     cost: usize,
-    /// The index of the state above, and the vote between the two. Its ballot is the first of its slot.
-    above: Option<(usize, Option<Vote>)>,
+    /// The index of the parent state, and the vote that led here. The vote provisionally has the first ballot of its
+    /// range.
+    parent: Option<(usize, Option<Vote>)>,
 }
 
 impl State {
-    /// Returns whether everything that completes `other` also completes this state of the same slot.
-    fn covers(&self, other: &State) -> bool {
-        let is_implied = |own: &Demand| other.demands.iter().any(|demand| demand.implies(own));
-        self.late == other.late && self.used <= other.used && self.demands.iter().all(is_implied)
+    /// Returns whether every solution for `other` also solves this state. Both must be at the same range.
+    fn subsumes(&self, other: &State) -> bool {
+        let is_implied = |own: &Constraint| other.constraints.iter().any(|constraint| constraint.implies(own));
+        self.late == other.late && self.used <= other.used && self.constraints.iter().all(is_implied)
     }
 }
 
 /// Returns the simplest history that leads to the position and reaches the goal, or `None` if there is none.
 pub fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Option<History>, GaveUp> {
+    // No ballot can have two values.
     if cluster.proposals().windows(2).any(|pair| pair[0].0 == pair[1].0) {
         return Ok(None);
     }
-    let (demand, late) = match goal {
+    let (constraint, late) = match goal {
         Goal::Reach | Goal::ChooseNothing => (None, None),
-        Goal::Propose { value, members, late } => (Some(Demand { kind: Kind::FuturePromises, value, members }), late),
+        Goal::Propose { value, members, late } => {
+            (Some(Constraint { kind: ConstraintKind::FuturePromises, value, members }), late)
+        }
         Goal::Accept { value, late } => {
-            (Some(Demand { kind: Kind::LateAcceptance, value, members: cluster.all() }), Some(late))
+            (Some(Constraint { kind: ConstraintKind::LateAcceptance, value, members: cluster.all() }), Some(late))
         }
     };
-    let (late, demands) = (NodeSet::from_iter(late), Vec::from_iter(demand));
-    let search = Search { cluster, goal, slots: slots(cluster) };
-    let mut states = vec![State { slot: 0, used: 0, late, demands, cost: 0, above: None }];
+    let late = NodeSet::from_iter(late);
+    let constraints = Vec::from_iter(constraint);
+    let search = Search { cluster, goal, ranges: ranges(cluster) };
+    let mut states = vec![State { range: 0, used: 0, late, constraints, cost: 0, parent: None }];
+    // Ordered by lowest cost, then most ranges decided, then lowest state index.
     let mut queue = BinaryHeap::from([(Reverse(0), 0, Reverse(0))]);
-    let mut expanded: Vec<Vec<usize>> = vec![Vec::new(); search.slots.len()];
-    while let Some((_, slot, Reverse(index))) = queue.pop() {
+    let mut expanded: Vec<Vec<usize>> = vec![Vec::new(); search.ranges.len()];
+    while let Some((_, range, Reverse(index))) = queue.pop() {
         let state = &states[index];
-        let Some(rivals) = expanded.get_mut(slot) else {
+        let Some(visited) = expanded.get_mut(range) else {
+            // All ranges are decided.
             if state.late.is_empty() {
                 return Ok(Some(search.history(&states, index)));
             }
             continue;
         };
-        let covering = rivals.iter().position(|rival| states[*rival].covers(state));
-        budget.spend(1 + covering.unwrap_or(rivals.len()))?;
-        if covering.is_none() {
-            rivals.push(index);
+        let subsumed_by = visited.iter().position(|other| states[*other].subsumes(state));
+        budget.spend(1 + subsumed_by.unwrap_or(visited.len()))?;
+        if subsumed_by.is_none() {
+            visited.push(index);
             for next in search.successors(state, index, budget)? {
-                queue.push((Reverse(next.cost), next.slot, Reverse(states.len())));
+                queue.push((Reverse(next.cost), next.range, Reverse(states.len())));
                 states.push(next);
             }
         }
@@ -167,113 +176,127 @@ pub fn search(cluster: &Cluster<'_>, goal: Goal, budget: &Budget) -> Result<Opti
     Ok(None)
 }
 
-/// Returns the slots from the highest to the lowest.
-fn slots(cluster: &Cluster<'_>) -> Vec<Slot> {
-    let mut slots = Vec::new();
-    let (mut first, proposals) = (1, cluster.proposals());
+/// Divides all ballots into ranges, highest first.
+fn ranges(cluster: &Cluster<'_>) -> Vec<BallotRange> {
+    let mut ranges = Vec::new();
+    let mut first = 1;
+    let proposals = cluster.proposals();
     for rank in cluster.ballots() {
-        slots.extend((first < rank).then(|| Slot { first, last: rank - 1, value: None }));
+        if first < rank {
+            ranges.push(BallotRange { first, last: rank - 1, value: None });
+        }
         let value = proposals.iter().find(|(own, _)| *own == rank).map(|(_, value)| *value);
-        slots.push(Slot { first: rank, last: rank, value });
+        ranges.push(BallotRange { first: rank, last: rank, value });
         first = rank + 1;
     }
-    slots.push(Slot { first, last: first + PLENTY, value: None });
-    slots.reverse();
-    slots
+    ranges.push(BallotRange { first, last: first + SPARE_BALLOTS, value: None });
+    ranges.reverse();
+    ranges
 }
 
 struct Search<'a> {
     cluster: &'a Cluster<'a>,
     goal: Goal,
-    slots: Vec<Slot>,
+    ranges: Vec<BallotRange>,
 }
 
 impl Search<'_> {
+    /// Returns the states that result from skipping the current range or adding one vote to it.
     fn successors(&self, state: &State, index: usize, budget: &Budget) -> Result<Vec<State>, GaveUp> {
-        let Slot { first, last, value: typed } = self.slots[state.slot];
+        let BallotRange { first, last, value: given_value } = self.ranges[state.range];
         let mut successors = Vec::new();
         if !state.late.is_subset(self.cluster.may_still_accept(first)) || self.has_too_many_values(state, last) {
             return Ok(successors);
         }
-        let mut values = Vec::from_iter(typed);
-        if typed.is_none() {
-            successors.push(State { slot: state.slot + 1, used: 0, above: Some((index, None)), ..state.clone() });
-            values.extend(state.demands.iter().map(|demand| demand.value).filter(|_| first + state.used <= last));
+        let mut values = Vec::from_iter(given_value);
+        if given_value.is_none() {
+            successors.push(State { range: state.range + 1, used: 0, parent: Some((index, None)), ..state.clone() });
+            let has_unused_ballot = first + state.used <= last;
+            if has_unused_ballot {
+                values.extend(state.constraints.iter().map(|constraint| constraint.value));
+            }
             values.sort_unstable();
             values.dedup();
         }
         let holders = self.cluster.holders(first);
         let candidates = self.cluster.may_have_accepted(first).difference(state.late);
         for value in values {
-            let met = |acceptors, late| state.demands.iter().filter(|d| d.is_met(value, acceptors, late)).count();
+            let count_met = |acceptors, late| {
+                state.constraints.iter().filter(|constraint| constraint.is_met(value, acceptors, late)).count()
+            };
             budget.spend(1 << candidates.len())?;
             for (added, late) in subsets(candidates).flat_map(|set| subsets(state.late).map(move |late| (set, late))) {
                 let acceptors = holders.union(added);
-                let all = met(acceptors, late);
-                let is_minimal = added.iter().all(|node| met(acceptors.difference(NodeSet::of(node)), late) < all)
-                    && (late.is_empty() || met(acceptors, NodeSet::default()) < all);
-                let is_barred = self.goal == Goal::ChooseNothing && acceptors.len() >= self.cluster.majority();
-                if is_minimal && !is_barred && !acceptors.union(late).is_empty() {
+                let met = count_met(acceptors, late);
+                // Every added acceptance must be needed to meet some constraint.
+                let is_minimal =
+                    added.iter().all(|node| count_met(acceptors.difference(NodeSet::of(node)), late) < met)
+                        && (late.is_empty() || count_met(acceptors, NodeSet::default()) < met);
+                let violates_goal = self.goal == Goal::ChooseNothing && acceptors.len() >= self.cluster.majority();
+                if is_minimal && !violates_goal && !acceptors.union(late).is_empty() {
                     let vote = Vote { ballot: first, value, acceptors, late: late.iter().next() };
-                    self.cast(state, index, vote, &mut successors);
+                    self.apply_vote(state, index, vote, &mut successors);
                 }
             }
         }
-        budget.spend(8 * successors.len())?;
+        budget.spend(STEPS_PER_STATE * successors.len())?;
         Ok(successors)
     }
 
-    /// Returns whether the demands and the typed proposals up to `ballot` have more values than can be in play at once.
+    /// Returns whether the constraints and the given proposals up to `ballot` need more values than the acceptors can
+    /// hold at once.
     fn has_too_many_values(&self, state: &State, ballot: Rank) -> bool {
         let cluster = self.cluster;
         let holders = cluster.select(|row| row.accepted.is_some_and(|(rank, _)| rank <= ballot));
         let held = holders.difference(state.late).iter().filter_map(|node| cluster.rows[node.index()].accepted);
-        let values = held.map(|(_, value)| value).chain(state.demands.iter().map(|demand| demand.value));
-        let count = values.fold(0_u32, |all, value| all | 1 << value).count_ones() as usize;
-        holders.len() >= cluster.most_values() && count > cluster.most_values()
+        let values = held.map(|(_, value)| value).chain(state.constraints.iter().map(|constraint| constraint.value));
+        let count = values.fold(0_u32, |mask, value| mask | 1 << value).count_ones() as usize;
+        holders.len() >= cluster.max_values() && count > cluster.max_values()
     }
 
-    /// Adds the states below a vote, unless the vote makes a demand fail.
-    fn cast(&self, state: &State, index: usize, vote: Vote, successors: &mut Vec<State>) {
-        let (cluster, Vote { ballot, value, acceptors, .. }) = (self.cluster, vote);
+    /// Adds the states that result from `vote` to `successors`, unless the vote makes a constraint fail.
+    fn apply_vote(&self, state: &State, index: usize, vote: Vote, successors: &mut Vec<State>) {
+        let cluster = self.cluster;
+        let Vote { ballot, value, acceptors, .. } = vote;
         let late = NodeSet::from_iter(vote.late);
-        let mut open: Vec<Demand> = state.demands.clone();
-        open.retain(|demand| !demand.is_met(value, acceptors, late));
-        for demand in open.iter_mut().filter(|demand| demand.kind != Kind::LateAcceptance) {
-            demand.members = demand.members.difference(acceptors);
-            if demand.members.len() < cluster.majority() {
+        let mut unmet: Vec<Constraint> = state.constraints.clone();
+        unmet.retain(|constraint| !constraint.is_met(value, acceptors, late));
+        for constraint in unmet.iter_mut().filter(|constraint| constraint.kind != ConstraintKind::LateAcceptance) {
+            constraint.members = constraint.members.difference(acceptors);
+            if constraint.members.len() < cluster.majority() {
                 return;
             }
         }
-        let is_typed = self.slots[state.slot].value.is_some();
-        let (slot, used) = if is_typed { (state.slot + 1, 0) } else { (state.slot, state.used + 1) };
+        let is_given = self.ranges[state.range].value.is_some();
+        let (range, used) = if is_given { (state.range + 1, 0) } else { (state.range, state.used + 1) };
         let added = acceptors.difference(cluster.holders(ballot));
-        let strangers = added.difference(cluster.select(|row| row.accepted.is_some_and(|(_, own)| own == value)));
+        let changed_value = added.difference(cluster.select(|row| row.accepted.is_some_and(|(_, own)| own == value)));
         let cost = state.cost
-            + UNTYPED_BALLOT_COST * usize::from(!is_typed)
-            + UNTYPED_ACCEPTANCE_COST * added.len()
-            + strangers.len();
-        // After a late acceptance, the acceptor either joins the past or accepts a still lower ballot late.
+            + HIDDEN_BALLOT_COST * usize::from(!is_given)
+            + HIDDEN_ACCEPTANCE_COST * added.len()
+            + changed_value.len();
+        // The late acceptor either has no further late acceptance, or also accepts a lower ballot late.
         for late in subsets(late).map(|done| state.late.difference(done)) {
-            let past = (Kind::PastPromises, cluster.may_have_promised(ballot).difference(late), cost);
-            let future = (Kind::FuturePromises, cluster.may_ever_promise(ballot), cost + FUTURE_PROMISES_COST);
+            let past = (ConstraintKind::PastPromises, cluster.may_have_promised(ballot).difference(late), cost);
+            let future =
+                (ConstraintKind::FuturePromises, cluster.may_ever_promise(ballot), cost + FUTURE_PROMISES_COST);
             for (kind, members, cost) in [past].into_iter().chain(acceptors.is_empty().then_some(future)) {
                 if members.len() >= cluster.majority() {
-                    let demands = open.iter().copied().chain([Demand { kind, value, members }]).collect();
-                    successors.push(State { slot, used, late, demands, cost, above: Some((index, Some(vote))) });
+                    let constraints = unmet.iter().copied().chain([Constraint { kind, value, members }]).collect();
+                    successors.push(State { range, used, late, constraints, cost, parent: Some((index, Some(vote))) });
                 }
             }
         }
     }
 
-    /// Returns the history that a last state completes. The votes of one slot get ascending numbers.
+    /// Builds the history from the path to the final state `last`. Votes in the same range get ascending ballots.
     fn history(&self, states: &[State], last: usize) -> History {
         let cluster = self.cluster;
-        let path = std::iter::successors(states[last].above, |(index, _)| states[*index].above);
+        let path = std::iter::successors(states[last].parent, |(index, _)| states[*index].parent);
         let mut votes: Vec<Vote> = Vec::new();
-        for (above, vote) in path.filter_map(|(index, vote)| Some((&states[index], vote?))) {
+        for (parent, vote) in path.filter_map(|(index, vote)| Some((&states[index], vote?))) {
             let first = votes.last().map_or(0, |lower| lower.ballot + 1).max(vote.ballot);
-            let last = self.slots[above.slot].last - above.used;
+            let last = self.ranges[parent.range].last - parent.used;
             let promisers = cluster.may_have_promised(first).difference(NodeSet::from_iter(vote.late));
             let proposers = if vote.acceptors.is_empty() { promisers } else { vote.acceptors };
             let ballot = cluster.numbering.pick(first..=last, |node| proposers.contains(node));

@@ -1,4 +1,4 @@
-//! The acceptors of single-decree Paxos.
+//! The states of single-decree Paxos acceptors, as a user enters them. Parts of a state can be unknown.
 
 use serde::{Deserialize, Serialize};
 use std::fmt;
@@ -9,10 +9,10 @@ pub const MAX_ROUND: u32 = 9999;
 /// The highest number of a proposer in a ballot.
 pub const MAX_PROPOSER: u8 = 99;
 
-/// The most messages in the history of an acceptor.
+/// The maximum number of messages in an acceptor's history.
 pub const MAX_HISTORY: usize = 16;
 
-/// The most different values in a position.
+/// The maximum number of different values across all acceptors.
 pub const MAX_VALUES: usize = 12;
 
 /// All acceptors of a cluster.
@@ -21,7 +21,7 @@ pub struct Acceptors {
     pub nodes: Vec<Acceptor>,
 }
 
-/// One row.
+/// One acceptor, which is one row of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Acceptor {
     pub name: String,
@@ -36,7 +36,8 @@ pub struct AcceptorState {
     pub promised: Promised,
     /// The last proposal that it has accepted, or `None` if it has accepted nothing.
     pub accepted: Option<Proposal>,
-    /// The messages that led to this state, if they are typed. With an unknown promise, only the Accepts are.
+    /// The messages that led to this state, if the user listed them. If the promise is unknown, only Accepts are
+    /// listed.
     pub history: Vec<Request>,
 }
 
@@ -53,12 +54,13 @@ impl Acceptors {
         self.nodes.iter().filter_map(|node| node.state.as_ref())
     }
 
-    /// Returns whether a row has promised a ballot.
+    /// Returns whether any acceptor is known to have promised a ballot.
     pub fn has_promise(&self) -> bool {
         self.states().any(|state| matches!(state.promised, Promised::Ballot(_)))
     }
 
-    /// Returns whether an empty row has promised nothing. Among rows that show only proposals, its promise is unknown.
+    /// Returns whether an empty row means "promised nothing". If the other rows show proposals but no promises, it
+    /// means that the promise is unknown.
     pub fn empty_row_has_no_promise(&self) -> bool {
         self.has_promise() || self.states().all(|state| state.accepted.is_none())
     }
@@ -69,7 +71,7 @@ impl AcceptorState {
         AcceptorState { promised, accepted, history: Vec::new() }
     }
 
-    /// Returns the state after some messages.
+    /// Returns the state of a new acceptor after it has handled `history`.
     pub fn after(history: Vec<Request>) -> AcceptorState {
         let mut state = AcceptorState { promised: Promised::Nothing, accepted: None, history };
         state.promised = state.history.iter().map(Request::ballot).max().map_or(Promised::Nothing, Promised::Ballot);
@@ -77,7 +79,7 @@ impl AcceptorState {
         state
     }
 
-    /// Returns the messages of the history that the acceptor has granted, or those that it has refused.
+    /// Returns the messages of the history that the acceptor has granted, or those that it has rejected.
     pub fn requests(&self, granted: bool) -> impl Iterator<Item = &Request> {
         let mut highest = None;
         self.history.iter().filter(move |request| {

@@ -1,20 +1,20 @@
-//! The space–time diagram of some broadcasts.
+//! A space–time diagram of broadcasts, as a user enters it: a list of events for each process.
 
 use serde::{Deserialize, Serialize};
 
-/// The greatest number of events of one process.
+/// The maximum number of events of one process.
 pub const MAX_EVENTS: usize = 32;
 
-/// The greatest number of different messages.
+/// The maximum number of different messages.
 pub const MAX_MESSAGES: usize = 12;
 
-/// What each process does.
+/// The events of all processes.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Diagram {
     pub nodes: Vec<Process>,
 }
 
-/// One row.
+/// One process, which is one row of the diagram.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Process {
     pub name: String,

@@ -1,20 +1,20 @@
-//! The logs of Raft.
+//! The logs of a Raft cluster, as a user enters them. They can be incomplete or violate Raft's rules.
 
 use serde::{Deserialize, Serialize};
 
 /// A term, from 1 to [`MAX_TERM`]. A node that has seen no election is in term 0.
 pub type Term = u8;
 
-/// The highest term that can be typed.
+/// The highest term that the input may contain.
 pub const MAX_TERM: Term = 99;
 
-/// The greatest number of different terms among the entries.
+/// The maximum number of different terms among the entries.
 pub const MAX_TERMS: usize = 10;
 
-/// The greatest length of a log.
+/// The maximum length of a log.
 pub const MAX_ENTRIES: usize = 16;
 
-/// The logs of a whole cluster, and whatever else is known.
+/// The logs of a whole cluster, with its leader and latest term if they are known.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Logs {
     pub nodes: Vec<Server>,
@@ -23,7 +23,7 @@ pub struct Logs {
     pub latest_term: Option<Term>,
 }
 
-/// One row.
+/// One Raft node, which is one row of the input.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Server {
     pub name: String,
@@ -38,7 +38,7 @@ pub struct Server {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Entry {
     pub term: Term,
-    /// The command, if it was typed.
+    /// The command, if it was given.
     pub command: Option<String>,
 }
 

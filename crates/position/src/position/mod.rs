@@ -1,4 +1,5 @@
-//! A position as it was typed. It may be impossible, but it is within the limits, and its rows are numbered from 0.
+//! The data types of a *position*: a cluster state that a user enters, with one row per node, numbered from 0. A
+//! position may be unreachable in its protocol, but it respects the size limits defined here.
 
 mod acceptors;
 mod diagram;
@@ -13,13 +14,13 @@ pub use logs::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERM, MAX_TERMS, Server, Te
 
 use serde::{Deserialize, Serialize};
 
-/// The greatest number of rows. A position has at least one.
+/// The maximum number of rows. A position has at least one.
 pub const MAX_NODES: usize = 7;
 
-/// The greatest number of characters in a name, a value or a command. No two rows have the same name.
+/// The maximum number of characters in a name, a value or a command. No two rows have the same name.
 pub const MAX_WORD: usize = 20;
 
-/// The greatest number of characters in the text of a position.
+/// The maximum number of characters in the text of a position.
 pub const MAX_TEXT: usize = 10_000;
 
 /// The protocol of a position.
@@ -47,7 +48,7 @@ impl Position {
         }
     }
 
-    /// Returns the name of each row, as it was typed. In a run, row `i` is the node `ni`.
+    /// Returns the name of each row, as it was given. In a run, row `i` is the node `ni`.
     pub fn names(&self) -> Vec<&str> {
         match self {
             Position::Raft(logs) => logs.nodes.iter().map(|node| node.name.as_str()).collect(),

@@ -1,14 +1,15 @@
-//! Who can lead later, and so which entries are safe.
+//! Determines which Raft nodes can become leader in the future, given their current logs.
 //!
-//! A node can be elected if a majority of the logs are no more up to date than its own. That can change in one way only: a
-//! leader overwrites a follower's entries with an older one, and the follower then votes for logs that it refused before. This
-//! takes two nodes that can be elected and whose logs conflict, and the oldest entry at the first conflict says how far down it
-//! reaches. A node that can be elected because of it may bring an earlier conflict.
+//! A node can be elected if a majority of the logs are no more up to date than its own. A node that lacks those votes
+//! can gain them in only one way: a leader overwrites a follower's entries with an older entry, which makes the
+//! follower less up to date. This needs two electable nodes with conflicting logs. The older entry at their first
+//! conflict determines how far a follower can be rolled back. A node that becomes electable in this way may have an
+//! even earlier conflict, so the argument repeats.
 
-use super::history::{Leadership, Log, end, shared};
+use super::history::{Leadership, Log, common_prefix_len, last_term_and_index};
 use crate::position::Term;
 
-/// The logs after some further terms.
+/// A possible continuation: some further terms, and the logs that result.
 #[derive(Clone, Debug)]
 pub struct Future {
     pub logs: Vec<Log>,
@@ -26,7 +27,7 @@ impl Future {
         Future { majority: logs.len() / 2 + 1, logs, terms: Vec::new(), latest, down }
     }
 
-    /// Returns the running nodes alone, which still need a majority of the whole cluster.
+    /// Returns a copy without the crashed nodes. An election still needs a majority of the whole cluster.
     pub fn without_restarts(&self) -> Future {
         let running = self.logs.iter().zip(&self.down).filter(|(_, down)| !**down);
         let logs: Vec<Log> = running.map(|(log, _)| log.clone()).collect();
@@ -35,7 +36,8 @@ impl Future {
 
     /// Returns the nodes that would vote for a candidate, including itself.
     pub fn supporters(&self, candidate: usize) -> impl Iterator<Item = usize> {
-        (0..self.logs.len()).filter(move |&node| end(&self.logs[node]) <= end(&self.logs[candidate]))
+        (0..self.logs.len())
+            .filter(move |&node| last_term_and_index(&self.logs[node]) <= last_term_and_index(&self.logs[candidate]))
     }
 
     fn missing_votes(&self, candidate: usize) -> usize {
@@ -43,11 +45,12 @@ impl Future {
     }
 
     /// Returns whether the election of a candidate needs a node that is down.
-    pub fn restarts(&self, candidate: usize) -> bool {
+    pub fn needs_restart(&self, candidate: usize) -> bool {
         self.down[candidate] || self.supporters(candidate).filter(|&node| !self.down[node]).count() < self.majority
     }
 
-    /// Adds a term of `leader`, which must have enough supporters.
+    /// Elects `leader` in a new term; it must have enough supporters. Crashed nodes vote only if they are needed. See
+    /// [`Leadership`] for `appended` and `copies`.
     pub fn elect(&mut self, leader: usize, appended: usize, copies: Vec<(usize, usize)>) {
         let (mut voters, down): (Vec<usize>, Vec<usize>) =
             self.supporters(leader).filter(|&node| node != leader).partition(|&node| !self.down[node]);
@@ -57,10 +60,12 @@ impl Future {
         self.add(Leadership { term: self.latest, leader, voters, appended, copies });
     }
 
-    /// Adds what a leader does.
+    /// Applies a term, and restarts the nodes that take part in it.
     pub fn add(&mut self, term: Leadership) {
         let followers = term.copies.iter().map(|(follower, _)| follower);
-        term.voters.iter().chain(followers).chain([&term.leader]).for_each(|&node| self.down[node] = false);
+        for &node in term.voters.iter().chain(followers).chain([&term.leader]) {
+            self.down[node] = false;
+        }
         term.apply(&mut self.logs);
         self.terms.push(term);
     }
@@ -72,48 +77,57 @@ impl Future {
         }
         let nodes = || 0..self.logs.len();
         let electable = || nodes().filter(|&node| self.missing_votes(node) == 0);
-        let conflicts = electable().flat_map(|giver| electable().filter_map(move |rival| self.conflict(giver, rival)));
-        let conflict = conflicts.min_by_key(|conflict| (conflict.end, self.down[conflict.giver]))?;
-        if conflict.end <= end(&self.logs[candidate]) {
-            return Some(self.lower(conflict, candidate));
+        let conflicts =
+            electable().flat_map(|source| electable().filter_map(move |rival| self.conflict(source, rival)));
+        let conflict = conflicts.min_by_key(|conflict| (conflict.end, self.down[conflict.source]))?;
+        if conflict.end <= last_term_and_index(&self.logs[candidate]) {
+            return Some(self.roll_back_followers(conflict, candidate));
         }
-        let within_reach =
-            nodes().filter(|&node| self.missing_votes(node) > 0 && conflict.end <= end(&self.logs[node]));
-        let reach = |node: usize| {
-            let both_ways = [self.conflict(conflict.giver, node), self.conflict(node, conflict.giver)];
+        // This conflict does not roll back far enough. Use it to make a node with an older conflict electable.
+        let newly_electable = nodes()
+            .filter(|&node| self.missing_votes(node) > 0 && conflict.end <= last_term_and_index(&self.logs[node]));
+        let oldest_conflict = |node: usize| {
+            let both_ways = [self.conflict(conflict.source, node), self.conflict(node, conflict.source)];
             Some((both_ways.iter().flatten().map(|conflict| conflict.end).min()?, node))
         };
-        let (_, helper) = within_reach.filter_map(reach).min().filter(|&(end, _)| end < conflict.end)?;
-        self.lower(conflict, helper).before_election_of(candidate)
+        let (_, intermediate) =
+            newly_electable.filter_map(oldest_conflict).min().filter(|&(end, _)| end < conflict.end)?;
+        self.roll_back_followers(conflict, intermediate).before_election_of(candidate)
     }
 
-    fn conflict(&self, giver: usize, rival: usize) -> Option<Conflict> {
-        let length = shared(&self.logs[giver], &self.logs[rival]) + 1;
-        self.logs[rival].get(length - 1)?;
-        Some(Conflict { giver, rival, length, end: end(self.logs[giver].get(..length)?) })
+    /// Returns the first conflict between two logs, or `None` if one is a prefix of the other.
+    fn conflict(&self, source: usize, rival: usize) -> Option<Conflict> {
+        let length = common_prefix_len(&self.logs[source], &self.logs[rival]) + 1;
+        if length > self.logs[source].len() || length > self.logs[rival].len() {
+            return None;
+        }
+        Some(Conflict { source, rival, length, end: last_term_and_index(&self.logs[source][..length]) })
     }
 
-    /// Returns the future in which the giver's entry replaces enough logs for `candidate` to be elected.
-    fn lower(&self, Conflict { giver, rival, length, .. }: Conflict, candidate: usize) -> Future {
-        let has_entry = |node: &usize| self.logs[*node].starts_with(&self.logs[giver][..length]);
-        let refuses = |&node: &usize| node != giver && end(&self.logs[node]) > end(&self.logs[candidate]);
-        let mut followers: Vec<usize> = (0..self.logs.len()).filter(refuses).collect();
+    /// Returns the future in which `source` overwrites enough followers for `candidate` to be elected.
+    fn roll_back_followers(&self, Conflict { source, rival, length, .. }: Conflict, candidate: usize) -> Future {
+        let has_entry = |node: &usize| self.logs[*node].starts_with(&self.logs[source][..length]);
+        let rejects = |&node: &usize| {
+            node != source && last_term_and_index(&self.logs[node]) > last_term_and_index(&self.logs[candidate])
+        };
+        let mut followers: Vec<usize> = (0..self.logs.len()).filter(rejects).collect();
         followers.sort_by_key(|node| (has_entry(node), self.down[*node]));
         followers.truncate(self.missing_votes(candidate));
         followers.sort();
         let mut future = self.clone();
-        // An entry that a follower has does not shorten its log, so the rival must replace it first.
+        // A follower that already has the source's entry would not truncate its log, so the rival must overwrite that
+        // entry first.
         let replaced: Vec<_> = followers.iter().copied().filter(has_entry).map(|node| (node, length)).collect();
         if !replaced.is_empty() {
             future.elect(rival, 0, replaced.clone());
-            if future.missing_votes(giver) > 0 {
-                // An entry of its own keeps the giver electable meanwhile.
+            if future.missing_votes(source) > 0 {
+                // Let the source append an entry first, so that it stays electable.
                 future = self.clone();
-                future.elect(giver, 1, Vec::new());
+                future.elect(source, 1, Vec::new());
                 future.elect(rival, 0, replaced);
             }
         }
-        future.elect(giver, 0, followers.into_iter().map(|node| (node, length)).collect());
+        future.elect(source, 0, followers.into_iter().map(|node| (node, length)).collect());
         future
     }
 }
@@ -121,9 +135,12 @@ impl Future {
 /// The first index at which the logs of two nodes differ.
 #[derive(Clone, Copy)]
 struct Conflict {
-    giver: usize,
+    /// The node whose entry will overwrite the followers.
+    source: usize,
+    /// The node with a different entry at the same index.
     rival: usize,
+    /// The length of the logs up to and including the conflict.
     length: usize,
-    /// The end of the giver's log up to that index.
+    /// The term and index of the source's entry.
     end: (Term, usize),
 }

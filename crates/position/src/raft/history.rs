@@ -1,4 +1,5 @@
-//! A run of Raft, told term by term. Every run can be sorted in this way, because a node ignores the messages of older terms.
+//! A Raft history: a run summarised as one `Leadership` per term. Every run can be sorted by term, because a node
+//! ignores messages from older terms.
 
 use crate::position::Term;
 
@@ -18,13 +19,13 @@ pub struct Leadership {
     pub copies: Vec<(usize, usize)>,
 }
 
-/// Returns what the election restriction compares: a greater end is more up to date (§5.4.1).
-pub fn end(log: &[Term]) -> (Term, usize) {
+/// Returns the key of the election restriction: the log with the greater key is more up to date (Raft paper, §5.4.1).
+pub fn last_term_and_index(log: &[Term]) -> (Term, usize) {
     (log.last().copied().unwrap_or(0), log.len())
 }
 
 impl Leadership {
-    /// Changes the logs as this term does.
+    /// Appends the leader's new entries and replicates its log to the followers in `copies`.
     pub fn apply(&self, logs: &mut [Log]) {
         logs[self.leader].extend(std::iter::repeat_n(self.term, self.appended));
         for &(follower, length) in &self.copies {
@@ -33,7 +34,7 @@ impl Leadership {
     }
 }
 
-/// Returns the number of entries with which two logs both begin.
-pub fn shared(one: &[Term], other: &[Term]) -> usize {
+/// Returns the number of leading entries that two logs have in common.
+pub fn common_prefix_len(one: &[Term], other: &[Term]) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }

@@ -1,15 +1,16 @@
-//! Counts the nodes that cannot have voted in a term. It settles nearly all impossible positions without a search.
+//! Proves Raft logs impossible by counting the nodes that cannot have voted for some term's leader. If the others are
+//! fewer than a majority, that leader was never elected. This refutes nearly all impossible logs without a search.
 
-use super::cluster::{Cluster, before};
-use super::history::end;
+use super::cluster::{Cluster, entries_before};
+use super::history::last_term_and_index;
 use crate::position::Term;
 
-/// A node that did not vote for the leader of a term. No two of an election are the same node.
+/// A node that cannot have voted for a term's leader, with the reason. Within one election, each is a different node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Refuser<'a> {
+pub enum NonVoter<'a> {
     /// This node has never seen the term.
     Behind(usize),
-    /// This node had its log already, and that is more up to date.
+    /// This node already had its final log, which is more up to date than the candidate's.
     Unchanged(usize),
     /// The leader of this later term had its more up-to-date log already.
     LaterLeader(Term, &'a [Term]),
@@ -22,55 +23,67 @@ pub struct Election<'a> {
     pub term: Term,
     /// The leader's log.
     pub log: &'a [Term],
-    pub refusers: Vec<Refuser<'a>>,
+    pub non_voters: Vec<NonVoter<'a>>,
 }
 
 impl<'a> Election<'a> {
-    /// Returns the earliest election that cannot have been won, with no more kinds of refuser than it takes.
+    /// Returns the earliest election that cannot have been won, preferring the simplest reasons.
     pub fn lost(cluster: &'a Cluster) -> Option<Election<'a>> {
-        let spare = cluster.size() - cluster.majority();
+        let max_non_voters = cluster.size() - cluster.majority();
         let terms = || 1..=cluster.latest_shown();
-        let mut elections = [false, true]
-            .into_iter()
-            .flat_map(|deep| terms().filter_map(move |term| Election::of(cluster, term, deep)));
-        let mut election = elections.find(|election| election.refusers.len() > spare)?;
-        let named =
-            election.refusers.iter().filter(|refuser| matches!(refuser, Refuser::Behind(_) | Refuser::Unchanged(_)));
-        election.refusers.truncate(named.count().max(spare + 1));
+        let mut elections = [false, true].into_iter().flat_map(|with_later_leaders| {
+            terms().filter_map(move |term| Election::of(cluster, term, with_later_leaders))
+        });
+        let mut election = elections.find(|election| election.non_voters.len() > max_non_voters)?;
+        let named = election
+            .non_voters
+            .iter()
+            .filter(|non_voter| matches!(non_voter, NonVoter::Behind(_) | NonVoter::Unchanged(_)));
+        election.non_voters.truncate(named.count().max(max_non_voters + 1));
         Some(election)
     }
 
-    /// Returns the election of a term, with or without the later leaders among its refusers.
+    /// Collects the non-voters of a term. Returns `None` if its leader's log is unknown.
     fn of(cluster: &'a Cluster, term: Term, with_later_leaders: bool) -> Option<Election<'a>> {
         let log = cluster.elected_with(term)?;
-        let is_ahead = |other: &[Term]| end(other) > end(log) && end(other).0 < term;
-        // A node had a log when the term began if no leader since can have sent its last entry.
-        let had =
-            |other: &[Term], until: Term| is_ahead(other) && (term..=until).all(|later| lacks(cluster, later, other));
-        let (mut refusers, mut logs, mut unknown) = (Vec::new(), Vec::new(), 0);
-        for (node, (own, &bound)) in cluster.logs.iter().zip(&cluster.bounds).enumerate() {
-            if bound < term || own.as_ref().is_some_and(|own| had(own, bound)) {
-                refusers.push(if bound < term { Refuser::Behind(node) } else { Refuser::Unchanged(node) });
-                logs.extend(own.as_deref());
-                unknown += usize::from(own.is_none());
+        let is_ahead = |other: &[Term]| {
+            last_term_and_index(other) > last_term_and_index(log) && last_term_and_index(other).0 < term
+        };
+        // A node already had a log when the term began if no leader up to `until` can have sent its last entry.
+        let was_ahead = |other: &[Term], until: Term| {
+            is_ahead(other) && (term..=until).all(|later| leader_lacks(cluster, later, other))
+        };
+        let mut non_voters = Vec::new();
+        let mut counted_logs = Vec::new();
+        let mut counted_unknown = 0;
+        for (node, (node_log, &max_term)) in cluster.logs.iter().zip(&cluster.max_terms).enumerate() {
+            if max_term < term || node_log.as_ref().is_some_and(|node_log| was_ahead(node_log, max_term)) {
+                non_voters.push(if max_term < term { NonVoter::Behind(node) } else { NonVoter::Unchanged(node) });
+                counted_logs.extend(node_log.as_deref());
+                counted_unknown += usize::from(node_log.is_none());
             }
         }
-        for later in (term + 1..=cluster.latest_shown()).filter(|_| with_later_leaders) {
-            if let Some(own) = cluster.written_in(later).map(|own| before(own, later)).filter(|own| had(own, later - 1))
-            {
-                refusers.push(Refuser::LaterLeader(later, own));
-                logs.push(own);
+        if with_later_leaders {
+            for later in term + 1..=cluster.latest_shown() {
+                let Some(written) = cluster.written_in(later) else { continue };
+                let node_log = entries_before(written, later);
+                if was_ahead(node_log, later - 1) {
+                    non_voters.push(NonVoter::LaterLeader(later, node_log));
+                    counted_logs.push(node_log);
+                }
             }
         }
-        // A node with an unknown log that has been counted may be one of the holders.
-        let branches =
-            cluster.branches_before(term).into_iter().filter(|branch| is_ahead(branch) && !logs.contains(branch));
-        refusers.extend(branches.skip(unknown).map(Refuser::Holder));
-        Some(Election { term, log, refusers })
+        // Each counted node with an unknown log may hold one of the branches, and must not be counted twice.
+        let branches = cluster
+            .branches_before(term)
+            .into_iter()
+            .filter(|branch| is_ahead(branch) && !counted_logs.contains(branch));
+        non_voters.extend(branches.skip(counted_unknown).map(NonVoter::Holder));
+        Some(Election { term, log, non_voters })
     }
 }
 
 /// Returns whether the leader of a term is known to lack the last entry of an older log.
-pub fn lacks(cluster: &Cluster, term: Term, log: &[Term]) -> bool {
+pub fn leader_lacks(cluster: &Cluster, term: Term, log: &[Term]) -> bool {
     cluster.elected_with(term).is_some_and(|own| !own.starts_with(log))
 }

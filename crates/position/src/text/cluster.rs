@@ -1,4 +1,7 @@
-//! Gives each node one row and one name, and finds the rows that the statements speak of.
+//! The parser stage that gives each node exactly one row and a unique name.
+//!
+//! A *row* holds a node's state, as in `S1: 1 1 2`. A *statement*, such as `S1 is down`, adds notes about nodes; this
+//! stage resolves its names to rows.
 
 use super::header::Indexes;
 use super::layout::Layout;
@@ -6,15 +9,16 @@ use super::messages;
 use super::mistake::{Location, Result};
 use super::names::{self, Name};
 use super::notes::{Notes, OTHERS, Statement};
-use super::outliers::STRAY;
+use super::outliers::STRAY_LINE;
 use super::rows::{Item, Row};
-use super::tokens::{Token, bounded};
+use super::tokens::{Token, check_length};
 use super::words::{self, ALL, Meaning};
 use crate::position::{Kind, MAX_NODES};
 use consensus_engine::internal::english;
 
+/// The named rows of a text, whose states are not parsed yet.
 pub struct Cluster {
-    /// The kind that the title names.
+    /// The protocol that the text's title names, if any.
     pub kind: Option<Kind>,
     pub rows: Vec<Row>,
     pub indexes: Option<Indexes>,
@@ -26,25 +30,29 @@ impl Cluster {
     pub fn of(layout: Layout) -> Result<Cluster> {
         let name = |item: &Item| if let Item::Row(row) = item { Some(row.name.clone()) } else { None };
         let mut known: Vec<String> = layout.items.iter().filter_map(name).collect();
-        let (mut rows, mut statements) = (Vec::new(), Vec::new());
+        let mut rows = Vec::new();
+        let mut statements = Vec::new();
         for item in layout.items {
             match item {
-                Item::Row(row) => add(&mut rows, row)?,
+                Item::Row(row) => add_row(&mut rows, row)?,
                 Item::Statement(statement) => {
+                    // A row that has no name yet could be the one that the statement refers to.
                     let is_new = |name: &&Name| {
                         !known.contains(&String::new())
                             && names::find(known.iter().map(String::as_str), &name.text).is_none()
                     };
-                    if let Some(name) = statement.names.first().filter(|_| statement.is_row).filter(is_new) {
+                    if statement.is_row
+                        && let Some(name) = statement.names.first().filter(is_new)
+                    {
                         known.push(name.text.clone());
-                        add(&mut rows, unknown(name.text.clone(), name.location))?;
+                        add_row(&mut rows, unknown_row(name.text.clone(), name.location))?;
                     }
                     statements.push(statement);
                 }
             }
         }
         name_all(&mut rows)?;
-        pad(&mut rows, &statements)?;
+        pad_to_stated_size(&mut rows, &statements)?;
         if rows.is_empty() {
             return Location::START
                 .fail("Type a row for each node, such as “n0: 1 1 2”. Text after “#” or “//” is a comment.");
@@ -85,15 +93,16 @@ impl Cluster {
         }
     }
 
-    /// Returns for each row where a note says that it has crashed. The cluster must have no other notes.
+    /// Returns, for each row, the location of the note that marks it as crashed. Fails on notes that apply only to
+    /// Raft.
     pub fn crashed(&self) -> Result<Vec<Option<Location>>> {
         let mut crashed = vec![None; self.rows.len()];
-        let own = self.rows.iter().enumerate().map(|(at, row)| (Some(at), &row.notes));
-        for (row, notes) in own.chain(self.statements.iter().map(|(row, notes)| (*row, notes))) {
-            notes.check_without_raft()?;
+        let row_notes = self.rows.iter().enumerate().map(|(index, row)| (Some(index), &row.notes));
+        for (row, notes) in row_notes.chain(self.statements.iter().map(|(row, notes)| (*row, notes))) {
+            notes.reject_raft_notes()?;
             match (row, notes.down) {
                 (Some(row), Some(location)) => crashed[row] = Some(location),
-                (None, Some(location)) => return location.fail(WHO_IS_DOWN),
+                (None, Some(location)) => return location.fail(UNNAMED_CRASH),
                 (_, None) => {}
             }
         }
@@ -101,18 +110,20 @@ impl Cluster {
     }
 }
 
-pub const WHO_IS_DOWN: &str = "Name the node that has crashed, as in “down n2”.";
+pub const UNNAMED_CRASH: &str = "Name the node that has crashed, as in “down n2”.";
 
 const NAME_THE_NODES: &str = "Name these nodes, as in “S2, S3” or “S1-S3”.";
 
-fn unknown(name: String, location: Location) -> Row {
+fn unknown_row(name: String, location: Location) -> Row {
     Row { location, name, notes: Notes::default(), body: Vec::new(), is_implied: true }
 }
 
 /// Adds a row. The events of a process can take several lines, each under its name.
-fn add(rows: &mut Vec<Row>, row: Row) -> Result<()> {
+fn add_row(rows: &mut Vec<Row>, row: Row) -> Result<()> {
     let has_events = row.body.iter().any(|token| token.meaning.kind() == Some(Kind::Broadcast));
-    let same = rows.iter().position(|other| !row.name.is_empty() && names::key(&other.name) == names::key(&row.name));
+    let same_name =
+        rows.iter().position(|other| !row.name.is_empty() && names::key(&other.name) == names::key(&row.name));
+    // `leader: 2` could be the leader's log, or could name node 2 as the leader.
     if let [number] = &row.body[..]
         && names::key(&row.name) == "leader"
         && row.notes.leader.is_some()
@@ -124,19 +135,22 @@ fn add(rows: &mut Vec<Row>, row: Row) -> Result<()> {
             .location
             .fail(format!("This number could be a log or a node, so type “[{}]” or “{name}”.", number.text));
     }
-    match same {
-        _ if [ALL, "other others rest"].iter().any(|list| words::among(list, &names::key(&row.name))) => {
-            return row.location.fail(NAME_THE_NODES);
-        }
-        _ if words::among("answer solution note hint", &names::key(&row.name)) => return row.location.fail(STRAY),
-        Some(same) if has_events => {
-            rows[same].body.extend(row.body);
-            return rows[same].notes.add(row.notes);
+    let key = names::key(&row.name);
+    if words::contains_word(ALL, &key) || words::contains_word("other others rest", &key) {
+        return row.location.fail(NAME_THE_NODES);
+    }
+    if words::contains_word("answer solution note hint", &key) {
+        return row.location.fail(STRAY_LINE);
+    }
+    match same_name {
+        Some(same_name) if has_events => {
+            rows[same_name].body.extend(row.body);
+            return rows[same_name].notes.add(row.notes);
         }
         Some(_)
             if !is_follower(&row)
-                && !messages::begins(&row.body)
-                && row.body.first().is_some_and(|first| first.meaning == Meaning::Filler || first.is_free()) =>
+                && !messages::starts_history(&row.body)
+                && row.body.first().is_some_and(|first| first.meaning == Meaning::Filler || first.is_identifier()) =>
         {
             return row
                 .location
@@ -147,13 +161,13 @@ fn add(rows: &mut Vec<Row>, row: Row) -> Result<()> {
                 .location
                 .fail(format!("Two rows are named “{}”, so type one case at a time, or rename one row.", row.name));
         }
-        _ if rows.len() == MAX_NODES => return too_many(row.location),
+        _ if rows.len() == MAX_NODES => return too_many_nodes(row.location),
         _ => rows.push(row),
     }
     Ok(())
 }
 
-fn too_many(location: Location) -> Result<()> {
+fn too_many_nodes(location: Location) -> Result<()> {
     location.fail(format!(
         "A position can have up to {MAX_NODES} nodes. A header or a remark may have been counted as one."
     ))
@@ -168,8 +182,8 @@ fn name_all(rows: &mut [Row]) -> Result<()> {
     let has_names = rows.iter().any(|row| !row.name.is_empty() && row.notes.leader.is_none());
     let has_followers = rows.iter().filter(|row| is_follower(row)).count() > 1;
     let mut followers = 0;
-    for at in 0..rows.len() {
-        let (before, [row, ..]) = rows.split_at_mut(at) else { break };
+    for index in 0..rows.len() {
+        let (before, [row, ..]) = rows.split_at_mut(index) else { break };
         if row.name.is_empty() && has_names {
             return match row.body.first() {
                 Some(first) if !first.is_number() => first.unexpected("a node’s name"),
@@ -178,12 +192,12 @@ fn name_all(rows: &mut [Row]) -> Result<()> {
                 }
             };
         } else if row.name.is_empty() {
-            row.name = format!("n{at}");
+            row.name = format!("n{index}");
         } else if has_followers && is_follower(row) {
             followers += 1;
             row.name = format!("{} {followers}", row.name);
         }
-        row.name = bounded(std::mem::take(&mut row.name), "A name", row.location)?;
+        row.name = check_length(std::mem::take(&mut row.name), "A name", row.location)?;
         if before.iter().any(|other| names::key(&other.name) == names::key(&row.name)) {
             return row.location.fail(format!("Two rows are named “{}”, so rename one of them.", row.name));
         }
@@ -192,22 +206,22 @@ fn name_all(rows: &mut [Row]) -> Result<()> {
 }
 
 /// Adds unknown rows up to the size that is stated.
-fn pad(rows: &mut Vec<Row>, statements: &[Statement]) -> Result<()> {
+fn pad_to_stated_size(rows: &mut Vec<Row>, statements: &[Statement]) -> Result<()> {
     for (size, location) in statements.iter().filter_map(|statement| statement.size) {
         if size > MAX_NODES {
-            return too_many(location);
+            return too_many_nodes(location);
         } else if size < rows.len() {
             return location.fail(format!("There are {} rows, which is more than this.", english::number(rows.len())));
         } else if rows.is_empty() && size > 0 {
-            rows.push(unknown("n0".to_owned(), location));
+            rows.push(unknown_row("n0".to_owned(), location));
         }
         let first = rows.iter().find(|row| names::key(&row.name) != "leader").map(|row| row.name.clone());
         let first = first.unwrap_or_default();
         let mut series = names::series(&first);
         while rows.len() < size {
-            let is_free = |name: &String| rows.iter().all(|row| names::key(&row.name) != names::key(name));
-            let name = bounded(series.find(is_free).unwrap_or_default(), "A name", location)?;
-            rows.push(unknown(name, location));
+            let is_unused = |name: &String| rows.iter().all(|row| names::key(&row.name) != names::key(name));
+            let name = check_length(series.find(is_unused).unwrap_or_default(), "A name", location)?;
+            rows.push(unknown_row(name, location));
         }
     }
     Ok(())

@@ -1,10 +1,11 @@
-//! Records what the reader assumes, and enumerates the readings of an ambiguous text.
+//! Records the parser's assumptions, and enumerates the interpretations (*readings*) of an ambiguous text by parsing it
+//! once for each combination of choices.
 
 use super::mistake::{Location, Mistake, Result};
 use crate::position::Position;
 use std::collections::BTreeSet;
 
-/// A position, with what was assumed to get it from a text.
+/// A parsed cluster state, with the assumptions that the parser made.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Reading {
     pub position: Position,
@@ -48,7 +49,8 @@ impl Context {
     }
 }
 
-/// Calls `read` for each combination of options, and fails unless the text has one certain reading.
+/// Calls `read` for each combination of options until a reading needs no confirmation. Otherwise fails with an error
+/// that lists the possible readings.
 pub fn only_reading(text: &str, read: impl Fn(&mut Context) -> Result<Position>) -> Result<Reading> {
     let mut passes = vec![BTreeSet::new()];
     let mut readings: Vec<Reading> = Vec::new();

@@ -1,9 +1,9 @@
-//! One entry of a log.
+//! Parses one Raft log entry, in any of the notations that course material uses.
 //!
 //! ```text
 //! entry = term [ [ ":" | "/" ] command | "(" command ")" ]          2   2:x   2x   2 x←3   2(x)
 //!       | "(" term "," command ")" | "(" command "," term ")"       (2, x)   (x, 2)
-//!       | command ( "(" term ")" | "@" term | ":" term )            x(2)   x@2   x:2, if all entries are so
+//!       | command ( "(" term ")" | "@" term | ":" term )            x(2)   x@2   x:2, if all entries match
 //!       | pair | "(" pair [ "," command ] ")"                       3:t2   3.2   (3, 2, x)
 //! pair  = term [ ":" | "/" | "." | "," ] term                       `indexes` decides which one is the term
 //! term  = number | "t" number | "term" number
@@ -13,12 +13,15 @@ use super::mistake::{Location, Result};
 use super::names::Family;
 use super::notes::{Notes, number_after};
 use super::rows::Row;
-use super::tokens::{CLOSERS, Class, OPENERS, SEPARATORS, Token, bounded, bracket, count_numbers, skip, spell, split};
+use super::tokens::{
+    CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, check_length, count_numbers, skip_while, split, split_bracketed,
+    to_text,
+};
 use super::words::{self, Meaning};
 use std::ops::Range;
 
-/// An entry as it was typed.
-pub struct Typed {
+/// An entry whose numbers have not been interpreted or validated yet.
+pub struct RawEntry {
     pub location: Location,
     pub term: String,
     pub command: Option<String>,
@@ -33,15 +36,15 @@ pub struct Typed {
     /// The offsets of its tokens in the row.
     pub span: Range<usize>,
     /// Whether it is written as `term 3`, which can also be the node's current term.
-    pub is_spelled: bool,
+    pub has_term_keyword: bool,
 }
 
-impl Typed {
-    /// Returns the entry of a number. A spreadsheet can write 3 as `3.0`.
-    pub fn of(number: &str, location: Location) -> Typed {
+impl RawEntry {
+    /// Creates an entry from a number token. `3.1` gives two numbers, but `3.0` is a spreadsheet's way to write 3.
+    pub fn of(number: &str, location: Location) -> RawEntry {
         let (term, second) = number.split_once('.').unwrap_or((number, "0"));
         let second = second.contains(|digit| digit != '0').then(|| second.to_owned());
-        Typed {
+        RawEntry {
             location,
             term: term.to_owned(),
             command: None,
@@ -50,30 +53,30 @@ impl Typed {
             is_labelled: [false; 2],
             is_detached: false,
             span: 0..0,
-            is_spelled: false,
+            has_term_keyword: false,
         }
     }
 }
 
-/// What only all rows together tell about their entries.
+/// The notation of the entries, inferred from all rows together.
 #[derive(Clone, Copy)]
 pub struct Style {
     /// Some log is written as `(1, 1, 2)`, so `(1, 3)` is a log too.
     has_tuples: bool,
-    /// Some log is written as `1 add 1 mov`, so a word after a term is no typing error.
+    /// Some log is written as `1 add 1 mov`, so a word after a term is a command.
     has_words: bool,
-    /// Some log has only entries such as `x(1)`, `x@1` or `x:1`. Beside other entries, that could be a note.
+    /// Some log has only entries such as `x(1)`, `x@1` or `x:1`. Among other entries, such text could be a remark.
     pub has_commands_first: bool,
 }
 
 /// Returns the content of a row that is one list of numbers in brackets.
 fn tuple(row: &Row) -> Option<&[Token]> {
-    let (inner, rest) = bracket(&row.body)?;
-    (rest.is_empty() && inner.iter().all(|token| token.is_number() || token.is(","))).then_some(inner)
+    let (inner, rest) = split_bracketed(&row.body)?;
+    (rest.is_empty() && inner.iter().all(|token| token.is_number() || token.is_symbol(","))).then_some(inner)
 }
 
 fn is_command(token: &Token) -> bool {
-    token.is_free() && !is_term_label(token)
+    token.is_identifier() && !is_term_label(token)
 }
 
 impl Style {
@@ -86,75 +89,88 @@ impl Style {
         }
     }
 
-    /// Returns the body of a row, without brackets that could pass for those of an entry.
+    /// Returns the body of a row, without enclosing brackets that could be mistaken for those of an entry.
     pub fn body(self, row: &Row) -> &[Token] {
-        tuple(row).filter(|_| self.has_tuples).unwrap_or(&row.body)
+        if self.has_tuples
+            && let Some(inner) = tuple(row)
+        {
+            return inner;
+        }
+        &row.body
     }
 
-    /// Reads the entry with which the tokens begin, and returns it with the tokens after it.
-    pub fn entry(self, tokens: &[Token]) -> Result<Option<(Typed, &[Token])>> {
-        let (mut entry, command, rest) = if let Some(found) = command_first(tokens).filter(|_| self.has_commands_first)
+    /// Parses the entry at the start of `tokens`, and returns it with the tokens after it.
+    pub fn entry(self, tokens: &[Token]) -> Result<Option<(RawEntry, &[Token])>> {
+        let (mut entry, command, rest) = if self.has_commands_first
+            && let Some(found) = command_first(tokens)
         {
             found
-        } else if self.has_commands_first && tokens.first().is_some_and(|first| first.is(OPENERS)) {
+        } else if self.has_commands_first && tokens.first().is_some_and(|first| first.is_symbol(OPENERS)) {
             return Ok(None);
         } else if self.has_commands_first && tokens.first().is_some_and(is_command) {
             return tokens[0]
                 .location
                 .fail("Give this command one term, as in “x(2)”; type a node’s term as “currentTerm 3”.");
-        } else if let Some((inner, rest)) = bracket(tokens) {
+        } else if let Some((inner, rest)) = split_bracketed(tokens) {
             let Some((entry, command)) = pair(inner, &tokens[0]) else { return Ok(None) };
             (entry, command, rest)
         } else {
             let Some((mut entry, rest)) = term(tokens) else { return Ok(None) };
-            if self.has_commands_first && !entry.is_spelled {
+            if self.has_commands_first && !entry.has_term_keyword {
                 return entry
                     .location
                     .fail("Another row has the command before the term, so write this entry in that order too.");
             }
             check_suffix(rest)?;
-            let is_spaced = rest.first().is_some_and(|next| next.spaced && !next.is(":/"));
-            let (command, rest) = command_after(rest, entry.is_spelled || self.has_words);
+            let is_spaced = rest.first().is_some_and(|next| next.after_space && !next.is_symbol(":/"));
+            let (command, rest) = command_after(rest, entry.has_term_keyword || self.has_words);
             entry.is_detached = is_spaced && !command.is_empty();
             (entry, command, rest)
         };
-        entry.is_spelled &= command.is_empty();
+        entry.has_term_keyword &= command.is_empty();
+        // A number at the start of the command is the entry's second number, as in `3:2` or `(3, 2, x)`.
         let command = match term(command) {
             Some((second, rest))
                 if entry.second.is_none()
                     && second.second.is_none()
-                    && rest.first().is_none_or(|next| next.is(",:/")) =>
+                    && rest.first().is_none_or(|next| next.is_symbol(",:/")) =>
             {
                 entry.second = Some(second.term);
                 entry.is_labelled[1] = second.is_labelled[0];
                 entry.is_pair = rest.is_empty();
-                skip(rest, |token| token.is(",:/"))
+                skip_while(rest, |token| token.is_symbol(",:/"))
             }
             _ => command,
         };
-        if let Some(label) = command.iter().find(|token| is_term_label(token))
-            && !entry.is_labelled.contains(&true)
-        {
-            return label
-                .location
-                .fail("This could be the entry’s term, so type only the term, or put the command in quotation marks.");
-        }
-        let begins_remark = |pair: &&[Token]| {
-            pair[0].is("←")
-                && pair[0].spaced
-                && pair[1].class == Class::Word
-                && Family::of(&pair[1].text) == Family::Word
-        };
-        if let Some(pair) = command.windows(2).find(begins_remark) {
-            return pair[0].location.fail("This arrow could begin a remark, so type a command without spaces.");
-        }
+        check_command(&entry, command)?;
         entry.command =
-            command.first().map(|first| bounded(spell(command), "A command", first.location)).transpose()?;
+            command.first().map(|first| check_length(to_text(command), "A command", first.location)).transpose()?;
         Ok(Some((entry, rest)))
     }
 }
 
-/// Counts the entries that begin with their command, or returns `None` if a term stands elsewhere.
+/// Fails if a command contains something that could be the entry's term or the start of a remark.
+fn check_command(entry: &RawEntry, command: &[Token]) -> Result<()> {
+    if let Some(label) = command.iter().find(|token| is_term_label(token))
+        && !entry.is_labelled.contains(&true)
+    {
+        return label
+            .location
+            .fail("This could be the entry’s term, so type only the term, or put the command in quotation marks.");
+    }
+    let begins_remark = |pair: &&[Token]| {
+        pair[0].is_symbol("←")
+            && pair[0].after_space
+            && pair[1].kind == TokenKind::Word
+            && Family::of(&pair[1].text) == Family::Word
+    };
+    if let Some(pair) = command.windows(2).find(begins_remark) {
+        return pair[0].location.fail("This arrow could begin a remark, so type a command without spaces.");
+    }
+    Ok(())
+}
+
+/// Counts the entries that start with their command, or returns `None` if a term appears outside such an entry.
 fn count_commands_first(mut tokens: &[Token]) -> Option<usize> {
     let mut count = 0;
     while let [_, after @ ..] = tokens {
@@ -164,15 +180,19 @@ fn count_commands_first(mut tokens: &[Token]) -> Option<usize> {
                 rest
             }
             (None, Some(rest)) => rest,
-            (None, None) => term(tokens).is_none().then_some(after)?,
+            (None, None) if term(tokens).is_some() => return None,
+            (None, None) => after,
         };
     }
     Some(count)
 }
 
-/// Reads an entry such as `P(1)`, `x←3 (t2)`, `put(x, 1)@2` or `x:2`. Returns it with its command and the tokens after it.
-fn command_first(tokens: &[Token]) -> Option<(Typed, &[Token], &[Token])> {
-    tokens.first().filter(|first| is_command(first))?;
+/// Parses an entry such as `P(1)`, `x←3 (t2)`, `put(x, 1)@2` or `x:2`. Returns it with its command and the tokens after
+/// it.
+fn command_first(tokens: &[Token]) -> Option<(RawEntry, &[Token], &[Token])> {
+    if !is_command(tokens.first()?) {
+        return None;
+    }
     let mut end = 1;
     loop {
         let (command, rest) = tokens.split_at(end);
@@ -180,79 +200,99 @@ fn command_first(tokens: &[Token]) -> Option<(Typed, &[Token], &[Token])> {
         match found {
             Some((entry, after, None)) => return Some((entry, command, after)),
             // In `x(1) (term 2)`, either number could be the entry's term.
-            Some((.., Some((next, _)))) if next.is_spelled => return None,
+            Some((.., Some((next, _)))) if next.has_term_keyword => return None,
             _ => {}
         }
         let next = rest.first()?;
-        let assigns = next.is("←=") || tokens[end - 1].is("←=");
-        if next.is(SEPARATORS) || next.is(CLOSERS) || (next.spaced && !assigns) {
+        let assigns = next.is_symbol("←=") || tokens[end - 1].is_symbol("←=");
+        if next.is_symbol(SEPARATORS) || next.is_symbol(CLOSERS) || (next.after_space && !assigns) {
             return None;
         }
-        end = bracket(rest).map_or(end + 1, |(_, after)| tokens.len() - after.len());
+        end = split_bracketed(rest).map_or(end + 1, |(_, after)| tokens.len() - after.len());
     }
 }
 
-/// Reads the term that ends a command: `(2)`, `(t2)`, `@2` or `:2`.
-fn term_after(tokens: &[Token]) -> Option<(Typed, &[Token])> {
+/// Parses the term that ends a command: `(2)`, `(t2)`, `@2` or `:2`.
+fn term_after(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     let found = match tokens {
-        [sign, rest @ ..] if sign.is("@") || (sign.is(":") && !rest.first()?.spaced) => term(rest),
-        _ => bracket(tokens).and_then(|(inner, rest)| Some((term(inner).filter(|(_, more)| more.is_empty())?.0, rest))),
+        [symbol, rest @ ..] if symbol.is_symbol("@") || (symbol.is_symbol(":") && !rest.first()?.after_space) => {
+            term(rest)
+        }
+        _ => {
+            let (inner, rest) = split_bracketed(tokens)?;
+            let (entry, []) = term(inner)? else { return None };
+            Some((entry, rest))
+        }
     };
     found.filter(|(entry, _)| entry.second.is_none())
 }
 
-/// Reads a term as `3`, `t3` or `term 3`.
-pub fn term(tokens: &[Token]) -> Option<(Typed, &[Token])> {
+/// Parses a term as `3`, `t3` or `term 3`.
+pub fn term(tokens: &[Token]) -> Option<(RawEntry, &[Token])> {
     let (first, rest) = tokens.split_first()?;
     if first.meaning == Meaning::Term {
         let (number, rest) = number_after(rest)?;
         return Some((
-            Typed { is_spelled: true, is_labelled: [true, false], ..Typed::of(&number.text, number.location) },
+            RawEntry {
+                has_term_keyword: true,
+                is_labelled: [true, false],
+                ..RawEntry::of(&number.text, number.location)
+            },
             rest,
         ));
     }
-    let digits =
-        if first.is_number() { &first.text } else { words::term_in(&first.text).filter(|_| first.is_free())? };
-    Some((Typed { is_labelled: [!first.is_number(), false], ..Typed::of(digits, first.location) }, rest))
+    let digits = if first.is_number() {
+        first.text.as_str()
+    } else if first.is_identifier() {
+        words::term_digits(&first.text)?
+    } else {
+        return None;
+    };
+    Some((RawEntry { is_labelled: [!first.is_number(), false], ..RawEntry::of(digits, first.location) }, rest))
 }
 
 fn is_term_label(token: &Token) -> bool {
-    token.meaning == Meaning::Term || (token.class == Class::Word && words::term_in(&token.text).is_some())
+    token.meaning == Meaning::Term || (token.kind == TokenKind::Word && words::term_digits(&token.text).is_some())
 }
 
 /// Fails if a term is followed directly by another number, as in `1x3`, `1(3)`, `1e3` or `1E+00`.
 fn check_suffix(tokens: &[Token]) -> Result<()> {
-    let Some((first, rest)) = tokens.split_first().filter(|(first, _)| !first.spaced) else { return Ok(()) };
+    let Some((first, rest)) = tokens.split_first().filter(|(first, _)| !first.after_space) else { return Ok(()) };
     let has_number = match rest {
-        [number, ..] if first.is("(") => number.is_number(),
-        [sign, number, ..] if first.says("e") && sign.is("+-") => number.is_number(),
+        [number, ..] if first.is_symbol("(") => number.is_number(),
+        [symbol, number, ..] if first.is_word("e") && symbol.is_symbol("+-") => number.is_number(),
         _ => first.key.contains(char::is_numeric) && !is_term_label(first),
     };
     if has_number {
-        return first.location.fail("This could repeat the entry or be an exponent, so type each term as a whole number, and a colon before a command.");
+        return first.location.fail(
+            "This could repeat the entry or be an exponent, so type each term as a whole number, and a colon before \
+             a command.",
+        );
     }
     Ok(())
 }
 
-/// Reads the content of brackets as a term and a command. Otherwise the brackets hold a log.
-fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(Typed, &'a [Token])> {
+/// Parses the content of brackets as a term and a command. Returns `None` if it is something else, such as a whole log.
+fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(RawEntry, &'a [Token])> {
     let (entry, command) = match term(inner) {
-        Some((entry, [comma, command @ ..])) if comma.is(",;") => (entry, command),
+        Some((entry, [comma, command @ ..])) if comma.is_symbol(",;") => (entry, command),
         Some((_, suffix)) if check_suffix(suffix).is_err() => return None,
-        Some((entry, command)) if entry.is_spelled || !opener.is("[") => (entry, skip(command, |token| token.is(":/"))),
+        Some((entry, command)) if entry.has_term_keyword || !opener.is_symbol("[") => {
+            (entry, skip_while(command, |token| token.is_symbol(":/")))
+        }
         Some(_) => return None,
         None => {
-            let comma = inner.iter().rposition(|token| token.is(","))?;
+            let comma = inner.iter().rposition(|token| token.is_symbol(","))?;
             (term(&inner[comma + 1..]).filter(|(_, rest)| rest.is_empty())?.0, &inner[..comma])
         }
     };
     let command = match command {
-        [word, sign, rest @ ..] if word.says("cmd command") && sign.is(":=") => rest,
+        [word, symbol, rest @ ..] if word.is_word("cmd command") && symbol.is_symbol(":=") => rest,
         _ => command,
     };
     let is_entry = match command {
-        [number] if number.is_number() => !opener.is("[{"),
-        [number, comma, word, ..] if number.is_number() => comma.is(",") && is_command(word),
+        [number] if number.is_number() => !opener.is_symbol("[{"),
+        [number, comma, word, ..] if number.is_number() => comma.is_symbol(",") && is_command(word),
         [first, ..] if is_term_label(first) => !entry.is_labelled[0],
         [first, ..] => is_command(first),
         [] => false,
@@ -262,31 +302,42 @@ fn pair<'a>(inner: &'a [Token], opener: &Token) -> Option<(Typed, &'a [Token])> 
     (is_entry && !has_other_term).then_some((entry, command))
 }
 
-/// Splits the command that belongs to a term from the tokens after it. With `takes_word`, a space can stand between the two.
+/// Splits the tokens after a term into its command and the rest. With `takes_word`, a word after a space also counts as
+/// a command.
 fn command_after(tokens: &[Token], takes_word: bool) -> (&[Token], &[Token]) {
-    if let Some((inner, rest)) = bracket(tokens).filter(|(inner, _)| inner.first().is_some_and(is_command)) {
+    if let Some((inner, rest)) = split_bracketed(tokens).filter(|(inner, _)| inner.first().is_some_and(is_command)) {
         return (inner, rest);
     }
     let start = match tokens {
-        [sign, next, ..] if sign.is(":/") && !sign.spaced && !next.spaced && next.class != Class::Sign => 1,
-        [sign, next, ..] if sign.is(":/") && is_command(next) => 1,
-        [word, ..] if !word.spaced && word.class == Class::Word => 0,
-        [word, ..] if word.says(words::ALTERNATIVE) => return (&[], tokens),
-        [word, rest @ ..] if is_command(word) && (takes_word || rest.first().is_some_and(|sign| sign.is("←="))) => 0,
+        [symbol, next, ..]
+            if symbol.is_symbol(":/") && !symbol.after_space && !next.after_space && next.kind != TokenKind::Symbol =>
+        {
+            1
+        }
+        [symbol, next, ..] if symbol.is_symbol(":/") && is_command(next) => 1,
+        [word, ..] if !word.after_space && word.kind == TokenKind::Word => 0,
+        [word, ..] if word.is_word(words::ALTERNATIVE) => return (&[], tokens),
+        [word, rest @ ..]
+            if is_command(word) && (takes_word || rest.first().is_some_and(|symbol| symbol.is_symbol("←="))) =>
+        {
+            0
+        }
         _ => return (&[], tokens),
     };
-    let (mut end, mut depth) = (start + 1, 0_usize);
+    let mut end = start + 1;
+    let mut depth = 0_usize;
     while let Some(next) = tokens.get(end) {
-        let assigns = next.is("←=") || tokens[end - 1].is("←=");
-        if depth == 0
-            && (next.is(SEPARATORS)
-                || next.is(CLOSERS)
-                || (next.is("→") && tokens.get(end + 2).is_some_and(|sign| sign.is(":/")))
-                || (next.spaced && !assigns))
-        {
+        let assigns = next.is_symbol("←=") || tokens[end - 1].is_symbol("←=");
+        let is_arrow_to_entry = next.is_symbol("→") && tokens.get(end + 2).is_some_and(|symbol| symbol.is_symbol(":/"));
+        let ends_command = next.is_symbol(SEPARATORS)
+            || next.is_symbol(CLOSERS)
+            || is_arrow_to_entry
+            || (next.after_space && !assigns);
+        if depth == 0 && ends_command {
             break;
         }
-        (end, depth) = (end + 1, depth + usize::from(next.is("(")) - usize::from(next.is(")")));
+        depth = depth + usize::from(next.is_symbol("(")) - usize::from(next.is_symbol(")"));
+        end += 1;
     }
     (&tokens[start..end], &tokens[end..])
 }

@@ -1,4 +1,4 @@
-//! Shows how to retype a rejected text in the standard notation.
+//! Adds help to a parse error: examples that show how to rewrite the cluster state in the standard notation.
 
 use super::mistake::{Example, Mistake};
 use super::tokens::Token;
@@ -6,14 +6,15 @@ use super::{entries, kind, messages, names, words};
 use crate::position::Kind;
 
 const LOGS: Example = Example {
-    rule: "For Raft, a row has only the terms of a log; if the table shows none, type 1 for each entry. Indexes count from 1, \
-           so a table’s index 0 is index 1 in the answer. If the table starts later, add a line such as “index 10 11 12” above \
-           the rows. The last three lines are optional: the leader, a crashed node, and the size of the cluster.",
+    rule: "For Raft, a row has only the terms of a log; if the table shows none, type 1 for each entry. Indexes \
+           count from 1, so a table’s index 0 is index 1 in the answer. If the table starts later, add a line such \
+           as “index 10 11 12” above the rows. The last three lines are optional: the leader, a crashed node, and \
+           the size of the cluster.",
     text: "raft\nS1: 1 1 2\nS2: 1 1\nS3:\nleader S1 in term 2\ndown S2\n5 nodes",
 };
 const ACCEPTORS: Example = Example {
-    rule: "For Paxos, a ballot is a number, such as 5, or 5.2 with its proposer, and a value is one word. Leave out a promise \
-           that is unknown.",
+    rule: "For Paxos, a ballot is a number, such as 5, or 5.2 with its proposer, and a value is one word. Leave out \
+           a promise that is unknown.",
     text: "paxos\nS1: promised 5, accepted 3 red\nS2: promised 5, accepted nothing\nS3: accepted 3 red",
 };
 const HISTORIES: Example = Example {
@@ -25,17 +26,18 @@ const BROADCASTS: Example = Example {
     text: "broadcast\nP1: send a, deliver a\nP2: receive a, deliver a",
 };
 
-/// Adds complete examples of the kind that the text resembles. A pasted text often has several faults, so correcting only the
-/// first one would lead to the next rejection.
+/// Adds complete examples for the protocol that the text resembles. A pasted text often has several errors, so fixing
+/// only the first would just reveal the next. `expected` is the protocol that the user has selected.
 pub fn add(mut mistake: Mistake, lines: &[Vec<Token>], expected: Option<Kind>) -> Mistake {
     let title = lines.iter().find_map(|line| words::kind_named(&line[0].key));
-    let has_history = lines.iter().filter_map(|line| names::take(line)).any(|(_, body)| messages::begins(body));
+    let has_history = lines.iter().filter_map(|line| names::take(line)).any(|(_, body)| messages::starts_history(body));
     let keywords: Vec<Kind> = lines.iter().filter_map(|line| kind::by_keyword(line)).collect();
     let by_keyword = keywords.iter().copied().find(|kind| keywords.iter().all(|other| other == kind));
-    // The page opens with Raft, so that selection says nothing about a pasted text.
-    let kind =
-        title.or(has_history.then_some(Kind::Paxos)).or(by_keyword).or(expected.filter(|kind| *kind != Kind::Raft));
-    // A reading that has ignored the only keywords, such as those of a header, can be of the wrong kind.
+    let by_history = has_history.then_some(Kind::Paxos);
+    // Raft is the page's default, so that selection says nothing about a pasted text.
+    let by_selection = expected.filter(|kind| *kind != Kind::Raft);
+    let kind = title.or(by_history).or(by_keyword).or(by_selection);
+    // Drop suggestions for other protocols, which can arise when the only Paxos keywords are in an ignored header.
     if title.is_none() && by_keyword == Some(Kind::Paxos) {
         mistake.readings.retain(|reading| reading.position.kind() == Kind::Paxos);
     }
@@ -60,6 +62,6 @@ fn retyped_log(line: &[Token]) -> Option<String> {
     let (name, body) = names::take(line)?;
     let labels = (0..body.len()).filter(|&offset| !body[offset].is_number());
     let terms: Vec<String> = labels.filter_map(|offset| Some(entries::term(&body[offset..])?.0.term)).collect();
-    let is_log = terms.len() > 1 && body[0].is(":=");
+    let is_log = terms.len() > 1 && body[0].is_symbol(":=");
     is_log.then(|| format!("With only its terms, this row is “{}: {}”. ", name.text, terms.join(" ")))
 }

@@ -1,16 +1,17 @@
-//! Distinguishes the indexes of log entries from their terms and commands.
+//! Decides which numbers in a user's Raft logs are indexes, terms or commands. For example, `(3, 1)` can mean index 3
+//! and term 1, or the reverse. A number that counts up with the entries is taken as the index.
 
 use super::context::Context;
-use super::entries::Typed;
+use super::entries::RawEntry;
 use super::header::Indexes;
-use super::log_body::{Body, number};
+use super::log_body::{Body, parse_term};
 use super::mistake::Result;
-use super::tokens::{OPENERS, bounded, quote};
+use super::tokens::{OPENERS, check_length, quote};
 use crate::position::MAX_ENTRIES;
 
 /// What the two numbers of an entry are.
 #[derive(Clone, Copy)]
-enum Pair {
+enum PairFormat {
     IndexTerm,
     TermIndex,
     TermCommand,
@@ -18,14 +19,14 @@ enum Pair {
 
 /// Resolves entries with two numbers, in the same way in all rows. `first_index` is the index of the first column.
 pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Context) -> Result<()> {
-    let Some(pair) = pair_order(bodies, first_index, context)? else { return Ok(()) };
+    let Some(pair) = infer_pair_format(bodies, first_index, context)? else { return Ok(()) };
     for entry in bodies.iter_mut().flat_map(|body| body.cells.iter_mut().flatten()) {
         let Some(second) = entry.second.take() else { continue };
         match pair {
-            Pair::IndexTerm => entry.term = second,
-            Pair::TermIndex if !entry.is_labelled[1] => {}
-            Pair::TermCommand if entry.is_pair && !entry.is_labelled[1] => {
-                entry.command = Some(bounded(second, "A command", entry.location)?);
+            PairFormat::IndexTerm => entry.term = second,
+            PairFormat::TermIndex if !entry.is_labelled[1] => {}
+            PairFormat::TermCommand if entry.is_pair && !entry.is_labelled[1] => {
+                entry.command = Some(check_length(second, "A command", entry.location)?);
             }
             _ => {
                 return entry
@@ -37,14 +38,15 @@ pub fn resolve_pairs(bodies: &mut [Body], first_index: usize, context: &mut Cont
     Ok(())
 }
 
-fn pair_order(bodies: &[Body], first_index: usize, context: &mut Context) -> Result<Option<Pair>> {
+/// Infers what the two numbers of an entry mean, or returns `None` if no entry has two.
+fn infer_pair_format(bodies: &[Body], first_index: usize, context: &mut Context) -> Result<Option<PairFormat>> {
     let Some((body, sample)) = sample(bodies, |entry| entry.second.is_some()) else { return Ok(None) };
     let tokens = &body.tokens[sample.span.clone()];
     let describe = |pair| {
         let parts = match pair {
-            Pair::IndexTerm => "an index and a term",
-            Pair::TermIndex => "a term and an index",
-            Pair::TermCommand => "a term and a command",
+            PairFormat::IndexTerm => "an index and a term",
+            PairFormat::TermIndex => "a term and an index",
+            PairFormat::TermCommand => "a term and a command",
         };
         format!("Entries such as {} are read as {parts}.", quote(tokens))
     };
@@ -54,25 +56,26 @@ fn pair_order(bodies: &[Body], first_index: usize, context: &mut Context) -> Res
         return sample.location.fail("These numbers could be one entry or two, so type only the terms, as in “1 2”.");
     }
     let has_only_pairs = bodies.iter().flat_map(Body::entries).all(|entry| entry.second.is_some());
-    let pair = if has_only_pairs && !sample.is_labelled[0] && counts(bodies, first_index, first) {
-        // `2:7` is also the notation of a command. Three counted entries with terms in order are no coincidence.
+    let pair = if has_only_pairs && !sample.is_labelled[0] && matches_indexes(bodies, first_index, first) {
+        // `2:7` could also be a term and a command, but that is unlikely with three consecutive indexes and
+        // non-decreasing terms.
         let is_convincing = max_length > 2 && neighbours(bodies, second).all(|(left, right)| left <= right);
-        let is_certain = is_labelled || !sample.is_pair || tokens[0].is(OPENERS) || is_convincing;
-        let options = [&*describe(Pair::IndexTerm), &*describe(Pair::TermCommand)];
+        let is_certain = is_labelled || !sample.is_pair || tokens[0].is_symbol(OPENERS) || is_convincing;
+        let options = [&*describe(PairFormat::IndexTerm), &*describe(PairFormat::TermCommand)];
         if is_certain || context.choose(sample.location, INDEX_OR_TERM, options) {
-            Pair::IndexTerm
+            PairFormat::IndexTerm
         } else {
-            Pair::TermCommand
+            PairFormat::TermCommand
         }
-    } else if has_only_pairs && counts(bodies, first_index, second) {
-        Pair::TermIndex
+    } else if has_only_pairs && matches_indexes(bodies, first_index, second) {
+        PairFormat::TermIndex
     } else {
         let first_rises = !is_labelled && neighbours(bodies, first).all(|(left, right)| left < right);
         if first_rises || neighbours(bodies, second).all(|(left, right)| right.checked_sub(left) == Some(1)) {
             let message = "One of these numbers could be an index, but neither counts the entries from 1.";
-            context.confirm(sample.location, message, describe(Pair::TermCommand));
+            context.confirm(sample.location, message, describe(PairFormat::TermCommand));
         }
-        Pair::TermCommand
+        PairFormat::TermCommand
     };
     context.assume(describe(pair));
     Ok(Some(pair))
@@ -80,11 +83,12 @@ fn pair_order(bodies: &[Body], first_index: usize, context: &mut Context) -> Res
 
 const INDEX_OR_TERM: &str = "This number could be the entry’s index or its term.";
 
-/// States how entries with a command are read, and asks if their terms could be indexes, as in `1:x 2:y 3:z`.
+/// Records how entries with a command are interpreted. Asks the user to confirm if their terms could be indexes, as in
+/// `1:x 2:y 3:z`.
 pub fn check_commands(bodies: &[Body], context: &mut Context) {
     let Some((body, entry)) = sample(bodies, |entry| entry.command.is_some() && entry.second.is_none()) else { return };
-    let typed = quote(&body.tokens[entry.span.clone()]);
-    let assumption = format!("{typed} is read as an entry of term {} with a command.", entry.term);
+    let written = quote(&body.tokens[entry.span.clone()]);
+    let assumption = format!("{written} is read as an entry of term {} with a command.", entry.term);
     let entries = || bodies.iter().flat_map(Body::entries);
     let are_unlabelled = entries().all(|entry| entry.command.is_some() && !entry.is_labelled[0]);
     let may_hold_terms = entries().flat_map(|entry| &entry.command).all(|command| {
@@ -92,17 +96,18 @@ pub fn check_commands(bodies: &[Body], context: &mut Context) {
     });
     let min_length = if may_hold_terms { 2 } else { 3 };
     let first_index = body.entries().next().and_then(first).unwrap_or(1);
-    let is_other_index = |(cell, index): (&Option<Typed>, usize)| {
+    // Detects a command such as `i5` or `index=5` that disagrees with the entry's actual index.
+    let is_other_index = |(cell, index): (&Option<RawEntry>, usize)| {
         let command = cell.as_ref().and_then(|entry| entry.command.as_ref()?.strip_prefix(['i', 'I']));
         let digits = command.map(|command| command.trim_start_matches(|character| "ndex=: ".contains(character)));
-        digits.is_some_and(|digits| digits.parse::<usize>().is_ok_and(|typed| typed != index))
+        digits.is_some_and(|digits| digits.parse::<usize>().is_ok_and(|written| written != index))
     };
     if bodies.iter().flat_map(|body| body.cells.iter().zip(1..)).any(is_other_index) {
         context.confirm(entry.location, "These entries could have indexes that do not count from 1.", assumption);
     } else if are_unlabelled
-        && !body.tokens[entry.span.start].is_free()
+        && !body.tokens[entry.span.start].is_identifier()
         && max_length(bodies) >= min_length
-        && counts(bodies, first_index, first)
+        && matches_indexes(bodies, first_index, first)
     {
         context.confirm(entry.location, INDEX_OR_TERM, assumption);
     } else {
@@ -110,9 +115,9 @@ pub fn check_commands(bodies: &[Body], context: &mut Context) {
     }
 }
 
-/// Returns the last entry that passes a test, in the first row that has one.
-fn sample<'a>(bodies: &'a [Body], test: fn(&Typed) -> bool) -> Option<(&'a Body<'a>, &'a Typed)> {
-    bodies.iter().find_map(|body| Some((body, body.entries().filter(|entry| test(entry)).last()?)))
+/// Picks an example to quote: the last entry that satisfies `predicate`, in the first row that has one.
+fn sample<'a>(bodies: &'a [Body], predicate: fn(&RawEntry) -> bool) -> Option<(&'a Body<'a>, &'a RawEntry)> {
+    bodies.iter().find_map(|body| Some((body, body.entries().filter(|entry| predicate(entry)).last()?)))
 }
 
 pub fn max_length(bodies: &[Body]) -> usize {
@@ -120,18 +125,18 @@ pub fn max_length(bodies: &[Body]) -> usize {
 }
 
 /// Selects one of the numbers of an entry.
-type Field = fn(&Typed) -> Option<usize>;
+type Field = fn(&RawEntry) -> Option<usize>;
 
-fn first(entry: &Typed) -> Option<usize> {
+fn first(entry: &RawEntry) -> Option<usize> {
     entry.term.parse().ok()
 }
 
-fn second(entry: &Typed) -> Option<usize> {
+fn second(entry: &RawEntry) -> Option<usize> {
     entry.second.as_ref()?.parse().ok()
 }
 
 /// Returns whether a field equals the index in every entry.
-fn counts(bodies: &[Body], first_index: usize, field: Field) -> bool {
+fn matches_indexes(bodies: &[Body], first_index: usize, field: Field) -> bool {
     let mut cells = bodies.iter().flat_map(|body| body.cells.iter().enumerate());
     cells.all(|(offset, cell)| cell.as_ref().is_none_or(|entry| field(entry) == first_index.checked_add(offset)))
 }
@@ -143,20 +148,21 @@ fn neighbours(bodies: &[Body], field: Field) -> impl Iterator<Item = (usize, usi
 
 /// Fills the indexes before a table's first column with the lowest term of that column.
 pub fn fill_earlier(bodies: &mut [Body], indexes: &Indexes, context: &mut Context) -> Result<()> {
-    let (missing, location) = (indexes.first - 1, indexes.numbers[0].location);
+    let missing = indexes.first - 1;
+    let location = indexes.numbers[0].location;
     if missing == 0 {
         return Ok(());
     } else if bodies.iter().any(|body| missing + body.cells.len() > MAX_ENTRIES) {
         return location.fail(format!("A log can have up to {MAX_ENTRIES} entries, so number these columns from 1."));
     }
     let firsts = bodies.iter().filter_map(|body| body.cells.first()?.as_ref());
-    let terms = firsts.map(|entry| number(&entry.term, 1, entry.location)).collect::<Result<Vec<_>>>()?;
+    let terms = firsts.map(|entry| parse_term(&entry.term, 1, entry.location)).collect::<Result<Vec<_>>>()?;
     let Some(lowest) = terms.into_iter().min() else {
         return location.fail("No log has an entry at this index, so begin the header at the first entry.");
     };
     context.assume(format!("Every log is filled with entries of term {lowest} before index {}.", indexes.first));
     for body in bodies.iter_mut().filter(|body| body.unknown.is_none()) {
-        body.cells.splice(0..0, (0..missing).map(|_| Some(Typed::of(&lowest.to_string(), location))));
+        body.cells.splice(0..0, (0..missing).map(|_| Some(RawEntry::of(&lowest.to_string(), location))));
     }
     Ok(())
 }

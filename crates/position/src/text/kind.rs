@@ -1,4 +1,5 @@
-//! Decides whether the rows are logs, acceptors or broadcasts: by the title, then by keywords, then by the grammar that fits.
+//! Detects whether a user's text describes Raft logs, Paxos acceptors or broadcasts, and calls the matching parser. The
+//! title decides first, then keywords, and finally which grammar accepts the rows.
 
 use super::cluster::Cluster;
 use super::context::Context;
@@ -11,6 +12,7 @@ use crate::position::{Kind, Position};
 const AS_LOGS: &str = "The rows are read as Raft logs.";
 const AS_ACCEPTORS: &str = "The rows are read as Paxos acceptors.";
 
+/// Parses the rows for the detected protocol. `expected` is the one that the user has selected.
 pub fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Result<Position> {
     let stated = cluster.kind.or_else(|| by_keywords(cluster));
     match stated.unwrap_or_else(|| by_grammar(cluster, expected, context)) {
@@ -23,7 +25,8 @@ pub fn read(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) ->
 /// Returns the kind of the first keyword that is neither in a remark nor a command, as in `1:send`.
 pub fn by_keyword(tokens: &[Token]) -> Option<Kind> {
     let tokens = prose::before_final_parentheses(tokens);
-    let detached = tokens.windows(2).filter(|pair| pair[1].spaced || !pair[0].is(":/")).map(|pair| &pair[1]);
+    let detached =
+        tokens.windows(2).filter(|pair| pair[1].after_space || !pair[0].is_symbol(":/")).map(|pair| &pair[1]);
     tokens.first().into_iter().chain(detached).find_map(|token| token.meaning.kind())
 }
 
@@ -34,23 +37,25 @@ fn by_keywords(cluster: &Cluster) -> Option<Kind> {
     if cluster.bodies().any(|body| diagram::verb(body).is_some()) {
         return Some(Kind::Broadcast);
     }
-    let has_raft_note = cluster.rows.iter().any(|row| row.notes.check_without_raft().is_err());
+    let has_raft_note = cluster.rows.iter().any(|row| row.notes.reject_raft_notes().is_err());
     let has_log = cluster.bodies().flat_map(prose::before_final_parentheses).any(|token| token.meaning == Meaning::Log);
     (has_raft_note || has_log).then_some(Kind::Raft)
 }
 
+/// Detects the protocol by trying each parser on a copy of the context. Asks the user if the result is ambiguous.
 fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) -> Kind {
     if expected == Some(Kind::Broadcast) && diagram::read(cluster, &mut context.clone()).is_ok() {
         return Kind::Broadcast;
     }
     let fits_logs = logs::read(cluster, &mut context.clone()).is_ok();
-    let has_history = cluster.bodies().any(messages::begins);
-    // A remark must not decide the kind, although only logs can have one in parentheses.
+    let has_history = cluster.bodies().any(messages::starts_history);
+    // Only the log parser accepts remarks in parentheses. Also try the rows without them, so that a remark does not
+    // decide the protocol.
     let rows = logs::without_remarks(cluster, &mut context.clone());
-    let bare = Cluster { kind: None, rows, indexes: None, statements: cluster.statements.clone() };
+    let without_remarks = Cluster { kind: None, rows, indexes: None, statements: cluster.statements.clone() };
     let has_tuple = cluster.bodies().any(has_tuple);
-    let fits = |cluster: &Cluster| acceptors::read(cluster, &mut context.clone());
-    let Ok(acceptors) = fits(cluster).or_else(|_| fits(&bare)) else {
+    let parse_acceptors = |cluster: &Cluster| acceptors::read(cluster, &mut context.clone());
+    let Ok(acceptors) = parse_acceptors(cluster).or_else(|_| parse_acceptors(&without_remarks)) else {
         if fits_logs && has_tuple {
             context.assume(AS_LOGS);
         }
@@ -61,7 +66,8 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
         };
     };
     let values: Vec<&str> = acceptors.states().filter_map(|state| Some(&*state.accepted.as_ref()?.value)).collect();
-    let has_word = values.iter().any(|value| !value.starts_with(char::is_numeric) && words::term_in(value).is_none());
+    let has_word =
+        values.iter().any(|value| !value.starts_with(char::is_numeric) && words::term_digits(value).is_none());
     let expects_paxos = expected == Some(Kind::Paxos);
     if has_history || (expects_paxos && (values.is_empty() || !fits_logs)) {
         return Kind::Paxos;
@@ -70,7 +76,6 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
         return Kind::Raft;
     }
     // `(3, red)` is the usual notation of a proposal, and `3:red` that of an entry.
-
     let usual = if has_word && has_tuple { Kind::Paxos } else { Kind::Raft };
     let kind = if !fits_logs {
         if !expects_paxos
@@ -93,12 +98,12 @@ fn by_grammar(cluster: &Cluster, expected: Option<Kind>, context: &mut Context) 
 }
 
 fn has_tuple(body: &[Token]) -> bool {
-    body.first().is_some_and(|first| first.is("(<"))
-        || body.windows(3).any(|tokens| tokens[0].is("(<") && tokens[2].is(","))
+    body.first().is_some_and(|first| first.is_symbol("(<"))
+        || body.windows(3).any(|tokens| tokens[0].is_symbol("(<") && tokens[2].is_symbol(","))
 }
 
 /// Returns whether a row has only numbers, and no row has brackets. A word in another row is then a typing error.
 fn has_plain_log(cluster: &Cluster) -> bool {
     cluster.bodies().any(|body| !body.is_empty() && body.iter().all(Token::is_number))
-        && !cluster.bodies().flatten().any(|token| token.is(OPENERS))
+        && !cluster.bodies().flatten().any(|token| token.is_symbol(OPENERS))
 }

@@ -1,6 +1,6 @@
-//! The cells of one log, before their numbers are interpreted.
+//! The parser's intermediate form of one Raft log, before its numbers are interpreted as terms or indexes.
 
-use super::entries::Typed;
+use super::entries::RawEntry;
 use super::mistake::{Location, Result};
 use super::notes::Notes;
 use super::rows::Row;
@@ -13,22 +13,24 @@ pub struct Body<'a> {
     /// The tokens to which the spans of the entries refer.
     pub tokens: &'a [Token],
     /// `None` is a hole.
-    pub cells: Vec<Option<Typed>>,
+    pub cells: Vec<Option<RawEntry>>,
+    /// Where the text marks the whole log as unknown, if it does.
     pub unknown: Option<Location>,
     pub notes: Notes,
 }
 
 impl Body<'_> {
-    pub fn entries(&self) -> impl Iterator<Item = &Typed> {
+    pub fn entries(&self) -> impl Iterator<Item = &RawEntry> {
         self.cells.iter().flatten()
     }
 
-    /// Returns each entry with the next one.
-    pub fn neighbours(&self) -> impl Iterator<Item = (&Typed, &Typed)> {
+    /// Returns each pair of successive entries, skipping holes.
+    pub fn neighbours(&self) -> impl Iterator<Item = (&RawEntry, &RawEntry)> {
         self.entries().zip(self.entries().skip(1))
     }
 
-    pub fn between(&self, left: &Typed, right: &Typed) -> &[Token] {
+    /// Returns the tokens between two entries.
+    pub fn between(&self, left: &RawEntry, right: &RawEntry) -> &[Token] {
         &self.tokens[left.span.end..right.span.start]
     }
 
@@ -37,7 +39,8 @@ impl Body<'_> {
     }
 }
 
-pub fn number(text: &str, min: Term, location: Location) -> Result<Term> {
+/// Parses a term between `min` and [`MAX_TERM`].
+pub fn parse_term(text: &str, min: Term, location: Location) -> Result<Term> {
     match text.parse() {
         Ok(term) if (min..=MAX_TERM).contains(&term) => Ok(term),
         Ok(0) => {

@@ -1,4 +1,5 @@
-//! Reads the rows of a cluster as the logs of Raft.
+//! Parses the rows of a user's text as Raft logs, such as `S1 (leader): 1 1 2`. *Notes* give a node's role, current
+//! term or crash; a *remark* is free text, which is ignored.
 //!
 //! ```text
 //! log   = notes [ "log" [ ":" ] ] ( "?" | cells | "[" cells "]" ) notes [ "(" remark ")" ]
@@ -7,14 +8,17 @@
 //! hole  = "_" | "-" | "none" | "[" "]" | an empty cell of a table
 //! ```
 
-use super::cluster::{Cluster, WHO_IS_DOWN};
+use super::cluster::{Cluster, UNNAMED_CRASH};
 use super::context::Context;
-use super::entries::{Style, Typed};
-use super::log_body::{Body, number};
+use super::entries::{RawEntry, Style};
+use super::header::Indexes;
+use super::log_body::{Body, parse_term};
 use super::mistake::Result;
 use super::notes::Notes;
 use super::rows::Row;
-use super::tokens::{CLOSERS, Class, OPENERS, SEPARATORS, Token, bracket, count_numbers, quote, skip};
+use super::tokens::{
+    CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, count_numbers, quote, skip_while, split_bracketed,
+};
 use super::words::Meaning;
 use super::{indexes, prose, spacing};
 use crate::position::{Entry, Leader, Logs, MAX_ENTRIES, MAX_TERMS, Server, Term};
@@ -22,6 +26,7 @@ use std::collections::BTreeSet;
 
 const TERM_OR_ENTRY: &str = "This could be the node’s term or an entry.";
 
+/// Parses all rows, and records its assumptions in `context`.
 pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
     let rows = without_remarks(cluster, context);
     let style = Style::of(&rows);
@@ -40,41 +45,46 @@ pub fn read(cluster: &Cluster, context: &mut Context) -> Result<Logs> {
     indexes::check_commands(&bodies, context);
     indexes::resolve_pairs(&mut bodies, header.map_or(1, |header| header.first), context)?;
     for body in &bodies {
-        if body.cells.iter().any(Option::is_none) && !body.tokens.iter().any(|token| token.is("_")) {
-            context.assume(format!("An empty cell in the row of {} is read as a hole.", body.row.name));
-        }
-        if let ([None, ..], [dash, ..]) = (&body.cells[..], body.tokens)
-            && dash.is("-")
-        {
-            context.confirm(
-                dash.location,
-                "This dash could be a bullet or a hole.",
-                "A leading dash is read as a hole.",
-            );
-        }
-        if let Some(Some(extra)) = header.and_then(|header| body.cells.get(header.numbers.len())) {
-            context.confirm(
-                extra.location,
-                "The header has no index for this cell.",
-                "Cells beyond the header are entries too.",
-            );
-        }
+        check_cells(body, header, context);
     }
     if let Some(header) = header {
         indexes::fill_earlier(&mut bodies, header, context)?;
     }
-    let (mut logs, mut terms, mut notes) = (Logs::default(), BTreeSet::new(), Vec::new());
-    for (at, (row, body)) in cluster.rows.iter().zip(bodies).enumerate() {
+    let mut logs = Logs::default();
+    let mut terms = BTreeSet::new();
+    let mut notes = Vec::new();
+    for (index, (row, body)) in cluster.rows.iter().zip(bodies).enumerate() {
         logs.nodes.push(Server { name: row.name.clone(), log: log(&body, &mut terms)?, term: None, down: false });
-        let mut own = row.notes.clone();
-        own.add(body.notes)?;
-        notes.push((Some(at), own));
+        let mut row_notes = row.notes.clone();
+        row_notes.add(body.notes)?;
+        notes.push((Some(index), row_notes));
     }
     notes.extend(cluster.statements.iter().cloned());
     // A statement about "the leader" can come before the one that names it.
     notes.sort_by_key(|(row, _)| row.is_none());
-    notes.iter().try_for_each(|(row, notes)| note(&mut logs, *row, notes))?;
+    for (row, notes) in &notes {
+        apply_notes(&mut logs, *row, notes)?;
+    }
     Ok(logs)
+}
+
+/// Records how holes are interpreted, and asks the user to confirm a leading dash or a cell beyond the header.
+fn check_cells(body: &Body, header: Option<&Indexes>, context: &mut Context) {
+    if body.cells.iter().any(Option::is_none) && !body.tokens.iter().any(|token| token.is_symbol("_")) {
+        context.assume(format!("An empty cell in the row of {} is read as a hole.", body.row.name));
+    }
+    if let ([None, ..], [dash, ..]) = (&body.cells[..], body.tokens)
+        && dash.is_symbol("-")
+    {
+        context.confirm(dash.location, "This dash could be a bullet or a hole.", "A leading dash is read as a hole.");
+    }
+    if let Some(Some(extra)) = header.and_then(|header| body.cells.get(header.numbers.len())) {
+        context.confirm(
+            extra.location,
+            "The header has no index for this cell.",
+            "Cells beyond the header are entries too.",
+        );
+    }
 }
 
 /// Returns the rows without the remarks in parentheses at their ends.
@@ -82,15 +92,18 @@ pub fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
     let mut rows = cluster.rows.clone();
     let has_command = |body: &[Token]| {
         let entries = prose::before_final_parentheses(body);
-        entries.windows(3).any(|tokens| tokens[0].class != Class::Sign && tokens[1].is("(") && tokens[2].is_free())
+        entries
+            .windows(3)
+            .any(|tokens| tokens[0].kind != TokenKind::Symbol && tokens[1].is_symbol("(") && tokens[2].is_identifier())
     };
     let has_commands = cluster.bodies().any(has_command);
     for row in &mut rows {
         let Some((before, remark)) = prose::final_parentheses(&row.body) else { continue };
-        let is_note = Notes::default().take_all(remark).is_empty() || remark.iter().all(Token::is_nothing);
-        let is_entry = remark.iter().any(|token| token.is("←="))
-            || matches!(remark, [.., comma, term] if comma.is(",") && term.is_number());
-        let may_be_command = remark[0].is_free() && before.last().is_some_and(|last| last.class != Class::Sign);
+        let is_note = Notes::default().take_all(remark).is_empty() || remark.iter().all(Token::is_placeholder);
+        let is_entry = remark.iter().any(|token| token.is_symbol("←="))
+            || matches!(remark, [.., comma, term] if comma.is_symbol(",") && term.is_number());
+        let may_be_command =
+            remark[0].is_identifier() && before.last().is_some_and(|last| last.kind != TokenKind::Symbol);
         if is_note || is_entry || prose::may_state_fact(remark) || (may_be_command && has_commands) {
             continue;
         }
@@ -106,33 +119,34 @@ pub fn without_remarks(cluster: &Cluster, context: &mut Context) -> Vec<Row> {
     rows
 }
 
+/// Parses a row's tokens into entries, holes and notes.
 fn body(row: &Row, style: Style) -> Result<Body<'_>> {
     let tokens = style.body(row);
     let unknown = row.is_implied.then_some(row.location);
     let mut body = Body { row, tokens, cells: Vec::new(), unknown, notes: Notes::default() };
-    // Tabs that align whole logs leave no empty cells.
+    // If spaces separate the entries, tabs are only alignment and do not create empty cells.
     let is_aligned = tokens.windows(2).any(|pair| pair[0].is_number() && pair[1].is_number());
     let mut is_cell_empty = true;
     let mut rest = tokens;
     while let [first, after @ ..] = rest {
-        if first.is(SEPARATORS) && is_cell_empty && !(is_aligned && first.is("\t")) {
+        if first.is_symbol(SEPARATORS) && is_cell_empty && !(is_aligned && first.is_symbol("\t")) {
             body.cells.push(None);
         }
-        is_cell_empty = first.is(SEPARATORS);
+        is_cell_empty = first.is_symbol(SEPARATORS);
         rest = if is_cell_empty { after } else { take_item(&mut body, rest, style)? };
     }
     body.remove_final_holes();
     Ok(body)
 }
 
-/// Adds the entry, note, hole or punctuation with which the tokens begin to the body, and returns the remaining tokens.
+/// Consumes one entry, note, hole or punctuation mark, adds it to `body`, and returns the remaining tokens.
 fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&'a [Token]> {
     let [first, after @ ..] = tokens else { return Ok(tokens) };
     let length = body.tokens.len();
     let span = |rest: &[Token]| length - tokens.len()..length - rest.len();
-    let has_entries = body.entries().any(|entry| !entry.is_spelled);
+    let has_entries = body.entries().any(|entry| !entry.has_term_keyword);
     let mut notes = Notes::default();
-    if let Some((inner, rest)) = bracket(tokens)
+    if let Some((inner, rest)) = split_bracketed(tokens)
         && notes.take_all(inner).is_empty()
     {
         if inner.is_empty() {
@@ -142,36 +156,44 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
             && let Some(term) = notes.term.take()
         {
             // `(term 1) (term 2)` are entries.
-            let entry = Typed::of(&term.text, term.location);
-            body.cells.push(Some(Typed { is_spelled: true, is_labelled: [true, false], span: span(rest), ..entry }));
+            let entry = RawEntry::of(&term.text, term.location);
+            body.cells.push(Some(RawEntry {
+                has_term_keyword: true,
+                is_labelled: [true, false],
+                span: span(rest),
+                ..entry
+            }));
         }
         body.notes.add(notes)?;
         return Ok(rest);
     }
     if let Some((entry, rest)) = style.entry(tokens)? {
-        body.cells.push(Some(Typed { span: span(rest), ..entry }));
+        body.cells.push(Some(RawEntry { span: span(rest), ..entry }));
         return Ok(rest);
     }
     let mut notes = Notes::default();
-    let phrase = if first.is("←") { skip(after, |token| token.is("-")) } else { tokens };
+    let phrase = if first.is_symbol("←") { skip_while(after, |token| token.is_symbol("-")) } else { tokens };
     let rest = notes.take_all(phrase);
-    let begins_note = first.is("←") || first.says("current in") || Notes::default().take(tokens).is_some();
+    let begins_note = first.is_symbol("←") || first.is_word("current in") || Notes::default().take(tokens).is_some();
     if begins_note && rest.len() < phrase.len() {
         body.notes.add(notes)?;
         return Ok(rest);
     }
-    if let Some((inner, rest)) = bracket(tokens)
+    if let Some((inner, rest)) = split_bracketed(tokens)
         && count_numbers(inner) > 1
-        && !inner.iter().any(|token| token.is(OPENERS))
+        && !inner.iter().any(|token| token.is_symbol(OPENERS))
         && (has_entries
-            || skip(rest, |token| token.is(SEPARATORS) || token.is(OPENERS)).first().is_some_and(Token::is_number))
+            || skip_while(rest, |token| token.is_symbol(SEPARATORS) || token.is_symbol(OPENERS))
+                .first()
+                .is_some_and(Token::is_number))
     {
         return first.location.fail("Brackets can hold a whole log, or one entry such as “(2, x)”.");
     }
-    let touches_number = after.first().is_some_and(|next| !next.spaced && next.is_number());
-    let is_allowed = if first.is("-.") && touches_number {
-        has_entries && !first.spaced
-    } else if first.is_nothing() {
+    let touches_number = after.first().is_some_and(|next| !next.after_space && next.is_number());
+    let is_allowed = if first.is_symbol("-.") && touches_number {
+        // Allow the separator in `1-2`, but not a number such as `-2` or `.5`.
+        has_entries && !first.after_space
+    } else if first.is_placeholder() {
         body.cells.push(None);
         true
     } else if first.is_unknown() {
@@ -179,76 +201,78 @@ fn take_item<'a>(body: &mut Body, tokens: &'a [Token], style: Style) -> Result<&
         true
     } else {
         // `spacing` checks those of these tokens that are between two entries.
-        let is_punctuation = [OPENERS, CLOSERS, ":=→."].iter().any(|signs| first.is(signs));
-        let is_filler = first.meaning == Meaning::Filler && !first.says("last latest highest min max total was");
+        let is_punctuation = [OPENERS, CLOSERS, ":=→."].iter().any(|symbols| first.is_symbol(symbols));
+        let is_filler = first.meaning == Meaning::Filler && !first.is_word("last latest highest min max total was");
         is_punctuation || is_filler || (first.meaning == Meaning::Log && !has_entries)
     };
     if is_allowed { Ok(after) } else { first.unexpected("an entry’s term, such as 2") }
 }
 
-/// Asks about `S1 (term 2)` if other entries are also written as `term 2`.
+/// Asks the user to confirm `S1 (term 2)` if other entries are also written as `term 2`.
 fn check_spelled_terms(cluster: &Cluster, bodies: &[Body], context: &mut Context) {
     let statements = cluster.statements.iter().filter(|(row, _)| row.is_some_and(|row| cluster.rows[row].is_implied));
     let notes = cluster.rows.iter().map(|row| &row.notes).chain(statements.map(|(_, notes)| notes));
     if let Some(term) = notes.filter(|notes| notes.leader.is_none()).find_map(|notes| notes.term.as_ref())
-        && bodies.iter().flat_map(Body::entries).any(|entry| entry.is_spelled)
+        && bodies.iter().flat_map(Body::entries).any(|entry| entry.has_term_keyword)
     {
         context.confirm(term.location, TERM_OR_ENTRY, "The term next to a name is read as the node’s current term.");
     }
 }
 
-/// Asks about a word after an entry, unless every entry of the row has a command.
+/// Asks the user to confirm a word after an entry, unless every entry of the row has a command.
 fn check_detached_commands(body: &Body, context: &mut Context) {
     if let Some(entry) = body.entries().find(|entry| entry.is_detached)
         && body.entries().any(|entry| entry.command.is_none())
     {
-        let message = "The text after this entry could be a command, a remark or the start of another case; type one case at a time.";
+        let message = "The text after this entry could be a command, a remark or the start of another case; type one \
+                       case at a time.";
         context.confirm(entry.location, message, "Text after a term is read as a command.");
     }
 }
 
 /// Takes each digit as an entry if all logs are written without spaces, as in `1122`.
 fn separate_digits(bodies: &mut [Body], context: &mut Context) {
-    let is_run = |body: &Body| match &body.cells[..] {
+    let is_digit_string = |body: &Body| match &body.cells[..] {
         [Some(only)] => {
             only.span.len() == 1 && !only.is_labelled[0] && only.second.is_none() && !only.term.contains('0')
         }
         others => others.is_empty(),
     };
     let Some(longest) = bodies.iter().flat_map(Body::entries).max_by_key(|entry| entry.term.len()) else { return };
-    if longest.term.len() == 1 || !bodies.iter().all(is_run) {
+    if longest.term.len() == 1 || !bodies.iter().all(is_digit_string) {
         return;
     }
     let options = ["Each digit is read as one entry.", "Each number is read as one entry."];
-    let can_be_term = number(&longest.term, 1, longest.location).is_ok();
+    let can_be_term = parse_term(&longest.term, 1, longest.location).is_ok();
     if can_be_term && !context.choose(longest.location, "These digits could be one term or two.", options) {
         return;
     }
     context.assume(options[0]);
     for body in bodies {
-        let Some(Some(run)) = body.cells.pop() else { continue };
-        body.cells = run.term.chars().map(|digit| Some(Typed::of(&digit.to_string(), run.location))).collect();
+        let Some(Some(digits)) = body.cells.pop() else { continue };
+        body.cells = digits.term.chars().map(|digit| Some(RawEntry::of(&digit.to_string(), digits.location))).collect();
     }
 }
 
 /// Takes a lone `term 4` beside a log as the node's current term.
 fn find_current_terms(bodies: &mut [Body], context: &mut Context) -> Result<()> {
-    let spelled = |body: &Body| body.entries().filter(|entry| entry.is_spelled).count();
-    if bodies.iter().any(|body| spelled(body) > 1) {
-        let mut mixed = bodies.iter().filter(|body| spelled(body) > 0).flat_map(Body::entries);
-        return mixed.find(|entry| !entry.is_spelled && entry.command.is_none()).map_or(Ok(()), |entry| {
+    let count_term_keywords = |body: &Body| body.entries().filter(|entry| entry.has_term_keyword).count();
+    if bodies.iter().any(|body| count_term_keywords(body) > 1) {
+        let mut mixed = bodies.iter().filter(|body| count_term_keywords(body) > 0).flat_map(Body::entries);
+        return mixed.find(|entry| !entry.has_term_keyword && entry.command.is_none()).map_or(Ok(()), |entry| {
             entry.location.fail("Write “term” before every entry of this row, or only before the node’s current term.")
         });
     }
-    let marks_log = |token: &Token| token.is("[") || token.meaning == Meaning::Log;
+    let marks_log = |token: &Token| token.is_symbol("[") || token.meaning == Meaning::Log;
     for body in bodies {
-        let offset = body.cells.iter().position(|cell| cell.as_ref().is_some_and(|entry| entry.is_spelled));
+        let offset = body.cells.iter().position(|cell| cell.as_ref().is_some_and(|entry| entry.has_term_keyword));
         let Some(offset) = offset else { continue };
         let Some(entry) = body.cells.remove(offset) else { continue };
-        let (before, after) = (&body.tokens[..entry.span.start], &body.tokens[entry.span.end..]);
+        let before = &body.tokens[..entry.span.start];
+        let after = &body.tokens[entry.span.end..];
         body.remove_final_holes();
         let shows_log =
-            before.iter().chain(after).any(|token| marks_log(token) || token.is_nothing() || token.is_unknown());
+            before.iter().chain(after).any(|token| marks_log(token) || token.is_placeholder() || token.is_unknown());
         if body.cells.is_empty() && !shows_log {
             let term = entry.term;
             return entry
@@ -259,14 +283,14 @@ fn find_current_terms(bodies: &mut [Body], context: &mut Context) -> Result<()> 
             "The number after “term” is read as the node’s current term.",
             "The number after “term” is read as an entry.",
         ];
-        let begins_list = body.tokens[entry.span.start].class == Class::Word
-            && skip(after, |token| token.is(SEPARATORS)).first().is_some_and(Token::is_number);
+        let begins_list = body.tokens[entry.span.start].kind == TokenKind::Word
+            && skip_while(after, |token| token.is_symbol(SEPARATORS)).first().is_some_and(Token::is_number);
         if begins_list && !context.choose(entry.location, TERM_OR_ENTRY, options) {
-            body.cells.insert(offset.min(body.cells.len()), Some(Typed { is_labelled: [false; 2], ..entry }));
+            body.cells.insert(offset.min(body.cells.len()), Some(RawEntry { is_labelled: [false; 2], ..entry }));
             continue;
         }
         context.assume(options[0]);
-        let term = Token { class: Class::Number, text: entry.term, ..Token::sign(' ', entry.location) };
+        let term = Token { kind: TokenKind::Number, text: entry.term, ..Token::symbol(' ', entry.location) };
         body.notes.add(Notes { term: Some(term), ..Notes::default() })?;
     }
     Ok(())
@@ -281,11 +305,11 @@ fn log(body: &Body, terms: &mut BTreeSet<Term>) -> Result<Option<Vec<Option<Entr
         Some(_) => return Ok(None),
         None => {}
     }
-    let entry = |(at, typed): (usize, &Option<Typed>)| {
-        let Some(Typed { location, term, command, .. }) = typed else { return Ok(None) };
-        let term = number(term, 1, *location)?;
+    let entry = |(offset, cell): (usize, &Option<RawEntry>)| {
+        let Some(RawEntry { location, term, command, .. }) = cell else { return Ok(None) };
+        let term = parse_term(term, 1, *location)?;
         terms.insert(term);
-        if at >= MAX_ENTRIES {
+        if offset >= MAX_ENTRIES {
             return location.fail(format!("A log can have up to {MAX_ENTRIES} entries."));
         } else if terms.len() > MAX_TERMS {
             return location.fail(format!("The logs can have up to {MAX_TERMS} different terms."));
@@ -295,9 +319,8 @@ fn log(body: &Body, terms: &mut BTreeSet<Term>) -> Result<Option<Vec<Option<Entr
     body.cells.iter().enumerate().map(entry).collect::<Result<_>>().map(Some)
 }
 
-/// Records the notes about a row, or about the leader or the cluster.
-fn note(logs: &mut Logs, row: Option<usize>, notes: &Notes) -> Result<()> {
-    let mut row = row;
+/// Applies notes to the node in `row`. Without a row, they refer to the leader or the whole cluster.
+fn apply_notes(logs: &mut Logs, mut row: Option<usize>, notes: &Notes) -> Result<()> {
     if let Some(location) = notes.leader {
         let Some(node) = row.or(logs.leader.map(|leader| leader.node)) else {
             return location.fail("Name the leader, as in “leader n0 in term 4”.");
@@ -311,7 +334,7 @@ fn note(logs: &mut Logs, row: Option<usize>, notes: &Notes) -> Result<()> {
     }
     match (row, notes.down) {
         (Some(row), Some(_)) => logs.nodes[row].down = true,
-        (None, Some(location)) => return location.fail(WHO_IS_DOWN),
+        (None, Some(location)) => return location.fail(UNNAMED_CRASH),
         (_, None) => {}
     }
     let Some(token) = &notes.term else { return Ok(()) };
@@ -320,7 +343,7 @@ fn note(logs: &mut Logs, row: Option<usize>, notes: &Notes) -> Result<()> {
         (_, Some(row)) => (&mut logs.nodes[row].term, 0),
         (_, None) => (&mut logs.latest_term, 0),
     };
-    let term = number(&token.text, min, token.location)?;
+    let term = parse_term(&token.text, min, token.location)?;
     match known.replace(term) {
         Some(other) if other != term => token.location.fail(format!("This term is already given as {other}.")),
         _ => Ok(()),

@@ -1,4 +1,5 @@
-//! The history of an acceptor: `p10 a10X p12`, `p1 a1vA`, `prepare(10), accept(10, X)` or `promised 1, accepted 1 x, promised 2`.
+//! Parses the history of a Paxos acceptor: the messages that reached it, written as `p10 a10X p12`, `p1 a1vA`,
+//! `prepare(10), accept(10, X)` or `promised 1, accepted 1 x, promised 2`.
 //!
 //! ```text
 //! history = { prepare | accept | "ok" | "crash" | "restart" }
@@ -9,51 +10,57 @@
 use super::context::Context;
 use super::mistake::Result;
 use super::rows::Row;
-use super::tokens::{CLOSERS, Class, OPENERS, SEPARATORS, Token, skip};
+use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, TokenKind, skip_while};
 use super::words::Meaning;
 
-/// A message as it was typed. Only an Accept has a value.
-pub struct Typed {
+/// A message whose ballot and value are not validated yet. Only an Accept has a value.
+pub struct RawMessage {
     pub ballot: Token,
     pub value: Option<Token>,
-    /// Whether its spelling names a message, as `p1` does. `promised 1` can also describe a state.
-    is_plain: bool,
+    /// Whether the notation can only mean a message, as `p1` does. `promised 1` could also describe a state.
+    is_unambiguous: bool,
 }
 
-/// Reads messages as far as possible, and returns them with the tokens after them. A restart changes nothing, and a crash
-/// without one ends the history.
-fn scan(body: &[Token]) -> (Vec<Typed>, &[Token]) {
-    let (mut all, mut rest, mut is_down) = (Vec::<Typed>::new(), skip(body, is_between), false);
+/// Parses messages as far as possible, and returns them with the tokens after them. A restart changes nothing, and a
+/// crash without one ends the history.
+fn scan(body: &[Token]) -> (Vec<RawMessage>, &[Token]) {
+    let mut messages = Vec::<RawMessage>::new();
+    let mut rest = skip_while(body, is_delimiter);
+    let mut is_down = false;
     while let [first, after @ ..] = rest {
         if matches!(first.meaning, Meaning::Down | Meaning::Restart) {
-            (is_down, rest) = (first.meaning == Meaning::Down, skip(after, is_between));
+            is_down = first.meaning == Meaning::Down;
+            rest = skip_while(after, is_delimiter);
             continue;
         }
-        if first.says("ok") && !all.is_empty() {
-            rest = skip(after, is_between);
+        if first.is_word("ok") && !messages.is_empty() {
+            rest = skip_while(after, is_delimiter);
             continue;
         }
-        let next = message(rest).or_else(|| accept_after(all.last()?, rest));
-        let Some((message, after)) = next.filter(|_| !is_down) else { break };
-        all.push(message);
-        rest = skip(after, is_between);
+        if is_down {
+            break;
+        }
+        let next = message(rest).or_else(|| accept_after(messages.last()?, rest));
+        let Some((message, after)) = next else { break };
+        messages.push(message);
+        rest = skip_while(after, is_delimiter);
     }
-    (all, rest)
+    (messages, rest)
 }
 
 /// Returns whether a row begins with messages that cannot describe a state.
-pub fn begins(body: &[Token]) -> bool {
-    scan(body).0.iter().any(|message| message.is_plain)
+pub fn starts_history(body: &[Token]) -> bool {
+    scan(body).0.iter().any(|message| message.is_unambiguous)
 }
 
 /// Returns whether a history ends with a crash.
-pub fn ends_down(body: &[Token]) -> bool {
+pub fn ends_with_crash(body: &[Token]) -> bool {
     let last = body.iter().rfind(|token| matches!(token.meaning, Meaning::Down | Meaning::Restart));
     last.is_some_and(|token| token.meaning == Meaning::Down)
 }
 
-/// Asks about a history whose name, parentheses or columns may carry a meaning of their own.
-pub fn check_layout(row: &Row, messages: &[Typed], context: &mut Context) {
+/// Asks the user to confirm a history whose name, parentheses or columns may carry a meaning of their own.
+pub fn check_layout(row: &Row, messages: &[RawMessage], context: &mut Context) {
     let assumption = "Each row is read as a name and all messages that reached that acceptor.";
     if messages.first().is_some_and(|first| first.value.is_some() && row.name == format!("p{}", first.ballot.text)) {
         context.confirm(row.location, "This could be a name or a Prepare.", assumption);
@@ -63,13 +70,16 @@ pub fn check_layout(row: &Row, messages: &[Typed], context: &mut Context) {
     {
         context.assume(format!("The “v” of “{}” is read as part of the value.", value.text));
     }
-    let is_aside = |tokens: &&[Token]| {
-        short(&tokens[0]).is_some() && tokens[1].is(OPENERS) && tokens[1].spaced && tokens[2].is_free()
+    let is_bracketed_remark = |tokens: &&[Token]| {
+        split_compact(&tokens[0]).is_some()
+            && tokens[1].is_symbol(OPENERS)
+            && tokens[1].after_space
+            && tokens[2].is_identifier()
     };
-    if let Some(tokens) = row.body.windows(3).find(is_aside) {
+    if let Some(tokens) = row.body.windows(3).find(is_bracketed_remark) {
         context.confirm(tokens[1].location, "These brackets could hold a remark or a lost message.", assumption);
     }
-    let has_columns = row.body.iter().skip(1).any(|token| token.is("|\t") || token.indent > 1);
+    let has_columns = row.body.iter().skip(1).any(|token| token.is_symbol("|\t") || token.indent > 1);
     if let [first, later @ ..] = messages
         && has_columns
         && let Some(repeated) =
@@ -86,99 +96,132 @@ pub fn check_layout(row: &Row, messages: &[Typed], context: &mut Context) {
 /// Fails at the first token that does not fit, if a row begins as a history.
 pub fn check(body: &[Token]) -> Result<()> {
     match scan(body) {
-        (all, rest @ [first, ..]) if all.iter().any(|message| message.is_plain) => match message(rest) {
-            Some(_) => first.location.fail("This acceptor has crashed, so type “restart” before its next message."),
-            None => first.unexpected("a message, such as “p1” or “a1X”"),
-        },
+        (messages, rest @ [first, ..]) if messages.iter().any(|message| message.is_unambiguous) => {
+            match message(rest) {
+                Some(_) => first.location.fail("This acceptor has crashed, so type “restart” before its next message."),
+                None => first.unexpected("a message, such as “p1” or “a1X”"),
+            }
+        }
         _ => Ok(()),
     }
 }
 
-/// Reads `aX`, `a(X)` or `accept X` as an Accept in the ballot of the Prepare just before it.
-fn accept_after<'a>(prepare: &Typed, tokens: &'a [Token]) -> Option<(Typed, &'a [Token])> {
-    let (first, rest) = tokens.split_first().filter(|_| prepare.value.is_none())?;
-    let (value, rest) = if first.says("a acc accept") {
-        let (value, rest) = skip(rest, |token| token.is("(")).split_first().filter(|(value, _)| value.is_free())?;
+/// Parses `aX`, `a(X)` or `accept X` as an Accept in the ballot of the Prepare just before it.
+fn accept_after<'a>(prepare: &RawMessage, tokens: &'a [Token]) -> Option<(RawMessage, &'a [Token])> {
+    if prepare.value.is_some() {
+        return None;
+    }
+    let (first, rest) = tokens.split_first()?;
+    let (value, rest) = if first.is_word("a acc accept") {
+        let (value, rest) =
+            skip_while(rest, |token| token.is_symbol("(")).split_first().filter(|(value, _)| value.is_identifier())?;
         (value.clone(), rest)
     } else {
-        let text = first.text.strip_prefix('a').filter(|_| first.class == Class::Word && first.is_free())?;
+        if first.kind != TokenKind::Word || !first.is_identifier() {
+            return None;
+        }
+        let text = first.text.strip_prefix('a')?;
         let is_value =
             text.starts_with(char::is_uppercase) || (text.len() == 1 && text.starts_with(char::is_alphabetic));
-        (is_value.then(|| Token { class: Class::Quoted, text: text.to_owned(), ..first.clone() })?, rest)
+        if !is_value {
+            return None;
+        }
+        (Token { kind: TokenKind::Quoted, text: text.to_owned(), ..first.clone() }, rest)
     };
-    Some((Typed { ballot: prepare.ballot.clone(), value: Some(value), is_plain: false }, rest))
+    Some((RawMessage { ballot: prepare.ballot.clone(), value: Some(value), is_unambiguous: false }, rest))
 }
 
 /// Returns the messages of a row, or `None` unless the row is a history.
-pub fn read(body: &[Token]) -> Option<Vec<Typed>> {
-    let (all, []) = scan(body) else { return None };
-    let accepts = all.iter().filter(|message| message.value.is_some()).count();
-    let is_repeated = accepts > 1 || all.len() - accepts > 1;
-    let has_state_word = body.iter().any(|token| token.meaning.kind().is_some() && !token.says("prepare accept"));
-    (is_repeated || (!has_state_word && all.iter().any(|message| message.is_plain))).then_some(all)
+pub fn read(body: &[Token]) -> Option<Vec<RawMessage>> {
+    let (messages, []) = scan(body) else { return None };
+    let accepts = messages.iter().filter(|message| message.value.is_some()).count();
+    let is_repeated = accepts > 1 || messages.len() - accepts > 1;
+    let has_state_word = body.iter().any(|token| token.meaning.kind().is_some() && !token.is_word("prepare accept"));
+    (is_repeated || (!has_state_word && messages.iter().any(|message| message.is_unambiguous))).then_some(messages)
 }
 
-fn is_between(token: &Token) -> bool {
-    [SEPARATORS, OPENERS, CLOSERS, ":=/.→"].iter().any(|signs| token.is(signs)) || token.says("and then")
+fn is_delimiter(token: &Token) -> bool {
+    [SEPARATORS, OPENERS, CLOSERS, ":=/.→"].iter().any(|symbols| token.is_symbol(symbols)) || token.is_word("and then")
 }
 
 /// Splits a word such as `a10X` into its number and the rest.
-fn short(token: &Token) -> Option<(&str, &str)> {
-    let rest = token.text.strip_prefix(['p', 'P', 'a', 'A']).filter(|_| token.class == Class::Word)?;
+fn split_compact(token: &Token) -> Option<(&str, &str)> {
+    if token.kind != TokenKind::Word {
+        return None;
+    }
+    let rest = token.text.strip_prefix(['p', 'P', 'a', 'A'])?;
     let value = rest.trim_start_matches(|character: char| character.is_ascii_digit());
     (value.len() < rest.len()).then(|| rest.split_at(rest.len() - value.len()))
 }
 
-fn message(tokens: &[Token]) -> Option<(Typed, &[Token])> {
+/// Parses one leading message, compact (`a1X`) or spelled out (`accept(1, X)`), and returns it with the remaining
+/// tokens.
+fn message(tokens: &[Token]) -> Option<(RawMessage, &[Token])> {
     let (first, mut rest) = tokens.split_first()?;
-    let is_label = |token: &Token| is_between(token) || matches!(token.meaning, Meaning::Ballot | Meaning::Value);
-    let made = |class, text: &str| Token { class, text: text.to_owned(), ..first.clone() };
-    let (is_accept, is_plain, ballot, mut joined);
-    if let Some((digits, suffix)) = short(first) {
+    let is_label = |token: &Token| is_delimiter(token) || matches!(token.meaning, Meaning::Ballot | Meaning::Value);
+    let new_token = |kind, text: &str| Token { kind, text: text.to_owned(), ..first.clone() };
+    let is_accept;
+    let is_unambiguous;
+    let ballot;
+    let mut attached_value;
+    if let Some((digits, suffix)) = split_compact(first) {
         let mut number = digits.to_owned();
-        joined = suffix;
+        attached_value = suffix;
+        // The tokeniser splits `a5.1X` into `a5`, `.`, `1` and `X`.
         if let [point, proposer, after @ ..] = rest
             && suffix.is_empty()
-            && point.is(".")
+            && point.is_symbol(".")
             && proposer.is_number()
-            && !proposer.spaced
+            && !proposer.after_space
         {
-            (number, rest) = (format!("{digits}.{}", proposer.text), after);
+            number = format!("{digits}.{}", proposer.text);
+            rest = after;
             if let [word, after @ ..] = rest
-                && word.class == Class::Word
-                && !word.spaced
+                && word.kind == TokenKind::Word
+                && !word.after_space
             {
-                (joined, rest) = (word.text.as_str(), after);
+                attached_value = word.text.as_str();
+                rest = after;
             }
         }
-        (is_accept, is_plain, ballot) = (first.text.starts_with(['a', 'A']), true, made(Class::Number, &number));
+        is_accept = first.text.starts_with(['a', 'A']);
+        is_unambiguous = true;
+        ballot = new_token(TokenKind::Number, &number);
     } else {
-        let is_called = rest.first().is_some_and(|open| open.is("(") && !open.spaced);
-        is_accept = first.says("acc accept accepts accepted") || (is_called && first.says("a"));
-        if !(is_accept
-            || first.says("prep prepare prepared promise promises promised")
-            || (is_called && first.says("p")))
-        {
+        let has_arguments = rest.first().is_some_and(|open| open.is_symbol("(") && !open.after_space);
+        is_accept = first.is_word("acc accept accepts accepted") || (has_arguments && first.is_word("a"));
+        let is_prepare =
+            first.is_word("prep prepare prepared promise promises promised") || (has_arguments && first.is_word("p"));
+        if !is_accept && !is_prepare {
             return None;
         }
-        let (number, after) = skip(rest, is_label).split_first().filter(|(number, _)| number.is_number())?;
-        (is_plain, ballot, joined, rest) = (is_called || first.says("prep prepare"), number.clone(), "", after);
+        let (number, after) = skip_while(rest, is_label).split_first().filter(|(number, _)| number.is_number())?;
+        is_unambiguous = has_arguments || first.is_word("prep prepare");
+        ballot = number.clone();
+        attached_value = "";
+        rest = after;
     }
-    let value = match (is_accept, joined) {
+    let value = match (is_accept, attached_value) {
         (false, "") => None,
         (false, _) => return None,
         (true, "") => {
-            let (value, after) = skip(rest, is_label).split_first()?;
-            let is_message = short(first).is_some() && (short(value).is_some() || value.says("ok"));
+            let (value, after) = skip_while(rest, is_label).split_first()?;
+            let is_message = split_compact(first).is_some() && (split_compact(value).is_some() || value.is_word("ok"));
             rest = after;
-            Some(Some(value).filter(|value| (value.is_free() || value.is_number()) && !is_message)?.clone())
+            if is_message || !(value.is_identifier() || value.is_number()) {
+                return None;
+            }
+            Some(value.clone())
         }
         (true, _) => {
             // The `v` of `a1vA` introduces the value.
             let is_value =
                 |text: &&str| text.len() == 1 || text.starts_with(|character: char| !character.is_lowercase());
-            Some(made(Class::Quoted, joined.strip_prefix('v').filter(is_value).unwrap_or(joined)))
+            Some(new_token(
+                TokenKind::Quoted,
+                attached_value.strip_prefix('v').filter(is_value).unwrap_or(attached_value),
+            ))
         }
     };
-    Some((Typed { ballot, value, is_plain }, rest))
+    Some((RawMessage { ballot, value, is_unambiguous }, rest))
 }

@@ -1,8 +1,8 @@
-//! What is wrong with a text, and where.
+//! The parse error for the text of a position (a cluster state that a user enters), with its location and advice.
 
 use super::Reading;
 
-/// The reason why a text has no reading, or no certain one. Lines and columns count from 1, in characters.
+/// The reason why a text is invalid or ambiguous. Lines and columns count from 1, in characters.
 #[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
 #[error("line {line}, column {column}: {message}{}\n\n{hint}{}", list_readings(.readings), list_examples(.examples))]
 pub struct Mistake {

@@ -1,4 +1,4 @@
-//! Reads the text of a position, as people type it or paste it from a slide, a table or a spreadsheet.
+//! Parses a position (the state of a cluster) as people type it, or paste it from a slide, a table or a spreadsheet.
 //!
 //! ```text
 //! text      = { line }                                              layout
@@ -13,9 +13,9 @@
 //!           | events                                                diagram
 //! ```
 //!
-//! The modules on the right implement these rules. Each token is part of a rule, is quoted in an assumption, or causes a
-//! [`Mistake`]. Where two rules fit, a module asks the [`Context`], and the user gets both readings to choose from.
-//! `write` prints the standard notation, which has exactly one reading.
+//! The modules on the right implement these rules. Each token is part of a rule, is quoted in an assumption, or causes
+//! a [`Mistake`]. Where two rules fit, the [`Context`] tries both, and the user chooses between the resulting
+//! interpretations (*readings*). `write` prints the standard notation, which is never ambiguous.
 
 mod acceptors;
 mod cluster;
@@ -50,7 +50,8 @@ use context::Context;
 use mistake::Result;
 
 impl Reading {
-    /// Reads a text. `expected` is the kind that the user has selected; a title or keywords of another kind override it.
+    /// Parses a text. `expected` is the kind that the user has selected; a title or keywords of another kind override
+    /// it.
     pub fn of(text: &str, expected: Option<Kind>) -> Result<Reading> {
         let lines = tokens::lines(text).map_err(|mistake| hint::add(mistake, &[], expected))?;
         let read = |context: &mut Context| {
@@ -62,12 +63,12 @@ impl Reading {
 }
 
 impl Position {
-    /// Reads a text and discards the assumptions. Use [`Reading::of`] to answer a user's text.
+    /// Parses a text and discards the assumptions. Use [`Reading::of`] to answer a user's text.
     pub fn read(text: &str) -> Result<Position> {
         Ok(Reading::of(text, None)?.position)
     }
 
-    /// Reads a text like [`Position::read`], with an expected kind.
+    /// Parses a text like [`Position::read`], with an expected kind.
     pub fn read_as(text: &str, kind: Kind) -> Result<Position> {
         Ok(Reading::of(text, Some(kind))?.position)
     }

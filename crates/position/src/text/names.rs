@@ -1,8 +1,11 @@
-//! The names of nodes: `S1`, `Server 1`, `(a)`, `a)`.
+//! Parses, compares and generates node names, such as `S1`, `Server 1`, `(a)` and `a)`.
 
 use super::mistake::Location;
-use super::tokens::{Class, OPENERS, Token, skip, spell, trim};
+use super::tokens::{OPENERS, Token, TokenKind, skip_while, to_text, trim};
 use super::words::{self, Meaning};
+
+/// The maximum number of names after the first in a range such as `S1-S3`.
+const MAX_RANGE_LEN: usize = 99;
 
 #[derive(Clone, Debug)]
 pub struct Name {
@@ -12,11 +15,11 @@ pub struct Name {
 
 impl Name {
     pub fn of(tokens: &[Token]) -> Name {
-        Name { text: spell(tokens), location: tokens[0].location }
+        Name { text: to_text(tokens), location: tokens[0].location }
     }
 }
 
-/// What the names of one series have in common.
+/// The pattern of a name. Names in one series, such as `S1` and `S2`, have the same family.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Family {
     /// `S1` or `Server 1`, with the text before the number.
@@ -31,8 +34,8 @@ pub enum Family {
 
 impl Family {
     pub fn of(name: &str) -> Family {
-        let (stem, end) = stem_and_end(name);
-        if name.split(' ').any(|word| words::among("leader follower candidate", &key(word))) {
+        let (stem, end) = split_suffix(name);
+        if name.split(' ').any(|word| words::contains_word("leader follower candidate", &key(word))) {
             Family::Role
         } else if end.starts_with(char::is_numeric) {
             Family::Numbered(key(stem))
@@ -46,7 +49,7 @@ impl Family {
 
 /// Returns the family of the name with which a line begins.
 pub fn leading_family(line: &[Token]) -> Option<Family> {
-    let line = skip(trim(line), |token| token.is("-*•") || token.says("the new current log of"));
+    let line = skip_while(trim(line), |token| token.is_symbol("-*•") || token.is_word("the new current log of"));
     if line.first()?.meaning == Meaning::Leader {
         return Some(Family::Role);
     }
@@ -56,47 +59,63 @@ pub fn leading_family(line: &[Token]) -> Option<Family> {
 /// Returns whether the tokens begin with a colon that ends a name. In `1:x`, it joins a term and a command.
 pub fn ends_name(tokens: &[Token]) -> bool {
     match tokens {
-        [colon, next, ..] => colon.is(":") && (next.spaced || next.is(OPENERS)),
-        [colon] => colon.is(":"),
+        [colon, next, ..] => colon.is_symbol(":") && (next.after_space || next.is_symbol(OPENERS)),
+        [colon] => colon.is_symbol(":"),
         [] => false,
     }
 }
 
 /// Returns whether a token can follow a noun, as in `Node A` or `Server S1`.
-fn is_identifier(token: &Token) -> bool {
-    let characters = token.text.trim_end_matches(|character: char| character.is_ascii_digit());
-    token.is_free() && characters.chars().count() == 1 && words::term_in(&token.text).is_none()
+fn is_short_id(token: &Token) -> bool {
+    let letters = token.text.trim_end_matches(|character: char| character.is_ascii_digit());
+    token.is_identifier() && letters.chars().count() == 1 && words::term_digits(&token.text).is_none()
 }
 
-/// Reads the name with which the tokens begin, and returns it with the tokens after it.
+/// Parses the name at the start of `tokens`, and returns it with the tokens after it.
 pub fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
     let is_noun = |token: &Token| token.meaning == Meaning::Node;
-    let is_role = |token: &Token| token.says("follower candidate log");
+    let is_role = |token: &Token| token.is_word("follower candidate log");
+    // The number of tokens in the name.
     let length = match tokens {
-        [open, word, close, ..] if open.is("([") && is_identifier(word) && close.is(")]") => 3,
-        [open, number, close, next, ..] if open.is("(") && number.is_number() && close.is(")") && !next.is("(,") => 3,
-        [word, close, ..] if (word.is_free() || word.is_number()) && close.is(")") => 2,
-        [number, rest @ ..] if number.is_number() => {
-            let is_listed = matches!(rest, [point, next, ..] if point.is(".") && next.spaced);
-            let name = Name { text: format!("node {}", number.text), location: number.location };
-            return (ends_name(rest) || is_listed).then(|| (name, &rest[usize::from(is_listed)..]));
+        // `(a)`, `(1)` or `a)`
+        [open, word, close, ..] if open.is_symbol("([") && is_short_id(word) && close.is_symbol(")]") => 3,
+        [open, number, close, next, ..]
+            if open.is_symbol("(") && number.is_number() && close.is_symbol(")") && !next.is_symbol("(,") =>
+        {
+            3
         }
+        [word, close, ..] if (word.is_identifier() || word.is_number()) && close.is_symbol(")") => 2,
+        // `1:` or `1.`
+        [number, rest @ ..] if number.is_number() => {
+            let is_list_number = matches!(rest, [point, next, ..] if point.is_symbol(".") && next.after_space);
+            let name = Name { text: format!("node {}", number.text), location: number.location };
+            if is_list_number {
+                return Some((name, &rest[1..]));
+            }
+            return ends_name(rest).then_some((name, rest));
+        }
+        // `Server (a)`, `Server-1`, `Server A` or `Server 1`
         [noun, open, word, close, ..]
-            if (is_noun(noun) || is_role(noun)) && open.is("(") && is_identifier(word) && close.is(")") =>
+            if (is_noun(noun) || is_role(noun)) && open.is_symbol("(") && is_short_id(word) && close.is_symbol(")") =>
         {
             4
         }
-        [noun, dash, number, ..] if is_noun(noun) && dash.is("-") && !dash.spaced && number.is_number() => 3,
-        [noun, word, ..] if (is_noun(noun) || is_role(noun)) && is_identifier(word) => 2,
-        [noun, number, ..] if is_noun(noun) && number.is_number() => 2,
-        [role, number, next, ..] if is_role(role) && number.is_number() && next.is(":=(\t|[") => 2,
-        [role, number, rest @ ..] if role.says("follower") && number.is_number() => {
-            1 + usize::from(!rest.first().is_some_and(|next| next.is_number() || next.is(",")))
+        [noun, dash, number, ..] if is_noun(noun) && dash.is_symbol("-") && !dash.after_space && number.is_number() => {
+            3
         }
-        [word, rest @ ..] if word.class == Class::Word && words::term_in(&word.text).is_some() => {
+        [noun, word, ..] if (is_noun(noun) || is_role(noun)) && is_short_id(word) => 2,
+        [noun, number, ..] if is_noun(noun) && number.is_number() => 2,
+        // `Follower 1:` includes the number, but in `Follower 1 1 2` the number starts the log.
+        [role, number, next, ..] if is_role(role) && number.is_number() && next.is_symbol(":=(\t|[") => 2,
+        [role, number, rest @ ..] if role.is_word("follower") && number.is_number() => {
+            let starts_log = rest.first().is_some_and(|next| next.is_number() || next.is_symbol(","));
+            if starts_log { 1 } else { 2 }
+        }
+        // `T1` is a name only before a colon. Otherwise it is an entry of term 1.
+        [word, rest @ ..] if word.kind == TokenKind::Word && words::term_digits(&word.text).is_some() => {
             usize::from(ends_name(rest))
         }
-        [word, ..] if word.is_free() || is_noun(word) || word.says("follower candidate") => 1,
+        [word, ..] if word.is_identifier() || is_noun(word) || word.is_word("follower candidate") => 1,
         _ => 0,
     };
     (length > 0).then(|| (Name::of(&tokens[..length]), &tokens[length..]))
@@ -104,56 +123,69 @@ pub fn take(tokens: &[Token]) -> Option<(Name, &[Token])> {
 
 /// Rewrites a line that begins with a range, such as `S1-S3:`, `S1..3:` or `A-C:`, as one that lists the names.
 pub fn range(line: &[Token]) -> Option<Vec<Token>> {
-    let (first, after) = line.split_first().filter(|(first, _)| first.class == Class::Word && first.is_free())?;
+    let (first, after) =
+        line.split_first().filter(|(first, _)| first.kind == TokenKind::Word && first.is_identifier())?;
     let (from, to, rest) = match first.text.split_once('-') {
         Some((from, to)) => (from, to, after),
         None => {
-            let (last, rest) = skip(after, |token| token.is("-.…") || token.says("to through")).split_first()?;
-            let is_joined = rest.len() + 1 < after.len() && (last.is_free() || (!last.spaced && ends_name(rest)));
-            is_joined.then_some((first.text.as_str(), last.text.as_str(), rest))?
+            let (last, rest) =
+                skip_while(after, |token| token.is_symbol("-.…") || token.is_word("to through")).split_first()?;
+            let is_joined =
+                rest.len() + 1 < after.len() && (last.is_identifier() || (!last.after_space && ends_name(rest)));
+            if !is_joined {
+                return None;
+            }
+            (first.text.as_str(), last.text.as_str(), rest)
         }
     };
-    let (stem, end) = stem_and_end(from);
+    let (stem, end) = split_suffix(from);
     let is_countable = end.parse::<u16>().is_ok() || matches!(end.as_bytes(), [b'a'..=b'h' | b'A'..=b'H']);
-    // A range beyond the limit is expanded too, so that it gets the sentence about the limit.
-    let mut names: Vec<String> = series(from).take(99).collect();
+    // Expand ranges with too many nodes as well, so that the user gets the error about the node limit.
+    let mut names: Vec<String> = series(from).take(MAX_RANGE_LEN).collect();
     let last = names.iter().position(|name| name == to || name.strip_prefix(stem) == Some(to))?;
     names.truncate(last + 1);
     let token = |text: String| Token { text, ..first.clone() };
-    let others = names.into_iter().flat_map(|name| [Token::sign(',', first.location), token(name)]);
+    let others = names.into_iter().flat_map(|name| [Token::symbol(',', first.location), token(name)]);
     let all = [token(from.to_owned())].into_iter().chain(others).chain(rest.iter().cloned());
-    (is_countable && words::term_in(from).is_none()).then(|| all.collect())
+    (is_countable && words::term_digits(from).is_none()).then(|| all.collect())
 }
 
-/// Returns what two spellings of one name have in common.
+/// Normalises a name for comparison: lower case, without spaces, brackets, hyphens or underscores.
 pub fn key(name: &str) -> String {
     name.to_lowercase().replace(|character: char| character.is_whitespace() || "()[]-_".contains(character), "")
 }
 
 /// Splits a name before the number or the single letter with which it ends.
-fn stem_and_end(name: &str) -> (&str, &str) {
+fn split_suffix(name: &str) -> (&str, &str) {
     let name = name.trim_end_matches([')', ']']);
     let stem = name.trim_end_matches(|character: char| character.is_ascii_digit());
     let stem = if stem == name { name.trim_end_matches(char::is_alphabetic) } else { stem };
     name.split_at(stem.len())
 }
 
-/// Returns the row that a statement means. `A` can stand for `Node A`, and `2` or `server 2` for `S2`.
+/// Returns the index of `wanted` in `names`. If it is unambiguous, `A` also matches `Node A`, and `2` or `server 2`
+/// matches `S2`.
 pub fn find<'a>(names: impl Iterator<Item = &'a str> + Clone, wanted: &str) -> Option<usize> {
     let is_generic = |stem: &str| key(stem).is_empty() || Meaning::of(&key(stem)) == Meaning::Node;
-    let (stem, end) = stem_and_end(wanted);
+    let (stem, end) = split_suffix(wanted);
     let resembles = |name: &str| {
-        let (own_stem, own_end) = stem_and_end(name);
-        let abbreviates = key(own_stem).starts_with(&key(stem)) || key(own_stem).ends_with(&key(stem));
-        !end.is_empty() && key(own_end) == key(end) && (is_generic(stem) || abbreviates)
+        let (name_stem, name_end) = split_suffix(name);
+        let abbreviates = key(name_stem).starts_with(&key(stem)) || key(name_stem).ends_with(&key(stem));
+        !end.is_empty() && key(name_end) == key(end) && (is_generic(stem) || abbreviates)
     };
     let similar: Vec<usize> = names.clone().zip(0..).filter(|(name, _)| resembles(name)).map(|(_, row)| row).collect();
-    names.map(key).position(|own| own == key(wanted)).or_else(|| (similar.len() == 1).then(|| similar[0]))
+    let exact = names.map(key).position(|name_key| name_key == key(wanted));
+    if exact.is_none()
+        && let [only] = similar[..]
+    {
+        return Some(only);
+    }
+    exact
 }
 
 /// Returns names that continue the series of the first one: `S2`, `S3` and so on after `S1`, or `(b)` after `(a)`.
 pub fn series(first: &str) -> impl Iterator<Item = String> {
-    let (stem, end) = stem_and_end(first);
+    let (stem, end) = split_suffix(first);
     let closer = &first[stem.len() + end.len()..];
     (1..).map(move |step: u8| match (end.parse::<u16>(), end.as_bytes()) {
         (Ok(number), _) => format!("{stem}{}{closer}", u32::from(number) + u32::from(step)),

@@ -1,22 +1,27 @@
-//! Finds lines that fit the grammar of a row or a statement, but may mean something else.
+//! Heuristics for lines of a pasted cluster state that parse as a node's row or as a statement, but may mean something
+//! else. Rather than guess, the parser asks the user to confirm through the [`Context`].
 
 use super::context::Context;
 use super::mistake::Result;
 use super::names::Family;
 use super::rows::{Head, Item, has_rows, head, is_verb};
-use super::tokens::{Token, skip, trim};
+use super::tokens::{Token, skip_while, trim};
 use super::words::Meaning;
 use super::{notes, prose};
 
-/// Asks about each line that does not begin like the rows, such as `Note 1` among `S1: …` and `S2: …`.
+/// Treats a line that does not start like the other rows, such as `Note 1` among `S1: …` and `S2: …`, as ambiguous: one
+/// interpretation keeps it, and the other removes it.
 pub fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
     let heads: Vec<Head> = lines.iter().filter(|line| has_rows(line)).filter_map(|line| head(trim(line))).collect();
     let is_series = |family: &Family| heads.iter().filter(|head| head.family() == *family).count() > 1;
     let has_series = heads.iter().map(Head::family).any(|family| family != Family::Word && is_series(&family));
-    let has_signs = heads.iter().filter(|head| head.sign.is_some()).count() > 1;
+    let has_delimiters = heads.iter().filter(|head| head.symbol.is_some()).count() > 1;
     let has_capital = heads.iter().any(|head| head.name.text.starts_with(char::is_uppercase));
     lines.retain(|line| {
-        let Some(first) = trim(line).first().filter(|_| has_rows(line)) else { return true };
+        if !has_rows(line) {
+            return true;
+        }
+        let Some(first) = trim(line).first() else { return true };
         let (name, is_stray) = match head(trim(line)) {
             Some(head) if !head.notes.is_empty() => return true,
             Some(head) => {
@@ -24,7 +29,7 @@ pub fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
                     Family::Word if line.iter().any(is_verb) && (head.has_state() || !has_series) => false,
                     Family::Word => {
                         has_series
-                            || (has_signs && head.sign.is_none())
+                            || (has_delimiters && head.symbol.is_none())
                             || (has_capital && head.name.text.starts_with(char::is_lowercase))
                     }
                     Family::Role => false,
@@ -35,21 +40,23 @@ pub fn remove_stray_lines(lines: &mut Vec<&[Token]>, context: &mut Context) {
                 (head.name.text, is_stray)
             }
             None => {
-                let is_state = skip(line, |token| token.meaning == Meaning::Filler).first().is_some_and(is_verb);
-                (
-                    first.text.clone(),
-                    matches!(first.meaning, Meaning::Filler | Meaning::Foreign) && !is_state && has_series,
-                )
+                let is_state = skip_while(line, |token| token.meaning == Meaning::Filler).first().is_some_and(is_verb);
+                let is_prose = matches!(first.meaning, Meaning::Filler | Meaning::Unsupported) && !is_state;
+                (first.text.clone(), is_prose && has_series)
             }
         };
-        !is_stray
-            || context.choose(first.location, STRAY, [&format!("“{name}” is read as a node."), &prose::ignored(line)])
+        if !is_stray {
+            return true;
+        }
+        let as_node = format!("“{name}” is read as a node.");
+        context.choose(first.location, STRAY_LINE, [&as_node, &prose::ignored(line)])
     });
 }
 
-pub const STRAY: &str = "This line looks like neither the other rows nor a statement such as “down S1” or “5 nodes”.";
+pub const STRAY_LINE: &str =
+    "This line looks like neither the other rows nor a statement such as “down S1” or “5 nodes”.";
 
-/// Asks about rows without names whose first numbers are 1, 2, 3 and so on.
+/// Asks the user to confirm rows without names whose first numbers are 1, 2, 3 and so on.
 pub fn check_first_column(lines: &[&[Token]], context: &mut Context) {
     let rows: Vec<&[Token]> = lines.iter().filter(|line| has_rows(line)).map(|line| trim(line)).collect();
     let is_counted = |(row, number): (&&[Token], usize)| {
@@ -61,7 +68,8 @@ pub fn check_first_column(lines: &[&[Token]], context: &mut Context) {
     }
 }
 
-/// Asks about a name such as the second one of `S1: 1 2 | applied: 1`, which could be a field of the row before it.
+/// Asks the user to confirm a name such as the second one of `S1: 1 2 | applied: 1`, which could be a field of the row
+/// before it.
 pub fn check_inline_names(items: &[Item], context: &mut Context) {
     for pair in items.windows(2) {
         if let [Item::Row(before), Item::Row(row)] = pair
@@ -75,7 +83,8 @@ pub fn check_inline_names(items: &[Item], context: &mut Context) {
     }
 }
 
-/// States that a line such as `Carol:` is an empty node. Above all other rows it could be a heading, so the user is asked.
+/// States that a line such as `Carol:` is an empty node. Above all other rows it could be a heading, so the user is
+/// asked.
 pub fn note_empty_rows(items: &[Item], context: &mut Context) {
     for (offset, item) in items.iter().enumerate() {
         let Item::Row(row) = item else { continue };
@@ -94,7 +103,7 @@ pub fn note_empty_rows(items: &[Item], context: &mut Context) {
 /// Fails at a line such as `f = 1` among rows that are written without `=`.
 pub fn check_settings(lines: &[&[Token]]) -> Result<()> {
     let heads = lines.iter().filter(|line| notes::statements(line).is_none()).filter_map(|line| head(line));
-    let (settings, rows): (Vec<Head>, Vec<Head>) = heads.partition(|head| head.sign == Some('='));
+    let (settings, rows): (Vec<Head>, Vec<Head>) = heads.partition(|head| head.symbol == Some('='));
     match &settings[..] {
         [Head { name, body: [_], .. }] if !rows.is_empty() => {
             name.location.fail(format!("Leave out “{}”, or put a colon after it if it is a node.", name.text))
@@ -103,24 +112,25 @@ pub fn check_settings(lines: &[&[Token]]) -> Result<()> {
     }
 }
 
-/// Asks about a dash after a name, as in `S2 - 1`, unless all rows have one.
+/// Asks the user to confirm a dash after a name, as in `S2 - 1`, unless all rows have one.
 pub fn check_dashes(lines: &[&[Token]], context: &mut Context) {
     let heads = lines.iter().filter(|line| has_rows(line)).filter_map(|line| head(line));
-    let bodies: Vec<&[Token]> = heads.filter(|head| head.sign.is_none()).map(|head| head.body).collect();
-    let dashed = bodies.iter().find(|body| matches!(body, [dash, next, ..] if dash.is("-") && !next.is_nothing()));
+    let bodies: Vec<&[Token]> = heads.filter(|head| head.symbol.is_none()).map(|head| head.body).collect();
+    let dashed =
+        bodies.iter().find(|body| matches!(body, [dash, next, ..] if dash.is_symbol("-") && !next.is_placeholder()));
     if let Some(body) = dashed
-        && bodies.iter().filter_map(|body| body.first()).any(|first| !first.is("-"))
+        && bodies.iter().filter_map(|body| body.first()).any(|first| !first.is_symbol("-"))
     {
         let message = "This dash could be an empty cell; type “_” for one.";
         context.confirm(body[0].location, message, "A dash after a name is read as a colon.");
     }
 }
 
-/// Asks about a statement such as `S1 was the leader`, which may no longer hold.
+/// Asks the user to confirm a statement such as `S1 was the leader`, which may no longer hold.
 pub fn check_tense(lines: &[&[Token]], context: &mut Context) {
-    for line in lines.iter().filter(|line| !line.iter().any(|token| token.says("elected"))) {
+    for line in lines.iter().filter(|line| !line.iter().any(|token| token.is_word("elected"))) {
         let has_note = line.iter().any(|token| matches!(token.meaning, Meaning::Leader | Meaning::Down));
-        if has_note && let Some(verb) = line.iter().find(|token| token.says("was were")) {
+        if has_note && let Some(verb) = line.iter().find(|token| token.is_word("was were")) {
             let message = "This may no longer hold, so state only the present leader and crashes.";
             context.confirm(verb.location, message, "Statements about the past still hold.");
         }

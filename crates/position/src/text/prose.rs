@@ -1,4 +1,5 @@
-//! Text that is not part of the position. Whatever is skipped is quoted in an assumption.
+//! Recognises the prose around a pasted cluster state, such as the title and question of an exercise, so that the
+//! parser can skip it. Skipped text is quoted to the user as an assumption.
 //!
 //! ```text
 //! title    = { "raft" | "paxos" | "broadcast" | "Figure" number | … }
@@ -11,15 +12,15 @@ use super::context::Context;
 use super::mistake::{Location, Result};
 use super::names::{self, Family};
 use super::notes;
-use super::tokens::{Class, SEPARATORS, Token, bracket, outside, quote, skip, trim};
+use super::tokens::{SEPARATORS, Token, TokenKind, quote, skip_while, split_bracketed, top_level_offsets, trim};
 use super::words::{self, Meaning};
 
 /// The words of a title that a number can follow.
-const NUMBERED: &str =
+const NUMBERED_TITLE_WORDS: &str =
     "figure fig question exercise problem exam quiz slide homework example part table lecture midterm final case";
 
 /// The other words of a title.
-const PLAIN: &str =
+const OTHER_TITLE_WORDS: &str =
     "logs log acceptors acceptor states diagram position basic singledecree spacetime causal fifo order";
 
 /// The words that begin a question.
@@ -28,30 +29,35 @@ const QUESTION_WORDS: &str =
 
 /// Returns what follows the title in a line, or the whole line if it has no title.
 pub fn after_title(line: &[Token]) -> &[Token] {
-    let mut rest = skip(line, |token| token.is(SEPARATORS));
-    let start = rest.len();
+    let mut rest = skip_while(line, |token| token.is_symbol(SEPARATORS));
+    let initial_len = rest.len();
     loop {
-        let has_begun = rest.len() < start;
+        let has_begun = rest.len() < initial_len;
         rest = match rest {
             // In `broadcast a`, the word is an event.
-            [verb, next, ..] if verb.meaning == Meaning::Send && (is_message(next) || next.is("(")) => break,
+            [verb, next, ..] if verb.meaning == Meaning::Send && (is_message(next) || next.is_symbol("(")) => break,
             [word, rest @ ..] if words::kind_named(&word.key).is_some() => rest,
-            [word, number, rest @ ..] if word.says(NUMBERED) && number.is_number() => {
-                skip(rest, |token| !token.spaced && !token.is(":"))
+            [word, number, rest @ ..] if word.is_word(NUMBERED_TITLE_WORDS) && number.is_number() => {
+                skip_while(rest, |token| !token.after_space && !token.is_symbol(":"))
             }
-            [word, rest @ ..] if word.says(NUMBERED) || (has_begun && (word.says(PLAIN) || word.is(":,.-\t;"))) => rest,
+            [word, rest @ ..]
+                if word.is_word(NUMBERED_TITLE_WORDS)
+                    || (has_begun && (word.is_word(OTHER_TITLE_WORDS) || word.is_symbol(":,.-\t;"))) =>
+            {
+                rest
+            }
             _ => break,
         };
     }
-    if rest.len() < start { rest } else { line }
+    if rest.len() < initial_len { rest } else { line }
 }
 
 fn is_message(token: &Token) -> bool {
-    token.is_number() || (token.is_free() && !token.says(PLAIN))
+    token.is_number() || (token.is_identifier() && !token.is_word(OTHER_TITLE_WORDS))
 }
 
 fn is_word_or_punctuation(token: &Token) -> bool {
-    token.is(",.?!()-/") || token.class == Class::Word && !token.text.contains(char::is_numeric)
+    token.is_symbol(",.?!()-/") || token.kind == TokenKind::Word && !token.text.contains(char::is_numeric)
 }
 
 fn begins_with_identifier(tokens: &[Token]) -> bool {
@@ -62,12 +68,11 @@ fn begins_with_identifier(tokens: &[Token]) -> bool {
 pub fn is_question(line: &[Token]) -> bool {
     let line = trim(line);
     match line {
-        [first, _, ..] if first.says(QUESTION_WORDS) && !line.iter().any(|token| token.is(":")) => {
-            line[1..].iter().any(|token| token.class == Class::Word || token.is("?"))
+        [first, _, ..] if first.is_word(QUESTION_WORDS) && !line.iter().any(|token| token.is_symbol(":")) => {
+            line[1..].iter().any(|token| token.kind == TokenKind::Word || token.is_symbol("?"))
         }
-        [_, colon, word, .., mark] if colon.is(":") => word.says(QUESTION_WORDS) && mark.is("?"),
-
-        [.., word, mark] if word.class == Class::Word && mark.is("?") && !mark.spaced => {
+        [_, colon, word, .., mark] if colon.is_symbol(":") => word.is_word(QUESTION_WORDS) && mark.is_symbol("?"),
+        [.., word, mark] if word.kind == TokenKind::Word && mark.is_symbol("?") && !mark.after_space => {
             line.iter().all(is_word_or_punctuation) && !begins_with_identifier(line)
         }
         _ => false,
@@ -81,14 +86,15 @@ pub fn is_heading(line: &[Token]) -> bool {
         matches!(token.meaning, Meaning::None | Filler | Log | Node | Nodes) || words::kind_named(&token.key).is_some()
     };
     let line = match trim(line) {
-        [before @ .., colon] if colon.is(":") => before,
+        [before @ .., colon] if colon.is_symbol(":") => before,
         line => line,
     };
-    match Vec::from_iter(line.iter().filter(|token| token.class == Class::Word))[..] {
-        _ if !line.iter().all(is_word_or_punctuation) => false,
-        _ if line.iter().any(|token| token.is("(") && !token.spaced) => false,
+    if !line.iter().all(is_word_or_punctuation) || line.iter().any(|token| token.is_symbol("(") && !token.after_space) {
+        return false;
+    }
+    match Vec::from_iter(line.iter().filter(|token| token.kind == TokenKind::Word))[..] {
         [] => false,
-        [only] => only.says("logs acceptors servers nodes processes state states"),
+        [only] => only.is_word("logs acceptors servers nodes processes state states"),
         _ => line.iter().all(is_neutral) && !begins_with_identifier(line) && find_size(line).is_none(),
     }
 }
@@ -98,15 +104,16 @@ pub fn find_size(tokens: &[Token]) -> Option<(usize, Location)> {
     (0..tokens.len()).find_map(|offset| Some((notes::size(&tokens[offset..])?.0, tokens[offset].location)))
 }
 
-/// Skips a title, a question or a heading, unless it mentions a crash of some node.
+/// Records that a title, question or heading is skipped. Fails if it mentions a node's crash, which could change the
+/// answer.
 pub fn ignore(tokens: &[Token], context: &mut Context) -> Result<()> {
-    let is_node = |token: &Token| token.is_free() && token.text != "a" && Family::of(&token.text) != Family::Word;
+    let is_node = |token: &Token| token.is_identifier() && token.text != "a" && Family::of(&token.text) != Family::Word;
     if let Some(crash) = tokens.iter().find(|token| token.meaning == Meaning::Down)
         && tokens.iter().any(is_node)
     {
         return crash.location.fail("State this crash in a line such as “down S1”, and put “#” before the question.");
     }
-    if tokens.iter().any(|token| token.class != Class::Sign && words::kind_named(&token.key).is_none()) {
+    if tokens.iter().any(|token| token.kind != TokenKind::Symbol && words::kind_named(&token.key).is_none()) {
         context.assume(ignored(tokens));
     }
     Ok(())
@@ -121,19 +128,20 @@ pub fn ignored(tokens: &[Token]) -> String {
 pub fn may_state_fact(remark: &[Token]) -> bool {
     use Meaning::{CurrentTerm, Down, Leader, Term};
     let is_fact = |token: &Token| {
-        matches!(token.meaning, Leader | Down | Term | CurrentTerm) || words::term_in(&token.text).is_some()
+        matches!(token.meaning, Leader | Down | Term | CurrentTerm) || words::term_digits(&token.text).is_some()
     };
     remark.iter().any(is_fact) || find_size(remark).is_some()
 }
 
 /// Removes a remark after an arrow. In `x ← y`, the arrow is part of a command.
 pub fn without_arrow_remark<'a>(line: &'a [Token], context: &mut Context) -> &'a [Token] {
-    let begins_remark = |&offset: &usize| line[offset].is("←") && line[offset].spaced && !line[offset - 1].is_free();
-    let Some(arrow) = outside(line).skip(1).find(begins_remark) else { return line };
-    let remark = skip(&line[arrow..], |token| token.is("←-"));
+    let begins_remark =
+        |&offset: &usize| line[offset].is_symbol("←") && line[offset].after_space && !line[offset - 1].is_identifier();
+    let Some(arrow) = top_level_offsets(line).skip(1).find(begins_remark) else { return line };
+    let remark = skip_while(&line[arrow..], |token| token.is_symbol("←-"));
     let labels_header = line[0].is_number() && remark.iter().any(|token| token.meaning == Meaning::Index);
-    let may_hide_row = remark.iter().any(|token| token.is("|:"));
-    let is_text = remark.first().is_some_and(|first| first.class == Class::Word);
+    let may_hide_row = remark.iter().any(|token| token.is_symbol("|:"));
+    let is_text = remark.first().is_some_and(|first| first.kind == TokenKind::Word);
     if !is_text || labels_header || may_hide_row || may_state_fact(remark) {
         return line;
     }
@@ -143,9 +151,11 @@ pub fn without_arrow_remark<'a>(line: &'a [Token], context: &mut Context) -> &'a
 
 /// Splits a row that ends with words in parentheses into the tokens before them and the tokens in them.
 pub fn final_parentheses(row: &[Token]) -> Option<(&[Token], &[Token])> {
-    let (before, group) = row.split_at(outside(row).filter(|&offset| !row[offset].is(SEPARATORS)).last()?);
-    let (inner, _) = bracket(group)?;
-    let is_remark = !before.is_empty() && group[0].is("(") && group[0].spaced && inner.first()?.class == Class::Word;
+    let last_group = top_level_offsets(row).filter(|&offset| !row[offset].is_symbol(SEPARATORS)).last()?;
+    let (before, group) = row.split_at(last_group);
+    let (inner, _) = split_bracketed(group)?;
+    let is_remark =
+        !before.is_empty() && group[0].is_symbol("(") && group[0].after_space && inner.first()?.kind == TokenKind::Word;
     is_remark.then_some((before, inner))
 }
 

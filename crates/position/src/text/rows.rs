@@ -1,22 +1,23 @@
-//! A node's row, and the name with which it begins.
+//! A *row* is the text for one node, such as `S1 (leader): 1 1 2`. This module splits it into a head, with the name and
+//! notes such as "leader", and a body with the node's state.
 
 use super::mistake::Location;
 use super::names::{self, Family, Name};
 use super::notes::{self, Notes, Statement};
-use super::tokens::{OPENERS, SEPARATORS, Token, skip};
+use super::tokens::{OPENERS, SEPARATORS, Token, skip_while};
 use super::words::Meaning;
 use crate::position::Kind;
 
-/// What is typed for one node.
+/// One node of the input, with its state still as tokens.
 #[derive(Clone, Debug)]
 pub struct Row {
     pub location: Location,
-    /// It is empty until the cluster names the rows that have no name.
+    /// Empty for an unnamed row, until `Cluster::of` assigns a name.
     pub name: String,
     pub notes: Notes,
-    /// The state. Without a token, the node is empty.
+    /// The tokens of the state. No tokens means an empty state, not an unknown one.
     pub body: Vec<Token>,
-    /// Whether only a statement tells of the node, so that its state is unknown.
+    /// Whether the node appears only in a statement such as `5 nodes`, so that its state is unknown.
     pub is_implied: bool,
 }
 
@@ -25,11 +26,12 @@ pub enum Item {
     Statement(Statement),
 }
 
+/// Returns whether a line is anything other than a list of statements.
 pub fn has_rows(line: &[Token]) -> bool {
     notes::statements(line).is_none()
 }
 
-/// Returns whether a token belongs to the phrases of Paxos or of broadcasts.
+/// Returns whether a token is a Paxos or broadcast keyword, such as "accepted" or "send".
 pub fn is_verb(token: &Token) -> bool {
     matches!(token.meaning.kind(), Some(Kind::Paxos | Kind::Broadcast))
 }
@@ -38,8 +40,8 @@ pub fn is_verb(token: &Token) -> bool {
 pub struct Head<'a> {
     pub name: Name,
     pub notes: Notes,
-    /// The colon or the like that ends it.
-    pub sign: Option<char>,
+    /// The `:`, `=` or `→` that ends the head, if any.
+    pub symbol: Option<char>,
     pub body: &'a [Token],
 }
 
@@ -50,40 +52,51 @@ impl Head<'_> {
 
     /// Returns whether the body begins like the state of a node.
     pub fn has_state(&self) -> bool {
-        let first = skip(self.body, |token| token.is(SEPARATORS) || token.says("has")).first();
-        first.is_some_and(|first| self.sign.is_some() || first.is_number() || first.is(OPENERS) || is_verb(first))
+        let first = skip_while(self.body, |token| token.is_symbol(SEPARATORS) || token.is_word("has")).first();
+        first.is_some_and(|first| {
+            self.symbol.is_some() || first.is_number() || first.is_symbol(OPENERS) || is_verb(first)
+        })
     }
 }
 
+/// The maximum number of words in a name such as `old leader`.
+const MAX_NAME_WORDS: usize = 3;
+
+/// Parses the head of a row, or returns `None` if the tokens do not start with a name.
 pub fn head(tokens: &[Token]) -> Option<Head<'_>> {
-    let ended = |name: &Name, notes: &Notes, rest| {
-        let (sign, body) = <[Token]>::split_first(rest).filter(|(sign, _)| sign.is(":=→"))?;
-        Some(Head { name: name.clone(), notes: notes.clone(), sign: sign.text.chars().next(), body })
+    let delimited_head = |name: &Name, notes: &Notes, rest| {
+        let (symbol, body) = <[Token]>::split_first(rest).filter(|(symbol, _)| symbol.is_symbol(":=→"))?;
+        Some(Head { name: name.clone(), notes: notes.clone(), symbol: symbol.text.chars().next(), body })
     };
     let mut notes = Notes::default();
-    let word = skip(tokens, |token| token.says("the new current"));
+    let word = skip_while(tokens, |token| token.is_word("the new current"));
     let (name, rest) = if word.first()?.meaning == Meaning::Leader {
-        // `leader for term 8` is a name, unless one follows.
+        // In `leader for term 8`, "leader" serves as the name, unless a real name follows.
         let rest = notes.take_all(word);
-        names::take(rest).filter(|_| !rest[0].is_number()).unwrap_or((Name::of(&word[..1]), rest))
-    } else if matches!(tokens, [log, of, ..] if log.meaning == Meaning::Log && of.says("of")) {
+        match names::take(rest) {
+            Some(named) if !rest[0].is_number() => named,
+            _ => (Name::of(&word[..1]), rest),
+        }
+    } else if matches!(tokens, [log, of, ..] if log.meaning == Meaning::Log && of.is_word("of")) {
         names::take(&tokens[2..])?
     } else {
         names::take(tokens)?
     };
-    let mut noted = notes.clone();
-    let after_notes = noted.take_all(rest);
-    // A name can have several words, as `old leader` does.
-    let words = tokens.iter().take(3).take_while(|token| token.is_free() || token.says("leader")).count();
-    let is_long = words > 1
-        && tokens.get(words + 1).is_none_or(|next| next.spaced || next.is(OPENERS))
-        && (tokens[0].says("old former previous") || tokens[..words].iter().all(Token::is_free));
-    let long = is_long.then(|| ended(&Name::of(&tokens[..words]), &Notes::default(), &tokens[words..])).flatten();
-    let is_log_word = |token: &Token| token.meaning == Meaning::Log;
-    long.or_else(|| ended(&name, &noted, skip(after_notes, is_log_word))).or(Some(Head {
-        name,
-        notes,
-        sign: None,
-        body: rest,
-    }))
+    let mut all_notes = notes.clone();
+    let after_notes = all_notes.take_all(rest);
+    let word_count =
+        tokens.iter().take(MAX_NAME_WORDS).take_while(|token| token.is_identifier() || token.is_word("leader")).count();
+    let is_multi_word = word_count > 1
+        && tokens.get(word_count + 1).is_none_or(|next| next.after_space || next.is_symbol(OPENERS))
+        && (tokens[0].is_word("old former previous") || tokens[..word_count].iter().all(Token::is_identifier));
+    if is_multi_word
+        && let Some(head) = delimited_head(&Name::of(&tokens[..word_count]), &Notes::default(), &tokens[word_count..])
+    {
+        return Some(head);
+    }
+    let after_log_keyword = skip_while(after_notes, |token| token.meaning == Meaning::Log);
+    if let Some(head) = delimited_head(&name, &all_notes, after_log_keyword) {
+        return Some(head);
+    }
+    Some(Head { name, notes, symbol: None, body: rest })
 }

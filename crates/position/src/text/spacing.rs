@@ -1,11 +1,12 @@
-//! Accounts for what is between the entries of a log: separators, and gaps that may be holes or divide several cases.
+//! Checks the separators and spacing between the entries of a pasted Raft log. A wide gap can mean a missing entry (a
+//! *hole*), or that an exercise shows several cases side by side.
 
 use super::context::Context;
-use super::entries::Typed;
+use super::entries::RawEntry;
 use super::header::Indexes;
 use super::log_body::Body;
 use super::mistake::Result;
-use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, spell};
+use super::tokens::{CLOSERS, OPENERS, SEPARATORS, Token, to_text};
 use std::ops::Range;
 
 const DASH_SEPARATES: &str = "A dash between two numbers separates two entries.";
@@ -19,15 +20,15 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
     let mut separator_changes = 0;
     for (left, right) in body.neighbours() {
         let between = body.between(left, right);
-        let is_joined = matches!(between, [dash] if dash.is("-") && !dash.spaced);
-        let mut signs: Vec<&Token> =
-            between.iter().filter(|token| is_joined || !(token.is_nothing() || token.is_unknown())).collect();
-        signs.dedup_by_key(|token| &token.text);
-        let count = |brackets| signs.iter().filter(|token| token.is(brackets)).count();
+        let is_joined = matches!(between, [dash] if dash.is_symbol("-") && !dash.after_space);
+        let mut symbols: Vec<&Token> =
+            between.iter().filter(|token| is_joined || !(token.is_placeholder() || token.is_unknown())).collect();
+        symbols.dedup_by_key(|token| &token.text);
+        let count = |brackets| symbols.iter().filter(|token| token.is_symbol(brackets)).count();
         if count(OPENERS) == count(CLOSERS) {
-            signs.retain(|token| !token.is(OPENERS) && !token.is(CLOSERS));
+            symbols.retain(|token| !token.is_symbol(OPENERS) && !token.is_symbol(CLOSERS));
         }
-        if let Some(other) = signs.iter().find(|token| !token.is(SEPARATORS) && !token.is("-→")) {
+        if let Some(other) = symbols.iter().find(|token| !token.is_symbol(SEPARATORS) && !token.is_symbol("-→")) {
             return other.unexpected("a space or a comma between two entries");
         }
         if is_joined && max_length == 2 && left.term != right.term {
@@ -35,10 +36,10 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
         } else if is_joined {
             context.assume(DASH_SEPARATES);
         }
-        let separator = signs.first().map(|token| &token.text);
+        let separator = symbols.first().map(|token| &token.text);
         let has_changed = previous_separator.replace(separator).is_some_and(|previous| previous != separator);
         separator_changes += usize::from(has_changed);
-        // Separators that alternate, as in `1,1 1,2`, form groups, so a single log is no plausible reading.
+        // Alternating separators, as in `1,1 1,2`, form groups, so the row cannot be a plain list of terms.
         if separator_changes > 1 {
             return left.location.fail(MIXED_NOTATION);
         }
@@ -46,7 +47,8 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
             context.confirm(right.location, MIXED_NOTATION, ONE_LOG);
         }
     }
-    let is_dashed = |(left, right)| matches!(body.between(left, right), [dash] if dash.is("-") && dash.spaced);
+    let is_dashed =
+        |(left, right)| matches!(body.between(left, right), [dash] if dash.is_symbol("-") && dash.after_space);
     if body.neighbours().count() > 1 && body.neighbours().all(is_dashed) {
         context.confirm(
             body.row.location,
@@ -58,33 +60,36 @@ pub fn check_separators(body: &Body, max_length: usize, context: &mut Context) -
 }
 
 /// Returns the text columns that an entry occupies.
-fn extent(body: &Body, entry: &Typed) -> Range<usize> {
+fn extent(body: &Body, entry: &RawEntry) -> Range<usize> {
     body.tokens[entry.span.start].location.column..body.tokens[entry.span.end - 1].end_column()
 }
 
-/// Moves each entry to the index above it, and returns `true`, if the whole table is aligned by spaces.
-pub fn align(bodies: &mut [Body], indexes: &Indexes) -> bool {
-    let columns = |body: &Body| -> Option<Vec<usize>> {
-        let column = |entry| {
-            let extent = extent(body, entry);
-            indexes
-                .numbers
-                .iter()
-                .position(|index| index.location.column < extent.end && extent.start < index.end_column())
-        };
-        let columns: Vec<usize> = body.entries().map(column).collect::<Option<_>>()?;
-        // A long name can push its row to the right.
-        let is_pushed = columns.first() > Some(&0) && name_end(body) >= indexes.numbers[0].location.column;
-        let has_cells = body.tokens.iter().any(|token| token.is(SEPARATORS) || token.is("_"));
-        let expected = [0].into_iter().chain(columns.iter().map(|column| column + 1));
-        let mut cells = body.entries().zip(&columns).zip(expected);
-        let holes_are_blank = cells.all(|((entry, column), expected)| {
-            *column == expected || body.tokens[entry.span.start].indent > extent(body, entry).len() + 1
-        });
-        (!is_pushed && holes_are_blank && !has_cells && columns.is_sorted_by(|left, right| left < right))
-            .then_some(columns)
+/// Returns the header column above each entry of a row, or `None` if the row is not aligned with the header by spaces.
+fn aligned_columns(body: &Body, indexes: &Indexes) -> Option<Vec<usize>> {
+    let column = |entry| {
+        let extent = extent(body, entry);
+        indexes.numbers.iter().position(|index| index.location.column < extent.end && extent.start < index.end_column())
     };
-    let Some(rows) = bodies.iter().map(columns).collect::<Option<Vec<_>>>() else { return false };
+    let columns: Vec<usize> = body.entries().map(column).collect::<Option<_>>()?;
+    // A long name can push its row to the right.
+    let is_pushed = columns.first() > Some(&0) && name_end(body) >= indexes.numbers[0].location.column;
+    let has_cells = body.tokens.iter().any(|token| token.is_symbol(SEPARATORS) || token.is_symbol("_"));
+    let expected = [0].into_iter().chain(columns.iter().map(|column| column + 1));
+    let mut cells = body.entries().zip(&columns).zip(expected);
+    let holes_are_blank = cells.all(|((entry, column), expected)| {
+        *column == expected || body.tokens[entry.span.start].indent > extent(body, entry).len() + 1
+    });
+    let is_ascending = columns.is_sorted_by(|left, right| left < right);
+    if is_pushed || has_cells || !holes_are_blank || !is_ascending {
+        return None;
+    }
+    Some(columns)
+}
+
+/// Gives each entry the index above it if the whole table is aligned by spaces, and returns whether it is.
+pub fn align(bodies: &mut [Body], indexes: &Indexes) -> bool {
+    let rows: Option<Vec<_>> = bodies.iter().map(|body| aligned_columns(body, indexes)).collect();
+    let Some(rows) = rows else { return false };
     if !rows.iter().any(|columns| columns.first() == Some(&0)) {
         return false;
     }
@@ -101,7 +106,7 @@ fn name_end(body: &Body) -> usize {
     body.row.location.column + body.row.name.chars().count()
 }
 
-/// Asks about a gap that has room for another entry.
+/// Asks the user to confirm a gap that has room for another entry.
 pub fn check_gaps(bodies: &[Body], context: &mut Context) {
     let widths = || bodies.iter().flat_map(|body| body.entries().map(|entry| extent(body, entry).len()));
     let padding = widths().max().unwrap_or(0) - widths().min().unwrap_or(0);
@@ -113,9 +118,10 @@ pub fn check_gaps(bodies: &[Body], context: &mut Context) {
     for body in bodies {
         if let Some((_, entry)) = gaps(body).find(|(gap, _)| *gap > min_gap + padding + tolerance) {
             let before = body.entries().take_while(|other| other.span != entry.span);
-            let first_case = Vec::from_iter(before.map(|other| spell(&body.tokens[other.span.clone()]))).join(" ");
+            let first_case = Vec::from_iter(before.map(|other| to_text(&body.tokens[other.span.clone()]))).join(" ");
             let message = format!(
-                "This gap could be a hole or begin another case; type “_” for a hole, or one case at a time, as in “{}: {first_case}”.",
+                "This gap could be a hole or begin another case; type “_” for a hole, or one case at a time, as in \
+                 “{}: {first_case}”.",
                 body.row.name
             );
             context.confirm(entry.location, message, ONE_LOG);
@@ -129,21 +135,19 @@ pub fn check_gaps(bodies: &[Body], context: &mut Context) {
     }
 }
 
-/// Returns each entry that only spaces and brackets separate from the previous one, with their distance.
-fn gaps<'a>(body: &'a Body) -> impl Iterator<Item = (usize, &'a Typed)> {
-    let is_bracket = |token: &Token| token.is(OPENERS) || token.is(CLOSERS);
+/// Returns the width of the gap before each entry, where that gap has only spaces and brackets.
+fn gaps<'a>(body: &'a Body) -> impl Iterator<Item = (usize, &'a RawEntry)> {
+    let is_bracket = |token: &Token| token.is_symbol(OPENERS) || token.is_symbol(CLOSERS);
     let adjacent = body.cells.windows(2).filter_map(|pair| pair[0].as_ref().zip(pair[1].as_ref()));
-    let spaced = adjacent.filter(move |(left, right)| body.between(left, right).iter().all(is_bracket));
-    spaced.map(|(left, right)| (extent(body, right).start.saturating_sub(extent(body, left).end), right))
+    let unseparated = adjacent.filter(move |(left, right)| body.between(left, right).iter().all(is_bracket));
+    unseparated.map(|(left, right)| (extent(body, right).start.saturating_sub(extent(body, left).end), right))
 }
 
 /// Returns whether a row has only spaces below the first entry of another row, and begins below a later one.
 fn is_indented(body: &Body, other: &Body) -> bool {
-    let (Some(token), Some(entry), Some((first, second))) =
-        (body.tokens.first(), body.entries().next(), other.neighbours().next())
-    else {
-        return false;
-    };
+    let Some(token) = body.tokens.first() else { return false };
+    let Some(entry) = body.entries().next() else { return false };
+    let Some((first, second)) = other.neighbours().next() else { return false };
     token.location.column.saturating_sub(token.indent) < extent(other, first).start
         && token.location.column >= extent(other, first).end
         && extent(body, entry).start >= extent(other, second).start

@@ -1,13 +1,13 @@
-//! The words that have a meaning in a position, from the papers and from the courses that teach them.
+//! The keywords of the parser for cluster states, with the synonyms that papers and courses use.
 
 use crate::position::Kind;
 
-/// What a word says.
+/// The keyword category of a token.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meaning {
-    /// A name, a value or a command, or no word at all.
+    /// Not a keyword: a name, value, command, number or symbol.
     None,
-    /// A word that only makes a phrase, such as "the".
+    /// A word that carries no information, such as "the".
     Filler,
     /// A role that changes no answer, such as "follower".
     Role,
@@ -31,8 +31,8 @@ pub enum Meaning {
     Send,
     Receive,
     Deliver,
-    /// A part of a node's state that a position does not have.
-    Foreign,
+    /// State that the analysis does not model, such as `commitIndex`.
+    Unsupported,
 }
 
 /// The words of each meaning, in lower case and without `_` or `-`.
@@ -73,12 +73,12 @@ const WORDS: [(Meaning, &str); 22] = [
     ),
     (
         Meaning::Receive,
-        "receive receives received recv rcv recieve recieves recieved receiving recvs rcvs rcvd gets got hear hears heard see sees saw \
-         arrive arrives arrived",
+        "receive receives received recv rcv recieve recieves recieved receiving recvs rcvs rcvd gets got hear hears \
+         heard see sees saw arrive arrives arrived",
     ),
     (Meaning::Deliver, "deliver delivers delivered delivering dlv rbdeliver codeliver todeliver"),
     (
-        Meaning::Foreign,
+        Meaning::Unsupported,
         "commit committed commitindex lastapplied nextindex matchindex votedfor snapshot quorum majority chosen \
          decided proposer learner partition partitioned local internal lastindex lastterm lastlogindex lastlogterm",
     ),
@@ -90,36 +90,36 @@ pub const ALTERNATIVE: &str = "or vs versus";
 /// The words that stand for all nodes.
 pub const ALL: &str = "all everyone everybody every each everywhere";
 
-/// Returns whether a list with spaces between its words has this one.
-pub fn among(list: &str, word: &str) -> bool {
-    list.split(' ').any(|own| own == word)
+/// Returns whether the space-separated `list` contains `word`.
+pub fn contains_word(list: &str, word: &str) -> bool {
+    list.split(' ').any(|listed| listed == word)
 }
 
-/// Returns a word as the lists spell it.
+/// Normalises a word for lookup: lower case, without `_` or `-`.
 pub fn key(word: &str) -> String {
     word.to_lowercase().replace(['_', '-'], "")
 }
 
 /// Returns the digits of an entry such as `t3` or `Term3`.
-pub fn term_in(word: &str) -> Option<&str> {
+pub fn term_digits(word: &str) -> Option<&str> {
     let digits = word.trim_start_matches(|character: char| character.is_ascii_alphabetic());
     let is_number = !digits.is_empty() && digits.bytes().all(|byte| byte.is_ascii_digit());
-    (is_number && among("t term", &key(&word[..word.len() - digits.len()]))).then_some(digits)
+    (is_number && contains_word("t term", &key(&word[..word.len() - digits.len()]))).then_some(digits)
 }
 
-/// Returns the kind that a word of a title names.
+/// Returns the protocol that a normalised word names, such as "raft".
 pub fn kind_named(key: &str) -> Option<Kind> {
     let kinds =
         [(Kind::Raft, "raft"), (Kind::Paxos, "paxos synod"), (Kind::Broadcast, "broadcast broadcasts multicast")];
-    kinds.into_iter().find(|(_, words)| among(words, key)).map(|(kind, _)| kind)
+    kinds.into_iter().find(|(_, words)| contains_word(words, key)).map(|(kind, _)| kind)
 }
 
 impl Meaning {
     pub fn of(key: &str) -> Meaning {
-        WORDS.iter().find(|(_, words)| among(words, key)).map_or(Meaning::None, |(meaning, _)| *meaning)
+        WORDS.iter().find(|(_, words)| contains_word(words, key)).map_or(Meaning::None, |(meaning, _)| *meaning)
     }
 
-    /// Returns the only kind of position that has such words.
+    /// Returns the protocol that this keyword implies, if it belongs to only one.
     pub fn kind(self) -> Option<Kind> {
         use Meaning::*;
         match self {

@@ -1,6 +1,6 @@
-//! Writes a position in the plain notation, which reads back as the same position.
+//! Formats a position (a cluster state) in the standard notation, which parses back to the same position.
 
-use super::tokens::is_free_word;
+use super::tokens::is_bare_identifier;
 use super::{names, prose, tokens, words};
 use crate::position::{Acceptor, AcceptorState, Entry, Event, Logs, Position, Process, Promised, Request};
 use std::fmt;
@@ -26,28 +26,29 @@ fn quoted(text: &str) -> String {
 
 /// Returns a name, in quotation marks if it would be read as something else.
 fn name(text: &str) -> String {
-    let is_read = |tokens: &Vec<tokens::Token>| {
+    let parses_as_name = |tokens: &Vec<tokens::Token>| {
         let is_whole = names::take(tokens).is_some_and(|(name, rest)| name.text == text && rest.len() == 1);
         is_whole
             && names::range(tokens).is_none()
-            && !matches!(&tokens[..], [role, _] if !role.is_free())
+            && !matches!(&tokens[..], [role, _] if !role.is_identifier())
             && prose::after_title(tokens).len() == tokens.len()
     };
-    let is_plain = tokens::lines(&format!("{text}:")).is_ok_and(|lines| lines.first().is_some_and(is_read));
-    if is_plain && words::term_in(text).is_none() { text.to_owned() } else { quoted(text) }
+    let round_trips = tokens::lines(&format!("{text}:")).is_ok_and(|lines| lines.first().is_some_and(parses_as_name));
+    if round_trips && words::term_digits(text).is_none() { text.to_owned() } else { quoted(text) }
 }
 
-/// Returns a value or the name of a message.
+/// Formats a value or a message's name, in quotation marks if necessary.
 fn word(text: &str) -> String {
     let is_number = text.bytes().all(|byte| byte.is_ascii_digit());
-    let is_reserved = words::among("to from message messages", &words::key(text));
-    if is_number || (is_free_word(text) && !is_reserved) { text.to_owned() } else { quoted(text) }
+    let is_reserved = words::contains_word("to from message messages", &words::key(text));
+    if is_number || (is_bare_identifier(text) && !is_reserved) { text.to_owned() } else { quoted(text) }
 }
 
 fn row(label: &str, parts: impl Iterator<Item = String>, separator: &str) -> String {
     format!("{label}: {}", parts.collect::<Vec<_>>().join(separator)).trim_end().to_owned()
 }
 
+/// Returns a line such as `down S1, S2`, or `None` if there are no names.
 fn down<'a>(names: impl Iterator<Item = &'a String>) -> Option<String> {
     let names: Vec<String> = names.map(|text| name(text)).collect();
     (!names.is_empty()).then(|| format!("down {}", names.join(", ")))
@@ -56,14 +57,14 @@ fn down<'a>(names: impl Iterator<Item = &'a String>) -> Option<String> {
 fn raft(logs: &Logs) -> Vec<String> {
     let mut lines = Vec::new();
     let mut leader = logs.leader;
-    for (at, node) in logs.nodes.iter().enumerate() {
+    for (index, node) in logs.nodes.iter().enumerate() {
         // A row that is named "leader" needs no statement.
-        let label = match leader.take_if(|leader| leader.node == at && node.name.eq_ignore_ascii_case("leader")) {
+        let label = match leader.take_if(|leader| leader.node == index && node.name.eq_ignore_ascii_case("leader")) {
             Some(leader) => leader.term.map_or(node.name.clone(), |term| format!("{} in term {term}", node.name)),
             None => name(&node.name),
         };
         lines.push(match &node.log {
-            // `leader: 2` could name a node.
+            // Bracket a single entry, because `leader: 2` could mean that node 2 is the leader.
             Some(log)
                 if label.eq_ignore_ascii_case("leader") && matches!(log[..], [Some(Entry { command: None, .. })]) =>
             {
@@ -85,7 +86,7 @@ fn raft(logs: &Logs) -> Vec<String> {
 
 fn entry(Entry { term, command }: &Entry) -> String {
     let is_plain = |text: &str| {
-        text.split(['←', '=']).all(|part| !part.is_empty() && word(part) == part && words::term_in(part).is_none())
+        text.split(['←', '=']).all(|part| !part.is_empty() && word(part) == part && words::term_digits(part).is_none())
     };
     match command {
         None => term.to_string(),

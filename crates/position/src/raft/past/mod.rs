@@ -1,4 +1,5 @@
-//! Finds a history that ends in some logs, or shows that there is none. The logs must have passed the rules of single logs and pairs.
+//! Searches backwards for a Raft history that leads to the given logs, or shows that none exists. The logs must already
+//! satisfy the basic invariants, such as Log Matching.
 
 mod candidates;
 mod periods;
@@ -10,7 +11,7 @@ use super::cluster::Cluster;
 use super::history::Leadership;
 use crate::answer::Effort;
 use crate::position::Term;
-use candidates::Candidates;
+use candidates::PossibleLogs;
 use periods::Period;
 use search::{Search, Stop};
 
@@ -18,31 +19,32 @@ use search::{Search, Stop};
 #[derive(Debug)]
 pub enum Past {
     Found(Vec<Leadership>),
-    /// No history exists. The later terms can be undone, but no choice of them lets this term have a leader.
+    /// No history exists: whatever happened in later terms, this term cannot have had a leader.
     Impossible(Term),
     GaveUp,
 }
 
-/// The greatest numbers of leaders that left no entry, in the order in which they are tried. Fewer make a shorter history.
-const HIDDEN_LEADERS: [usize; 5] = [0, 1, 2, 3, usize::MAX];
+/// The limits for iterative deepening on the number of leaders that left no entry. Fewer give a shorter history.
+const HIDDEN_LEADER_LIMITS: [usize; 5] = [0, 1, 2, 3, usize::MAX];
 
-/// Searches for a history, first without entries that have vanished since.
+/// Searches for a history. The first pass uses only entries that still exist; the second also allows vanished ones,
+/// which have been overwritten in every known log.
 pub fn find(cluster: &Cluster, effort: Effort) -> Past {
-    let work = match effort {
+    let budget = match effort {
         Effort::Quick => 400_000,
         Effort::Full => 100_000_000,
     };
     let periods = Period::all(cluster);
     let mut verdict = Past::GaveUp;
     for with_vanished in [false, true] {
-        let Some(candidates) = Candidates::new(cluster, &periods, with_vanished) else { return Past::GaveUp };
-        let mut search = Search::new(cluster, &periods, &candidates, work);
-        verdict = match HIDDEN_LEADERS.into_iter().try_for_each(|leaders| search.run(leaders)) {
+        let Some(possible) = PossibleLogs::new(cluster, &periods, with_vanished) else { return Past::GaveUp };
+        let mut search = Search::new(cluster, &periods, &possible, budget);
+        verdict = match HIDDEN_LEADER_LIMITS.into_iter().try_for_each(|limit| search.run(limit)) {
             Err(Stop::Found(history)) => return Past::Found(history),
             Err(Stop::OutOfWork) => return Past::GaveUp,
-            Ok(()) if search.is_unsure => Past::GaveUp,
+            Ok(()) if search.is_inconclusive => Past::GaveUp,
             Ok(()) => {
-                let stuck = periods[..search.fewest_left].iter().rfind(|period| period.has_leader());
+                let stuck = periods[..search.min_periods_left].iter().rfind(|period| period.has_leader());
                 Past::Impossible(stuck.map_or(0, |period| period.first))
             }
         };

@@ -1,16 +1,17 @@
-//! The terms of a history, in periods whose terms are alike.
+//! Groups Raft terms into periods, so that the search for a history can treat interchangeable terms together.
 
 use crate::position::Term;
 use crate::raft::cluster::Cluster;
 
-/// A term that must have had a leader, or consecutive terms that may have had one. A node has seen all of them, or none.
+/// Either one term that must have had a leader, or a range of terms that left no trace in the logs. No node's maximum
+/// term lies before the end of a range that contains it.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Period {
     pub first: Term,
     pub last: Term,
     /// Whether a known log has an entry of the term.
-    pub is_written: bool,
-    /// The named leader, if this is its term.
+    pub has_entries: bool,
+    /// The leader given in the input, if this is its term.
     pub leader: Option<usize>,
 }
 
@@ -20,11 +21,11 @@ impl Period {
         let mut periods: Vec<Period> = Vec::new();
         let shown = cluster.latest_shown();
         for term in 1..=cluster.latest() {
-            let leader = cluster.leader.filter(|&(_, led)| led == term).map(|(node, _)| node);
-            let is_written = term <= shown && cluster.written_in(term).is_some();
-            let period = Period { first: term, last: term, is_written, leader };
+            let leader = cluster.leader.filter(|&(_, leader_term)| leader_term == term).map(|(node, _)| node);
+            let has_entries = term <= shown && cluster.written_in(term).is_some();
+            let period = Period { first: term, last: term, has_entries, leader };
             match periods.last_mut() {
-                Some(last) if !last.has_leader() && !period.has_leader() && !cluster.bounds.contains(&last.last) => {
+                Some(last) if !last.has_leader() && !period.has_leader() && !cluster.max_terms.contains(&last.last) => {
                     last.last = term;
                 }
                 _ => periods.push(period),
@@ -35,7 +36,7 @@ impl Period {
 
     /// Returns whether it must have had a leader.
     pub fn has_leader(&self) -> bool {
-        self.is_written || self.leader.is_some()
+        self.has_entries || self.leader.is_some()
     }
 
     /// Returns the number of its terms.

@@ -1,48 +1,65 @@
-//! Turns the terms that the search has undone into a history, and checks it against the rules of Raft.
+//! Converts a path of the backward search into a Raft history, and validates it by replaying it forwards.
+//!
+//! The path has only a set of possible logs for each node and term, so this module picks the actual logs and voters.
+//! Logs are identified by their ids in [`PossibleLogs`].
 
-use super::candidates::{Candidates, EMPTY};
+use super::candidates::{EMPTY, PossibleLogs};
 use super::periods::Period;
-use super::set::Set;
+use super::set::LogSet;
 use crate::position::{MAX_NODES, Term};
 use crate::raft::cluster::Cluster;
-use crate::raft::history::{Leadership, Log, end, shared};
+use crate::raft::history::{Leadership, Log, common_prefix_len, last_term_and_index};
 use std::collections::BTreeMap;
 
-/// A term that has been undone.
+/// The cost of replicating an entry in its own term.
+const TIMELY_COPY_COST: usize = 2;
+/// The cost of replicating an entry in a later term, which is harder for a reader to follow.
+const LATE_COPY_COST: usize = 3;
+
+/// One term on the search path.
 pub struct Step {
     pub period: usize,
     pub leader: usize,
-    /// The leader's log at the beginning of the term, and at its end.
+    /// The leader's log at the start of the term.
     pub elected_with: usize,
+    /// The leader's log at the end of the term.
     pub log: usize,
     /// The logs that each node may have at the end of the term.
-    pub after: [Set; MAX_NODES],
+    pub after: [LogSet; MAX_NODES],
 }
 
-/// Returns the history of a path, which begins with the latest term, or `None` if Raft does not allow it.
-pub fn retell(
+/// Returns the history for `path`, which lists the latest term first, or `None` if it violates Raft's rules.
+pub fn reconstruct(
     cluster: &Cluster,
     periods: &[Period],
-    candidates: &Candidates,
+    possible: &PossibleLogs,
     path: &[Step],
 ) -> Option<Vec<Leadership>> {
-    let courses: Vec<_> = (0..cluster.size()).map(|node| course(cluster, periods, candidates, path, node)).collect();
-    let (mut logs, mut history) = (vec![Log::new(); cluster.size()], Vec::<Leadership>::new());
-    for (number, step) in path.iter().rev().enumerate() {
+    let sequences: Vec<_> =
+        (0..cluster.size()).map(|node| cheapest_log_sequence(cluster, periods, possible, path, node)).collect();
+    let mut logs = vec![Log::new(); cluster.size()];
+    let mut history = Vec::<Leadership>::new();
+    for (step_index, step) in path.iter().rev().enumerate() {
         let term = periods[step.period].first.max(history.last().map_or(0, |last| last.term + 1));
-        let (leader, elected_with) = (step.leader, logs[step.leader].clone());
-        let appended = match periods[step.period].is_written {
-            true => candidates.logs[step.log].len().checked_sub(elected_with.len())?,
-            false => usize::from(step.log != step.elected_with),
+        let leader = step.leader;
+        let elected_with = logs[step.leader].clone();
+        let appended = if periods[step.period].has_entries {
+            possible.logs[step.log].len().checked_sub(elected_with.len())?
+        } else {
+            usize::from(step.log != step.elected_with)
         };
         let log = [&elected_with[..], &vec![term; appended]].concat();
         let mut copies = Vec::new();
-        for node in
-            (0..cluster.size()).filter(|&node| node != leader && courses[node][number + 1] != courses[node][number])
-        {
-            let wanted = &candidates.logs[courses[node][number + 1]];
-            let length = (wanted.len()..=log.len()).find(|&length| end(&log[..length]).0 >= end(wanted).0)?;
-            copies.extend((!logs[node].starts_with(&log[..length])).then_some((node, length)));
+        for (node, sequence) in sequences.iter().enumerate() {
+            if node == leader || sequence[step_index + 1] == sequence[step_index] {
+                continue;
+            }
+            let wanted = &possible.logs[sequence[step_index + 1]];
+            let length = (wanted.len()..=log.len())
+                .find(|&length| last_term_and_index(&log[..length]).0 >= last_term_and_index(wanted).0)?;
+            if !logs[node].starts_with(&log[..length]) {
+                copies.push((node, length));
+            }
         }
         let voters = voters(cluster, &logs, term, leader, &copies)?;
         let leadership = Leadership { term, leader, voters, appended, copies };
@@ -52,22 +69,33 @@ pub fn retell(
     cluster.known().all(|(node, log)| logs[node] == *log).then_some(history)
 }
 
-/// Returns a node's log at the start and after each term. It gets as few entries as it can, and each in its own term if it can.
-fn course(cluster: &Cluster, periods: &[Period], candidates: &Candidates, path: &[Step], node: usize) -> Vec<usize> {
+/// Chooses a node's log at the start and after each term, minimising the cost of the entries that it receives.
+fn cheapest_log_sequence(
+    cluster: &Cluster,
+    periods: &[Period],
+    possible: &PossibleLogs,
+    path: &[Step],
+    node: usize,
+) -> Vec<usize> {
+    // Maps each log that the node can have so far to the cost and the sequence of the cheapest way there.
     let mut best = BTreeMap::from([(EMPTY, (0, vec![EMPTY]))]);
     for step in path.iter().rev() {
-        let (period, mut next) = (periods[step.period], BTreeMap::new());
-        for (&old, (cost, course)) in &best {
-            let arrives = |&log: &usize| cluster.bounds[node] >= period.last && candidates.replaced[log].contains(old);
-            let logs = match node == step.leader {
-                true => Set::of(step.log),
-                false => candidates.prefixes[step.log].iter().filter(arrives).chain([old]).collect(),
+        let period = periods[step.period];
+        let mut next = BTreeMap::new();
+        for (&old, (cost, sequence)) in &best {
+            let can_receive =
+                |&log: &usize| cluster.max_terms[node] >= period.last && possible.replaced[log].contains(old);
+            let logs = if node == step.leader {
+                LogSet::of(step.log)
+            } else {
+                possible.prefixes[step.log].iter().filter(can_receive).chain([old]).collect()
             };
             for log in (logs & step.after[node]).iter() {
-                let new = &candidates.logs[log][shared(&candidates.logs[log], &candidates.logs[old])..];
-                let cost = cost + new.iter().map(|&term| 2 + usize::from(term != period.first)).sum::<usize>();
-                if next.get(&log).is_none_or(|(least, _)| cost < *least) {
-                    next.insert(log, (cost, [course, &[log][..]].concat()));
+                let copied = &possible.logs[log][common_prefix_len(&possible.logs[log], &possible.logs[old])..];
+                let copy_cost = |&term: &Term| if term == period.first { TIMELY_COPY_COST } else { LATE_COPY_COST };
+                let cost = cost + copied.iter().map(copy_cost).sum::<usize>();
+                if next.get(&log).is_none_or(|(min_cost, _)| cost < *min_cost) {
+                    next.insert(log, (cost, [sequence, &[log][..]].concat()));
                 }
             }
         }
@@ -76,11 +104,15 @@ fn course(cluster: &Cluster, periods: &[Period], candidates: &Candidates, path: 
     best.into_values().min().expect("the search keeps only logs that lead to the position").1
 }
 
-/// Returns the followers that get entries and would vote, and as many others as a majority needs.
+/// Chooses the voters: every willing follower that receives entries, plus enough others for a majority. Returns `None`
+/// if too few nodes would grant their vote.
 fn voters(cluster: &Cluster, logs: &[Log], term: Term, leader: usize, copies: &[(usize, usize)]) -> Option<Vec<usize>> {
     let follows = |node: &usize| copies.iter().any(|(follower, _)| follower == node);
-    let is_willing =
-        |&node: &usize| node != leader && cluster.bounds[node] >= term && end(&logs[node]) <= end(&logs[leader]);
+    let is_willing = |&node: &usize| {
+        node != leader
+            && cluster.max_terms[node] >= term
+            && last_term_and_index(&logs[node]) <= last_term_and_index(&logs[leader])
+    };
     let mut willing: Vec<usize> = (0..cluster.size()).filter(is_willing).collect();
     willing.sort_by_key(|node| (!follows(node), logs[*node] != logs[leader]));
     let wanted = willing.iter().filter(|node| follows(node)).count().max(cluster.majority() - 1);

@@ -1,62 +1,71 @@
-//! Sets of logs, which [`Candidates`](super::candidates::Candidates) has numbered.
+//! A fixed-size bit set of log ids, which are indexes into [`PossibleLogs`](super::candidates::PossibleLogs).
 
 use std::ops::{BitAnd, BitOr};
 
-/// The greatest number of logs.
+/// The maximum number of logs.
 pub const CAPACITY: usize = 256;
 
-/// A set of numbers below [`CAPACITY`].
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub struct Set([u64; CAPACITY / 64]);
+const WORD_BITS: usize = u64::BITS as usize;
 
-impl Set {
-    pub fn of(log: usize) -> Set {
-        Set::from_iter([log])
+/// A set of log ids below [`CAPACITY`].
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub struct LogSet([u64; CAPACITY / WORD_BITS]);
+
+impl LogSet {
+    pub fn of(log: usize) -> LogSet {
+        LogSet::from_iter([log])
     }
 
     pub fn is_empty(self) -> bool {
-        self == Set::default()
+        self == LogSet::default()
     }
 
     pub fn contains(self, log: usize) -> bool {
-        self.0[log / 64] >> (log % 64) & 1 == 1
+        self.0[log / WORD_BITS] >> (log % WORD_BITS) & 1 == 1
     }
 
-    pub fn is_within(&self, other: &Set) -> bool {
+    pub fn is_subset(&self, other: &LogSet) -> bool {
         self.0.iter().zip(&other.0).all(|(own, other)| own & !other == 0)
     }
 
+    /// Returns the highest id.
     pub fn last(self) -> Option<usize> {
         let word = self.0.iter().rposition(|&word| word != 0)?;
-        Some(word * 64 + self.0[word].ilog2() as usize)
+        Some(word * WORD_BITS + self.0[word].ilog2() as usize)
     }
 
-    /// Returns its numbers, from the highest down.
+    /// Iterates over the ids in descending order.
     pub fn iter(mut self) -> impl Iterator<Item = usize> {
-        std::iter::from_fn(move || self.last().inspect(|log| self.0[log / 64] ^= 1 << (log % 64)))
+        std::iter::from_fn(move || {
+            let log = self.last()?;
+            self.0[log / WORD_BITS] ^= 1 << (log % WORD_BITS);
+            Some(log)
+        })
     }
 }
 
-impl FromIterator<usize> for Set {
-    fn from_iter<I: IntoIterator<Item = usize>>(logs: I) -> Set {
-        let mut set = Set::default();
-        logs.into_iter().for_each(|log| set.0[log / 64] |= 1 << (log % 64));
+impl FromIterator<usize> for LogSet {
+    fn from_iter<I: IntoIterator<Item = usize>>(logs: I) -> LogSet {
+        let mut set = LogSet::default();
+        for log in logs {
+            set.0[log / WORD_BITS] |= 1 << (log % WORD_BITS);
+        }
         set
     }
 }
 
-impl BitAnd for Set {
-    type Output = Set;
+impl BitAnd for LogSet {
+    type Output = LogSet;
 
-    fn bitand(self, other: Set) -> Set {
-        Set(std::array::from_fn(|word| self.0[word] & other.0[word]))
+    fn bitand(self, other: LogSet) -> LogSet {
+        LogSet(std::array::from_fn(|word| self.0[word] & other.0[word]))
     }
 }
 
-impl BitOr for Set {
-    type Output = Set;
+impl BitOr for LogSet {
+    type Output = LogSet;
 
-    fn bitor(self, other: Set) -> Set {
-        Set(std::array::from_fn(|word| self.0[word] | other.0[word]))
+    fn bitor(self, other: LogSet) -> LogSet {
+        LogSet(std::array::from_fn(|word| self.0[word] | other.0[word]))
     }
 }

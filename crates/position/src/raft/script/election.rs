@@ -1,24 +1,33 @@
-//! The election of a term's leader, among the nodes that make the run shortest.
+//! Scripts the election of one term in a simulated Raft run. The run leads to, or continues from, a position (the logs
+//! that the user entered). A partition decides which nodes take part, and is chosen to keep the script short.
 
 use super::replication::holders;
 use super::simulation::Simulation;
-use crate::player::Messages;
+use crate::player::MessageFilter;
 use crate::position::Term;
-use crate::raft::history::{Leadership, end};
+use crate::raft::history::{Leadership, last_term_and_index};
 use consensus_engine::protocol::{NodeSet, majority};
 use consensus_engine::scenario::Count;
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// What comes after a term.
+/// The script steps of an election that cannot simply settle: deliver the requests, deliver the votes, and handle the
+/// leader's first AppendEntries.
+const MANUAL_ELECTION_STEPS: usize = 3;
+
+/// The script steps that make a leader step down: a crash and a restart.
+const STEP_DOWN_STEPS: usize = 2;
+
+/// The context of a term in the run, used to estimate the cost of later steps.
 #[derive(Clone, Copy)]
-pub struct Outlook<'a> {
-    /// Whether the position is still to be reached.
+pub struct Lookahead<'a> {
+    /// Whether the term comes before the position is reached.
     pub is_past: bool,
+    /// The next term that has a leader.
     pub next: Option<&'a Leadership>,
 }
 
-/// What has happened in an election.
+/// The outcome of an election, for its caption.
 pub struct Election {
     /// The terms since the last one that any node had seen.
     pub skipped: Range<Term>,
@@ -29,21 +38,22 @@ pub struct Election {
 }
 
 /// Elects the leader. Its first AppendEntries stay in flight if they would copy entries that the term does not copy.
-pub fn play(simulation: &mut Simulation, term: &Leadership, outlook: Outlook<'_>) -> Result<Election, String> {
+pub fn play(simulation: &mut Simulation, term: &Leadership, lookahead: Lookahead<'_>) -> Result<Election, String> {
     let leader = term.leader;
     let failure = || format!("The run cannot elect the leader of term {}.", term.term);
-    let (skipped, has_restarted) = (simulation.latest_term() + 1..term.term, simulation.leads(leader));
+    let skipped = simulation.latest_term() + 1..term.term;
+    let has_restarted = simulation.leads(leader);
     simulation.time_out_until(leader, term.term - 1)?;
 
-    let receptive = receptive(simulation, term);
-    let electorate = electorate(simulation, term, outlook, receptive).ok_or_else(failure)?;
+    let full_replicas = full_replicas(simulation, term);
+    let electorate = electorate(simulation, term, lookahead, full_replicas).ok_or_else(failure)?;
     simulation.player.connect(leader, electorate)?;
     simulation.time_out(leader)?;
-    if electorate.is_subset(receptive) {
+    if electorate.is_subset(full_replicas) {
         simulation.player.settle()?;
     } else {
-        simulation.player.deliver(Messages::of("RequestVote"), Count::All)?;
-        simulation.player.deliver(Messages::of("RequestVoteResponse"), Count::All)?;
+        simulation.player.deliver(MessageFilter::of("RequestVote"), Count::All)?;
+        simulation.player.deliver(MessageFilter::of("RequestVoteResponse"), Count::All)?;
     }
     if !simulation.leads(leader) || simulation.term(leader) != term.term {
         return Err(failure());
@@ -53,51 +63,63 @@ pub fn play(simulation: &mut Simulation, term: &Leadership, outlook: Outlook<'_>
 }
 
 /// Returns the nodes that have the whole log with which the leader is elected, or that get it in this term.
-fn receptive(simulation: &Simulation, term: &Leadership) -> NodeSet {
+fn full_replicas(simulation: &Simulation, term: &Leadership) -> NodeSet {
     let log = simulation.log(term.leader);
-    holders(term, log.len()).union(simulation.those(|node| simulation.log(node).starts_with(&log)))
+    holders(term, log.len()).union(simulation.nodes_where(|node| simulation.log(node).starts_with(&log)))
 }
 
-/// Returns the nodes that hear of the election: those with which this term and the later ones take the fewest steps, and as many
-/// as possible. Before the position, any majority may vote. After it, the term's own voters must be among them.
-fn electorate(simulation: &Simulation, term: &Leadership, outlook: Outlook<'_>, receptive: NodeSet) -> Option<NodeSet> {
+/// Chooses the nodes that receive the RequestVote: the largest group among those that minimise the script's steps.
+/// Before the position, any majority may vote. After it, the group must include `term.voters`.
+fn electorate(
+    simulation: &Simulation,
+    term: &Leadership,
+    lookahead: Lookahead<'_>,
+    full_replicas: NodeSet,
+) -> Option<NodeSet> {
     let logs = simulation.logs();
-    let willing = simulation.those(|node| end(&logs[node]) <= end(&logs[term.leader]));
-    let required = holders(term, 0).union(simulation.those(|node| !outlook.is_past && term.voters.contains(&node)));
-    let is_beyond = |node| outlook.is_past && simulation.given_term(node).is_some_and(|given| given < term.term);
-    let optional = simulation.those(|node| simulation.is_up(node) && !is_beyond(node)).difference(required);
+    let willing =
+        simulation.nodes_where(|node| last_term_and_index(&logs[node]) <= last_term_and_index(&logs[term.leader]));
+    let required =
+        holders(term, 0).union(simulation.nodes_where(|node| !lookahead.is_past && term.voters.contains(&node)));
+    let ends_in_earlier_term =
+        |node| lookahead.is_past && simulation.given_term(node).is_some_and(|given| given < term.term);
+    let optional =
+        simulation.nodes_where(|node| simulation.is_up(node) && !ends_in_earlier_term(node)).difference(required);
 
-    let (connected, first_receivers) =
-        (simulation.player.neighbors(term.leader), holders(term, logs[term.leader].len() + 1));
-    let absences: Vec<usize> = simulation.rows().map(|node| cost_of_absence(simulation, term, outlook, node)).collect();
+    let connected = simulation.player.neighbors(term.leader);
+    let first_receivers = holders(term, logs[term.leader].len() + 1);
+    let absence_costs: Vec<usize> =
+        simulation.rows().map(|node| cost_of_absence(simulation, term, lookahead, node)).collect();
     let steps = |group: NodeSet| {
-        let election = match group.is_subset(receptive) {
-            true => 1 + usize::from(term.appended > 0 && group != first_receivers),
-            false => 3,
+        let election = if group.is_subset(full_replicas) {
+            // One step to settle, and another if the partition must change before the first new entry.
+            1 + usize::from(term.appended > 0 && group != first_receivers)
+        } else {
+            MANUAL_ELECTION_STEPS
         };
-        let later: usize = optional.difference(group).iter().map(|node| absences[node.index()]).sum();
+        let later: usize = optional.difference(group).iter().map(|node| absence_costs[node.index()]).sum();
         usize::from(group != connected) + election + later
     };
     let groups =
-        (0..1 << logs.len()).map(NodeSet).filter(|more| more.is_subset(optional)).map(|more| more.union(required));
+        (0..1 << logs.len()).map(NodeSet).filter(|extra| extra.is_subset(optional)).map(|extra| extra.union(required));
     let wins = |group: &NodeSet| group.intersection(willing).len() >= majority(logs.len());
     groups.filter(wins).min_by_key(|&group| (steps(group), Reverse(group.len())))
 }
 
-/// Returns the number of further steps that it takes if a node does not hear of a term: timeouts, and a restart to end its own
-/// leadership.
-fn cost_of_absence(simulation: &Simulation, term: &Leadership, outlook: Outlook<'_>, node: usize) -> usize {
+/// Returns the extra script steps needed later if `node` misses this election: timeouts to catch up with the term, and
+/// a restart if it is a stale leader.
+fn cost_of_absence(simulation: &Simulation, term: &Leadership, lookahead: Lookahead<'_>, node: usize) -> usize {
     let timeouts = usize::from(term.term.saturating_sub(simulation.term(node)));
-    let restart = if simulation.leads(node) { 2 } else { 0 };
+    let restart = if simulation.leads(node) { STEP_DOWN_STEPS } else { 0 };
     let given = simulation.given_term(node);
-    let hears_later = outlook.next.is_some_and(|next| given.is_none_or(|given| given >= next.term));
-    if outlook.next.is_some_and(|next| next.leader == node) {
+    let hears_later = lookahead.next.is_some_and(|next| given.is_none_or(|given| given >= next.term));
+    if lookahead.next.is_some_and(|next| next.leader == node) {
         timeouts + restart
-    } else if !outlook.is_past || hears_later {
+    } else if !lookahead.is_past || hears_later {
         0
     } else if given.is_some() {
         timeouts + restart
-    } else if simulation.typed.nodes[node].down {
+    } else if simulation.input.nodes[node].down {
         0
     } else {
         restart

@@ -1,6 +1,7 @@
-//! A run of Raft under way, in the terms of a position.
+//! Wraps a scripted Raft simulation with the queries and actions needed to steer it towards a position (the logs that
+//! the user entered). Nodes are identified by their row in the input.
 
-use crate::player::{Player, id};
+use crate::player::{Player, node_id};
 use crate::position::{Entry, Logs, Position, Server, Term};
 use crate::raft::history::Log;
 use consensus_engine::erased::cluster::Nodes;
@@ -12,37 +13,37 @@ use serde_json::json;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The number of timeouts in a row from which a node is cut off meanwhile, to save its messages.
-const MANY_TIMEOUTS: Term = 2;
+/// A node that must time out at least this often is isolated first, so that its RequestVotes do not pile up.
+const MIN_TIMEOUTS_TO_ISOLATE: Term = 2;
 
-/// A run on its way to a position, or beyond it.
+/// A running Raft cluster and the input that it should reproduce.
 #[derive(Clone)]
 pub struct Simulation {
     pub player: Player,
-    pub typed: Rc<Logs>,
+    pub input: Rc<Logs>,
     /// Whether an AppendEntries carries at most one entry.
-    pub sends_singly: bool,
-    /// The number of letters that have been used or skipped as commands.
-    letters: u32,
+    pub single_entry_batches: bool,
+    /// The index of the next generated command name.
+    next_command: u32,
 }
 
 impl Simulation {
-    pub fn new(typed: Rc<Logs>, sends_singly: bool) -> Result<Simulation, String> {
+    pub fn new(input: Rc<Logs>, single_entry_batches: bool) -> Result<Simulation, String> {
         let mut settings = json!({ "pre_vote": false, "check_quorum": false, "no_op": false });
-        if sends_singly {
+        if single_entry_batches {
             settings["max_batch"] = 1.into();
         }
-        let player = Player::new(Raft::INFO.id, typed.nodes.len(), settings)?;
-        Ok(Simulation { player, typed, sends_singly, letters: 0 })
+        let player = Player::new(Raft::INFO.id, input.nodes.len(), settings)?;
+        Ok(Simulation { player, input, single_entry_batches, next_command: 0 })
     }
 
     pub fn rows(&self) -> Range<usize> {
-        0..self.typed.nodes.len()
+        0..self.input.nodes.len()
     }
 
     /// Returns the nodes of the rows that meet a condition.
-    pub fn those(&self, condition: impl Fn(usize) -> bool) -> NodeSet {
-        self.rows().filter(|&node| condition(node)).map(id).collect()
+    pub fn nodes_where(&self, condition: impl Fn(usize) -> bool) -> NodeSet {
+        self.rows().filter(|&node| condition(node)).map(node_id).collect()
     }
 
     /// Returns the disk of a node, which is up to date after each step.
@@ -62,7 +63,7 @@ impl Simulation {
 
     /// Returns whether a node has voted for `candidate` in the candidate's current term.
     pub fn has_voted(&self, node: usize, candidate: usize) -> bool {
-        self.term(node) == self.term(candidate) && self.disk(node).voted_for == Some(id(candidate))
+        self.term(node) == self.term(candidate) && self.disk(node).voted_for == Some(node_id(candidate))
     }
 
     pub fn log(&self, node: usize) -> Log {
@@ -75,26 +76,26 @@ impl Simulation {
     }
 
     pub fn is_up(&self, node: usize) -> bool {
-        self.player.world().up().contains(id(node))
+        self.player.world().up().contains(node_id(node))
     }
 
     /// Returns whether a node believes that it leads.
     pub fn leads(&self, node: usize) -> bool {
-        self.player.world().leadership(id(node)).is_some()
+        self.player.world().leadership(node_id(node)).is_some()
     }
 
     /// Returns the term that a node has in the position, if that is given.
     pub fn given_term(&self, node: usize) -> Option<Term> {
-        let as_leader = self.typed.leader.filter(|leader| leader.node == node).and_then(|leader| leader.term);
-        as_leader.or(self.typed.nodes[node].term)
+        let as_leader = self.input.leader.filter(|leader| leader.node == node).and_then(|leader| leader.term);
+        as_leader.or(self.input.nodes[node].term)
     }
 
-    /// Returns the logs and the crashed nodes under the typed names. Only typed commands are shown.
+    /// Returns the logs and the crashed nodes under the given names. Only given commands are shown.
     pub fn state(&self) -> Position {
         let server = |node: usize| {
-            let entry = |(place, term)| Some(Entry { term, command: self.command(place, term).map(str::to_owned) });
+            let entry = |(offset, term)| Some(Entry { term, command: self.command(offset, term).map(str::to_owned) });
             let log = self.log(node).into_iter().enumerate().map(entry).collect();
-            Server { name: self.typed.nodes[node].name.clone(), log: Some(log), term: None, down: !self.is_up(node) }
+            Server { name: self.input.nodes[node].name.clone(), log: Some(log), term: None, down: !self.is_up(node) }
         };
         Position::Raft(Logs { nodes: self.rows().map(server).collect(), leader: None, latest_term: None })
     }
@@ -117,34 +118,37 @@ impl Simulation {
     /// Lets a node time out until it is in `term`, and delivers none of its messages.
     pub fn time_out_until(&mut self, node: usize, term: Term) -> Result<(), String> {
         let timeouts = term.saturating_sub(self.term(node));
-        if timeouts >= MANY_TIMEOUTS {
-            self.player.connect(node, NodeSet::of(id(node)))?;
+        if timeouts >= MIN_TIMEOUTS_TO_ISOLATE {
+            self.player.connect(node, NodeSet::of(node_id(node)))?;
         }
         (0..timeouts).try_for_each(|_| self.time_out(node))
     }
 
     /// Lets a leader append entries until its log has this length.
     pub fn append_until(&mut self, leader: usize, length: usize) -> Result<(), String> {
-        for place in self.log(leader).len()..length {
-            let typed = self.command(place, self.term(leader)).filter(|command| is_plain(command)).map(str::to_owned);
-            let command = typed.unwrap_or_else(|| self.new_command());
+        for offset in self.log(leader).len()..length {
+            let given = self
+                .command(offset, self.term(leader))
+                .filter(|command| is_ordinary_command(command))
+                .map(str::to_owned);
+            let command = given.unwrap_or_else(|| self.new_command());
             self.player.propose(leader, &command)?;
         }
         Ok(())
     }
 
-    /// Returns the command that was typed for an entry. `place` is its index less one.
-    fn command(&self, place: usize, term: Term) -> Option<&str> {
-        let entries = self.typed.nodes.iter().filter_map(|node| node.log.as_ref()?.get(place)?.as_ref());
+    /// Returns the user's command for the entry of `term` at a zero-based offset, if there is one.
+    fn command(&self, offset: usize, term: Term) -> Option<&str> {
+        let entries = self.input.nodes.iter().filter_map(|node| node.log.as_ref()?.get(offset)?.as_ref());
         entries.filter(|entry| entry.term == term).find_map(|entry| entry.command.as_deref())
     }
 
-    /// Returns the next letter that is not a typed command.
+    /// Generates a command name that the input does not use.
     fn new_command(&mut self) -> String {
         loop {
-            let command = letters(self.letters);
-            self.letters += 1;
-            let mut entries = self.typed.nodes.iter().flat_map(|node| node.log.iter().flatten().flatten());
+            let command = letters(self.next_command);
+            self.next_command += 1;
+            let mut entries = self.input.nodes.iter().flat_map(|node| node.log.iter().flatten().flatten());
             if entries.all(|entry| entry.command.as_ref() != Some(&command)) {
                 return command;
             }
@@ -153,7 +157,7 @@ impl Simulation {
 }
 
 /// Returns whether a scenario can propose a text as an ordinary command. "remove n1" would change the members.
-fn is_plain(command: &str) -> bool {
+fn is_ordinary_command(command: &str) -> bool {
     let value = Values::default().parse(command, StateMachine::Log, crate::position::MAX_NODES);
     command.len() <= bounds::VALUE_BYTES && value.membership().is_none()
 }

@@ -1,17 +1,18 @@
-//! Which of the safe entries are chosen.
+//! Explains which of the safe entries in a user's Raft logs are also chosen. An entry is *safe* if every possible
+//! future leader has it.
 //!
-//! An entry is chosen once a majority has stored it, or a later entry of the same log, while in that entry's own term. Every
-//! chosen entry is safe and stays on a majority. The converse fails in two ways: a safe entry may not be on a majority,
-//! or it may have reached its majority in a later term.
+//! An entry is chosen once a majority has stored it, or a later entry of the same log, while in that entry's own term.
+//! Every chosen entry is safe and stays on a majority. The converse fails in two ways: a safe entry may not be on a
+//! majority, or it may have reached its majority in a later term.
 
-use super::{Board, entries};
+use super::{Context, entries};
 use crate::answer::Finding;
 use crate::position::Term;
 use consensus_engine::internal::english::{capitalized, form};
 
 /// Describes which entries of `safe` are chosen, as far as the position shows it.
-pub fn describe_chosen(board: Board<'_>, safe: &[Term]) -> Finding {
-    let is_on_majority = |length: &usize| board.holders(&safe[..*length]).len() >= board.cluster.majority();
+pub fn describe_chosen(context: Context<'_>, safe: &[Term]) -> Finding {
+    let is_on_majority = |length: &usize| context.holders(&safe[..*length]).len() >= context.cluster.majority();
     let on_majority = (1..=safe.len()).take_while(is_on_majority).count();
     let mut sentences = Vec::new();
     if on_majority < safe.len() {
@@ -24,13 +25,13 @@ pub fn describe_chosen(board: Board<'_>, safe: &[Term]) -> Finding {
         ));
     }
     if on_majority > 0 {
-        sentences.push(describe_majority(board, &safe[..on_majority]));
+        sentences.push(describe_majority(context, &safe[..on_majority]));
     }
-    Finding::says(sentences.join(" "))
+    Finding::new(sentences.join(" "))
 }
 
 /// Describes whether a log that a majority has is chosen. The log must not be empty.
-fn describe_majority(board: Board<'_>, log: &[Term]) -> String {
+fn describe_majority(context: Context<'_>, log: &[Term]) -> String {
     let term = log[log.len() - 1];
     let chosen = format!(
         "{} {} chosen, which the Raft paper calls committed",
@@ -38,8 +39,9 @@ fn describe_majority(board: Board<'_>, log: &[Term]) -> String {
         form(log.len(), "is", "are")
     );
     // A node that has seen no later term cannot have got the entry from a later leader.
-    let holders_in_term = board.holders(log).into_iter().filter(|&node| board.cluster.bounds[node] <= term).count();
-    if holders_in_term >= board.cluster.majority() {
+    let holders_in_term =
+        context.holders(log).into_iter().filter(|&node| context.cluster.max_terms[node] <= term).count();
+    if holders_in_term >= context.cluster.majority() {
         format!("{chosen}: a majority has stored entry {} during term {term}.", log.len())
     } else {
         format!("{chosen}, if a majority stored entry {} during term {term}. Later copies do not count.", log.len())

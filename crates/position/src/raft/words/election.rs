@@ -1,28 +1,33 @@
-//! Why the leader of a term cannot have been elected.
+//! Explains why a user's Raft logs are impossible because the leader of some term cannot have been elected.
 
-use super::{Board, a_log, last_entry};
+use super::{Context, describe_log, last_entry};
 use crate::answer::{Cell, Finding};
 use crate::position::Term;
-use crate::raft::cluster::{ANY_TERM, before};
-use crate::raft::history::{Leadership, end};
-use crate::raft::refusers::{Election, Refuser, lacks};
+use crate::raft::cluster::{ANY_TERM, entries_before};
+use crate::raft::history::{Leadership, last_term_and_index};
+use crate::raft::refusers::{Election, NonVoter, leader_lacks};
 use consensus_engine::internal::english::{and, form, number, or};
 
-/// Tells an election with too many refusers.
-pub fn lost_election(board: Board<'_>, election: &Election<'_>) -> Finding {
-    let (term, cluster) = (election.term, board.cluster);
-    let mut finding = needs_votes(board, term, election.log);
-    let (mut behind, mut unchanged, mut branches, mut sentences) = (Vec::new(), Vec::new(), Vec::new(), Vec::new());
-    for refuser in &election.refusers {
-        match *refuser {
-            Refuser::Behind(node) => behind.push(node),
-            Refuser::Unchanged(node) => unchanged.push(node),
-            Refuser::Holder(log) => branches.push(log),
-            Refuser::LaterLeader(later, log) => {
-                finding.cells.extend(board.cells(&[log, &[later]].concat()));
+/// Explains an election in which too many nodes cannot have voted for the leader.
+pub fn lost_election(context: Context<'_>, election: &Election<'_>) -> Finding {
+    let term = election.term;
+    let cluster = context.cluster;
+    let mut finding = describe_candidate(context, term, election.log);
+    let mut behind = Vec::new();
+    let mut unchanged = Vec::new();
+    let mut branches = Vec::new();
+    let mut sentences = Vec::new();
+    for non_voter in &election.non_voters {
+        match *non_voter {
+            NonVoter::Behind(node) => behind.push(node),
+            NonVoter::Unchanged(node) => unchanged.push(node),
+            NonVoter::Holder(log) => branches.push(log),
+            NonVoter::LaterLeader(later, log) => {
+                finding.cells.extend(context.cells(&[log, &[later]].concat()));
                 sentences.push(format!(
-                    "The node that later led term {later} refused: it already had {}, which no leader in between could have given it.",
-                    a_log(log)
+                    "The node that later led term {later} refused: it already had {}, which no leader in between \
+                     could have given it.",
+                    describe_log(log)
                 ));
             }
         }
@@ -30,114 +35,128 @@ pub fn lost_election(board: Board<'_>, election: &Election<'_>) -> Finding {
     if !unchanged.is_empty() {
         let logs = || unchanged.iter().filter_map(|&row| Some((row, cluster.logs[row].as_deref()?)));
         finding.cells.extend(logs().map(|(row, log)| Cell { row, column: log.len() - 1 }));
-        let is_last = unchanged.iter().all(|&node| cluster.bounds[node] == term);
-        let (n, logs): (_, Vec<_>) = (unchanged.len(), logs().map(|(_, log)| log).collect());
-        let (it, entry) = (form(n, "It", "They"), form(n, "that entry", "those entries"));
-        let sentence = format!(
-            "{} refused, because {} already more up to date ({}), as the election restriction demands. \
-             {it} cannot have voted first and got {} afterwards: a voter rejects the \
-             leaders of earlier terms, and {}.",
-            board.names(&unchanged),
-            form(n, "its log was", "their logs were"),
-            comparison(&logs, election.log),
-            form(n, "its last entry", "their last entries"),
-            match is_last {
-                true => format!("the leader of term {term} did not have {entry}"),
-                false => format!("no leader from term {term} on had {entry}"),
-            }
-        );
-        sentences.insert(0, sentence);
+        let logs: Vec<_> = logs().map(|(_, log)| log).collect();
+        sentences.insert(0, explain_rejections(context, election, &unchanged, &logs));
     }
     if !behind.is_empty() {
         let have = form(behind.len(), "has", "have");
         sentences.insert(
             0,
-            format!("{} {have} never reached term {term}, and so did not vote in it.", board.names(&behind)),
+            format!("{} {have} never reached term {term}, and so did not vote in it.", context.names(&behind)),
         );
     }
     if !branches.is_empty() {
-        finding.cells.extend(branches.iter().flat_map(|log| board.cells(log)));
+        finding.cells.extend(branches.iter().flat_map(|log| context.cells(log)));
         let entries =
-            and(branches.iter().map(|log| format!("{} of {}", last_entry(log), board.names(&board.holders(log)))));
+            and(branches.iter().map(|log| format!("{} of {}", last_entry(log), context.names(&context.holders(log)))));
         let other = if sentences.is_empty() { "" } else { "other " };
-        let why = comparison(&branches, election.log);
+        let why = explain_more_up_to_date(&branches, election.log);
         sentences.push(match branches.len() {
-            1 => format!("Some {other}node already held {entries}, or that entry would not exist now. It was more up to date ({why}), and refused."),
-            n => format!(
-                "Some {other}nodes already held {entries}, or these entries would not exist now. No log can hold two of them, so {} nodes were \
-                 more up to date ({why}), and refused.",
-                number(n)
+            1 => format!(
+                "Some {other}node already held {entries}, or that entry would not exist now. It was more up to date \
+                 ({why}), and refused."
+            ),
+            count => format!(
+                "Some {other}nodes already held {entries}, or these entries would not exist now. No log can hold two \
+                 of them, so {} nodes were more up to date ({why}), and refused.",
+                number(count)
             ),
         });
     }
-    let left = match cluster.size() - election.refusers.len() {
+    let votes_left = match cluster.size() - election.non_voters.len() {
         0 => "no vote".into(),
         1 => "only its own vote".into(),
-        left => format!("at most {} votes", number(left)),
+        votes_left => format!("at most {} votes", number(votes_left)),
     };
-    finding.text = format!("{} {} That leaves {left}.", finding.text, sentences.join(" "));
+    finding.text = format!("{} {} That leaves {votes_left}.", finding.text, sentences.join(" "));
     finding
 }
 
-/// Tells an election that only the search has refuted.
-pub fn no_order_of_leaders(board: Board<'_>, term: Term) -> Finding {
-    let cluster = board.cluster;
+/// Explains why `nodes`, which already had the more up-to-date `logs`, rejected the candidate.
+fn explain_rejections(context: Context<'_>, election: &Election<'_>, nodes: &[usize], logs: &[&[Term]]) -> String {
+    let term = election.term;
+    let count = nodes.len();
+    let pronoun = form(count, "It", "They");
+    let entry = form(count, "that entry", "those entries");
+    let no_source = if nodes.iter().all(|&node| context.cluster.max_terms[node] == term) {
+        format!("the leader of term {term} did not have {entry}")
+    } else {
+        format!("no leader from term {term} on had {entry}")
+    };
+    format!(
+        "{} refused, because {} already more up to date ({}), as the election restriction demands. \
+         {pronoun} cannot have voted first and got {} afterwards: a voter rejects the \
+         leaders of earlier terms, and {no_source}.",
+        context.names(nodes),
+        form(count, "its log was", "their logs were"),
+        explain_more_up_to_date(logs, election.log),
+        form(count, "its last entry", "their last entries"),
+    )
+}
+
+/// Explains an impossible election that counting votes does not refute, but the exhaustive search does.
+pub fn no_order_of_leaders(context: Context<'_>, term: Term) -> Finding {
+    let cluster = context.cluster;
     let Some(log) = cluster.elected_with(term) else {
-        return Finding::says(format!(
+        return Finding::new(format!(
             "Whatever its log was, the leader of term {term} cannot have had the votes of a majority."
         ));
     };
-    let mut finding = needs_votes(board, term, log);
-    let older = cluster.known().map(|(node, own)| (node, before(own, term)));
-    let (ahead, logs): (Vec<usize>, Vec<&[Term]>) = older.filter(|(_, own)| end(own) > end(log)).unzip();
+    let mut finding = describe_candidate(context, term, log);
+    let older = cluster.known().map(|(node, node_log)| (node, entries_before(node_log, term)));
+    let (ahead, logs): (Vec<usize>, Vec<&[Term]>) =
+        older.filter(|(_, node_log)| last_term_and_index(node_log) > last_term_and_index(log)).unzip();
     finding.cells.extend(ahead.iter().zip(&logs).map(|(&row, log)| Cell { row, column: log.len() - 1 }));
-    let late = (ahead.len() + cluster.majority()).saturating_sub(cluster.size());
-    let may_have_sent = |&later: &Term| logs.iter().any(|log| !lacks(cluster, later, log));
+    let late_receivers = (ahead.len() + cluster.majority()).saturating_sub(cluster.size());
+    let may_have_sent = |&later: &Term| logs.iter().any(|log| !leader_lacks(cluster, later, log));
     let senders: Vec<String> =
         (term + 1..=cluster.latest_shown()).filter(may_have_sent).map(|later| later.to_string()).collect();
-    let senders = match cluster.latest() {
-        ANY_TERM => "a later leader".into(),
-        _ if senders.is_empty() => "a later leader".into(),
-        _ => format!("a leader of term {}", or(senders)),
+    let senders = if cluster.latest() == ANY_TERM || senders.is_empty() {
+        "a later leader".into()
+    } else {
+        format!("a leader of term {}", or(senders))
     };
-    finding.text += &match late {
-        0 => " Whichever node it was, and whichever nodes voted for it, the later leaders cannot have turned their logs into these.".into(),
+    finding.text += &match late_receivers {
+        0 => " Whichever node it was, and whichever nodes voted for it, the later leaders cannot have turned their \
+              logs into these."
+            .into(),
         _ => format!(
-            " {} have older entries that make a log more up to date ({}). So at least {} of them must have got those entries after the \
-             election, from {senders}. The search has tried every order of later leaders. None of them both wins its elections and ends in these logs.",
-            board.names(&ahead),
-            comparison(&logs, log),
-            number(late)
+            " {} have older entries that make a log more up to date ({}). So at least {} of them must have got those \
+             entries after the election, from {senders}. The search has tried every order of later leaders. None of \
+             them both wins its elections and ends in these logs.",
+            context.names(&ahead),
+            explain_more_up_to_date(&logs, log),
+            number(late_receivers)
         ),
     };
     finding
 }
 
-/// Says that the history needs leaders after all terms that the position shows.
-pub fn later_leaders(board: Board<'_>, history: &[Leadership]) -> Finding {
-    let shown = board.cluster.latest_shown();
+/// Explains that the history needs leaders after all terms that the position shows.
+pub fn later_leaders(context: Context<'_>, history: &[Leadership]) -> Finding {
+    let shown = context.cluster.latest_shown();
     let later = history.iter().filter(|term| term.term > shown);
-    let leaders = later.map(|term| format!("{} leads term {}", board.name(term.leader), term.term));
-    Finding::says(format!(
+    let leaders = later.map(|term| format!("{} leads term {}", context.name(term.leader), term.term));
+    Finding::new(format!(
         "A later leader must have passed on older entries without leaving one of its own. In the run shown, {}.",
         and(leaders)
     ))
 }
 
-/// Says what the position shows about the leader of a term, which was elected with `log`.
-fn needs_votes(board: Board<'_>, term: Term, log: &[Term]) -> Finding {
-    let cluster = board.cluster;
-    let votes = board.majority();
+/// Describes the leader of `term`, the log with which it was elected, and how many votes it needed.
+fn describe_candidate(context: Context<'_>, term: Term, log: &[Term]) -> Finding {
+    let cluster = context.cluster;
+    let votes = context.describe_majority();
     let written = cluster.written_in(term);
     // Only a later leader can have overwritten this one's entries.
     let could_lead = |&node: &usize| {
-        cluster.logs[node].as_ref().is_none_or(|own| written.is_none_or(|written| own.starts_with(written)))
+        cluster.logs[node].as_ref().is_none_or(|node_log| written.is_none_or(|written| node_log.starts_with(written)))
     };
     let leaders: Vec<usize> =
-        (0..cluster.size()).filter(|node| cluster.bounds[*node] > term || could_lead(node)).collect();
-    let named = cluster.leader.filter(|&(_, led)| led == term).map(|(node, _)| node);
+        (0..cluster.size()).filter(|node| cluster.max_terms[*node] > term || could_lead(node)).collect();
+    let named = cluster.leader.filter(|&(_, leader_term)| leader_term == term).map(|(node, _)| node);
     let who = match (named, &leaders[..]) {
-        (Some(node), _) | (None, &[node]) => format!("{} was elected in term {term}", board.name(node)),
+        (Some(node), _) | (None, &[node]) => format!("{} was elected in term {term}", context.name(node)),
         _ => format!("The leader of term {term} was elected"),
     };
     let since = if written.is_some() {
@@ -145,22 +164,25 @@ fn needs_votes(board: Board<'_>, term: Term, log: &[Term]) -> Finding {
     } else {
         String::new()
     };
-    let cells = if written.is_some() { board.cells(&[log, &[term]].concat()) } else { Vec::new() };
-    Finding { cells, ..Finding::says(format!("{who} with {}{since}. It needed {votes}.", a_log(log))) }
+    let cells = if written.is_some() { context.cells(&[log, &[term]].concat()) } else { Vec::new() };
+    Finding { cells, ..Finding::new(format!("{who} with {}{since}. It needed {votes}.", describe_log(log))) }
 }
 
-/// Says why each of some logs is more up to date than a candidate's.
-pub fn comparison(logs: &[&[Term]], candidate: &[Term]) -> String {
-    let own = end(candidate).0;
-    let mut later: Vec<Term> = logs.iter().map(|log| end(log).0).filter(|&term| term > own).collect();
-    let is_any_longer = later.len() < logs.len();
+/// Explains why each of `logs` is more up to date than the candidate's log.
+pub fn explain_more_up_to_date(logs: &[&[Term]], candidate: &[Term]) -> String {
+    if candidate.is_empty() {
+        return "any entry beats an empty log".into();
+    }
+    let (candidate_term, _) = last_term_and_index(candidate);
+    let last_terms = logs.iter().map(|log| last_term_and_index(log).0);
+    if last_terms.clone().all(|term| term == candidate_term) {
+        return "the same last term, and longer".into();
+    }
+    let mut later: Vec<Term> = last_terms.filter(|&term| term > candidate_term).collect();
+    if later.len() < logs.len() {
+        return "a later last term, or the same one and longer".into();
+    }
     later.sort();
     later.dedup();
-    let later = format!("last term {} against {own}", or(later.iter().map(Term::to_string)));
-    match (is_any_longer, logs.iter().all(|log| end(log).0 == own)) {
-        _ if candidate.is_empty() => "any entry beats an empty log".into(),
-        (_, true) => "the same last term, and longer".into(),
-        (true, _) => "a later last term, or the same one and longer".into(),
-        _ => later,
-    }
+    format!("last term {} against {candidate_term}", or(later.iter().map(Term::to_string)))
 }

@@ -1,75 +1,91 @@
-//! What the named leader can commit, and how it repairs the other logs.
+//! Explains what the leader in a user's Raft logs can commit, and how it repairs its followers' logs.
 
-use super::{Board, a_log, entries, last_entry};
+use super::{Context, describe_log, entries, last_entry};
 use crate::answer::{Answer, Cell, Detail, Finding};
 use crate::position::Term;
-use crate::raft::cluster::before;
+use crate::raft::cluster::entries_before;
 use crate::raft::future::Future;
-use crate::raft::history::{Leadership, shared};
+use crate::raft::history::{Leadership, common_prefix_len};
 
-/// Adds what the leader does next, if one is named and its log is known.
-pub fn tell_leader(board: Board<'_>, now: &Future, answer: &mut Answer) {
-    let Some((leader, term)) = board.sitting_leader().filter(|&(node, _)| board.cluster.logs[node].is_some()) else {
+/// Adds the leader's next actions to `answer`, if there is a current leader and its log is known.
+pub fn describe_leader(context: Context<'_>, now: &Future, answer: &mut Answer) {
+    let Some((leader, term)) = context.current_leader().filter(|&(node, _)| context.cluster.logs[node].is_some())
+    else {
         return;
     };
-    let (name, log) = (board.name(leader), board.log(leader));
-    answer.findings.extend(commit_rule(board, leader, term).map(Finding::says));
+    let name = context.name(leader);
+    let log = context.log(leader);
+    answer.findings.extend(commit_rule(context, leader, term).map(Finding::new));
+    // Followers with identical logs share one explanation.
     let mut groups: Vec<(&[Term], Vec<usize>)> = Vec::new();
-    for (node, own) in board.cluster.known().filter(|(_, own)| *own != log) {
-        match groups.iter_mut().find(|(same, _)| same == own) {
+    for (node, follower_log) in context.cluster.known().filter(|(_, follower_log)| *follower_log != log) {
+        match groups.iter_mut().find(|(group_log, _)| group_log == follower_log) {
             Some((_, nodes)) => nodes.push(node),
-            None => groups.push((own, vec![node])),
+            None => groups.push((follower_log, vec![node])),
         }
     }
     if groups.is_empty() {
         return;
     }
-    let lags = |&node: &usize| !board.typed.nodes[node].down && !now.logs[node].starts_with(log);
+    let lags = |&node: &usize| !context.input.nodes[node].down && !now.logs[node].starts_with(log);
     let copies: Vec<_> = (0..now.logs.len()).filter(lags).map(|node| (node, log.len())).collect();
     let mut future = now.clone();
     future.add(Leadership { term, leader, voters: Vec::new(), appended: 0, copies });
     let text = format!(
-        "{name} has {}, and repairs each log that it can reach. It lowers the follower's nextIndex until an AppendEntries passes the \
-         consistency check, and sends its entries from there.",
-        a_log(log)
+        "{name} has {}, and repairs each log that it can reach. It lowers the follower's nextIndex until an \
+         AppendEntries passes the consistency check, and sends its entries from there.",
+        describe_log(log)
     );
     let mut findings = vec![Finding {
-        proof: board.proof("repairs", &format!("{name} repairs the logs"), &future),
-        ..Finding::says(text)
+        proof: context.proof("repairs", &format!("{name} repairs the logs"), &future),
+        ..Finding::new(text)
     }];
-    findings.extend(groups.iter().map(|(own, nodes)| repair(board, log, own, nodes)));
+    findings.extend(groups.iter().map(|(follower_log, nodes)| describe_repair(context, log, follower_log, nodes)));
     answer.details.push(Detail { title: format!("How {name} repairs the logs"), findings });
 }
 
-/// Tells how far the leader may advance commitIndex (§5.4.2), unless that depends on an unknown log.
-fn commit_rule(board: Board<'_>, leader: usize, term: Term) -> Option<String> {
-    let (cluster, name, log) = (board.cluster, board.name(leader), board.log(leader));
+/// Explains how far the leader may advance commitIndex (§5.4.2), unless that depends on an unknown log.
+fn commit_rule(context: Context<'_>, leader: usize, term: Term) -> Option<String> {
+    let cluster = context.cluster;
+    let name = context.name(leader);
+    let log = context.log(leader);
     let unknown = cluster.size() - cluster.known().count();
-    let own = || (before(log, term).len() + 1..=log.len()).map(|length| &log[..length]);
-    let last_with = |more: usize| own().rfind(|prefix| board.holders(prefix).len() + more >= cluster.majority());
-    let last = Some(last_with(0)).filter(|last| *last == last_with(unknown) && !log.is_empty())?;
-    Some(match last {
+    if log.is_empty() {
+        return None;
+    }
+    let own_term_prefixes = || (entries_before(log, term).len() + 1..=log.len()).map(|length| &log[..length]);
+    let longest_on_majority = |extra_copies: usize| {
+        own_term_prefixes().rfind(|prefix| context.holders(prefix).len() + extra_copies >= cluster.majority())
+    };
+    let committable = longest_on_majority(0);
+    if committable != longest_on_majority(unknown) {
+        return None;
+    }
+    Some(match committable {
         Some(prefix) => format!(
-            "{name} can commit up to index {} once a majority has acknowledged {}, because that entry is from its own term.",
+            "{name} can commit up to index {} once a majority has acknowledged {}, because that entry is from its \
+             own term.",
             prefix.len(),
             last_entry(prefix)
         ),
         None => format!(
-            "{name} cannot advance its commitIndex yet: that takes an entry of its own term {term} on a majority. Copies of older entries do not count."
+            "{name} cannot advance its commitIndex yet: that takes an entry of its own term {term} on a majority. \
+             Copies of older entries do not count."
         ),
     })
 }
 
-/// Tells how the log `own` of some followers becomes the leader's.
-fn repair(board: Board<'_>, log: &[Term], own: &[Term], nodes: &[usize]) -> Finding {
-    let kept = shared(log, own);
-    let (extra, missing) = (entries(kept..own.len()), entries(kept..log.len()));
+/// Describes how the leader brings `nodes`, which all have `follower_log`, in line with its `log`.
+fn describe_repair(context: Context<'_>, log: &[Term], follower_log: &[Term], nodes: &[usize]) -> Finding {
+    let kept = common_prefix_len(log, follower_log);
+    let extra = entries(kept..follower_log.len());
+    let missing = entries(kept..log.len());
     let matches = match kept {
         0 => "the logs share no entry".to_owned(),
         _ => format!("the logs match up to index {kept}"),
     };
     let succeeds = format!("so AppendEntries succeeds with nextIndex {}", kept + 1);
-    let what = match (kept < own.len(), kept < log.len()) {
+    let explanation = match (kept < follower_log.len(), kept < log.len()) {
         (true, true) => {
             format!("{matches}, {succeeds}. The follower deletes {extra}, and gets the leader's {missing}.")
         }
@@ -79,6 +95,7 @@ fn repair(board: Board<'_>, log: &[Term], own: &[Term], nodes: &[usize]) -> Find
         ),
         (false, _) => format!("{matches}, {succeeds}. The follower gets {missing}."),
     };
-    let cells = nodes.iter().flat_map(|&row| (kept..own.len()).map(move |column| Cell { row, column })).collect();
-    Finding { cells, ..Finding::says(format!("{}: {what}", board.names(nodes))) }
+    let cells =
+        nodes.iter().flat_map(|&row| (kept..follower_log.len()).map(move |column| Cell { row, column })).collect();
+    Finding { cells, ..Finding::new(format!("{}: {explanation}", context.names(nodes))) }
 }

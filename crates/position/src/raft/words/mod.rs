@@ -1,4 +1,5 @@
-//! The sentences about logs.
+//! Writes the English explanations for the analysis of a position (the Raft logs that a user entered). This file has
+//! the context and the formatting helpers that the submodules share.
 
 mod assumptions;
 mod chosen;
@@ -10,10 +11,10 @@ mod votes;
 
 pub use assumptions::assumptions;
 pub use election::{later_leaders, lost_election, no_order_of_leaders};
-pub use leader::tell_leader;
+pub use leader::describe_leader;
 pub use rules::broken_rules;
-pub use safety::{safe_while_down, tell_losses, tell_safe_despite_unknown_logs};
-pub use votes::tell_votes;
+pub use safety::{describe_safety, describe_safety_with_unknown_logs, safe_while_down};
+pub use votes::describe_votes;
 
 use super::cluster::Cluster;
 use super::future::Future;
@@ -23,18 +24,18 @@ use crate::position::{Logs, Term};
 use consensus_engine::internal::english::{and, number};
 use std::ops::Range;
 
-/// A position under its assumptions, with the names of its rows.
+/// The user's input together with the solver's view of it.
 #[derive(Clone, Copy)]
-pub struct Board<'a> {
-    pub typed: &'a Logs,
+pub struct Context<'a> {
+    pub input: &'a Logs,
     pub cluster: &'a Cluster,
     /// The run that reaches the position, once there is one.
     pub script: Option<&'a Script>,
 }
 
-impl<'a> Board<'a> {
+impl<'a> Context<'a> {
     fn name(self, node: usize) -> &'a str {
-        &self.typed.nodes[node].name
+        &self.input.nodes[node].name
     }
 
     /// Returns a node's log, which is empty if it is unknown.
@@ -42,23 +43,23 @@ impl<'a> Board<'a> {
         self.cluster.logs[node].as_deref().unwrap_or_default()
     }
 
-    /// Returns the named leader and its term, if it is up and no node has seen a later term.
-    fn sitting_leader(self) -> Option<(usize, Term)> {
-        self.cluster.leader.filter(|&(node, term)| term == self.cluster.latest() && !self.typed.nodes[node].down)
+    /// Returns the given leader and its term, if it is up and no node has seen a later term.
+    fn current_leader(self) -> Option<(usize, Term)> {
+        self.cluster.leader.filter(|&(node, term)| term == self.cluster.latest() && !self.input.nodes[node].down)
     }
 
-    /// Returns nodes as in "n0, n1 and n3".
+    /// Lists the names of nodes, as in "n0, n1 and n3".
     fn names(self, nodes: &[usize]) -> String {
         and(nodes.iter().map(|&node| self.name(node)))
     }
 
-    /// Returns the run of a future, to be opened by `words`.
+    /// Builds a run that demonstrates `future`. `words` is the phrase that links to it.
     fn proof(self, words: &str, title: &str, future: &Future) -> Option<Proof> {
         Some(Proof { words: words.into(), run: self.script?.then(&future.terms, title).ok()? })
     }
 
-    /// Returns "three of the five votes".
-    fn majority(self) -> String {
+    /// Returns a phrase such as "three of the five votes".
+    fn describe_majority(self) -> String {
         match self.cluster.size() {
             2 => "both votes".into(),
             size => format!("{} of the {} votes", number(self.cluster.majority()), number(size)),
@@ -77,7 +78,7 @@ impl<'a> Board<'a> {
 }
 
 /// Returns "the log 1 1 2", or "an empty log".
-fn a_log(log: &[Term]) -> String {
+fn describe_log(log: &[Term]) -> String {
     let terms: Vec<String> = log.iter().map(Term::to_string).collect();
     if log.is_empty() { "an empty log".into() } else { format!("the log {}", terms.join(" ")) }
 }
@@ -87,7 +88,7 @@ fn last_entry(log: &[Term]) -> String {
     format!("entry {} (term {})", log.len(), log[log.len() - 1])
 }
 
-/// Returns columns as in "entries 3 to 5".
+/// Formats a range of zero-based offsets as log indexes, as in "entries 3 to 5".
 fn entries(columns: Range<usize>) -> String {
     match columns.len() {
         0 | 1 => format!("entry {}", columns.end),

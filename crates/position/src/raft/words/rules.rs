@@ -1,150 +1,177 @@
-//! The rules that one log or two can break at a glance.
+//! Checks the Raft invariants that involve only one or two logs, such as Log Matching, and explains each violation.
+//! These checks need no search. A row is one node of the user's input, and section numbers refer to the Raft paper.
 
-use super::{Board, a_log};
+use super::{Context, describe_log};
 use crate::answer::{Cell, Finding};
 use crate::position::Entry;
-use crate::raft::cluster::before;
-use crate::raft::history::shared;
+use crate::raft::cluster::entries_before;
+use crate::raft::history::common_prefix_len;
 
-/// The greatest number of broken rules that are told.
-const MOST_FINDINGS: usize = 6;
+/// The maximum number of violations to report.
+const MAX_FINDINGS: usize = 6;
 
-/// Returns the first broken rule of each row: alone, or else together with an earlier row that breaks none alone.
-pub fn broken_rules(board: Board<'_>) -> Vec<Finding> {
-    let (mut findings, mut sound) = (Vec::new(), Vec::new());
-    let mut rows: Vec<usize> = (0..board.cluster.size()).collect();
-    rows.sort_by_key(|&row| board.cluster.leader.is_none_or(|(leader, _)| leader != row));
+/// Returns the first violation of each row. A row is checked alone, and then against each earlier row that is valid on
+/// its own. The leader's row comes first.
+pub fn broken_rules(context: Context<'_>) -> Vec<Finding> {
+    let mut findings = Vec::new();
+    let mut valid_rows = Vec::new();
+    let mut rows: Vec<usize> = (0..context.cluster.size()).collect();
+    rows.sort_by_key(|&row| context.cluster.leader.is_none_or(|(leader, _)| leader != row));
     for row in rows {
-        let alone = hole(board, row).or_else(|| falling_term(board, row)).or_else(|| current_term(board, row));
-        let is_sound = alone.is_none() && board.cluster.logs[row].is_some();
-        let rules = [other_prefix, other_command, other_beginning, missing_at_leader];
-        let in_pair = || rules.iter().find_map(|rule| sound.iter().find_map(|&other| rule(board, other, row)));
-        // An equal row has been compared already.
-        let is_repeated = sound.iter().any(|&other| typed(board, other) == typed(board, row));
-        findings.extend(if is_sound && !is_repeated { in_pair() } else { alone });
-        sound.extend(is_sound.then_some(row));
+        let violation = check_no_holes(context, row)
+            .or_else(|| check_term_order(context, row))
+            .or_else(|| check_current_term(context, row));
+        if let Some(violation) = violation {
+            findings.push(violation);
+            continue;
+        }
+        if context.cluster.logs[row].is_none() {
+            continue;
+        }
+        // A duplicate of an earlier row would only repeat that row's violations.
+        let is_repeated = valid_rows.iter().any(|&other| input_log(context, other) == input_log(context, row));
+        if !is_repeated {
+            let rules = [check_matching_prefix, check_matching_commands, check_term_start, check_leader_append_only];
+            findings
+                .extend(rules.iter().find_map(|rule| valid_rows.iter().find_map(|&other| rule(context, other, row))));
+        }
+        valid_rows.push(row);
     }
-    findings.truncate(MOST_FINDINGS);
+    findings.truncate(MAX_FINDINGS);
     findings
 }
 
 fn finding(text: String, cells: &[(usize, usize)]) -> Finding {
-    Finding { cells: cells.iter().map(|&(row, column)| Cell { row, column }).collect(), ..Finding::says(text) }
+    Finding { cells: cells.iter().map(|&(row, column)| Cell { row, column }).collect(), ..Finding::new(text) }
 }
 
-fn typed<'a>(board: Board<'a>, row: usize) -> &'a [Option<Entry>] {
-    board.typed.nodes[row].log.as_deref().unwrap_or_default()
+fn input_log<'a>(context: Context<'a>, row: usize) -> &'a [Option<Entry>] {
+    context.input.nodes[row].log.as_deref().unwrap_or_default()
 }
 
-fn hole(board: Board<'_>, row: usize) -> Option<Finding> {
-    let at = typed(board, row).iter().position(Option::is_none)?;
+fn check_no_holes(context: Context<'_>, row: usize) -> Option<Finding> {
+    let offset = input_log(context, row).iter().position(Option::is_none)?;
     let text = format!(
         "{} has a hole at index {}. A leader only appends, and by the consistency check of AppendEntries, a follower \
          accepts an entry only if it has the one before it.",
-        board.name(row),
-        at + 1
+        context.name(row),
+        offset + 1
     );
-    Some(finding(text, &[(row, at)]))
+    Some(finding(text, &[(row, offset)]))
 }
 
-fn falling_term(board: Board<'_>, row: usize) -> Option<Finding> {
-    let log = board.log(row);
-    let at = log.windows(2).position(|pair| pair[0] > pair[1])?;
-    let (name, high, low) = (board.name(row), log[at], log[at + 1]);
+fn check_term_order(context: Context<'_>, row: usize) -> Option<Finding> {
+    let log = context.log(row);
+    let offset = log.windows(2).position(|pair| pair[0] > pair[1])?;
+    let name = context.name(row);
+    let high = log[offset];
+    let low = log[offset + 1];
     let text = format!(
-        "{name} has term {low} after term {high}, at index {}. Terms never decrease along a log: the leader of term {low} would have had an \
-         entry of term {high}, but a node with that entry is in term {high} or later.",
-        at + 2
+        "{name} has term {low} after term {high}, at index {}. Terms never decrease along a log: the leader of term \
+         {low} would have had an entry of term {high}, but a node with that entry is in term {high} or later.",
+        offset + 2
     );
-    Some(finding(text, &[(row, at), (row, at + 1)]))
+    Some(finding(text, &[(row, offset), (row, offset + 1)]))
 }
 
-fn current_term(board: Board<'_>, row: usize) -> Option<Finding> {
-    let (name, own, bound) = (board.name(row), board.typed.nodes[row].term, board.cluster.bounds[row]);
-    if let Some(own) = own.filter(|&own| own != bound) {
-        return Some(Finding::says(format!(
-            "{name} is in term {own}, so it cannot lead term {bound}. A leader leads its current term."
+/// Checks a node's current term against its role, the cluster's latest term and its own entries.
+fn check_current_term(context: Context<'_>, row: usize) -> Option<Finding> {
+    let name = context.name(row);
+    let given_term = context.input.nodes[row].term;
+    let max_term = context.cluster.max_terms[row];
+    if let Some(given_term) = given_term.filter(|&given_term| given_term != max_term) {
+        return Some(Finding::new(format!(
+            "{name} is in term {given_term}, so it cannot lead term {max_term}. A leader leads its current term."
         )));
     }
-    if let Some(latest) = board.typed.latest_term.filter(|&latest| latest < bound) {
-        return Some(Finding::says(format!("{name} is in term {bound}, so term {latest} is not the latest.")));
+    if let Some(latest) = context.input.latest_term.filter(|&latest| latest < max_term) {
+        return Some(Finding::new(format!("{name} is in term {max_term}, so term {latest} is not the latest.")));
     }
-    if board.cluster.leader == Some((row, 0)) {
-        return Some(Finding::says(format!("{name} cannot lead in term 0. The first election is that of term 1.")));
+    if context.cluster.leader == Some((row, 0)) {
+        return Some(Finding::new(format!("{name} cannot lead in term 0. The first election is that of term 1.")));
     }
-    let at = board.log(row).iter().position(|&term| term > bound)?;
-    let term = board.log(row)[at];
+    let offset = context.log(row).iter().position(|&term| term > max_term)?;
+    let term = context.log(row)[offset];
     let text = format!(
-        "{name} has an entry of term {term}, although it has seen no term after {bound}. A node moves to a leader's term before it accepts \
-         any entry from that leader."
+        "{name} has an entry of term {term}, although it has seen no term after {max_term}. A node moves to a \
+         leader's term before it accepts any entry from that leader."
     );
-    Some(finding(text, &[(row, at)]))
+    Some(finding(text, &[(row, offset)]))
 }
 
-/// Log Matching (§5.3), for terms.
-fn other_prefix(board: Board<'_>, one: usize, other: usize) -> Option<Finding> {
-    let (first, second) = (board.log(one), board.log(other));
-    let differs = shared(first, second);
-    let same = (differs..first.len().min(second.len())).find(|&at| first[at] == second[at])?;
+/// Checks Log Matching (§5.3): logs with the same term at an index agree on all earlier terms.
+fn check_matching_prefix(context: Context<'_>, one: usize, other: usize) -> Option<Finding> {
+    let first = context.log(one);
+    let second = context.log(other);
+    let first_mismatch = common_prefix_len(first, second);
+    let later_match =
+        (first_mismatch..first.len().min(second.len())).find(|&offset| first[offset] == second[offset])?;
     let text = format!(
-        "{} both have an entry of term {} at index {}, but they differ at index {} (term {} against term {}). That breaks Log Matching: one \
-         leader created this entry, and the consistency check of AppendEntries lets a follower accept it only if all \
-         entries before it match that leader's.",
-        board.names(&[one, other]),
-        first[same],
-        same + 1,
-        differs + 1,
-        first[differs],
-        second[differs]
+        "{} both have an entry of term {} at index {}, but they differ at index {} (term {} against term {}). That \
+         breaks Log Matching: one leader created this entry, and the consistency check of AppendEntries lets a \
+         follower accept it only if all entries before it match that leader's.",
+        context.names(&[one, other]),
+        first[later_match],
+        later_match + 1,
+        first_mismatch + 1,
+        first[first_mismatch],
+        second[first_mismatch]
     );
-    Some(finding(text, &[(one, differs), (other, differs), (one, same), (other, same)]))
+    Some(finding(text, &[(one, first_mismatch), (other, first_mismatch), (one, later_match), (other, later_match)]))
 }
 
-/// Log Matching, for commands.
-fn other_command(board: Board<'_>, one: usize, other: usize) -> Option<Finding> {
-    let command = |row: usize, at: usize| typed(board, row)[at].as_ref()?.command.as_deref();
-    let differ =
-        |at: usize| Some((at, command(one, at)?, command(other, at)?)).filter(|(_, first, second)| first != second);
-    let (at, first, second) = (0..shared(board.log(one), board.log(other))).find_map(differ)?;
+/// Checks Log Matching (§5.3): entries with the same index and term have the same command.
+fn check_matching_commands(context: Context<'_>, one: usize, other: usize) -> Option<Finding> {
+    let command = |row: usize, offset: usize| input_log(context, row)[offset].as_ref()?.command.as_deref();
+    let differ = |offset: usize| {
+        Some((offset, command(one, offset)?, command(other, offset)?)).filter(|(_, first, second)| first != second)
+    };
+    let (offset, first, second) = (0..common_prefix_len(context.log(one), context.log(other))).find_map(differ)?;
     let text = format!(
-        "{} both have an entry of term {} at index {}, but with different commands ({first} and {second}). That breaks Log Matching: a term \
-         has one leader (Election Safety), which creates at most one entry at each index.",
-        board.names(&[one, other]),
-        board.log(one)[at],
-        at + 1
+        "{} both have an entry of term {} at index {}, but with different commands ({first} and {second}). That \
+         breaks Log Matching: a term has one leader (Election Safety), which creates at most one entry at each \
+         index.",
+        context.names(&[one, other]),
+        context.log(one)[offset],
+        offset + 1
     );
-    Some(finding(text, &[(one, at), (other, at)]))
+    Some(finding(text, &[(one, offset), (other, offset)]))
 }
 
-/// A term begins at one index of one log.
-fn other_beginning(board: Board<'_>, one: usize, other: usize) -> Option<Finding> {
-    let (first, second) = (board.log(one), board.log(other));
-    let &term = first.iter().find(|term| second.contains(term) && before(first, **term) != before(second, **term))?;
-    let (first, second) = (before(first, term), before(second, term));
+/// Checks that the first entry of each term follows the same prefix in both logs.
+fn check_term_start(context: Context<'_>, one: usize, other: usize) -> Option<Finding> {
+    let first = context.log(one);
+    let second = context.log(other);
+    let &term = first
+        .iter()
+        .find(|term| second.contains(term) && entries_before(first, **term) != entries_before(second, **term))?;
+    let first = entries_before(first, term);
+    let second = entries_before(second, term);
     let text = format!(
-        "Term {term} begins at index {} in {}, and at index {} in {}. So its leader would have been elected both with {} and with {}. But a \
-         term has only one leader (Election Safety), and a leader never overwrites its own log (Leader Append-Only).",
+        "Term {term} begins at index {} in {}, and at index {} in {}. So its leader would have been elected both \
+         with {} and with {}. But a term has only one leader (Election Safety), and a leader never overwrites its \
+         own log (Leader Append-Only).",
         first.len() + 1,
-        board.name(one),
+        context.name(one),
         second.len() + 1,
-        board.name(other),
-        a_log(first),
-        a_log(second)
+        context.name(other),
+        describe_log(first),
+        describe_log(second)
     );
     Some(finding(text, &[(one, first.len()), (other, second.len())]))
 }
 
-/// Leader Append-Only (§5.3).
-fn missing_at_leader(board: Board<'_>, leader: usize, follower: usize) -> Option<Finding> {
-    let (_, term) = board.cluster.leader.filter(|&(named, _)| named == leader)?;
-    let log = board.log(follower);
-    let at = (shared(log, board.log(leader))..log.len()).find(|&at| log[at] == term)?;
+/// Checks Leader Append-Only (§5.3): the leader has every entry of its own term.
+fn check_leader_append_only(context: Context<'_>, leader: usize, follower: usize) -> Option<Finding> {
+    let (_, term) = context.cluster.leader.filter(|&(named, _)| named == leader)?;
+    let log = context.log(follower);
+    let offset = (common_prefix_len(log, context.log(leader))..log.len()).find(|&offset| log[offset] == term)?;
     let text = format!(
-        "{} has an entry of term {term} at index {}, which {} lacks. Only the leader of term {term} could have created it, and a leader never \
-         removes an entry from its own log (Leader Append-Only).",
-        board.name(follower),
-        at + 1,
-        board.name(leader)
+        "{} has an entry of term {term} at index {}, which {} lacks. Only the leader of term {term} could have \
+         created it, and a leader never removes an entry from its own log (Leader Append-Only).",
+        context.name(follower),
+        offset + 1,
+        context.name(leader)
     );
-    Some(finding(text, &[(follower, at)]))
+    Some(finding(text, &[(follower, offset)]))
 }

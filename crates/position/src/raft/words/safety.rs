@@ -1,128 +1,140 @@
-//! Which entries are safe, and how the others can be lost.
+//! Explains which entries in a user's Raft logs are *safe* (every possible future leader has them), and how the others
+//! can be lost.
+//!
+//! An entry is identified by the log prefix that ends in it. It is *doomed* if no possible future leader has it.
 
 use super::chosen::describe_chosen;
-use super::{Board, last_entry};
+use super::{Context, last_entry};
 use crate::answer::{Answer, Cell, Finding};
 use crate::position::Term;
 use crate::raft::cluster::ANY_TERM;
 use crate::raft::future::Future;
-use crate::raft::history::{Leadership, end, shared};
+use crate::raft::history::{Leadership, common_prefix_len, last_term_and_index};
 use crate::raft::safety::{Leaders, safe_despite_unknown_logs};
 use consensus_engine::internal::english::{and, capitalized, form};
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
 
-/// Tells what is safe and what can be lost, where all logs are known.
-pub fn tell_losses(board: Board<'_>, leaders: &Leaders, answer: &mut Answer) {
+/// Adds the safe entries and the possible losses to `answer`. All logs must be known.
+pub fn describe_safety(context: Context<'_>, leaders: &Leaders, answer: &mut Answer) {
     let safe = leaders.safe();
-    // The entries after one that is lost go with it.
-    let mut firsts = BTreeSet::new();
-    for (row, log) in board.cluster.known() {
-        let kept = shared(log, safe);
+    // Losing an entry also loses all later ones, so only the first unsafe entry of each log needs an explanation.
+    let mut first_unsafe = BTreeSet::new();
+    for (row, log) in context.cluster.known() {
+        let kept = common_prefix_len(log, safe);
         answer.at_risk.extend((kept..log.len()).map(|column| Cell { row, column }));
-        firsts.extend(log.get(..=kept));
+        first_unsafe.extend(log.get(..=kept));
     }
     if !safe.is_empty() {
         let text = format!(
             "{}: every later leader has {}. {}",
             are_safe(safe),
             form(safe.len(), "it", "them"),
-            why_safe(board, safe)
+            why_safe(context, safe)
         );
-        answer.findings.push(Finding { cells: board.cells(safe), ..Finding::says(text) });
-        answer.findings.push(describe_chosen(board, safe));
-    } else if !firsts.is_empty() {
-        answer.findings.push(Finding::says("No entry is safe."));
+        answer.findings.push(Finding { cells: context.cells(safe), ..Finding::new(text) });
+        answer.findings.push(describe_chosen(context, safe));
+    } else if !first_unsafe.is_empty() {
+        answer.findings.push(Finding::new("No entry is safe."));
     }
+    // Group the entries by the leader that can overwrite them, and by whether they are doomed.
     let mut groups: BTreeMap<(usize, bool), Vec<&[Term]>> = BTreeMap::new();
-    for &first in &firsts {
-        let place = leaders.first_without(first, board.sitting_leader().map(|(node, _)| node));
-        let place = place.expect("some leader lacks an entry that is not safe");
-        groups.entry((place, leaders.most_of(first) < first.len())).or_default().push(first);
+    for &first in &first_unsafe {
+        let leader_index = leaders.first_without(first, context.current_leader().map(|(node, _)| node));
+        let leader_index = leader_index.expect("some leader lacks an entry that is not safe");
+        groups.entry((leader_index, leaders.max_prefix_len(first) < first.len())).or_default().push(first);
     }
     let mut groups: Vec<_> = groups.into_iter().collect();
-    groups.sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| board.holders(first).len()).max()));
-    for ((place, is_doomed), entries) in groups {
-        let (leader, before) = &leaders.0[place];
-        answer.findings.push(loss(board, &entries, is_doomed, *leader, before));
+    groups.sort_by_key(|(_, entries)| Reverse(entries.iter().map(|first| context.holders(first).len()).max()));
+    for ((leader_index, is_doomed), entries) in groups {
+        let (leader, before) = &leaders.0[leader_index];
+        answer.findings.push(explain_loss(context, &entries, is_doomed, *leader, before));
     }
-    let logs = board.cluster.known().map(|(_, log)| log);
-    let doomed: BTreeSet<&[Term]> = logs.filter_map(|log| log.get(..=leaders.most_of(log))).collect();
-    let untold: Vec<&[Term]> = doomed.difference(&firsts).copied().collect();
-    if !untold.is_empty() {
-        let (what, cells, them) = describe(board, &untold);
-        answer.findings.push(Finding { cells, ..Finding::says(never_committed(&what, them)) });
+    let logs = context.cluster.known().map(|(_, log)| log);
+    let doomed: BTreeSet<&[Term]> = logs.filter_map(|log| log.get(..=leaders.max_prefix_len(log))).collect();
+    let unreported: Vec<&[Term]> = doomed.difference(&first_unsafe).copied().collect();
+    if !unreported.is_empty() {
+        let (subject, cells, pronoun) = describe_suffixes(context, &unreported);
+        answer.findings.push(Finding { cells, ..Finding::new(never_committed(&subject, pronoun)) });
     }
-    if answer.at_risk.iter().any(|cell| cell.column < leaders.most_of(board.log(cell.row))) {
+    if answer.at_risk.iter().any(|cell| cell.column < leaders.max_prefix_len(context.log(cell.row))) {
         let which = if doomed.is_empty() { "Each entry" } else { "Each other entry" };
         let text = format!("{which} that can be lost can also be committed, because a node with it can become leader.");
-        answer.findings.push(Finding::says(text));
+        answer.findings.push(Finding::new(text));
     }
 }
 
-/// Tells of entries that only a restart puts at risk.
-pub fn safe_while_down(board: Board<'_>, kept: &[Term]) -> Finding {
-    let down: Vec<usize> = (0..board.cluster.size()).filter(|&node| board.typed.nodes[node].down).collect();
+/// Describes a log prefix that can be lost only if a crashed node restarts.
+pub fn safe_while_down(context: Context<'_>, kept: &[Term]) -> Finding {
+    let down: Vec<usize> = (0..context.cluster.size()).filter(|&node| context.input.nodes[node].down).collect();
     let text = format!(
         "As long as {} {} down, the log up to {} cannot be lost: every leader that the running nodes can elect has it.",
-        board.names(&down),
+        context.names(&down),
         form(down.len(), "stays", "stay"),
         last_entry(kept)
     );
-    Finding { cells: board.cells(kept), ..Finding::says(text) }
+    Finding { cells: context.cells(kept), ..Finding::new(text) }
 }
 
-fn never_committed(what: &str, them: &str) -> String {
-    format!("{what} can never be committed, because no node can be elected while it has {them}.")
+fn never_committed(subject: &str, pronoun: &str) -> String {
+    format!("{subject} can never be committed, because no node can be elected while it has {pronoun}.")
 }
 
-/// Returns the words for some entries and all after them, their cells, and their pronoun.
-fn describe(board: Board<'_>, entries: &[&[Term]]) -> (String, Vec<Cell>, &'static str) {
-    let (mut parts, mut cells) = (Vec::new(), Vec::new());
-    let mut is_one = entries.len() == 1;
+/// Returns a noun phrase for `entries` and all entries after them, their table cells, and the matching pronoun.
+fn describe_suffixes(context: Context<'_>, entries: &[&[Term]]) -> (String, Vec<Cell>, &'static str) {
+    let mut parts = Vec::new();
+    let mut cells = Vec::new();
+    let mut is_singular = entries.len() == 1;
     for first in entries {
-        let holders = || board.cluster.known().filter(|(_, log)| log.starts_with(first));
+        let holders = || context.cluster.known().filter(|(_, log)| log.starts_with(first));
         cells.extend(
             holders().flat_map(|(row, log)| (first.len() - 1..log.len()).map(move |column| Cell { row, column })),
         );
-        let (is_last, names) = (holders().all(|(_, log)| log == first), board.names(&board.holders(first)));
-        is_one &= is_last;
-        parts.push(match is_last {
-            true => format!("{} of {names}", last_entry(first)),
-            false => format!("the entries of {names} from index {} on", first.len()),
+        let is_last = holders().all(|(_, log)| log == first);
+        let names = context.names(&context.holders(first));
+        is_singular &= is_last;
+        parts.push(if is_last {
+            format!("{} of {names}", last_entry(first))
+        } else {
+            format!("the entries of {names} from index {} on", first.len())
         });
     }
-    (capitalized(&and(parts)), cells, if is_one { "it" } else { "them" })
+    (capitalized(&and(parts)), cells, if is_singular { "it" } else { "them" })
 }
 
-/// Tells what is safe although some logs are unknown, and returns the number of those entries if no other entry can be safe.
-pub fn tell_safe_despite_unknown_logs(board: Board<'_>, answer: &mut Answer) -> Option<usize> {
-    let cluster = board.cluster;
-    let (latest, unknown) = (cluster.latest_shown(), cluster.size() - cluster.known().count());
-    let bounded = cluster.until(latest);
+/// Explains what is safe although some logs are unknown, and returns the number of those entries if no other entry can
+/// be safe.
+pub fn describe_safety_with_unknown_logs(context: Context<'_>, answer: &mut Answer) -> Option<usize> {
+    let cluster = context.cluster;
+    let latest = cluster.latest_shown();
+    let unknown = cluster.size() - cluster.known().count();
+    let bounded = cluster.with_max_term(latest);
     let safe = safe_despite_unknown_logs(&bounded);
     if safe.is_empty() {
         let text = "To see which entries are safe, fill in the unknown logs.";
-        answer.findings.extend((unknown < cluster.size()).then(|| Finding::says(text)));
+        if unknown < cluster.size() {
+            answer.findings.push(Finding::new(text));
+        }
         return None;
     }
     let condition =
         if cluster.latest() == ANY_TERM { format!(", if term {latest} is the latest") } else { String::new() };
     let text = format!(
-        "{} whatever the unknown logs hold{condition}. A majority ({}) has {}, and no log without it can be more up to date.",
+        "{} whatever the unknown logs hold{condition}. A majority ({}) has {}, and no log without it can be more up \
+         to date.",
         are_safe(safe),
-        board.names(&board.holders(safe)),
+        context.names(&context.holders(safe)),
         last_entry(safe)
     );
-    answer.findings.push(Finding { cells: board.cells(safe), ..Finding::says(text) });
-    answer.findings.push(describe_chosen(board, safe));
-    // A majority that ends with the safe entries elects one of its own.
-    let is_all = cluster.known().filter(|(_, log)| end(log) <= end(safe)).count() >= cluster.majority();
-    let is_all = is_all && cluster.known().any(|(_, log)| log == safe);
-    if !is_all {
-        answer.findings.push(Finding::says("To see whether later entries are safe too, fill in the unknown logs."));
+    answer.findings.push(Finding { cells: context.cells(safe), ..Finding::new(text) });
+    answer.findings.push(describe_chosen(context, safe));
+    // No later entry is safe if a node with exactly the safe entries can win an election.
+    let votes = cluster.known().filter(|(_, log)| last_term_and_index(log) <= last_term_and_index(safe)).count();
+    let is_complete = votes >= cluster.majority() && cluster.known().any(|(_, log)| log == safe);
+    if !is_complete {
+        answer.findings.push(Finding::new("To see whether later entries are safe too, fill in the unknown logs."));
     }
-    (is_all && condition.is_empty()).then_some(safe.len())
+    (is_complete && condition.is_empty()).then_some(safe.len())
 }
 
 /// Returns "Entries 1 to 3 are safe".
@@ -134,90 +146,102 @@ fn are_safe(safe: &[Term]) -> String {
     }
 }
 
-fn why_safe(board: Board<'_>, safe: &[Term]) -> String {
-    let others = || board.cluster.known().filter(|(_, log)| !log.starts_with(safe));
-    let Some((best, best_log)) = others().max_by_key(|(_, log)| end(log)) else {
+/// Explains why no node that lacks the safe entries can be elected.
+fn why_safe(context: Context<'_>, safe: &[Term]) -> String {
+    let others = || context.cluster.known().filter(|(_, log)| !log.starts_with(safe));
+    let Some((best, best_log)) = others().max_by_key(|(_, log)| last_term_and_index(log)) else {
         return format!("Every log has {}, so no leader can overwrite it.", last_entry(safe));
     };
-    let (holders, others): (_, Vec<usize>) = (board.holders(safe), others().map(|(node, _)| node).collect());
-    let (lack, it) = (form(others.len(), "lacks", "lack"), form(others.len(), "it", "they"));
-    let only =
-        format!("Only {} {lack} {}, and without that entry {it} cannot win", board.names(&others), last_entry(safe));
-    if end(best_log) < end(safe) {
+    let holders = context.holders(safe);
+    let others: Vec<usize> = others().map(|(node, _)| node).collect();
+    let lack = form(others.len(), "lacks", "lack");
+    let pronoun = form(others.len(), "it", "they");
+    let opening = format!(
+        "Only {} {lack} {}, and without that entry {pronoun} cannot win",
+        context.names(&others),
+        last_entry(safe)
+    );
+    if last_term_and_index(best_log) < last_term_and_index(safe) {
         return format!(
-            "{only}, because {} {} more up to date.",
-            board.names(&holders),
+            "{opening}, because {} {} more up to date.",
+            context.names(&holders),
             form(holders.len(), "is", "are")
         );
     }
-    let ahead: Vec<usize> =
-        board.cluster.known().filter(|(_, log)| end(log) > end(best_log)).map(|(node, _)| node).collect();
+    let ahead: Vec<usize> = context
+        .cluster
+        .known()
+        .filter(|(_, log)| last_term_and_index(log) > last_term_and_index(best_log))
+        .map(|(node, _)| node)
+        .collect();
     format!(
-        "{only}. {} {} more up to date even than {}, which leaves no majority, and no node that can be elected has an entry that would \
-         change this.",
-        board.names(&ahead),
+        "{opening}. {} {} more up to date even than {}, which leaves no majority, and no node that can be elected \
+         has an entry that would change this.",
+        context.names(&ahead),
         form(ahead.len(), "is", "are"),
-        board.name(best)
+        context.name(best)
     )
 }
 
-/// Tells how `leader` overwrites some entries, and all after them.
-fn loss(board: Board<'_>, entries: &[&[Term]], is_doomed: bool, leader: usize, before: &Future) -> Finding {
+/// Explains how `leader` can overwrite `entries` and all entries after them, once the terms in `before` have happened.
+fn explain_loss(context: Context<'_>, entries: &[&[Term]], is_doomed: bool, leader: usize, before: &Future) -> Finding {
     let is_lost = |log: &[Term]| entries.iter().any(|first| log.starts_with(first));
     let mut future = before.clone();
     let length = future.logs[leader].len() + 1;
     let followers = (0..future.logs.len())
-        .filter(|&node| node != leader && (is_lost(&future.logs[node]) || !board.typed.nodes[node].down));
+        .filter(|&node| node != leader && (is_lost(&future.logs[node]) || !context.input.nodes[node].down));
     let copies = followers.map(|node| (node, length)).collect();
-    let sitting = board.sitting_leader().filter(|&(node, _)| node == leader && before.terms.is_empty());
-    match sitting {
+    let current_leader = context.current_leader().filter(|&(node, _)| node == leader && before.terms.is_empty());
+    match current_leader {
         Some((_, term)) => future.add(Leadership { term, leader, voters: Vec::new(), appended: 1, copies }),
         None => future.elect(leader, 1, copies),
     }
 
-    let (what, cells, them) = describe(board, entries);
-    let is_on_majority = entries.iter().any(|first| board.holders(first).len() >= board.cluster.majority());
-    let trap = match is_on_majority {
-        true => " A majority does not protect an entry from a log that ends in a later term.".to_owned(),
-        false => {
-            format!(" No majority has {them}, so {} not chosen.", if them == "it" { "it is" } else { "they are" })
-        }
+    let (subject, cells, pronoun) = describe_suffixes(context, entries);
+    let is_on_majority = entries.iter().any(|first| context.holders(first).len() >= context.cluster.majority());
+    let majority_note = if is_on_majority {
+        " A majority does not protect an entry from a log that ends in a later term.".to_owned()
+    } else {
+        format!(" No majority has {pronoun}, so {} not chosen.", if pronoun == "it" { "it is" } else { "they are" })
     };
 
     let (last, earlier) = future.terms.split_last().expect("the leader has been elected");
-    let first: String = earlier.iter().map(|term| format!("{}. Then ", preparation(board, term))).collect();
+    let first: String =
+        earlier.iter().map(|term| format!("{}. Then ", describe_preparatory_term(context, term))).collect();
     let takes_part = |node: &usize| future.terms.iter().any(|term| term.leader == *node || term.voters.contains(node));
     let restarted: Vec<usize> =
-        (0..future.logs.len()).filter(|&node| board.typed.nodes[node].down).filter(takes_part).collect();
+        (0..future.logs.len()).filter(|&node| context.input.nodes[node].down).filter(takes_part).collect();
     let restart = match restarted.len() {
         0 => String::new(),
-        n => format!(" if {} {}", board.names(&restarted), form(n, "restarts", "restart")),
+        count => format!(" if {} {}", context.names(&restarted), form(count, "restarts", "restart")),
     };
-    let name = board.name(leader);
-    let how = match sitting {
-        Some(_) => format!("the leader {name} can overwrite {them}"),
-        None => format!("{first}{name} can be elected by {}, and overwrite {them}", board.names(&last.voters)),
+    let name = context.name(leader);
+    let how = match current_leader {
+        Some(_) => format!("the leader {name} can overwrite {pronoun}"),
+        None => format!("{first}{name} can be elected by {}, and overwrite {pronoun}", context.names(&last.voters)),
     };
-    let (text, words) = match is_doomed {
-        true => {
-            (format!("{} For instance{restart}, {how}.", never_committed(&what, them)), format!("overwrite {them}"))
-        }
-        false => (format!("{what} can still be lost{restart}: {how}.{trap}"), "can still be lost".to_owned()),
+    let (text, words) = if is_doomed {
+        (
+            format!("{} For instance{restart}, {how}.", never_committed(&subject, pronoun)),
+            format!("overwrite {pronoun}"),
+        )
+    } else {
+        (format!("{subject} can still be lost{restart}: {how}.{majority_note}"), "can still be lost".to_owned())
     };
-    Finding { text, cells, proof: board.proof(&words, &format!("{name} overwrites entries"), &future) }
+    Finding { text, cells, proof: context.proof(&words, &format!("{name} overwrites entries"), &future) }
 }
 
-/// Tells a term that makes a later election possible.
-fn preparation(board: Board<'_>, term: &Leadership) -> String {
-    let (leader, followers): (_, Vec<usize>) =
-        (board.name(term.leader), term.copies.iter().map(|&(node, _)| node).collect());
+/// Describes a term that makes a later election possible.
+fn describe_preparatory_term(context: Context<'_>, term: &Leadership) -> String {
+    let leader = context.name(term.leader);
+    let followers: Vec<usize> = term.copies.iter().map(|&(node, _)| node).collect();
     match term.copies.first() {
         None if term.voters.is_empty() => {
             format!("{leader}, which still leads term {}, can append an entry", term.term)
         }
         None => format!("{leader} can be elected, and append an entry"),
         Some((_, index)) => {
-            format!("{leader} can be elected, and cut back {} to its own entry {index}", board.names(&followers))
+            format!("{leader} can be elected, and cut back {} to its own entry {index}", context.names(&followers))
         }
     }
 }
