@@ -12,7 +12,7 @@
 
 mod answer;
 mod broadcast;
-mod moment;
+mod capture;
 mod paxos;
 mod player;
 mod position;

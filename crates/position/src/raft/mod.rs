@@ -4,7 +4,7 @@
 //! The model is Figure 2 of the paper, without no-ops, in which an AppendEntries may carry part of the leader's log.
 //!
 //! - `cluster` adds assumptions to the input, and `history` represents a run term by term.
-//! - `refusers` finds elections that cannot have been won, and `past` searches for a history.
+//! - `non_voters` finds elections that cannot have been won, and `past` searches for a history.
 //! - `future` finds the possible future leaders, and `safety` the entries that they all have.
 //! - `script` turns a history into a simulated run.
 //! - `words` writes the explanations, and checks the invariants of single logs and pairs.
@@ -12,8 +12,8 @@
 mod cluster;
 mod future;
 pub mod history;
+mod non_voters;
 mod past;
-mod refusers;
 mod safety;
 pub mod script;
 mod words;
@@ -24,8 +24,8 @@ use cluster::{ANY_TERM, Cluster};
 use consensus_engine::internal::english::{count, number};
 use future::Future;
 use history::{Leadership, Log};
+use non_voters::Election;
 use past::Past;
-use refusers::Election;
 use safety::Leaders;
 use script::Script;
 use words::Context;

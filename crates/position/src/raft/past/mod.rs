@@ -1,9 +1,9 @@
 //! Searches backwards for a Raft history that leads to the given logs, or shows that none exists. The logs must already
 //! satisfy the basic invariants, such as Log Matching.
 
-mod candidates;
 mod periods;
-mod retell;
+mod possible_logs;
+mod reconstruct;
 mod search;
 mod set;
 
@@ -11,8 +11,8 @@ use super::cluster::Cluster;
 use super::history::Leadership;
 use crate::answer::Effort;
 use crate::position::Term;
-use candidates::PossibleLogs;
 use periods::Period;
+use possible_logs::PossibleLogs;
 use search::{Search, Stop};
 
 /// The result of a search.

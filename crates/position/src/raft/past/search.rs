@@ -5,9 +5,9 @@
 //! follower with a prefix of the leader's log may have had any log that an AppendEntries turns into that prefix. A
 //! *hidden* leader is one that the input neither names nor shows an entry of.
 
-use super::candidates::{EMPTY, PossibleLogs};
 use super::periods::Period;
-use super::retell::{Step, reconstruct};
+use super::possible_logs::{EMPTY, PossibleLogs};
+use super::reconstruct::{Step, reconstruct};
 use super::set::LogSet;
 use crate::position::MAX_NODES;
 use crate::raft::cluster::{Cluster, entries_before};

@@ -1,4 +1,4 @@
-//! A fixed-size bit set of log ids, which are indexes into [`PossibleLogs`](super::candidates::PossibleLogs).
+//! A fixed-size bit set of log ids, which are indexes into [`PossibleLogs`](super::possible_logs::PossibleLogs).
 
 use std::ops::{BitAnd, BitOr};
 

@@ -5,7 +5,7 @@ use crate::answer::{Cell, Finding};
 use crate::position::Term;
 use crate::raft::cluster::{ANY_TERM, entries_before};
 use crate::raft::history::{Leadership, last_term_and_index};
-use crate::raft::refusers::{Election, NonVoter, leader_lacks};
+use crate::raft::non_voters::{Election, NonVoter, leader_lacks};
 use consensus_engine::internal::english::{and, form, number, or};
 
 /// Explains an election in which too many nodes cannot have voted for the leader.

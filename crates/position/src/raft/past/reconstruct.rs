@@ -3,8 +3,8 @@
 //! The path has only a set of possible logs for each node and term, so this module picks the actual logs and voters.
 //! Logs are identified by their ids in [`PossibleLogs`].
 
-use super::candidates::{EMPTY, PossibleLogs};
 use super::periods::Period;
+use super::possible_logs::{EMPTY, PossibleLogs};
 use super::set::LogSet;
 use crate::position::{MAX_NODES, Term};
 use crate::raft::cluster::Cluster;
