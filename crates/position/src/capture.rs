@@ -8,6 +8,39 @@ use consensus_engine::protocols::raft::{Raft, RaftStable};
 use consensus_engine::simulation::World;
 use std::collections::BTreeSet;
 
+/// The reason why the state of a run cannot be captured as a position.
+#[derive(Clone, Debug, PartialEq, Eq, thiserror::Error)]
+#[non_exhaustive]
+pub enum CaptureError {
+    /// The run's protocol has no positions.
+    #[error("Only the state of Raft or of single-decree Paxos can be edited.")]
+    UnsupportedProtocol { protocol: &'static str },
+    /// The cluster is larger than [`MAX_NODES`].
+    #[error("A position has up to {max} nodes, and this run has {nodes}.")]
+    TooManyNodes { nodes: usize, max: usize },
+    /// Some node does not follow the protocol.
+    #[error("A position has only honest nodes, and this run has a Byzantine one.")]
+    ByzantineNode,
+    /// Some node is not a member, or a log contains a membership change.
+    #[error("A position has fixed members, and this run changes them.")]
+    MembershipChange,
+    /// The entries have more than [`MAX_TERMS`] different terms.
+    #[error("A position has entries of up to {max} terms, and these logs have {terms}.")]
+    TooManyTerms { terms: usize, max: usize },
+    /// A node has compacted its log.
+    #[error("A position has whole logs, and {node} has replaced entries by a snapshot.")]
+    Snapshot { node: NodeId },
+    /// A log is longer than [`MAX_ENTRIES`].
+    #[error("A position has up to {max} entries in a log, and {node} has {length}.")]
+    LogTooLong { node: NodeId, length: usize, max: usize },
+    /// A node has a term above [`MAX_TERM`].
+    #[error("A position has terms up to {max}, and {node} has reached term {term}.")]
+    TermTooHigh { node: NodeId, term: u64, max: Term },
+    /// A ballot does not fit into 32 bits.
+    #[error("Ballot {ballot} is too high for a position.")]
+    BallotTooHigh { ballot: u64 },
+}
+
 impl Position {
     /// Returns whether `of_run` supports the protocol with this id.
     pub fn suits(protocol: &str) -> bool {
@@ -15,20 +48,20 @@ impl Position {
     }
 
     /// Captures the current state of a Raft or Paxos run. Raft entries keep their terms, but not their commands.
-    pub fn of_run(world: &World) -> Result<Position, String> {
+    pub fn of_run(world: &World) -> Result<Position, CaptureError> {
         let scenario = world.scenario();
         if !Position::suits(scenario.protocol.id) {
-            return Err("Only the state of Raft or of single-decree Paxos can be edited.".to_owned());
+            return Err(CaptureError::UnsupportedProtocol { protocol: scenario.protocol.id });
         }
         if usize::from(scenario.nodes) > MAX_NODES {
-            return Err(format!("A position has up to {MAX_NODES} nodes, and this run has {}.", scenario.nodes));
+            return Err(CaptureError::TooManyNodes { nodes: scenario.nodes.into(), max: MAX_NODES });
         }
         if let Some(disks) = disks::<Raft>(world) {
             logs(world, &disks).map(Position::Raft)
         } else if let Some(disks) = disks::<Paxos>(world) {
             acceptors(world, &disks).map(Position::Paxos)
         } else {
-            Err("A position has only honest nodes, and this run has a Byzantine one.".to_owned())
+            Err(CaptureError::ByzantineNode)
         }
     }
 }
@@ -50,16 +83,16 @@ fn is_down(world: &World, node: NodeId) -> bool {
     world.started(node) && !world.up().contains(node)
 }
 
-fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, String> {
+fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, CaptureError> {
     if world.members().len() < disks.len() || disks.iter().any(|disk| disk.log.last_change() > 0) {
-        return Err("A position has fixed members, and this run changes them.".to_owned());
+        return Err(CaptureError::MembershipChange);
     }
     let ids = || NodeId::all(disks.len());
     let nodes = ids().zip(disks).map(|(node, disk)| server(world, node, disk)).collect::<Result<Vec<_>, _>>()?;
     let entries = nodes.iter().flat_map(|node| node.log.iter().flatten().flatten());
     let terms = entries.map(|entry| entry.term).collect::<BTreeSet<_>>().len();
     if terms > MAX_TERMS {
-        return Err(format!("A position has entries of up to {MAX_TERMS} terms, and these logs have {terms}."));
+        return Err(CaptureError::TooManyTerms { terms, max: MAX_TERMS });
     }
     let term = nodes.iter().filter_map(|node| node.term).max();
     let leads = |node: &NodeId| world.cluster().summary(*node).is_some_and(|summary| summary.leads);
@@ -67,31 +100,32 @@ fn logs(world: &World, disks: &[RaftStable]) -> Result<Logs, String> {
     Ok(Logs { nodes, leader: leader.map(|node| Leader { node, term }), latest_term: None })
 }
 
-fn server(world: &World, node: NodeId, disk: &RaftStable) -> Result<Server, String> {
+fn server(world: &World, node: NodeId, disk: &RaftStable) -> Result<Server, CaptureError> {
     let log = &disk.log;
     let length = disk.log.last_index();
     if log.base() > 0 {
-        return Err(format!("A position has whole logs, and {node} has replaced entries by a snapshot."));
+        return Err(CaptureError::Snapshot { node });
     }
     if length as usize > MAX_ENTRIES {
-        return Err(format!("A position has up to {MAX_ENTRIES} entries in a log, and {node} has {length}."));
+        return Err(CaptureError::LogTooLong { node, length: length as usize, max: MAX_ENTRIES });
     }
     let checked_term = |term: u64| {
         let in_range = Term::try_from(term).ok().filter(|term| *term <= MAX_TERM);
-        in_range.ok_or_else(|| format!("A position has terms up to {MAX_TERM}, and {node} has reached term {term}."))
+        in_range.ok_or(CaptureError::TermTooHigh { node, term, max: MAX_TERM })
     };
     // Prefer the term in memory, because one deliberately broken variant of Raft does not persist it.
     let term = checked_term(world.cluster().summary(node).map_or(disk.current_term.into(), |summary| summary.epoch))?;
     let entries = (1..=length).filter_map(|index| log.get(index));
-    let log =
-        entries.map(|entry| Ok(Some(Entry::of(checked_term(entry.term.into())?)))).collect::<Result<_, String>>()?;
+    let log = entries
+        .map(|entry| Ok(Some(Entry::of(checked_term(entry.term.into())?))))
+        .collect::<Result<_, CaptureError>>()?;
     Ok(Server { name: node.to_string(), log: Some(log), term: Some(term), down: is_down(world, node) })
 }
 
-fn acceptors(world: &World, disks: &[paxos::stable::Disk]) -> Result<Acceptors, String> {
+fn acceptors(world: &World, disks: &[paxos::stable::Disk]) -> Result<Acceptors, CaptureError> {
     let checked_ballot = |ballot: u64| {
-        let round = u32::try_from(ballot).map_err(|_| format!("Ballot {ballot} is too high for a position."))?;
-        Ok::<_, String>(Ballot { round, proposer: None })
+        let round = u32::try_from(ballot).map_err(|_| CaptureError::BallotTooHigh { ballot })?;
+        Ok::<_, CaptureError>(Ballot { round, proposer: None })
     };
     let nodes = NodeId::all(disks.len()).zip(disks).map(|(node, disk)| {
         // Prefer the promise in memory, because one deliberately broken variant of Paxos does not persist it.
@@ -107,5 +141,5 @@ fn acceptors(world: &World, disks: &[paxos::stable::Disk]) -> Result<Acceptors, 
         let state = AcceptorState::new(promised, accepted.transpose()?);
         Ok(Acceptor { name: node.to_string(), state: Some(state), down: is_down(world, node) })
     });
-    Ok(Acceptors { nodes: nodes.collect::<Result<_, String>>()? })
+    Ok(Acceptors { nodes: nodes.collect::<Result<_, CaptureError>>()? })
 }

@@ -13,6 +13,7 @@
 mod answer;
 mod broadcast;
 mod capture;
+mod error;
 mod paxos;
 mod player;
 mod position;
@@ -24,6 +25,8 @@ mod text;
 pub mod internal {
     pub use crate::answer::*;
     pub use crate::broadcast::Execution;
+    pub use crate::capture::CaptureError;
+    pub use crate::error::ScriptError;
     pub use crate::position::*;
     pub use crate::text::{Mistake, Reading};
 

@@ -3,6 +3,7 @@
 //!
 //! Each step runs until its disk writes finish, and no further, so replaying the script gives the same run.
 
+use crate::error::ScriptError;
 use consensus_engine::internal::append_step;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -55,13 +56,13 @@ pub fn node_id(row: usize) -> NodeId {
 impl Player {
     /// Starts all nodes of a protocol, without tracing or property checks. `settings` has the format of a scenario
     /// file's `settings` field.
-    pub fn new(protocol: &str, nodes: usize, settings: serde_json::Value) -> Result<Player, String> {
+    pub fn new(protocol: &str, nodes: usize, settings: serde_json::Value) -> Result<Player, ScriptError> {
         let file = json!({
             "version": 1, "protocol": protocol, "nodes": nodes, "settings": settings,
             "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "quiescent": true },
         });
-        let scenario = Arc::new(Scenario::from_json(file.to_string())?);
-        let mut world = World::new(scenario, Arc::default(), Options { trace: false, properties: false })?;
+        let scenario = Arc::new(Scenario::try_from_json(file.to_string())?);
+        let mut world = World::try_new(scenario, Arc::default(), Options { trace: false, properties: false })?;
         while (!world.started(node_id(nodes - 1)) || is_busy(&world)) && world.step() {}
         Ok(Player { world, next_at_us: None, clients_deadline_us: 0 })
     }
@@ -83,44 +84,44 @@ impl Player {
     }
 
     /// Fires the timer with this name.
-    pub fn fire(&mut self, node: usize, timer: &str) -> Result<(), String> {
+    pub fn fire(&mut self, node: usize, timer: &str) -> Result<(), ScriptError> {
         let index = self.world.scenario().protocol.timers().iter().position(|name| *name == timer);
-        let timer = index.ok_or_else(|| format!("The protocol has no timer {timer}."))? as u8;
+        let timer = index.ok_or_else(|| ScriptError::UnknownTimer { timer: timer.to_owned() })? as u8;
         self.play(Verb::Fire { node: node_id(node), timer }, 1)
     }
 
     /// Sends a client request to a node, without retries.
-    pub fn propose(&mut self, node: usize, value: &str) -> Result<(), String> {
+    pub fn propose(&mut self, node: usize, value: &str) -> Result<(), ScriptError> {
         self.play(Verb::ProposeOnce { node: node_id(node), value: value.to_owned() }, 1)?;
         self.clients_deadline_us = self.world.now() + CLIENT_TIMEOUT_US;
         Ok(())
     }
 
     /// Crashes a node, if it is up.
-    pub fn crash(&mut self, node: usize) -> Result<(), String> {
+    pub fn crash(&mut self, node: usize) -> Result<(), ScriptError> {
         self.play(Verb::Crash { node: node_id(node) }, usize::from(self.world.up().contains(node_id(node))))
     }
 
     /// Restarts a node from its disk, if it is down.
-    pub fn restart(&mut self, node: usize) -> Result<(), String> {
+    pub fn restart(&mut self, node: usize) -> Result<(), ScriptError> {
         let verb = Verb::Restart { node: node_id(node), disk_lost: false };
         self.play(verb, usize::from(!self.world.up().contains(node_id(node))))
     }
 
     /// Partitions the nodes. Those that no group names form another group.
-    pub fn partition(&mut self, groups: Vec<NodeSet>) -> Result<(), String> {
+    pub fn partition(&mut self, groups: Vec<NodeSet>) -> Result<(), ScriptError> {
         self.play(Verb::Partition { groups }, 1)
     }
 
     /// Ends the partition, if there is one.
-    pub fn heal(&mut self) -> Result<(), String> {
+    pub fn heal(&mut self) -> Result<(), ScriptError> {
         let all = NodeSet::all(self.world.scenario().nodes.into());
         self.play(Verb::Heal, usize::from(self.world.network().neighbors(node_id(0), all) != all))
     }
 
     /// Partitions or heals the network so that `node` reaches exactly the running nodes in `group`, which includes
     /// itself.
-    pub fn connect(&mut self, node: usize, group: NodeSet) -> Result<(), String> {
+    pub fn connect(&mut self, node: usize, group: NodeSet) -> Result<(), ScriptError> {
         if group == self.neighbors(node) {
             Ok(())
         } else if group == self.world.up() {
@@ -136,17 +137,17 @@ impl Player {
     }
 
     /// Delivers messages until none is in flight.
-    pub fn settle(&mut self) -> Result<(), String> {
+    pub fn settle(&mut self) -> Result<(), ScriptError> {
         self.play(Verb::Settle, self.in_flight(MessageFilter::default()))
     }
 
     /// Delivers up to `count` of the selected messages, oldest first.
-    pub fn deliver(&mut self, messages: MessageFilter, count: Count) -> Result<(), String> {
+    pub fn deliver(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
         self.play(Verb::Deliver { pattern: self.pattern(messages), count }, self.count_selected(messages, count))
     }
 
     /// Delivers all selected messages, and crashes a node before its messages to itself arrive.
-    pub fn deliver_and_crash(&mut self, messages: MessageFilter, node: usize) -> Result<(), String> {
+    pub fn deliver_and_crash(&mut self, messages: MessageFilter, node: usize) -> Result<(), ScriptError> {
         let at_us = self.next_at_us.take();
         let verb = Verb::Deliver { pattern: self.pattern(messages), count: Count::All };
         append_step(&mut self.world, Step { at_us, verb, optional: false });
@@ -156,19 +157,19 @@ impl Player {
     }
 
     /// Delivers one of the selected messages, which overtakes the oldest `skip` of them.
-    pub fn deliver_one(&mut self, messages: MessageFilter, skip: usize) -> Result<(), String> {
+    pub fn deliver_one(&mut self, messages: MessageFilter, skip: usize) -> Result<(), ScriptError> {
         let pattern = Pattern { skip: skip as u32, ..self.pattern(messages) };
         self.play(Verb::Deliver { pattern, count: Count::Number(1) }, usize::from(self.in_flight(messages) > skip))
     }
 
     /// Drops up to `count` of the selected messages, oldest first.
-    pub fn drop(&mut self, messages: MessageFilter, count: Count) -> Result<(), String> {
+    pub fn drop(&mut self, messages: MessageFilter, count: Count) -> Result<(), ScriptError> {
         self.play(Verb::Drop { pattern: self.pattern(messages), count }, self.count_selected(messages, count))
     }
 
     /// Drops all messages, waits for outstanding client requests to time out, and heals the network, so that the user
     /// can continue from a quiet cluster.
-    pub fn quiesce(&mut self) -> Result<(), String> {
+    pub fn quiesce(&mut self) -> Result<(), ScriptError> {
         self.drop(MessageFilter::default(), Count::All)?;
         if self.world.clients().outstanding() == 0 || self.world.now() > self.clients_deadline_us {
             return self.heal();
@@ -212,7 +213,7 @@ impl Player {
 
     /// Appends a step that causes at least `min_events` events, and runs it. A step without events is skipped, because
     /// the simulation would advance to an unrelated future event.
-    fn play(&mut self, verb: Verb, min_events: usize) -> Result<(), String> {
+    fn play(&mut self, verb: Verb, min_events: usize) -> Result<(), ScriptError> {
         if min_events == 0 {
             return Ok(());
         }
@@ -224,8 +225,8 @@ impl Player {
         while (world.events() < target_events || is_under_way(world) || is_busy(world)) && world.step() {}
         match world.ended() {
             None => Ok(()),
-            Some(EndReason::Refused(sentence)) => Err(sentence.clone()),
-            Some(_) => Err("The run has ended before its script.".to_owned()),
+            Some(EndReason::Refused(reason)) => Err(ScriptError::StepRejected { reason: reason.clone() }),
+            Some(_) => Err(ScriptError::EndedEarly),
         }
     }
 }

@@ -5,7 +5,7 @@ use consensus_position::internal::*;
 use serde_json::{Value, json};
 
 /// Returns the position at the end of a run under the manual scheduler.
-fn position(protocol: &str, nodes: usize, settings: Value, script: Vec<Value>) -> Result<Position, String> {
+fn position(protocol: &str, nodes: usize, settings: Value, script: Vec<Value>) -> Result<Position, CaptureError> {
     let file = json!({
         "version": 1, "protocol": protocol, "nodes": nodes, "settings": settings, "script": script,
         "network": { "model": "asynchronous", "scheduler": "manual" }, "stop": { "quiescent": true },
@@ -61,6 +61,11 @@ fn paxos_has_promises_and_proposals_also_on_a_crashed_node() {
 }
 
 #[test]
+fn a_capture_error_carries_the_limit_and_the_actual_size() {
+    assert_eq!(position("raft", 8, json!({}), vec![]), Err(CaptureError::TooManyNodes { nodes: 8, max: MAX_NODES }));
+}
+
+#[test]
 fn a_run_beyond_the_limits_gets_one_sentence() {
     let refusal = |nodes, settings, script| position("raft", nodes, settings, script).unwrap_err();
     let entries = |count| [vec![time_out(0)], vec![propose(0, "x"); count]].concat();
@@ -75,7 +80,7 @@ fn a_run_beyond_the_limits_gets_one_sentence() {
         (refusal(3, json!({ "initial_members": 2 }), vec![]), "fixed members"),
         (refusal(3, json!({ "liars": 1 }), vec![]), "Byzantine"),
     ] {
-        assert!(sentence.contains(cause), "{sentence}");
+        assert!(sentence.to_string().contains(cause), "{sentence}");
     }
     assert_eq!(["raft", "paxos", "multi-paxos"].map(Position::suits), [true, true, false]);
 }

@@ -4,7 +4,7 @@ use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{EndReason, EventKind, Random, World};
 use consensus_engine::{Scenario, Session, Verb};
 use consensus_position::internal::raft::{Leadership, Script};
-use consensus_position::internal::{Entry, Leader, Logs, Panel, Position, Run, Server, Term};
+use consensus_position::internal::{Entry, Leader, Logs, Panel, Position, Run, ScriptError, Server, Term};
 use std::collections::BTreeSet;
 
 type Log = Vec<Term>;
@@ -314,5 +314,7 @@ fn the_position_waits_for_the_visitor_who_can_play_on_for_long() {
 fn a_history_that_breaks_the_rules_is_refused() {
     let history = [term(1, 0, &[1], 1, &[(1, 1)]), term(2, 2, &[0], 0, &[])];
     let refusal = Script::reach(&position(3, &history), &history).err();
+    assert_eq!(refusal, Some(ScriptError::ElectionFailed { term: 2 }));
+    let refusal = refusal.map(|error| error.to_string());
     assert_eq!(refusal.as_deref(), Some("The run cannot elect the leader of term 2."));
 }

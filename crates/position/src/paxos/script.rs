@@ -9,6 +9,7 @@ use super::cluster::{Cluster, SPARE_BALLOTS, Value};
 use super::history::{History, Vote};
 use super::numbering::Rank;
 use crate::answer::{Panel, Run};
+use crate::error::ScriptError;
 use crate::player::{MessageFilter, Player, describe_renaming};
 use crate::position::{Acceptors, Position, Promised};
 use consensus_engine::internal::english::form;
@@ -111,7 +112,7 @@ impl<'a> Script<'a> {
         history: &'a History,
         attempts: &'a [Attempt],
         past: &[Attempt],
-    ) -> Result<Script<'a>, String> {
+    ) -> Result<Script<'a>, ScriptError> {
         let ballots: Vec<u64> =
             attempts.iter().map(|attempt| cluster.numbering.simulated_ballot(attempt.ballot)).collect();
         let proposers: Vec<u8> = attempts.iter().map(|attempt| attempt.proposer.0).collect();
@@ -129,7 +130,7 @@ impl<'a> Script<'a> {
         }
         let state = script.state()?;
         if !script.matches_input(&state) {
-            return Err("The run has missed the position.".to_owned());
+            return Err(ScriptError::AcceptorMismatch);
         }
         if !down.is_empty()
             && let Some(last) = script.panels.last_mut()
@@ -141,7 +142,7 @@ impl<'a> Script<'a> {
     }
 
     /// Plays a ballot up to its acceptances.
-    fn play(&mut self, attempt: &Attempt) -> Result<(), String> {
+    fn play(&mut self, attempt: &Attempt) -> Result<(), ScriptError> {
         let cluster = self.cluster;
         let proposer = attempt.proposer.index();
         if self.player.world().cluster().summary(attempt.proposer).is_some_and(|node| node.role == "proposer") {
@@ -167,13 +168,13 @@ impl<'a> Script<'a> {
     }
 
     /// Delivers the proposer's messages of one kind to some rows.
-    fn deliver(&mut self, attempt: &Attempt, kind: &'static str, to: NodeSet) -> Result<(), String> {
+    fn deliver(&mut self, attempt: &Attempt, kind: &'static str, to: NodeSet) -> Result<(), ScriptError> {
         let messages = MessageFilter { from: Some(attempt.proposer.index()), ..MessageFilter::of(kind) };
         to.iter().try_for_each(|to| self.player.deliver(MessageFilter { to: Some(to.index()), ..messages }, Count::All))
     }
 
     /// Drops what a ballot has left in flight, except for the messages to a row that accepts a proposal late.
-    fn drop_rest(&mut self, attempt: &Attempt) -> Result<(), String> {
+    fn drop_rest(&mut self, attempt: &Attempt) -> Result<(), ScriptError> {
         let Some((_, late)) = self.history.late().find(|(vote, _)| vote.ballot <= attempt.ballot) else {
             return self.player.drop(MessageFilter::default(), Count::All);
         };
@@ -185,7 +186,7 @@ impl<'a> Script<'a> {
     }
 
     /// Delivers the delayed Accept of a ballot, if it has one.
-    fn accept_late(&mut self, attempt: &Attempt) -> Result<(), String> {
+    fn accept_late(&mut self, attempt: &Attempt) -> Result<(), ScriptError> {
         let Some((_, Vote { late: Some(late), value, .. })) = attempt.phase_2 else { return Ok(()) };
         let cluster = self.cluster;
         let proposer = attempt.proposer.index();
@@ -206,7 +207,7 @@ impl<'a> Script<'a> {
     }
 
     /// Plays a new ballot until all running nodes know its value.
-    fn choose(&mut self, attempt: &Attempt) -> Result<(), String> {
+    fn choose(&mut self, attempt: &Attempt) -> Result<(), ScriptError> {
         let restarts = self.restart(attempt.phase_2.map(|(quorum, _)| quorum).unwrap_or_default())?;
         self.play(attempt)?;
         self.add_panel(attempt)?;
@@ -221,7 +222,7 @@ impl<'a> Script<'a> {
 
     /// Restarts the crashed nodes among `rows`. Returns a sentence about them with a trailing space, or an empty
     /// string.
-    fn restart(&mut self, rows: NodeSet) -> Result<String, String> {
+    fn restart(&mut self, rows: NodeSet) -> Result<String, ScriptError> {
         let down = rows.difference(self.player.world().up());
         for node in down.iter() {
             self.player.restart(node.index())?;
@@ -230,7 +231,7 @@ impl<'a> Script<'a> {
         Ok(if down.is_empty() { String::new() } else { sentence })
     }
 
-    fn add_panel(&mut self, attempt: &Attempt) -> Result<(), String> {
+    fn add_panel(&mut self, attempt: &Attempt) -> Result<(), ScriptError> {
         let cluster = self.cluster;
         self.panels.push(Panel {
             title: format!("{} runs ballot {}", cluster.name(attempt.proposer), cluster.ballot(attempt.ballot)),
@@ -267,10 +268,10 @@ impl<'a> Script<'a> {
     }
 
     /// Returns the state of the nodes, with the names and ballots as they were given.
-    fn state(&self) -> Result<Acceptors, String> {
+    fn state(&self) -> Result<Acceptors, ScriptError> {
         let cluster = self.cluster;
         let Position::Paxos(mut state) = Position::of_run(self.player.world())? else {
-            return Err("The run is not one of Paxos.".to_owned());
+            return Err(ScriptError::NotPaxos);
         };
         let ranks = || self.attempts.iter().map(|attempt| attempt.ballot);
         for (node, input) in state.nodes.iter_mut().zip(&cluster.input.nodes) {
@@ -279,7 +280,7 @@ impl<'a> Script<'a> {
             let promised = if let Promised::Ballot(ballot) = &mut disk.promised { Some(ballot) } else { None };
             for ballot in promised.into_iter().chain(disk.accepted.as_mut().map(|proposal| &mut proposal.ballot)) {
                 let rank = ranks().find(|rank| cluster.numbering.simulated_ballot(*rank) == u64::from(ballot.round));
-                *ballot = cluster.ballot(rank.ok_or("The run has a ballot that is not assigned.")?);
+                *ballot = cluster.ballot(rank.ok_or(ScriptError::UnassignedBallot { ballot: ballot.round })?);
             }
         }
         Ok(state)

@@ -3,6 +3,7 @@
 
 use super::replication::holders;
 use super::simulation::Simulation;
+use crate::error::ScriptError;
 use crate::player::MessageFilter;
 use crate::position::Term;
 use crate::raft::history::{Leadership, last_term_and_index};
@@ -38,9 +39,9 @@ pub struct Election {
 }
 
 /// Elects the leader. Its first AppendEntries stay in flight if they would copy entries that the term does not copy.
-pub fn play(simulation: &mut Simulation, term: &Leadership, lookahead: Lookahead<'_>) -> Result<Election, String> {
+pub fn play(simulation: &mut Simulation, term: &Leadership, lookahead: Lookahead<'_>) -> Result<Election, ScriptError> {
     let leader = term.leader;
-    let failure = || format!("The run cannot elect the leader of term {}.", term.term);
+    let failure = || ScriptError::ElectionFailed { term: term.term };
     let skipped = simulation.latest_term() + 1..term.term;
     let has_restarted = simulation.leads(leader);
     simulation.time_out_until(leader, term.term - 1)?;

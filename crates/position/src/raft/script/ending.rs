@@ -2,6 +2,7 @@
 //! raise current terms and crash nodes until the rest of the state matches too.
 
 use super::simulation::Simulation;
+use crate::error::ScriptError;
 use crate::player::MessageFilter;
 use crate::position::Term;
 use consensus_engine::scenario::Count;
@@ -18,7 +19,7 @@ pub struct Ending {
 }
 
 /// Plays the final steps. Fails if they do not produce the given terms and leader.
-pub fn play(simulation: &mut Simulation) -> Result<Ending, String> {
+pub fn play(simulation: &mut Simulation) -> Result<Ending, ScriptError> {
     let input = simulation.input.clone();
     let target_terms = target_terms(simulation);
     let raised: Vec<usize> = simulation.rows().filter(|&node| target_terms[node] > simulation.term(node)).collect();
@@ -36,7 +37,7 @@ pub fn play(simulation: &mut Simulation) -> Result<Ending, String> {
     }
     let has_leader = input.leader.is_none_or(|leader| simulation.leads(leader.node));
     if !has_leader || simulation.rows().any(|node| simulation.term(node) != target_terms[node]) {
-        return Err("The run does not reach the given terms and leader.".to_owned());
+        return Err(ScriptError::TermOrLeaderMismatch);
     }
     for &node in &crashed {
         simulation.player.crash(node)?;
@@ -62,7 +63,7 @@ fn target_terms(simulation: &Simulation) -> Vec<Term> {
 
 /// Raises the nodes whose target is `term` to that term. They time out separately, unless it takes fewer steps for one
 /// of them to send a RequestVote to all lagging nodes.
-fn raise_to_term(simulation: &mut Simulation, target_terms: &[Term], term: Term) -> Result<(), String> {
+fn raise_to_term(simulation: &mut Simulation, target_terms: &[Term], term: Term) -> Result<(), ScriptError> {
     let lagging = simulation.nodes_where(|node| simulation.term(node) < term && term <= target_terms[node]);
     let ending_in_term: Vec<usize> =
         lagging.iter().map(|node| node.index()).filter(|&node| target_terms[node] == term).collect();

@@ -12,6 +12,7 @@ mod words;
 
 use super::history::Leadership;
 use crate::answer::{Panel, Run};
+use crate::error::ScriptError;
 use crate::position::{Logs, Term};
 use election::Lookahead;
 use simulation::Simulation;
@@ -29,12 +30,12 @@ impl Script {
     /// Plays a history, and ends in the position: with its current terms, its leader and its crashed nodes.
     ///
     /// If `logs` names a leader, it must also give its term. No node may take part in a term above its final one.
-    pub fn reach(logs: &Logs, history: &[Leadership]) -> Result<Script, String> {
+    pub fn reach(logs: &Logs, history: &[Leadership]) -> Result<Script, ScriptError> {
         let single_entry_batches = replication::needs_single_entry_batches(vec![Vec::new(); logs.nodes.len()], history);
         Script::play(Simulation::new(Rc::new(logs.clone()), single_entry_batches)?, history.into())
     }
 
-    fn play(mut simulation: Simulation, history: Rc<[Leadership]>) -> Result<Script, String> {
+    fn play(mut simulation: Simulation, history: Rc<[Leadership]>) -> Result<Script, ScriptError> {
         let mut panels = play_terms(&mut simulation, &history, true)?;
         let ending = ending::play(&mut simulation)?;
         if let Some(last) = panels.last_mut() {
@@ -61,7 +62,7 @@ impl Script {
     ///
     /// Each term must be above every current term, unless it is the current leader's. Crashed nodes that take part
     /// restart.
-    pub fn then(&self, future: &[Leadership], title: &str) -> Result<Run, String> {
+    pub fn then(&self, future: &[Leadership], title: &str) -> Result<Run, ScriptError> {
         let input = &self.simulation.input;
         let mut simulation = self.simulation.clone();
         if !simulation.single_entry_batches && replication::needs_single_entry_batches(simulation.logs(), future) {
@@ -77,7 +78,7 @@ impl Script {
 }
 
 /// Plays some terms, and returns their panels. `is_past` says whether they come before the position.
-fn play_terms(simulation: &mut Simulation, terms: &[Leadership], is_past: bool) -> Result<Vec<Panel>, String> {
+fn play_terms(simulation: &mut Simulation, terms: &[Leadership], is_past: bool) -> Result<Vec<Panel>, ScriptError> {
     let mut panels = Vec::new();
     for (index, term) in terms.iter().enumerate() {
         let before = simulation.logs();
@@ -98,7 +99,7 @@ fn play_terms(simulation: &mut Simulation, terms: &[Leadership], is_past: bool) 
         let mut planned = before.clone();
         term.apply(&mut planned);
         if simulation.logs() != planned {
-            return Err(format!("The run does not reach the planned logs in term {}.", term.term));
+            return Err(ScriptError::LogMismatch { term: term.term });
         }
         panels.push(Panel {
             title: words::title(&simulation.input, term, already_leads),

@@ -2,6 +2,7 @@
 //! each is partitioned from the leader as soon as it has enough.
 
 use super::simulation::Simulation;
+use crate::error::ScriptError;
 use crate::player::{MessageFilter, node_id};
 use crate::raft::history::{Leadership, Log};
 use consensus_engine::protocol::NodeSet;
@@ -28,7 +29,7 @@ pub fn holders(term: &Leadership, length: usize) -> NodeSet {
 }
 
 /// Appends and replicates the entries of `term`. Afterwards no message is in flight.
-pub fn play(simulation: &mut Simulation, term: &Leadership) -> Result<(), String> {
+pub fn play(simulation: &mut Simulation, term: &Leadership) -> Result<(), ScriptError> {
     let leader = term.leader;
     let initial_len = simulation.log(term.leader).len();
     for &(follower, length) in term.copies.iter().filter(|&&(_, length)| length < initial_len) {
@@ -49,7 +50,7 @@ pub fn play(simulation: &mut Simulation, term: &Leadership) -> Result<(), String
 }
 
 /// Lets the leader append entries up to `length`, and copies its log to a group.
-fn replicate(simulation: &mut Simulation, leader: usize, group: NodeSet, length: usize) -> Result<(), String> {
+fn replicate(simulation: &mut Simulation, leader: usize, group: NodeSet, length: usize) -> Result<(), ScriptError> {
     let is_done =
         |simulation: &Simulation| group.iter().all(|node| match_index(simulation, leader, node.index()) >= length);
     if is_done(simulation) {
@@ -69,7 +70,12 @@ fn replicate(simulation: &mut Simulation, leader: usize, group: NodeSet, length:
 }
 
 /// Delivers the messages between the leader and a follower until the follower has `length` entries of the leader.
-fn replicate_prefix(simulation: &mut Simulation, leader: usize, follower: usize, length: usize) -> Result<(), String> {
+fn replicate_prefix(
+    simulation: &mut Simulation,
+    leader: usize,
+    follower: usize,
+    length: usize,
+) -> Result<(), ScriptError> {
     let requests = MessageFilter::between(leader, follower);
     let replies = MessageFilter::between(follower, leader);
     let mut heartbeats = 0..MAX_HEARTBEATS;
@@ -87,7 +93,7 @@ fn replicate_prefix(simulation: &mut Simulation, leader: usize, follower: usize,
             player.heal()?;
             player.fire(leader, "Heartbeat")?;
         } else {
-            return Err("A follower does not accept its leader's entries.".to_owned());
+            return Err(ScriptError::ReplicationFailed { leader: node_id(leader), follower: node_id(follower) });
         }
     }
 }

@@ -1,6 +1,7 @@
 //! Wraps a scripted Raft simulation with the queries and actions needed to steer it towards a position (the logs that
 //! the user entered). Nodes are identified by their row in the input.
 
+use crate::error::ScriptError;
 use crate::player::{Player, node_id};
 use crate::position::{Entry, Logs, Position, Server, Term};
 use crate::raft::history::Log;
@@ -28,7 +29,7 @@ pub struct Simulation {
 }
 
 impl Simulation {
-    pub fn new(input: Rc<Logs>, single_entry_batches: bool) -> Result<Simulation, String> {
+    pub fn new(input: Rc<Logs>, single_entry_batches: bool) -> Result<Simulation, ScriptError> {
         let mut settings = json!({ "pre_vote": false, "check_quorum": false, "no_op": false });
         if single_entry_batches {
             settings["max_batch"] = 1.into();
@@ -101,7 +102,7 @@ impl Simulation {
     }
 
     /// Crashes and restarts a node if it leads.
-    pub fn step_down(&mut self, node: usize) -> Result<(), String> {
+    pub fn step_down(&mut self, node: usize) -> Result<(), ScriptError> {
         if self.leads(node) {
             self.player.crash(node)?;
             self.player.restart(node)?;
@@ -110,13 +111,13 @@ impl Simulation {
     }
 
     /// Starts an election in a node's next term.
-    pub fn time_out(&mut self, node: usize) -> Result<(), String> {
+    pub fn time_out(&mut self, node: usize) -> Result<(), ScriptError> {
         self.step_down(node)?;
         self.player.fire(node, "Election")
     }
 
     /// Lets a node time out until it is in `term`, and delivers none of its messages.
-    pub fn time_out_until(&mut self, node: usize, term: Term) -> Result<(), String> {
+    pub fn time_out_until(&mut self, node: usize, term: Term) -> Result<(), ScriptError> {
         let timeouts = term.saturating_sub(self.term(node));
         if timeouts >= MIN_TIMEOUTS_TO_ISOLATE {
             self.player.connect(node, NodeSet::of(node_id(node)))?;
@@ -125,7 +126,7 @@ impl Simulation {
     }
 
     /// Lets a leader append entries until its log has this length.
-    pub fn append_until(&mut self, leader: usize, length: usize) -> Result<(), String> {
+    pub fn append_until(&mut self, leader: usize, length: usize) -> Result<(), ScriptError> {
         for offset in self.log(leader).len()..length {
             let given = self
                 .command(offset, self.term(leader))
