@@ -1,4 +1,4 @@
-//! Draws runs: the page's space–time diagram, and figures for paper and slides.
+//! Draws simulation runs: the web page's space–time diagram, and figures for print and slides.
 //!
 //! # Where to start
 //!
@@ -6,9 +6,10 @@
 //! 2. [`spacetime`] lays out the space–time diagram, which the page labels **Diagram**.
 //! 3. [`figure::Figure`] makes a figure of a run: its nodes at one moment, a diagram or a storyboard.
 //!
-//! This crate is internal and can change in any release. Programs use `consensus-presentation`, which re-exports its stable items.
+//! This crate is internal and can change in any release. Programs use `consensus-presentation`, which re-exports its
+//! stable items.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so that build is left empty.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 pub mod drawing;

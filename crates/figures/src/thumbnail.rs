@@ -1,4 +1,5 @@
-//! The small picture of a scenario: the lists of its nodes at one moment, or their votes.
+//! Computes the thumbnails of scenarios. A thumbnail shows one moment of a run, with a row of coloured cells for each
+//! node: its log entries, its accepted values (Paxos) or its votes (Ben-Or).
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scenario;
@@ -12,12 +13,13 @@ use consensus_stage::protocols::picture::Picture;
 use consensus_stage::state::cluster::{Cluster, Status};
 use std::rc::Rc;
 
-/// The number of commands for which a row has space. Ballots and rounds are drawn as narrow as commands, although on the stage
-/// they need more space.
-const CAPACITY: u64 = 8;
+/// The number of log entries that fit in a row.
+const LOG_CAPACITY: u64 = 8;
+/// The capacity for ballots and rounds. It is larger because the full-size view, whose layout is reused here, makes
+/// them wider than log entries, while a thumbnail does not.
 const ROUNDS_CAPACITY: u64 = 15;
 
-/// A node and the end of its list.
+/// A node's status and its latest entries or votes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub leads: bool,
@@ -25,39 +27,40 @@ pub struct Row {
     pub cells: Vec<Option<Cell>>,
 }
 
-/// A command.
+/// A log entry, an accepted value or a vote.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Cell {
-    /// The colour of its client.
+    /// The palette index of the command's client, or of the value.
     pub colour: Option<u8>,
+    /// Whether the entry or value is final, as opposed to merely stored or proposed.
     pub confirmed: bool,
 }
 
-/// The picture.
+/// A miniature view of the cluster at one moment.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Thumbnail {
     pub rows: Vec<Row>,
-    /// The rows above which the network is cut.
+    /// The indices of the rows that have a partition border above them.
     pub cuts: Vec<usize>,
     /// Whether a promised property is violated.
     pub violated: bool,
 }
 
 impl Thumbnail {
-    /// Returns the picture of the present moment.
+    /// Returns the thumbnail of the session's current state. `past` holds the earlier ballots and votes.
     pub fn of(session: &Session, past: &Past) -> Thumbnail {
         let perspective = Perspective::everything(session.world());
         let cluster = Cluster::of(&perspective, session.world().now());
-        let logs = Logs::of(&perspective, &cluster, CAPACITY, None);
+        let logs = Logs::of(&perspective, &cluster, LOG_CAPACITY, None);
         let picture = Picture::of(&perspective, &cluster, past, ROUNDS_CAPACITY);
         let cells = |node: NodeId| match &picture {
-            Picture::Attempts(attempts) => attempts.columns.iter().map(|column| accepted(column, node)).collect(),
-            Picture::Votes(votes) => votes_of(votes, node),
-            _ => logs.lists[node.index()].cells.iter().map(|cell| cell.as_ref().map(command)).collect(),
+            Picture::Attempts(attempts) => attempts.columns.iter().map(|column| accepted_cell(column, node)).collect(),
+            Picture::Votes(votes) => vote_cells(votes, node),
+            _ => logs.lists[node.index()].cells.iter().map(|cell| cell.as_ref().map(log_cell)).collect(),
         };
         let row = |node: NodeId| {
-            let own = &cluster.nodes[node.index()];
-            Row { leads: own.status == Status::Leads, up: own.up(), cells: cells(node) }
+            let state = &cluster.nodes[node.index()];
+            Row { leads: state.status == Status::Leads, up: state.up(), cells: cells(node) }
         };
         let sizes = cluster.sides.iter().map(|side| side.nodes.len());
         let ends = sizes.scan(0, |above, size| {
@@ -72,49 +75,52 @@ impl Thumbnail {
     }
 }
 
-fn command(cell: &consensus_stage::protocols::logs::Cell) -> Cell {
+fn log_cell(cell: &consensus_stage::protocols::logs::Cell) -> Cell {
     Cell { colour: cell.colour, confirmed: cell.look >= Look::Unheard }
 }
 
 /// Returns what a node has accepted in a ballot.
-fn accepted(column: &Column, node: NodeId) -> Option<Cell> {
+fn accepted_cell(column: &Column, node: NodeId) -> Option<Cell> {
     let Column::Attempt(attempt) = column else { return None };
     let value = attempt.acceptors[node.index()].accepted.as_ref()?;
     Some(Cell { colour: Some(value.colour), confirmed: attempt.chosen })
 }
 
 /// Returns the votes of a node, one for each round, and its decision.
-fn votes_of(votes: &Votes, node: NodeId) -> Vec<Option<Cell>> {
+fn vote_cells(votes: &Votes, node: NodeId) -> Vec<Option<Cell>> {
     let vote = |vote: &Option<Vote>| Some(Cell { colour: Some(vote.as_ref()?.value.colour), confirmed: false });
     let decision = votes.decisions[node.index()].as_ref();
     let decision = decision.map(|value| Cell { colour: Some(value.colour), confirmed: true });
     votes.votes[node.index()].iter().map(vote).chain([decision]).collect()
 }
 
-/// Computes pictures, one after the other and in small steps, so that the page stays responsive.
+/// Computes thumbnails one after the other, in small batches of events, so that the web page stays responsive.
 #[derive(Default)]
 pub struct Pictures {
-    /// The scenarios, and the moments that their pictures show, µs. The last one is the next one.
+    /// A stack of the remaining scenarios, each with the time in µs that its thumbnail shows.
     waiting: Vec<(Scenario, u64)>,
     running: Option<(Session, u64)>,
     past: Past,
-    /// The pictures so far. A run that cannot start has none.
+    /// The finished thumbnails, with `None` for a scenario that could not start.
     pub done: Vec<Option<Rc<Thumbnail>>>,
 }
 
 impl Pictures {
-    /// Returns the pictures of these scenarios at these moments, µs. None of them has been computed yet.
+    /// Queues the scenarios, each with the time in µs that its thumbnail should show.
     pub fn new(mut scenarios: Vec<(Scenario, u64)>) -> Pictures {
         scenarios.reverse();
         Pictures { waiting: scenarios, ..Pictures::default() }
     }
 
-    /// Computes up to `events` events; returns whether there is more to do.
+    /// Simulates up to `events` events. Returns `false` once nothing is left to do.
     pub fn advance(&mut self, events: u32) -> bool {
         let Some((session, until)) = &mut self.running else {
             let Some((scenario, until)) = self.waiting.pop() else { return false };
             match Session::new(scenario) {
-                Ok(session) => (self.running, self.past) = (Some((session, until)), Past::default()),
+                Ok(session) => {
+                    self.running = Some((session, until));
+                    self.past = Past::default();
+                }
                 Err(_) => self.done.push(None),
             }
             return true;
@@ -148,7 +154,8 @@ mod tests {
         entries.zip(pictures.done).map(|((stem, _), picture)| (*stem, picture.expect(stem))).collect()
     }
 
-    /// Returns the picture as text: A to F for the colours, small letters for what is not confirmed.
+    /// Renders a thumbnail as text. A row starts with `*` for a leader, `o` for another running node or `.` for a
+    /// crashed one. Cells are A to F by colour, or `#` without one. Unconfirmed cells are lower case, or `+`.
     fn text(picture: &Thumbnail) -> String {
         let cell = |cell: &Option<Cell>| match cell {
             None => ' ',
@@ -156,8 +163,8 @@ mod tests {
             Some(Cell { colour: None, confirmed: false }) => '+',
             Some(Cell { colour: Some(colour), confirmed }) => char::from(if *confirmed { b'A' } else { b'a' } + colour),
         };
-        let row = |(place, row): (usize, &Row)| {
-            let wall = if picture.cuts.contains(&place) { "-----\n" } else { "" };
+        let row = |(index, row): (usize, &Row)| {
+            let border = if picture.cuts.contains(&index) { "-----\n" } else { "" };
             let node = if row.leads {
                 '*'
             } else if row.up {
@@ -165,7 +172,7 @@ mod tests {
             } else {
                 '.'
             };
-            format!("{wall}{node} {}", row.cells.iter().map(cell).collect::<String>().trim_end())
+            format!("{border}{node} {}", row.cells.iter().map(cell).collect::<String>().trim_end())
         };
         let mark = if picture.violated { "\n≠" } else { "" };
         picture.rows.iter().enumerate().map(row).collect::<Vec<_>>().join("\n") + mark
@@ -174,7 +181,7 @@ mod tests {
     #[test]
     fn the_pictures_show_what_goes_wrong() {
         let pictures = pictures();
-        let shown = |stem: &str| text(&pictures.iter().find(|(own, _)| *own == stem).expect(stem).1);
+        let shown = |stem: &str| text(&pictures.iter().find(|(name, _)| *name == stem).expect(stem).1);
         assert_eq!(shown("raft-two-leaders"), "* AABBAba\no AABBAba\n-----\no AABBA#B\no AABBA#B\n* AABBA#B");
         assert_eq!(shown("fifo-two-orders"), "o AB\no BA\no AB");
         assert_eq!(shown("sequencer-one-order"), "* AB\no AB\no AB");

@@ -1,4 +1,4 @@
-//! The display list: shapes, texts and groups as plain data, in the order of painting.
+//! A display list: the shapes, texts and groups of a picture as plain data, in painting order.
 //!
 //! ```text
 //! the page's diagram ───┐           ┌─ the page's canvas
@@ -6,7 +6,8 @@
 //! a figure of the rows ─┘           └─ figure::svg
 //! ```
 //!
-//! Lengths are CSS pixels. A drawing knows no output format and no colour values: each painter has its own palette.
+//! Lengths are in CSS pixels. A drawing is independent of the output format. It names colours only by their roles,
+//! which each renderer maps to its own palette.
 
 mod path;
 mod style;
@@ -19,14 +20,14 @@ pub use text::{Align, Text};
 
 use consensus_stage::geometry::{Point, Rect};
 
-/// The outline of a shape.
+/// The geometry of a shape.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Form {
     Line(Point, Point),
     /// A closed outline.
     Polygon(Vec<Point>),
     Path(Path),
-    /// The middle and the radius.
+    /// The centre and the radius.
     Circle(Point, f64),
     /// A rectangle, and the radius of its corners.
     Box(Rect, f64),
@@ -36,32 +37,35 @@ pub enum Form {
 }
 
 impl Form {
-    fn move_down(&mut self, by: f64) {
+    fn move_down(&mut self, distance: f64) {
         match self {
-            Form::Line(from, to) => (from.y, to.y) = (from.y + by, to.y + by),
-            Form::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += by),
-            Form::Path(path) => path.move_down(by),
-            Form::Circle(at, _) | Form::Group(at, _) => at.y += by,
-            Form::Box(area, _) | Form::Text(Text { area, .. }) => area.y += by,
+            Form::Line(from, to) => {
+                from.y += distance;
+                to.y += distance;
+            }
+            Form::Polygon(corners) => corners.iter_mut().for_each(|corner| corner.y += distance),
+            Form::Path(path) => path.move_down(distance),
+            Form::Circle(position, _) | Form::Group(position, _) => position.y += distance,
+            Form::Box(area, _) | Form::Text(Text { area, .. }) => area.y += distance,
         }
     }
 }
 
-/// Something to paint.
+/// One item of the display list: a geometry and the style in which it is painted.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Shape {
     pub form: Form,
     pub style: Style,
-    /// Whether its coordinates are whole pixels. A file then needs no decimals for them.
+    /// Whether the coordinates are whole pixels, so that an exported file can omit their decimals.
     pub whole_pixels: bool,
 }
 
-/// A picture that is laid out.
+/// A picture that has been laid out and is ready to paint.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Drawing {
-    /// From back to front.
+    /// The shapes, from back to front.
     pub shapes: Vec<Shape>,
-    /// The space of the markers on the nodes' lines and of the crosses of lost messages.
+    /// The bounding boxes of the event markers in a space–time diagram, including the crosses of lost messages.
     pub(crate) marks: Vec<Rect>,
 }
 
@@ -81,19 +85,19 @@ impl Drawing {
         self.add(Form::Text(text), Style::filled(ink));
     }
 
-    /// Puts `other` in front.
+    /// Adds the shapes and marks of `other` on top of this drawing.
     pub(crate) fn append(&mut self, other: Drawing) {
         self.shapes.extend(other.shapes);
         self.marks.extend(other.marks);
     }
 
-    /// Puts the shapes of `other` in front, moved down by `down`.
-    pub(crate) fn append_lower(&mut self, mut other: Drawing, down: f64) {
-        other.shapes.iter_mut().for_each(|shape| shape.form.move_down(down));
+    /// Adds the shapes of `other` on top of this drawing, moved down by `distance`.
+    pub(crate) fn append_lower(&mut self, mut other: Drawing, distance: f64) {
+        other.shapes.iter_mut().for_each(|shape| shape.form.move_down(distance));
         self.shapes.extend(other.shapes);
     }
 
-    /// Puts the shapes of `other` in front, as one group.
+    /// Adds the shapes of `other` on top of this drawing, as one group whose coordinates are relative to `origin`.
     #[doc(hidden)]
     pub fn append_group(&mut self, other: Drawing, origin: Point) {
         self.add(Form::Group(origin, other.shapes), Style::default());

@@ -1,4 +1,5 @@
-//! Outlines that consist of straight lines, and the symbols that the stage and its figure both draw with them.
+//! Paths made of straight segments, as in SVG, with constructors for common symbols: a cross, a hexagon and an
+//! arrowhead.
 
 use consensus_stage::geometry::Point;
 
@@ -13,9 +14,9 @@ pub struct Path {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Segment {
     LineTo(Point),
-    /// A line of this width and height.
+    /// A line to the point at this `(dx, dy)` offset.
     LineBy(f64, f64),
-    /// A jump of this width and height, which draws nothing.
+    /// A move by this `(dx, dy)` offset, which draws nothing and starts a new subpath.
     MoveBy(f64, f64),
     /// A horizontal line to this `x`.
     HorizontalTo(f64),
@@ -23,7 +24,7 @@ pub enum Segment {
     VerticalTo(f64),
     /// A vertical line of this height.
     VerticalBy(f64),
-    /// A line back to the start of the path, or to the end of its last jump.
+    /// A line back to the start of the current subpath.
     Close,
 }
 
@@ -41,49 +42,50 @@ impl Path {
         Path { start, segments: points.into_iter().map(Segment::LineTo).collect() }
     }
 
-    /// Returns a diagonal cross that reaches `arm` from its middle to each side.
-    pub fn cross(middle: Point, arm: f64) -> Path {
+    /// Returns a diagonal cross that extends by `arm` from `centre` along both axes.
+    pub fn cross(centre: Point, arm: f64) -> Path {
         let size = 2.0 * arm;
         Path {
-            start: Point { x: middle.x - arm, y: middle.y - arm },
+            start: Point { x: centre.x - arm, y: centre.y - arm },
             segments: vec![Segment::LineBy(size, size), Segment::MoveBy(0.0, -size), Segment::LineBy(-size, size)],
         }
     }
 
     /// Returns the symbol of a leader and of its no-op: a hexagon with a corner at the top.
-    pub fn hexagon(middle: Point, radius: f64) -> Path {
+    pub fn hexagon(centre: Point, radius: f64) -> Path {
         let corners = [(0.0, -1.0), (0.87, -0.5), (0.87, 0.5), (0.0, 1.0), (-0.87, 0.5), (-0.87, -0.5)];
-        let [top, others @ ..] = corners.map(|(x, y)| Point { x: middle.x + radius * x, y: middle.y + radius * y });
+        let [top, others @ ..] = corners.map(|(x, y)| Point { x: centre.x + radius * x, y: centre.y + radius * y });
         Path::through(top, others).closed()
     }
 
     /// Returns an arrowhead to be filled. `back` is the vector of length 1 that points from the tip along the shaft.
     pub fn arrowhead(tip: Point, back: Point, length: f64, width: f64) -> Path {
-        let (Point { x, y }, half) = (back, width / 2.0);
-        let side = Segment::LineBy(length * x - half * y, length * y + half * x);
+        let Point { x, y } = back;
+        let half_width = width / 2.0;
+        let side = Segment::LineBy(length * x - half_width * y, length * y + half_width * x);
         Path { start: tip, segments: vec![side, Segment::LineBy(width * y, -width * x)] }
     }
 
     /// Returns the commands that draw the path, beginning with the move to its start.
     pub fn commands(&self) -> impl Iterator<Item = PathCommand> {
         let mut subpath_start = self.start;
-        let mut at = self.start;
+        let mut current = self.start;
         let segments = self.segments.iter().map(move |segment| {
-            at = match *segment {
+            current = match *segment {
                 Segment::LineTo(point) => point,
-                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: at.x + x, y: at.y + y },
-                Segment::HorizontalTo(x) => Point { x, ..at },
-                Segment::VerticalTo(y) => Point { y, ..at },
-                Segment::VerticalBy(y) => Point { y: at.y + y, ..at },
+                Segment::LineBy(x, y) | Segment::MoveBy(x, y) => Point { x: current.x + x, y: current.y + y },
+                Segment::HorizontalTo(x) => Point { x, ..current },
+                Segment::VerticalTo(y) => Point { y, ..current },
+                Segment::VerticalBy(y) => Point { y: current.y + y, ..current },
                 Segment::Close => subpath_start,
             };
             match segment {
                 Segment::MoveBy(..) => {
-                    subpath_start = at;
-                    PathCommand::MoveTo(at)
+                    subpath_start = current;
+                    PathCommand::MoveTo(current)
                 }
                 Segment::Close => PathCommand::Close,
-                _ => PathCommand::LineTo(at),
+                _ => PathCommand::LineTo(current),
             }
         });
         std::iter::once(PathCommand::MoveTo(self.start)).chain(segments)
@@ -95,11 +97,11 @@ impl Path {
         self
     }
 
-    pub(super) fn move_down(&mut self, by: f64) {
-        self.start.y += by;
+    pub(super) fn move_down(&mut self, distance: f64) {
+        self.start.y += distance;
         for segment in &mut self.segments {
             if let Segment::LineTo(Point { y, .. }) | Segment::VerticalTo(y) = segment {
-                *y += by;
+                *y += distance;
             }
         }
     }

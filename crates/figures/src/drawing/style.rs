@@ -1,20 +1,24 @@
-//! How shapes are painted. A style names the roles of its colours, so one drawing suits both colour schemes and paper.
+//! The fill and stroke styles of shapes. A style names its colours by role ([`Ink`]), so one drawing works in the light
+//! theme, in the dark theme and in print.
 
-/// The role of a colour. The painter knows the colour.
+/// The role of a colour. Each renderer maps it to an actual colour.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {
+    /// The background.
     Paper,
+    /// The main foreground colour.
     Text,
+    /// A muted foreground colour, for secondary text and lines.
     Soft,
-    /// Lines that guide the eye.
+    /// Axes, grid lines and other guide lines.
     Guide,
-    /// The background of a time without a leader.
+    /// The background of a period without a leader.
     Shade,
-    /// Faults, refusals and violations.
+    /// Faults, rejections and violations.
     Alarm,
     /// The messages of an election.
     Vote,
-    /// The messages that carry a command with this colour.
+    /// A command, or a message that carries one. The number is an index into the palette.
     Command(u8),
 }
 
@@ -58,7 +62,7 @@ impl Stroke {
 pub struct Style {
     pub fill: Option<Ink>,
     pub stroke: Option<Stroke>,
-    /// Whether it is translucent, because other shapes matter more.
+    /// Whether the shape is translucent, to de-emphasise it.
     pub faint: bool,
     /// Whether the fill is the pale variant of its ink, like the inside of a committed entry.
     pub pale: bool,
@@ -81,7 +85,7 @@ impl Style {
         Style { stroke: Some(stroke), ..Style::default() }
     }
 
-    /// Returns the style of an outline that is filled with the colour of the paper.
+    /// Returns the style of an outline that is filled with the background colour.
     #[doc(hidden)]
     pub fn outlined(stroke: Stroke) -> Style {
         Style { stroke: Some(stroke), ..Style::filled(Ink::Paper) }

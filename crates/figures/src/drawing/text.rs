@@ -1,21 +1,26 @@
-//! The texts of a drawing.
+//! A single line of text in a drawing, with its bounding box and alignment.
 
 use consensus_stage::geometry::{Point, Rect};
 use consensus_stage::text::Font;
+
+/// The distance from the vertical centre of a text to its baseline, as a fraction of the font size.
+const BASELINE_FRACTION: f64 = 0.33;
+/// That distance in drawings with whole-pixel coordinates, as a percentage of the line height.
+const WHOLE_PIXEL_BASELINE_PERCENT: f64 = 36.0;
 
 /// One line of text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Text {
     pub words: String,
-    /// The space that it needs in the widest common font.
+    /// The bounding box of the text in the widest common font.
     pub area: Rect,
     pub size: f64,
     pub bold: bool,
-    /// The side of its area at which it is aligned. This shows in a narrower font.
+    /// The alignment within `area`, which matters if the actual font is narrower.
     pub align: Align,
 }
 
-/// A side of an area, or its middle.
+/// The horizontal alignment of a text.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Align {
     Left,
@@ -24,20 +29,21 @@ pub enum Align {
 }
 
 impl Text {
-    /// Returns a text whose side `align` is at a point, at half its height.
+    /// Creates a text that is vertically centred on `anchor`, and horizontally aligned to it according to `align`.
     #[doc(hidden)]
-    pub fn new(words: &str, at: Point, align: Align, font: Font) -> Text {
-        let (width, size) = (f64::from(font.width(words)), f64::from(font.0));
+    pub fn new(words: &str, anchor: Point, align: Align, font: Font) -> Text {
+        let Font(size, bold) = font;
+        let width = f64::from(font.width(words));
         let x = match align {
-            Align::Left => at.x + width / 2.0,
-            Align::Middle => at.x,
-            Align::Right => at.x - width / 2.0,
+            Align::Left => anchor.x + width / 2.0,
+            Align::Middle => anchor.x,
+            Align::Right => anchor.x - width / 2.0,
         };
-        let area = Rect::around(Point { x, ..at }, width, line_height(font));
-        Text { words: words.to_owned(), area, size, bold: font.1, align }
+        let area = Rect::around(Point { x, ..anchor }, width, line_height(font));
+        Text { words: words.to_owned(), area, size: f64::from(size), bold, align }
     }
 
-    /// Returns the point on its side `align`, at half its height.
+    /// Returns the point to which the text is aligned: its centre, or the middle of its left or right edge.
     pub fn anchor(&self) -> Point {
         let middle = self.area.middle();
         match self.align {
@@ -49,7 +55,12 @@ impl Text {
 
     /// Returns the `y` of the baseline. With `whole_pixels`, it is a whole number of pixels below the anchor.
     pub(crate) fn baseline(&self, whole_pixels: bool) -> f64 {
-        self.anchor().y + if whole_pixels { ((self.size + 1.0) * 36.0 / 100.0).trunc() } else { 0.33 * self.size }
+        let offset = if whole_pixels {
+            ((self.size + 1.0) * WHOLE_PIXEL_BASELINE_PERCENT / 100.0).trunc()
+        } else {
+            BASELINE_FRACTION * self.size
+        };
+        self.anchor().y + offset
     }
 }
 

@@ -1,101 +1,110 @@
-//! Gives the nodes of a log their lines, and the messages of some events their arrows.
+//! Lays out the space–time diagram of an imported message log: a vertical line (lane) for each node, a row for each
+//! visible event, and an arrow for each message. Lengths are in pixels.
 
 use consensus_engine::internal::audit::{Kind, Log};
 use consensus_stage::geometry::{Point, point};
 use consensus_stage::text;
 
-/// The height of the names above the lines, px.
+/// The height of the header, which shows the nodes' names.
 pub const HEAD: f64 = 32.0;
-/// The height of an event's row, px. In a narrow window, its words take more lines.
-const ROW: f64 = 44.0;
-const NARROW_ROW: f64 = 120.0;
-const NARROW: f64 = 700.0;
-/// The share of the width that the lines take.
-const SHARE: f64 = 0.34;
-/// How far an arrow whose other end is not shown stays from that end's line, px.
-const GAP: f64 = 10.0;
-/// The least and the greatest distance of two lines, and the size of the font of their names, px.
-const LANE: (f64, f64) = (26.0, 72.0);
-const FONT: f64 = 13.5;
+const ROW_HEIGHT: f64 = 44.0;
+/// The row height in a narrow window, where an event's description wraps.
+const NARROW_ROW_HEIGHT: f64 = 120.0;
+/// The width below which a window counts as narrow.
+const NARROW_WIDTH: f64 = 700.0;
+/// The fraction of the width that the lanes take. The events' descriptions take the rest.
+const LANES_FRACTION: f64 = 0.34;
+/// The gap between a stub and the peer's lane. A stub is the arrow of a message of which only one end is visible.
+const STUB_GAP: f64 = 10.0;
+/// The vertical extent of a stub.
+const STUB_HEIGHT: f64 = 0.4 * ROW_HEIGHT;
+const MIN_LANE_WIDTH: f64 = 26.0;
+const MAX_LANE_WIDTH: f64 = 72.0;
+const NAME_FONT_SIZE: f64 = 13.5;
+/// The minimum gap between the names of neighbouring lanes.
+const NAME_GAP: f64 = 2.0;
 
-/// The way of a message.
+/// The arrow of a message.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Arrow {
     pub from: Point,
     pub to: Point,
-    /// Whether its other end is on the page. Otherwise it stops short of that end's line.
+    /// Whether both the send and the receipt are visible. Otherwise the arrow does not touch the peer's lane.
     pub is_whole: bool,
-    /// Whether the log has no receipt of it.
+    /// Whether the log has no receipt of the message.
     pub is_lost: bool,
 }
 
-/// The lines of all nodes, with a row for each of some events.
+/// The coordinates of the lanes, events and arrows.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Diagram {
     pub width: f64,
     /// The height of a row.
     pub row: f64,
-    /// The position and the name of each line.
+    /// The x coordinate and the node name of each lane.
     pub lanes: Vec<(f64, String)>,
-    /// The place of each event.
+    /// The location of each event.
     pub points: Vec<Point>,
     pub arrows: Vec<Arrow>,
 }
 
 impl Diagram {
-    /// Returns whether the words of an event take several lines.
+    /// Returns whether the diagram has the taller rows of a narrow window.
     pub fn is_narrow(&self) -> bool {
-        self.row > ROW
+        self.row > ROW_HEIGHT
     }
 
-    /// Lays out `events` beside their words, if possible within `width` for both.
+    /// Lays out `events`. `width` is the space for the diagram and the events' descriptions together.
     pub fn of(log: &Log, events: &[usize], width: f64) -> Diagram {
-        let height = if width < NARROW { NARROW_ROW } else { ROW };
-        let lane = (SHARE * width / log.nodes().len() as f64).clamp(LANE.0, LANE.1).floor();
-        let x = |node: usize| lane * (node as f64 + 0.5);
-        let at = |row: usize| point(x(log.event(events[row]).node), height * (row as f64 + 0.5));
-        let row_of = |event: usize| events.iter().position(|own| *own == event);
+        let row_height = if width < NARROW_WIDTH { NARROW_ROW_HEIGHT } else { ROW_HEIGHT };
+        let lane_width =
+            (LANES_FRACTION * width / log.nodes().len() as f64).clamp(MIN_LANE_WIDTH, MAX_LANE_WIDTH).floor();
+        let lane_x = |node: usize| lane_width * (node as f64 + 0.5);
+        let point_of = |row: usize| point(lane_x(log.event(events[row]).node), row_height * (row as f64 + 0.5));
+        let row_of = |event: usize| events.iter().position(|visible| *visible == event);
         let arrow = |row: usize| {
-            let (event, own) = (log.event(events[row]), at(row));
-            let peer = x(event.peer?);
-            let near_peer = |down: f64| point(peer + GAP.copysign(own.x - peer), own.y + down * ROW);
-            let is_answered = events.iter().any(|other| log.event(*other).partner == Some(events[row]));
+            let event = log.event(events[row]);
+            let here = point_of(row);
+            let peer_x = lane_x(event.peer?);
+            let stub_end = |dy: f64| point(peer_x + STUB_GAP.copysign(here.x - peer_x), here.y + dy);
+            let is_partner_visible = events.iter().any(|other| log.event(*other).partner == Some(events[row]));
             let (from, to, is_whole) = match (event.kind, event.partner.and_then(row_of)) {
-                (Kind::Receive, Some(sending)) => (at(sending), own, true),
-                (Kind::Receive, None) => (near_peer(-0.4), own, false),
-                (Kind::Send, _) if !is_answered => (own, near_peer(0.4), false),
+                (Kind::Receive, Some(send_row)) => (point_of(send_row), here, true),
+                (Kind::Receive, None) => (stub_end(-STUB_HEIGHT), here, false),
+                (Kind::Send, _) if !is_partner_visible => (here, stub_end(STUB_HEIGHT), false),
                 _ => return None,
             };
             Some(Arrow { from, to, is_whole, is_lost: event.kind == Kind::Send && event.partner.is_none() })
         };
         Diagram {
-            width: lane * log.nodes().len() as f64,
-            row: height,
-            lanes: (0..).map(x).zip(short_names(log.nodes(), lane - 2.0)).collect(),
-            points: (0..events.len()).map(at).collect(),
+            width: lane_width * log.nodes().len() as f64,
+            row: row_height,
+            lanes: (0..).map(lane_x).zip(short_names(log.nodes(), lane_width - NAME_GAP)).collect(),
+            points: (0..events.len()).map(point_of).collect(),
             arrows: (0..events.len()).filter_map(arrow).collect(),
         }
     }
 }
 
-/// Returns names that fit a width. If one is too long, each begins where the names first differ, as addresses do, or
-/// else keeps its end.
+/// Shortens the names to fit `width`. If any is too long, all lose their common prefix, such as the start of an IP
+/// address. They are then truncated at the end, or at the start if that would make two of them equal.
 pub(super) fn short_names(names: &[String], width: f64) -> Vec<String> {
-    let fits = |name: &str| text::width(name, FONT, true) <= width;
-    let is_shared = |end: &usize| names.iter().all(|name| name.len() > *end && name.starts_with(&names[0][..*end]));
-    let shared = names[0].char_indices().map(|(at, _)| at).rfind(is_shared).unwrap_or(0);
-    let start = if names.iter().all(|name| fits(name)) { 0 } else { shared };
-    let cut = |remove: fn(&str) -> &str| {
-        let short = |name: &String| {
+    let fits = |name: &str| text::width(name, NAME_FONT_SIZE, true) <= width;
+    let is_common_prefix =
+        |end: &usize| names.iter().all(|name| name.len() > *end && name.starts_with(&names[0][..*end]));
+    let prefix_len = names[0].char_indices().map(|(offset, _)| offset).rfind(is_common_prefix).unwrap_or(0);
+    let start = if names.iter().all(|name| fits(name)) { 0 } else { prefix_len };
+    let truncate_all = |drop_char: fn(&str) -> &str| {
+        let truncate = |name: &String| {
             let mut short = &name[start..];
             while !short.is_empty() && !fits(short) {
-                short = remove(short);
+                short = drop_char(short);
             }
             short.to_owned()
         };
-        Vec::from_iter(names.iter().map(short))
+        Vec::from_iter(names.iter().map(truncate))
     };
-    let heads = cut(|name| &name[..name.floor_char_boundary(name.len() - 1)]);
-    let differ = (0..heads.len()).all(|at| !heads[..at].contains(&heads[at]));
-    if differ { heads } else { cut(|name| &name[name.ceil_char_boundary(1)..]) }
+    let heads = truncate_all(|name| &name[..name.floor_char_boundary(name.len() - 1)]);
+    let are_distinct = (0..heads.len()).all(|index| !heads[..index].contains(&heads[index]));
+    if are_distinct { heads } else { truncate_all(|name| &name[name.ceil_char_boundary(1)..]) }
 }

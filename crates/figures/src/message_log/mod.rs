@@ -1,6 +1,8 @@
-//! The message log of another program: which of its events are shown, and the space–time diagram of those.
+//! The model of the log viewer, in which users open the message log of their own Raft implementation. This module
+//! parses the log files and audits them, that is, checks them against Raft's rules.
 //!
-//! Time runs downwards, so that each event has a row with its words, as in the log itself.
+//! [`Selection`] filters the events, and [`Diagram`] lays them out. Time runs downwards, with one row per event, as in
+//! the log itself.
 
 mod diagram;
 mod selection;
@@ -14,39 +16,40 @@ pub use selection::{PAGE, Scope, Selection};
 use consensus_engine::internal::audit::{Finding, Log, Names, Reader, Report, UnknownName};
 use std::rc::Rc;
 
-/// A log with one mistake.
+/// The file name and contents of an example log, in which a node votes twice in one term.
 pub const EXAMPLE: (&str, &str) = ("raft-two-votes.log", include_str!("../../logs/raft-two-votes.log"));
-/// The most bytes of all files that the page reads together.
+/// The maximum total size of the files that are opened together, in bytes.
 pub const MOST_BYTES: usize = 128 << 20;
-/// The most types of message that can be filtered.
-const MOST_TYPES: usize = 24;
+/// The maximum number of message types that the filter offers.
+const MAX_MESSAGE_TYPES: usize = 24;
 
-/// The names and the bytes of some files.
+/// The name and contents of each file.
 type Files = Vec<(String, Vec<u8>)>;
 
-/// A name of the visitor's program, and the meaning that the visitor has given to it.
+/// A name in the log that the audit does not recognise, and the standard name to which the user has mapped it, if any.
 pub type Naming = (UnknownName, Option<&'static str>);
 
-/// A log that has been read and judged.
+/// A parsed log with its audit report.
 pub struct Opened {
     pub log: Log,
     pub report: Report,
     /// The types of its messages, in the order in which they first appear.
     pub types: Vec<String>,
+    /// The file names.
     pub files: Vec<String>,
-    /// The names that the audit does not know by itself.
+    /// The unrecognised names, with the user's mappings.
     pub names: Vec<Naming>,
-    /// The files, if they may have to be read again with other names.
+    /// The original files, for parsing them again when a mapping changes. Empty if all names are recognised.
     sources: Rc<Files>,
 }
 
 impl Opened {
-    /// Reads files with their names. An error is one sentence.
+    /// Parses and audits the files. An error is a sentence to show to the user.
     pub fn read(files: Files) -> Result<Opened, String> {
         Opened::read_with(Rc::new(files), Vec::new())
     }
 
-    /// Reads the files again, with these meanings of their names.
+    /// Parses and audits the files again, with new mappings for the unrecognised names.
     pub fn renamed(&self, names: Vec<Naming>) -> Result<Opened, String> {
         Opened::read_with(self.sources.clone(), names)
     }
@@ -54,7 +57,9 @@ impl Opened {
     fn read_with(sources: Rc<Files>, mut names: Vec<Naming>) -> Result<Opened, String> {
         let mut known = Names::default();
         for (unknown, meaning) in &names {
-            meaning.map_or(Ok(()), |meaning| known.add(&unknown.name, meaning))?;
+            if let Some(meaning) = *meaning {
+                known.add(&unknown.name, meaning)?;
+            }
         }
         let mut reader = Reader::with_names(known);
         for (name, bytes) in sources.iter() {
@@ -63,13 +68,13 @@ impl Opened {
         let log = reader.finish()?;
         let mut types: Vec<String> = Vec::new();
         for name in (0..log.len()).map(|event| log.message_type(event)) {
-            if !name.is_empty() && types.len() < MOST_TYPES && !types.iter().any(|own| own == name) {
+            if !name.is_empty() && types.len() < MAX_MESSAGE_TYPES && !types.iter().any(|listed| listed == name) {
                 types.push(name.to_owned());
             }
         }
         let report = log.report();
         for unknown in &report.unknown_names {
-            if !names.iter().any(|(own, _)| own.name == unknown.name && own.meanings() == unknown.meanings()) {
+            if !names.iter().any(|(listed, _)| listed.name == unknown.name && listed.meanings() == unknown.meanings()) {
                 names.push((unknown.clone(), None));
             }
         }
@@ -83,7 +88,7 @@ impl Opened {
         Opened::read(vec![(EXAMPLE.0.to_owned(), EXAMPLE.1.into())])
     }
 
-    /// Returns what the page opens at: the finding, or else the first suspicion.
+    /// Returns the finding to show first: the proven rule violation, or else the first suspected one.
     pub fn focus(&self) -> Option<&Finding> {
         self.report.audit.finding.as_ref().or(self.report.suspicions.first().map(|suspicion| &suspicion.finding))
     }

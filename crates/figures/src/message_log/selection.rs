@@ -1,4 +1,5 @@
-//! Chooses the events of a log that are shown.
+//! Filters and paginates the events of an imported message log for the log viewer. Events are identified by their
+//! indices in the log.
 
 use super::Opened;
 use consensus_engine::internal::audit::{Kind, Log};
@@ -16,12 +17,13 @@ pub enum Scope {
     All,
 }
 
-/// What the visitor has chosen.
+/// The user's current filters, selected event and page.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Selection {
     pub scope: Scope,
+    /// The selected event.
     pub chosen: Option<usize>,
-    /// The only node whose events and messages are shown.
+    /// If set, only events that involve this node are shown.
     pub node: Option<usize>,
     /// The types of message that are left out.
     pub hidden: Vec<String>,
@@ -30,7 +32,8 @@ pub struct Selection {
 }
 
 impl Selection {
-    /// Returns the first selection: the causes of a mistake, the last commit of a stalled run, or else the beginning of the log.
+    /// Returns the initial selection: the causes of a finding, the last commit of a stalled run, or else the start of
+    /// the log.
     pub fn of(opened: &Opened) -> Selection {
         let chosen = opened.focus().map(|finding| finding.event);
         let scope = if chosen.is_some() { Scope::Causes } else { Scope::All };
@@ -38,54 +41,63 @@ impl Selection {
         Selection { scope, chosen, node: None, hidden: Vec::new(), last }
     }
 
-    /// Returns it with another scope, and with the page of the event that the scope is about.
+    /// Returns a copy with another scope, moved to the page of the selected event.
     pub fn within(&self, scope: Scope, opened: &Opened) -> Selection {
         let chosen = if scope == Scope::Causes { Selection::of(opened).chosen } else { self.chosen };
         Selection { scope, chosen, last: chosen.unwrap_or(self.last), ..self.clone() }
     }
 
-    /// Returns all events that pass, in their order. The chosen one passes every filter.
+    /// Returns the events in scope that pass the filters, in log order. The selected event passes every filter.
     pub fn events(&self, opened: &Opened) -> Vec<usize> {
         let log = &opened.log;
-        let within = match (self.scope, self.chosen, opened.focus()) {
+        let in_scope = match (self.scope, self.chosen, opened.focus()) {
             (Scope::Causes, _, Some(finding)) => {
-                let mut within = vec![false; finding.event + 1];
+                let mut in_scope = vec![false; finding.event + 1];
                 for event in finding.evidence.iter().chain([&finding.event]) {
                     for end in log.event(*event).partner.iter().chain([event]) {
-                        within.get_mut(*end).into_iter().for_each(|own| *own = true);
+                        if let Some(is_in_scope) = in_scope.get_mut(*end) {
+                            *is_in_scope = true;
+                        }
                     }
                 }
-                within
+                in_scope
             }
-            (Scope::Past, Some(chosen), _) => past(log, chosen),
+            (Scope::Past, Some(chosen), _) => causal_past(log, chosen),
             _ => vec![true; log.len()],
         };
-        let passes = |index: &usize| {
+        let passes_filters = |index: &usize| {
             let event = log.event(*index);
             self.node.is_none_or(|node| event.node == node || event.peer == Some(node))
                 && !self.hidden.iter().any(|name| name == log.message_type(*index))
         };
-        (0..within.len()).filter(|index| within[*index] && (self.chosen == Some(*index) || passes(index))).collect()
+        (0..in_scope.len())
+            .filter(|index| in_scope[*index] && (self.chosen == Some(*index) || passes_filters(index)))
+            .collect()
     }
 
-    /// Returns the places of the page among `events`.
+    /// Returns the range of `events` that the current page shows.
     pub fn page(&self, events: &[usize]) -> std::ops::Range<usize> {
         let end = events.partition_point(|event| *event <= self.last).max(PAGE).min(events.len());
         end.saturating_sub(PAGE)..end
     }
 }
 
-/// Returns, for each event up to `last`, whether it happens before that one, or is that one.
-fn past(log: &Log, last: usize) -> Vec<bool> {
-    let (mut within, mut reached) = (vec![false; last + 1], vec![false; log.nodes().len()]);
-    within[last] = true;
+/// Returns, for each event up to and including `last`, whether it is `last` or happens before it in Lamport's sense.
+fn causal_past(log: &Log, last: usize) -> Vec<bool> {
+    let mut in_past = vec![false; last + 1];
+    in_past[last] = true;
+    // Scan backwards. Once one event of a node is in the causal past, so are all its earlier events.
+    let mut is_node_reached = vec![false; log.nodes().len()];
     for index in (0..=last).rev() {
         let event = log.event(index);
-        reached[event.node] |= within[index];
-        within[index] = reached[event.node];
-        if let (true, Kind::Receive, Some(sending)) = (within[index], event.kind, event.partner) {
-            within[sending] = true;
+        is_node_reached[event.node] |= in_past[index];
+        in_past[index] = is_node_reached[event.node];
+        if in_past[index]
+            && event.kind == Kind::Receive
+            && let Some(send) = event.partner
+        {
+            in_past[send] = true;
         }
     }
-    within
+    in_past
 }

@@ -1,4 +1,5 @@
-//! The words about a message log.
+//! The user-facing text of the log viewer, which checks the message log of a user's own program against Raft's rules. A
+//! *finding* is a proven violation of a rule, and a *suspicion* is one that the log suggests but does not prove.
 
 use super::{Opened, Scope};
 use consensus_engine::internal::audit::{Fact, Report, Suspicion, UnknownName};
@@ -25,9 +26,10 @@ pub const OWN_RAFT: &str = "Debug your own Raft in Go, Java, Python or Rust";
 pub const UNKNOWN_NAMES: &str = "Names that the audit does not know";
 pub const NO_MEANING: &str = "unknown";
 pub const CHECK_AGAIN: &str = "Check again";
-const STALL: &str = "A partition can have the same effect as a bug, so these facts blame no node.";
-const ONE_RUN: &str = "Progress is not checked, and a bug may appear in only a few runs.";
+const STALL_CAVEAT: &str = "A partition can have the same effect as a bug, so these facts blame no node.";
+const SINGLE_RUN_CAVEAT: &str = "Progress is not checked, and a bug may appear in only a few runs.";
 
+/// Returns the label of a scope.
 pub fn scope(scope: Scope) -> &'static str {
     match scope {
         Scope::Causes => "Causes",
@@ -36,12 +38,12 @@ pub fn scope(scope: Scope) -> &'static str {
     }
 }
 
-/// Says what has been read.
+/// Describes the opened log: its files, and its numbers of events and nodes.
 pub fn origin(opened: &Opened, is_example: bool) -> String {
+    if is_example {
+        return "Find the first mistake in the message log of your own Raft. This is an example.".to_owned();
+    }
     let files = match &opened.files[..] {
-        _ if is_example => {
-            return "Find the first mistake in the message log of your own Raft. This is an example.".to_owned();
-        }
         few @ ([_] | [_, _] | [_, _, _]) => joined(few),
         many => format!("{} files", many.len()),
     };
@@ -49,31 +51,34 @@ pub fn origin(opened: &Opened, is_example: bool) -> String {
     format!("{files}: {events} of {}", count(opened.log.nodes().len(), "node", "nodes"))
 }
 
-/// Returns the title and the sentence of the verdict.
+/// Returns the title and the explanation of the audit's verdict.
 pub fn verdict(report: &Report) -> (String, String) {
-    let (title, lead) = match (&report.audit.finding, report.suspicions.first()) {
+    let (title, explanation) = match (&report.audit.finding, report.suspicions.first()) {
         (Some(finding), _) => return (format!("Broken rule: {}", finding.rule), finding.sentence.clone()),
-        (_, Some(first)) => return (format!("Suspicion: {}", first.finding.rule), suspicion(first)),
+        (_, Some(first)) => return (format!("Suspicion: {}", first.finding.rule), describe_suspicion(first)),
         _ if !report.audit.is_raft => (
             "Who told whom",
             "No rule of Raft is checked, because no message that was read has a term and a type such as RequestVote or AppendEntries.",
         ),
-        _ if !report.stall.is_empty() => ("No broken rule was found, but the commits stop.", STALL),
-        _ if report.audit.unchecked.is_empty() => ("This run breaks no rule.", ONE_RUN),
-        _ => ("No broken rule was found, but the check is incomplete.", ONE_RUN),
+        _ if !report.stall.is_empty() => ("No broken rule was found, but the commits stop.", STALL_CAVEAT),
+        _ if report.audit.unchecked.is_empty() => ("This run breaks no rule.", SINGLE_RUN_CAVEAT),
+        _ => ("No broken rule was found, but the check is incomplete.", SINGLE_RUN_CAVEAT),
     };
-    (title.to_owned(), lead.to_owned())
+    (title.to_owned(), explanation.to_owned())
 }
 
-fn suspicion(Suspicion { finding, guess, remedy, .. }: &Suspicion) -> String {
+fn describe_suspicion(Suspicion { finding, guess, remedy, .. }: &Suspicion) -> String {
     format!("{} {guess} {remedy}", finding.sentence)
 }
 
-/// Returns what the verdict leaves out: further suspicions, the facts of a stalled run, and the rules that were not checked.
+/// Returns what the verdict leaves out: further suspicions, the facts of a stalled run, and the rules that were not
+/// checked.
 pub fn notes(opened: &Opened) -> Vec<String> {
     let Report { audit, suspicions, stall, .. } = &opened.report;
     let further = suspicions.iter().skip(audit.finding.is_none().into());
-    let further = further.map(|own| format!("Suspicion at {}: {}", place(opened, own.finding.event), suspicion(own)));
+    let further = further.map(|suspicion| {
+        format!("Suspicion at {}: {}", place(opened, suspicion.finding.event), describe_suspicion(suspicion))
+    });
     let facts = stall.iter().map(|Fact { sentence, event, .. }| match event {
         Some(event) => format!("{sentence} See {}.", place(opened, *event)),
         None => sentence.clone(),
@@ -81,12 +86,12 @@ pub fn notes(opened: &Opened) -> Vec<String> {
     further.chain(facts).chain(audit.unchecked.iter().cloned()).collect()
 }
 
-/// Returns the mark of the event that the page opens at.
+/// Returns the label for the event that the verdict is about.
 pub fn mark(report: &Report) -> &'static str {
     if report.audit.finding.is_some() { "breaks the rule" } else { "may break the rule" }
 }
 
-/// Says what an unknown name is the name of.
+/// Describes what an unrecognised name denotes: a field, a kind of event or a message type.
 pub fn kind_of_name(unknown: &UnknownName) -> String {
     match &unknown.field_of {
         Some(message) => format!("a field of {message}"),
@@ -95,15 +100,15 @@ pub fn kind_of_name(unknown: &UnknownName) -> String {
     }
 }
 
-/// Says which of `all` events the page shows.
-pub fn position(page: &std::ops::Range<usize>, all: usize) -> String {
-    match all {
+/// Describes the range of events on the current page, as in "11 to 20 of 57".
+pub fn position(page: &std::ops::Range<usize>, total: usize) -> String {
+    match total {
         0 => "No event passes the filters.".to_owned(),
-        _ => format!("{} to {} of {}", thousands(page.start + 1), thousands(page.end), thousands(all)),
+        _ => format!("{} to {} of {}", thousands(page.start + 1), thousands(page.end), thousands(total)),
     }
 }
 
-/// Says where an event is written. The name of a single file goes without saying.
+/// Returns the line of an event in the log, with the file name if there are several files.
 pub fn place(opened: &Opened, event: usize) -> String {
     match opened.files.len() {
         1 => format!("line {}", opened.log.file_and_line(event).1),

@@ -1,8 +1,9 @@
-//! The released names of the page's space–time diagram.
+//! Re-exports the web page's space–time diagram under the names that earlier releases published, such as `History`, for
+//! backward compatibility.
 
 pub use crate::spacetime::diagram::{FAR_US, STEP, SpacetimeDiagram as History, Window, following};
 
-/// Items for the page. They are not offered to programs.
+/// Items that only the web page uses. They are not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use super::{History, Window};

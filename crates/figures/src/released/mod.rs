@@ -1,5 +1,5 @@
-//! The types of earlier releases that the core has outgrown, with the conversions to them. Each is re-exported at its
-//! released path.
+//! Backward compatibility: types and names that earlier releases published and that this crate no longer uses
+//! internally, with the conversions to them. Each is re-exported at its original public path.
 
 pub mod history;
 pub mod shapes;

@@ -1,27 +1,32 @@
-//! Partitions and cuts, as far as a diagram shows them: where they stop a message, and where their lines run.
+//! Network partitions and cut links in a space–time diagram: where they stop a message's arrow, and where the borders
+//! between the sides of a partition are drawn. Each node is a horizontal line, and events are identified by number.
 
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{MessageRecord, World};
 use consensus_stage::state::run;
 
-/// The partition or cut in the way of a message.
+/// A partition or cut link that blocks one message.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Barrier {
-    /// The event since which it stops the message, and the one that has removed it.
+    /// The event from which the message is blocked.
     pub since: u32,
+    /// The event that removed the barrier, if any.
     pub until: Option<u32>,
-    /// The nodes behind it, as seen from the sender.
-    beyond: NodeSet,
+    /// The nodes on the far side of the barrier, as seen from the sender.
+    far_side: NodeSet,
 }
 
 impl Barrier {
-    /// Returns what is in the way of a message after the last event of `world`.
+    /// Returns the barrier that currently blocks a message in `world`, if any.
     pub fn of(world: &World, MessageRecord { from, to, .. }: MessageRecord) -> Option<Barrier> {
         let network = world.network();
-        network.blocked(from, to).then(|| Barrier {
+        if !network.blocked(from, to) {
+            return None;
+        }
+        Some(Barrier {
             since: world.events().saturating_sub(1),
             until: None,
-            beyond: run::nodes(world).filter(|node| *node == to || network.is_parted(from, *node)).collect(),
+            far_side: run::nodes(world).filter(|node| *node == to || network.is_parted(from, *node)).collect(),
         })
     }
 
@@ -29,33 +34,36 @@ impl Barrier {
         Barrier { until: Some(event), ..self }
     }
 
-    /// Returns what it has done before the event `end`.
+    /// Returns the barrier as it was before the event `end`, or `None` if it did not exist yet.
     pub fn before(self, end: u32) -> Option<Barrier> {
-        (self.since < end).then(|| Barrier { until: self.until.filter(|until| *until < end), ..self })
+        if self.since >= end {
+            return None;
+        }
+        Some(Barrier { until: self.until.filter(|until| *until < end), ..self })
     }
 
-    /// Returns the height at which it stops an arrow from the height `from` to the height `to`: halfway before the first
-    /// line behind it. `rows` are the heights of the nodes' lines.
-    pub fn height(&self, rows: &[f64], from: f64, to: f64) -> f64 {
-        let side = (to - from).signum();
-        let ahead = |y: &f64| (y - from) * side;
-        let behind = self.beyond.iter().filter_map(|node| rows.get(node.index())).map(ahead);
-        let first = behind.filter(|distance| *distance > 0.0).fold(ahead(&to), f64::min);
-        let last = rows.iter().map(ahead).filter(|distance| *distance < first).fold(0.0, f64::max);
-        from + side * (first + last) / 2.0
+    /// Returns the y coordinate at which an arrow from `from_y` to `to_y` is stopped: halfway between the first node on
+    /// the far side and the node before it. `rows` holds each node's y coordinate.
+    pub fn height(&self, rows: &[f64], from_y: f64, to_y: f64) -> f64 {
+        let direction = (to_y - from_y).signum();
+        let distance_to = |y: &f64| (y - from_y) * direction;
+        let far_distances = self.far_side.iter().filter_map(|node| rows.get(node.index())).map(distance_to);
+        let first_far = far_distances.filter(|distance| *distance > 0.0).fold(distance_to(&to_y), f64::min);
+        let last_near = rows.iter().map(distance_to).filter(|distance| *distance < first_far).fold(0.0, f64::max);
+        from_y + direction * (first_far + last_near) / 2.0
     }
 }
 
-/// The sides of the network from an event on. A whole network has one side.
+/// How the network is partitioned from the event `since` on. An unpartitioned network has one side.
 #[derive(Clone, Debug)]
 pub(crate) struct Division {
     pub since: u32,
-    /// In the order of their lowest nodes.
+    /// The groups of connected nodes, ordered by their lowest node id.
     pub sides: Vec<NodeSet>,
 }
 
 impl Division {
-    /// Returns the sides after the last event of `world`.
+    /// Returns the current partition of `world`.
     pub fn of(world: &World) -> Division {
         let mut sides: Vec<NodeSet> = Vec::new();
         for node in run::nodes(world) {
@@ -66,14 +74,14 @@ impl Division {
         Division { since: world.events().saturating_sub(1), sides }
     }
 
-    /// Returns the heights of the lines between the sides. There are none if the nodes of a side are not neighbours in
-    /// `rows`, since messages within that side would cross them.
+    /// Returns the y coordinates of the borders between the sides. Returns none if the nodes of a side are not adjacent
+    /// in `rows`, since messages within that side would cross a border.
     pub fn borders(&self, rows: &[f64]) -> Vec<f64> {
         let side = |node: NodeId| self.sides.iter().position(|side| side.contains(node));
         let mut lines: Vec<_> = rows.iter().zip(NodeId::all(rows.len())).map(|(y, node)| (*y, side(node))).collect();
         lines.sort_by(|a, b| a.0.total_cmp(&b.0));
-        let apart = lines.windows(2).filter(|pair| pair[0].1 != pair[1].1);
-        let borders: Vec<f64> = apart.map(|pair| (pair[0].0 + pair[1].0) / 2.0).collect();
+        let separated_pairs = lines.windows(2).filter(|pair| pair[0].1 != pair[1].1);
+        let borders: Vec<f64> = separated_pairs.map(|pair| (pair[0].0 + pair[1].0) / 2.0).collect();
         if borders.len() < self.sides.len() { borders } else { Vec::new() }
     }
 }

@@ -1,14 +1,15 @@
 //! Lamport clocks and vector clocks for a run of any protocol, computed from its trace as an observer would.
 //!
-//! An event happened before another one if a chain leads there: along one node, across its crashes too, and along messages that
-//! arrived (Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*, 1978). A message carries the clocks of
-//! the event in which it left its node. If it waited for the disk, that is the end of the write. A client carries no clock.
+//! One event *happens before* another if a chain of steps on one node (even across crashes) and of delivered messages
+//! leads from the first to the second (Lamport, *Time, Clocks, and the Ordering of Events in a Distributed System*,
+//! 1978). A message carries the clocks of the event in which it left its node. If it waited for a disk write, that
+//! event is the completion of the write. Clients carry no clocks.
 
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::{Event, EventKind, Trace};
 
-/// The most nodes for which the vector clocks of all events are kept. Longer vectors have no space in a diagram.
+/// The maximum cluster size for which every event's vector clock is stored. Longer vectors do not fit in a diagram.
 pub const MOST_NODES: usize = 7;
 
 /// A kind of logical clock.
@@ -29,7 +30,8 @@ pub fn first_counted(trace: &Trace, mut events: impl Iterator<Item = u32>) -> Op
     events.find(|event| trace.events.get(*event as usize).is_some_and(counts))
 }
 
-/// Returns the event in which a message left its node. The trace says that a copy was `sent` when the network made it.
+/// Returns the event in which a message left its node. For a duplicate, `sent` is the event in which the network copied
+/// it, so this follows the copies back to the original.
 pub(crate) fn departure(trace: &Trace, mut sent: u32) -> u32 {
     while let Some(copy) = trace.events.get(sent as usize).filter(|event| event.kind == EventKind::Duplicate) {
         sent = copy.cause;
@@ -37,44 +39,47 @@ pub(crate) fn departure(trace: &Trace, mut sent: u32) -> u32 {
     sent
 }
 
-/// Returns the event that sent the message which arrives in `event`; `None` if it is no arrival.
-fn sending(trace: &Trace, event: &Event) -> Option<u32> {
+/// Returns the event that sent the message which arrives in `event`, or `None` if `event` is not an arrival.
+fn send_event(trace: &Trace, event: &Event) -> Option<u32> {
     (event.kind == EventKind::Arrive).then(|| departure(trace, event.cause))
 }
 
-/// The clocks of the first events of one trace. Each event is read once.
+/// The clocks of a prefix of a trace, computed incrementally.
 pub struct Clocks {
-    /// By event; 0 for an event without clocks.
+    /// The Lamport clock of each event, or 0 for an event without clocks.
     lamport: Vec<u32>,
-    /// `width` entries for each event.
+    /// The vector clocks of all events, concatenated.
     vectors: Vec<u32>,
-    width: usize,
-    /// By node: its newest event.
-    newest: Vec<Option<usize>>,
+    /// The number of nodes, or 0 if there are too many to store vector clocks.
+    vector_len: usize,
+    /// The latest event of each node.
+    latest_events: Vec<Option<usize>>,
 }
 
 impl Clocks {
     /// Creates the clocks of a run before its first event.
     pub fn new(nodes: usize) -> Clocks {
-        let width = if nodes <= MOST_NODES { nodes } else { 0 };
-        Clocks { lamport: Vec::new(), vectors: Vec::new(), width, newest: vec![None; nodes] }
+        let vector_len = if nodes <= MOST_NODES { nodes } else { 0 };
+        Clocks { lamport: Vec::new(), vectors: Vec::new(), vector_len, latest_events: vec![None; nodes] }
     }
 
-    /// Reads the new events before the event `end`.
+    /// Computes the clocks of the events before `end` that have not been read yet.
     pub fn read(&mut self, trace: &Trace, end: u32) {
         for number in self.lamport.len()..trace.events.len().min(end as usize) {
             let event = &trace.events[number];
             if !counts(event) {
                 self.lamport.push(0);
-                self.vectors.resize(self.vectors.len() + self.width, 0);
+                self.vectors.resize(self.vectors.len() + self.vector_len, 0);
                 continue;
             }
             let node = event.node.index();
-            let before = [self.newest[node].replace(number), sending(trace, event).map(|sent| sent as usize)];
-            let before = before.iter().flatten();
-            self.lamport.push(before.clone().map(|other| self.lamport[*other]).max().unwrap_or(0) + 1);
-            for entry in 0..self.width {
-                let known = before.clone().map(|other| self.vectors[other * self.width + entry]).max().unwrap_or(0);
+            let previous_on_node = self.latest_events[node].replace(number);
+            let predecessors = [previous_on_node, send_event(trace, event).map(|sent| sent as usize)];
+            let predecessors = predecessors.iter().flatten();
+            self.lamport.push(predecessors.clone().map(|other| self.lamport[*other]).max().unwrap_or(0) + 1);
+            for entry in 0..self.vector_len {
+                let known =
+                    predecessors.clone().map(|other| self.vectors[other * self.vector_len + entry]).max().unwrap_or(0);
                 self.vectors.push(known + u32::from(entry == node));
             }
         }
@@ -87,12 +92,14 @@ impl Clocks {
 
     /// Returns the vector clock of an event; `None` also if the run has more than [`MOST_NODES`] nodes.
     pub fn vector(&self, event: u32) -> Option<&[u32]> {
-        let is_kept = self.width > 0 && self.lamport(event).is_some();
-        is_kept.then(|| &self.vectors[event as usize * self.width..][..self.width])
+        if self.vector_len == 0 || self.lamport(event).is_none() {
+            return None;
+        }
+        Some(&self.vectors[event as usize * self.vector_len..][..self.vector_len])
     }
 }
 
-/// How an event is related to the chosen one.
+/// How an event is causally related to the event that the user has chosen.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Relation {
@@ -102,14 +109,15 @@ pub enum Relation {
     Concurrent,
 }
 
-/// The vector clock of one chosen event, and its causal past and future, for any number of nodes. On each node, the past is a
-/// prefix of its events and the future a suffix.
+/// The vector clock and the causal past and future of one chosen event, for any number of nodes. On each node, the past
+/// is a prefix of the node's events and the future is a suffix.
 #[derive(Clone, Debug)]
 pub struct Causality {
     pub(crate) event: u32,
     vector: Vec<u32>,
-    /// By node: the last event of the past, and the first one of the future. Both include the chosen event.
+    /// Each node's last event in the causal past, which includes the chosen event.
     pub(crate) past_ends: Vec<Option<u32>>,
+    /// Each node's first event in the causal future, which also includes the chosen event.
     pub(crate) future_begins: Vec<Option<u32>>,
     /// The number of events that have been read.
     read: usize,
@@ -119,15 +127,16 @@ impl Causality {
     /// Returns the causality of an event; `None` if there is no such event, or if it has no clocks.
     pub fn of(trace: &Trace, nodes: usize, event: u32) -> Option<Causality> {
         let node = trace.events.get(event as usize).filter(|event| counts(event))?.node;
-        let (mut vector, mut past_ends) = (vec![0; nodes], vec![None; nodes]);
+        let mut vector = vec![0; nodes];
+        let mut past_ends = vec![None; nodes];
         past_ends[node.index()] = Some(event);
         let future_begins = past_ends.clone();
         for number in (0..=event).rev() {
             let earlier = &trace.events[number as usize];
             if counts(earlier) && Some(number) <= past_ends[earlier.node.index()] {
                 vector[earlier.node.index()] += 1;
-                let sender = &mut past_ends[earlier.peer.index()];
-                *sender = sending(trace, earlier).max(*sender);
+                let senders_past_end = &mut past_ends[earlier.peer.index()];
+                *senders_past_end = send_event(trace, earlier).max(*senders_past_end);
             }
         }
         let mut causality = Causality { event, vector, past_ends, future_begins, read: event as usize + 1 };
@@ -139,7 +148,7 @@ impl Causality {
     pub fn read(&mut self, trace: &Trace) {
         for number in self.read..trace.events.len() {
             let event = &trace.events[number];
-            let Some(sent) = sending(trace, event) else { continue };
+            let Some(sent) = send_event(trace, event) else { continue };
             if self.future_begins[event.peer.index()].is_some_and(|first| first <= sent) {
                 self.future_begins[event.node.index()].get_or_insert(number as u32);
             }
@@ -166,33 +175,43 @@ impl Causality {
     }
 }
 
-/// Turns vector clocks of events into those of a lecture on broadcast, which count the broadcasts only.
+/// Converts vector clocks that count all events into the textbook clocks of causal broadcast, which count only
+/// broadcasts.
 pub(crate) struct Broadcasts {
-    /// By node: its number of events so far, and that number at each of its broadcasts.
-    nodes: Vec<(u32, Vec<u32>)>,
-    read: usize,
+    nodes: Vec<NodeBroadcasts>,
+    events_read: usize,
+}
+
+#[derive(Clone, Default)]
+struct NodeBroadcasts {
+    /// The number of the node's events so far.
+    event_count: u32,
+    /// The value of `event_count` at each of the node's broadcasts.
+    broadcast_at: Vec<u32>,
 }
 
 impl Broadcasts {
     /// Returns `None` unless the protocol of a run is a broadcast.
     pub fn of(scenario: &Scenario) -> Option<Broadcasts> {
-        let nodes = vec![Default::default(); scenario.nodes.into()];
-        (scenario.protocol.problem == Problem::Broadcast).then_some(Broadcasts { nodes, read: 0 })
+        let nodes = vec![NodeBroadcasts::default(); scenario.nodes.into()];
+        (scenario.protocol.problem == Problem::Broadcast).then_some(Broadcasts { nodes, events_read: 0 })
     }
 
     /// Reads the new events.
     pub fn read(&mut self, trace: &Trace) {
-        for event in trace.events.from(self.read.min(trace.events.len())).filter(|event| counts(event)) {
-            let (events, broadcasts) = &mut self.nodes[event.node.index()];
-            *events += 1;
-            broadcasts.extend((event.kind == EventKind::Ask).then_some(*events));
+        for event in trace.events.from(self.events_read.min(trace.events.len())).filter(|event| counts(event)) {
+            let node = &mut self.nodes[event.node.index()];
+            node.event_count += 1;
+            if event.kind == EventKind::Ask {
+                node.broadcast_at.push(node.event_count);
+            }
         }
-        self.read = trace.events.len();
+        self.events_read = trace.events.len();
     }
 
     /// Returns the number of each node's broadcasts among the events that `vector` counts.
     pub fn within(&self, vector: &[u32]) -> Vec<u32> {
-        let count = |((_, own), known): (&(u32, Vec<u32>), &u32)| own.partition_point(|at| at <= known) as u32;
+        let count = |(node, clock): (&NodeBroadcasts, &u32)| node.broadcast_at.partition_point(|at| at <= clock) as u32;
         self.nodes.iter().zip(vector).map(count).collect()
     }
 }

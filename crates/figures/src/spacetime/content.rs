@@ -1,4 +1,5 @@
-//! The contents of a space–time diagram for a range of a run, before the layout gives them coordinates.
+//! The contents of a space–time diagram before layout: messages, marks (notable events), spans (periods such as a
+//! leadership), headings and logical clocks. Events are identified by their numbers in the trace.
 
 use super::barrier::Barrier;
 use super::clocks::Causality;
@@ -13,10 +14,10 @@ use consensus_stage::protocols::narration::Part;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// How much attention something gets.
+/// How prominently a message is drawn, from least to most.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum Weight {
-    /// The current narration skips it.
+    /// The message is not part of the current narration.
     Untold,
     Faint,
     Plain,
@@ -29,14 +30,14 @@ pub(crate) struct Message {
     pub id: u32,
     pub record: MessageRecord,
     pub kind: &'static MessageKind,
-    /// The event whose handler has sent it.
+    /// The event whose handler sent the message. It precedes `record.sent` if the message waited for a disk write.
     pub handler: u32,
     pub purpose: Purpose,
-    /// What it carries, in a few words; empty if there is nothing to say.
+    /// A short, possibly empty summary of the contents, such as "term 2".
     pub payload: Rc<str>,
     /// The colour of the command that it carries.
     pub colour: Option<u8>,
-    /// For a reply: the message that it answers, and the event in which that was sent.
+    /// For a reply: the id of the request, and the event in which the request was sent.
     pub answers: Option<(u32, u32)>,
     /// The first message of its broadcast, if that was sent in an earlier event.
     pub continues: Option<u32>,
@@ -46,14 +47,15 @@ pub(crate) struct Message {
     pub uncounted: bool,
     /// Whether an earlier message on its link had the same kind and label, or it answers such a repetition.
     pub repeats: bool,
-    /// The face of a liar that has sent it.
+    /// If the sender is Byzantine, which of its two twins sent the message.
     pub face: Option<Face>,
     pub traced: Rc<TraceMessage>,
+    /// The message's role in the protocol.
     pub part: Part,
-    /// The epoch of its sender.
+    /// The sender's term, ballot or view.
     pub senders_epoch: u64,
     /// Whether it is lost because its receiver is down.
-    pub finds_nobody: bool,
+    pub is_receiver_down: bool,
     /// The partition or cut that stops it, or at which it has waited.
     pub barrier: Option<Barrier>,
     pub weight: Weight,
@@ -65,10 +67,11 @@ impl Message {
         self.record.status == MessageStatus::Arrived && self.record.ended <= event
     }
 
-    /// Forgets what becomes of it from the event `end` on.
+    /// Discards what happens to the message from the event `end` on, so that it may be in flight again.
     pub fn cut_short(&mut self, end: u32) {
         if self.record.ended >= end {
-            (self.record.ended, self.record.status) = (MessageRecord::IN_FLIGHT, MessageStatus::InFlight);
+            self.record.ended = MessageRecord::IN_FLIGHT;
+            self.record.status = MessageStatus::InFlight;
             self.barrier = self.barrier.and_then(|barrier| barrier.before(end));
         }
     }
@@ -82,7 +85,7 @@ impl Message {
         })
     }
 
-    /// Returns its round within its epoch, or 0 if it names none.
+    /// Returns the message's `round` field, or 0 if it has none.
     pub fn round(&self) -> u64 {
         match self.traced.field("round") {
             Some(FieldValue::Number(round)) => *round,
@@ -90,13 +93,13 @@ impl Message {
         }
     }
 
-    /// Returns what follows its kind in a label, as in "(term 2, A3, face 1)".
+    /// Returns the part of the label that follows the message's name: its payload and twin, in parentheses.
     pub fn details(&self) -> String {
         let face = self.face.map(|face| consensus_stage::stage::words::face(face as usize));
         consensus_stage::protocols::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
     }
 
-    /// Returns what decides its label: its kind, its payload and its face.
+    /// Returns a key that is equal for messages with the same label.
     pub fn label_key(&self) -> (u8, &str, Option<Face>) {
         (self.record.kind, &self.payload, self.face)
     }
@@ -120,31 +123,32 @@ pub(crate) enum MarkKind {
     Restart,
     Elected,
     Delivery,
-    /// A node of Ben-Or takes its next value from a coin, or from a proposal.
+    /// In Ben-Or's protocol, a node takes its next value from a coin toss.
     Toss,
+    /// In Ben-Or's protocol, a node takes its next value from a proposal.
     Adoption,
-    /// Words that explain the event.
+    /// An explanatory comment on the event.
     Remark,
     /// A timeout that begins an election.
     Timeout,
-    /// Another fault of one node.
+    /// A fault of one node other than a crash.
     NodeFault,
     /// A change of the network.
     Network,
-    /// A change that its message shows, or that concerns the script only.
+    /// An intervention that needs no marker, because a message's arrow shows it or it only concerns the script.
     Scheduling,
     /// Repetitions that end here are left out.
     Folded,
     Heartbeat,
 }
 
-/// An event that gets a marker or words.
+/// An event that gets a marker or a label.
 #[derive(Clone, Debug)]
 pub(crate) struct Mark {
     pub event: u32,
     pub node: NodeId,
     pub kind: MarkKind,
-    /// The words that stand at the event. Those of a [result](MarkKind::is_result) leave out the node.
+    /// The label. For a [result](MarkKind::is_result), it omits the node's name, as in "becomes leader".
     pub text: MarkText,
 }
 
@@ -165,18 +169,19 @@ impl Mark {
         Mark { event, node, kind, text: text.into() }
     }
 
-    /// Returns it as a sentence without a full stop.
+    /// Describes the mark in a sentence without a full stop.
     pub fn sentence(&self) -> String {
         let text = self.text.as_str();
         if self.kind.is_result() { format!("{} {text}", self.node) } else { text.to_owned() }
     }
 }
 
-/// A state of a node that lasts for some time.
+/// A state of a node or of the cluster that lasts for some time.
 #[derive(Clone, Debug)]
 pub(crate) enum State {
     Leads(NodeId),
     Down(NodeId),
+    /// The node is Byzantine.
     Lies(NodeId),
     Leaderless,
 }
@@ -185,10 +190,11 @@ pub(crate) enum State {
 #[derive(Clone, Debug)]
 pub(crate) struct Span {
     pub state: State,
-    /// The events with which it begins and ends; `None` while it lasts.
+    /// The event with which the period begins.
     pub from: u32,
+    /// The event with which the period ends, or `None` if it has not ended.
     pub to: Option<u32>,
-    /// The lines that describe it where there is space.
+    /// The lines of the label, which is shown if there is room.
     pub words: Vec<String>,
 }
 
@@ -233,16 +239,16 @@ pub(crate) struct Content {
 }
 
 impl Heading {
-    /// Returns the heading of a beat: above the last toss or adoption among `marks` of which it tells, or else above its last
-    /// event.
+    /// Returns the heading of a beat, that is, of one narrated step of the run. It goes above the last coin toss or
+    /// adoption among `marks` that the beat describes, or else above the beat's last event.
     pub fn of(beat: &Beat, trace: &Trace, marks: &[Mark], title: Title) -> Heading {
         let last = beat.events.end.saturating_sub(1);
-        let told = |mark: &&Mark| {
+        let is_described = |mark: &&Mark| {
             matches!(mark.kind, MarkKind::Toss | MarkKind::Adoption)
                 && matches!(beat.claim, BeatClaim::Applied { nodes, .. } if nodes.contains(mark.node))
                 && (beat.events.contains(&mark.event) || mark.event == trace.trigger(last))
         };
-        let event = marks.iter().filter(told).map(|mark| mark.event).max().unwrap_or(last);
+        let event = marks.iter().filter(is_described).map(|mark| mark.event).max().unwrap_or(last);
         Heading { event, node: trace.events.get(event as usize).map_or(NodeId(0), |event| event.node), title }
     }
 }

@@ -1,5 +1,8 @@
-//! The page's window onto the space–time diagram of the whole run. Only the visible part is read, so the cost of a
-//! frame does not grow with the length of the run.
+//! Draws the visible part (the [`Window`]) of a run's space–time diagram for the web page. Only that part is read, so
+//! the cost of an animation frame does not grow with the length of the run.
+//!
+//! A *beat* is one narrated step of the run, and appears as a heading. The *cone* of an event is its causal past and
+//! future.
 
 mod rounds;
 
@@ -21,23 +24,25 @@ use consensus_stage::text::Font;
 use indexmap::IndexSet;
 use std::ops::Range;
 
-/// The length of a step, on an axis where each event is one.
+/// The number of axis units per event, on the axis that spaces events evenly.
 pub const STEP: u64 = 1000;
 /// The longest window in which messages are drawn, µs.
 pub const FAR_US: u64 = 2_500_000;
-/// The shortest window that is chosen for an election, µs, and the number of beats that it must show.
-const NARROWEST_US: u64 = 60_000;
-const IN_SIGHT: usize = 3;
+/// The shortest window to which the diagram zooms in for an election, in µs.
+const MIN_WINDOW_US: u64 = 60_000;
+/// The number of recent beats that must stay visible when it zooms in.
+const MIN_VISIBLE_BEATS: usize = 3;
 /// Messages are drawn only if at most this many events are visible. More could not be told apart.
-const DENSE: u32 = 4000;
+const MAX_DETAILED_EVENTS: u32 = 4000;
 /// The number of events that are read before the window, so that scrolling to the left is fast.
-const BEFORE: u32 = 500;
-/// The fewest events on each side of the window whose beats are kept, so that a moving window seldom needs new ones.
-const AROUND: u32 = 100;
-/// The most events that are kept.
-const KEPT: usize = 3 * DENSE as usize;
-/// The distance within which the pointer is on an event.
-const NEAR: f64 = 9.0;
+const LOOKBEHIND_EVENTS: u32 = 500;
+/// The minimum number of events on each side of the window whose beats are cached, so that scrolling seldom recomputes
+/// them.
+const MIN_BEAT_MARGIN: u32 = 100;
+/// The number of events at which the cached transcript is discarded.
+const MAX_CACHED_EVENTS: usize = 3 * MAX_DETAILED_EVENTS as usize;
+/// The distance in pixels within which the pointer hovers over an event.
+const HOVER_RADIUS: f64 = 9.0;
 const FONT: Font = Font(13, false);
 
 /// Returns the left end of a window that follows the present. The present is at four fifths of the width, which leaves
@@ -46,40 +51,43 @@ pub fn following(present: u64, width: u64) -> u64 {
     present.saturating_sub(width / 5 * 4)
 }
 
-/// The visible part of a run, and what the visitor examines in it.
+/// The visible part of a run, with the user's selection and display options.
 #[derive(Clone, Debug, Default)]
 #[non_exhaustive]
 pub struct Window {
-    /// Its left end and its width: in µs, or with `steps` in thousandths of a step.
+    /// The left end, in µs, or in thousandths of an event if `steps` is set.
     pub from: u64,
+    /// The width, in the same unit as `from`.
     pub width: u64,
+    /// Whether events are spaced evenly instead of by time.
     pub steps: bool,
-    /// The time on the page, µs.
+    /// The current playback time, in µs.
     pub shown: u64,
     /// The width and the height of the canvas.
     pub size: (f64, f64),
-    /// The height of each node's line, by its number.
+    /// The y coordinate of each node's line.
     pub rows: Vec<f64>,
     pub pointer: Option<Point>,
     /// The node whose knowledge is shown.
     pub perspective: Option<NodeId>,
     /// The event whose causal past and future are shown.
     pub selected: Option<u32>,
-    /// If that is a commit: the events by which its node learned of the quorum.
+    /// If the selected event is a commit: the events by which its node learned of the quorum.
     pub quorum: Vec<u32>,
     /// If that commit is explained: the event in which its round began.
     pub round: Option<u32>,
-    /// The beat that is being told.
+    /// The beat that is being narrated.
     pub beat: Option<Beat>,
     /// The logical clocks that are shown.
     pub clocks: Option<ClockKind>,
-    /// Whether each column is one round, and if so, how many of the last ones lie beyond the right edge.
+    /// Whether the diagram has one column per round of messages.
     pub rounds: bool,
+    /// With `rounds`, the number of columns by which the user has scrolled back from the newest.
     pub back: usize,
 }
 
 impl Window {
-    /// Returns the events in it, and those of a margin on each side whose markers may reach into it.
+    /// Returns the events in the window, plus a margin on each side for markers that reach into it.
     fn events(&self, trace: &Trace) -> Range<u32> {
         let margin = self.width / 20;
         let event_at = |at: u64| {
@@ -93,33 +101,34 @@ impl Window {
         first.saturating_sub(self.steps.into())..end
     }
 
-    /// Returns the heights of the first and of the last line.
-    fn extremes(&self) -> (f64, f64) {
+    /// Returns the y coordinates of the top and bottom nodes' lines.
+    fn row_bounds(&self) -> (f64, f64) {
         self.rows.iter().fold((f64::MAX, 0.0_f64), |(low, high), y| (low.min(*y), high.max(*y)))
     }
 
-    /// Returns the distance between two neighbouring lines.
-    fn lane(&self) -> f64 {
+    /// Returns the smallest distance between two neighbouring lines, capped at 80 pixels.
+    fn row_spacing(&self) -> f64 {
         let mut rows = self.rows.clone();
         rows.sort_by(f64::total_cmp);
         rows.windows(2).map(|pair| pair[1] - pair[0]).fold(80.0, f64::min)
     }
 }
 
-/// Lays out the diagram, frame after frame.
+/// Lays out the diagram for each animation frame, and caches what it has read of the run.
 #[derive(Default)]
 pub struct SpacetimeDiagram {
-    /// The run that has been read, and its number of events.
+    /// Identifies the run to which the caches belong.
     run: Option<(Scenario, Vec<Intervention>)>,
+    /// The length of that run in the previous frame.
     events: u32,
     milestones: Milestones,
     transcript: Option<Transcript>,
-    /// The events whose beats are known, and those beats.
+    /// The range of events that `beats` covers.
     narrated: Range<u32>,
     beats: Vec<Beat>,
     cone: Option<Cone>,
     clocks: Option<ClockView>,
-    recent: Option<rounds::Recent>,
+    cached_plan: Option<rounds::CachedPlan>,
     most_back: usize,
 }
 
@@ -128,48 +137,59 @@ impl SpacetimeDiagram {
     #[doc(hidden)]
     pub fn draw(&mut self, session: &Session, window: &Window) -> (Drawing, Option<u32>) {
         if window.rounds {
-            return self.in_rounds(session, window);
+            return self.draw_rounds(session, window);
         }
         let (layout, hover) = self.layout(session, window);
         (layout.drawing, hover)
     }
 
-    /// Returns the greatest [`Window::back`] that has had an effect on the last diagram of rounds.
+    /// Returns the maximum useful [`Window::back`] for the most recently drawn diagram of rounds.
     pub fn most_back(&self) -> usize {
         self.most_back
     }
 
-    /// Returns the width for a window on the time before the present: that of `window`, or a smaller one if an election is
-    /// too quick for its labels. The last few beats stay in sight.
+    /// Returns the width for a window that follows the present: that of `window`, or less if the labels of an election
+    /// would not fit. The last few beats stay visible.
     pub fn fitting_width(&mut self, session: &Session, window: &Window) -> u64 {
         let ending_now = |width: u64| Window { from: following(window.shown, width), width, ..window.clone() };
         let mut width = window.width;
-        while self.layout(session, &ending_now(width)).0.folded_votes > 0 && width / 3 * 2 >= NARROWEST_US {
+        while self.layout(session, &ending_now(width)).0.folded_votes > 0 {
+            let narrower = width / 3 * 2;
+            if narrower < MIN_WINDOW_US {
+                break;
+            }
             let world = session.world();
             let past = self.beats.iter().rev().filter(|beat| beat.events.end <= world.events());
             let time = |beat: &Beat| world.trace().events[beat.events.end.saturating_sub(1) as usize].at;
-            let first = past.take(IN_SIGHT).last().map(time);
-            if first.is_none_or(|first| first < following(window.shown, width / 3 * 2)) {
+            let first = past.take(MIN_VISIBLE_BEATS).last().map(time);
+            if first.is_none_or(|first| first < following(window.shown, narrower)) {
                 break;
             }
-            width = width / 3 * 2;
+            width = narrower;
         }
         width
     }
 
     fn layout(&mut self, session: &Session, window: &Window) -> (Layout, Option<u32>) {
-        let (head, trace) = (session.head(), session.head().trace());
-        self.follow(session);
+        let head = session.head();
+        let trace = head.trace();
+        self.reset_if_run_changed(session);
         let events = window.events(trace);
-        let far = !window.steps && window.width > FAR_US || events.len() > DENSE as usize;
-        let mut content = self.read(session, window, events.clone(), far);
-        self.show_clocks(session, window, &mut content, if far { events.end..events.end } else { events.clone() });
-        let (lane, scale) = (window.lane(), window.size.0 / window.width as f64);
+        let is_zoomed_out = !window.steps && window.width > FAR_US || events.len() > MAX_DETAILED_EVENTS as usize;
+        let mut content = self.build_content(session, window, events.clone(), is_zoomed_out);
+        self.show_clocks(
+            session,
+            window,
+            &mut content,
+            if is_zoomed_out { events.end..events.end } else { events.clone() },
+        );
+        let lane = window.row_spacing();
+        let scale = window.size.0 / window.width as f64;
         let origin = -(window.from as f64) * scale;
         let x = |events: u32, at: u64| origin + scale * if window.steps { u64::from(events) * STEP } else { at } as f64;
-        let (first, last) = window.extremes();
+        let (first, last) = window.row_bounds();
         let margin = 8.0 + 2.0 * line_height(FONT);
-        // The brackets of folded labels keep clear of the labels below the last line.
+        // Leave room below the last line's labels for the brackets that summarise unlabelled messages.
         let bottom = last + margin + 5.0;
         let area = Rect::from_edges(0.0, (first - margin).max(0.0), window.size.0, bottom);
         let axis = if window.steps {
@@ -191,22 +211,25 @@ impl SpacetimeDiagram {
             folds: true,
             present: Some(x(session.world().events(), window.shown)),
             worded: true,
-            far,
+            far: is_zoomed_out,
         };
         let mut layout = lay_out(&content, &Label::all(&content, head.scenario().protocol), &frame);
         let corner = point(2.0, area.bottom() + 10.0 + line_height(FONT));
         let (legend, _) = markers::legend(&layout.markers, head.scenario().protocol, corner, window.size.0 - 4.0, FONT);
         layout.drawing.append(legend);
-        let choosable =
+        let selectable =
             events.filter(|event| window.clocks.is_none() || clocks::counts(&trace.events[*event as usize]));
-        let hover = if far { None } else { window.pointer.and_then(|at| nearest(&frame, choosable, at)) };
+        let hover =
+            if is_zoomed_out { None } else { window.pointer.and_then(|at| nearest_event(&frame, selectable, at)) };
         highlight(&mut layout.drawing, session, window, &frame, hover);
         (layout, hover)
     }
 
-    /// Forgets what has been read if the session has another run now, or fewer of its events.
-    fn follow(&mut self, session: &Session) {
-        let (scenario, interventions, events) = (session.scenario(), session.interventions(), session.head().events());
+    /// Clears the caches if the session now has a different run, or fewer events of the same run.
+    fn reset_if_run_changed(&mut self, session: &Session) {
+        let scenario = session.scenario();
+        let interventions = session.interventions();
+        let events = session.head().events();
         let is_same = self.run.as_ref().is_some_and(|run| run.0 == *scenario && run.1 == interventions);
         if !is_same || events < self.events {
             *self = SpacetimeDiagram {
@@ -219,7 +242,8 @@ impl SpacetimeDiagram {
 
     /// Adds the logical clocks of `events`, if the window has any.
     fn show_clocks(&mut self, session: &Session, window: &Window, content: &mut Content, events: Range<u32>) {
-        let (Some(kind), trace) = (window.clocks, session.head().trace()) else { return };
+        let Some(kind) = window.clocks else { return };
+        let trace = session.head().trace();
         let clocks = self.clocks.get_or_insert_with(|| ClockView::new(session.scenario()));
         // A node does not know the future of an event.
         clocks.read(trace, events.end, if window.perspective.is_none() { window.selected } else { None });
@@ -228,53 +252,58 @@ impl SpacetimeDiagram {
         clocks.show(content, trace, kind, events.filter(known));
     }
 
-    /// Returns what is shown of `events`.
-    fn read(&mut self, session: &Session, window: &Window, events: Range<u32>, far: bool) -> Content {
-        let (head, trace) = (session.head(), session.head().trace());
+    /// Collects the contents of the diagram for `events`. A zoomed-out diagram has no messages.
+    fn build_content(
+        &mut self,
+        session: &Session,
+        window: &Window,
+        events: Range<u32>,
+        is_zoomed_out: bool,
+    ) -> Content {
+        let head = session.head();
+        let trace = head.trace();
         self.milestones.read(head);
-        self.examine(session, window);
+        self.update_cone(session, window);
         let mut content = Content {
             // Messages that were sent before the window come in from its left edge.
             events: 0..events.end,
             marks: self.milestones.marks(events.clone()).to_vec(),
             ..Content::default()
         };
-        if !far {
-            let reaches =
-                |read: Range<u32>| (read.start..read.end + BEFORE).contains(&events.start) && read.len() < KEPT;
-            let kept = self.transcript.take().filter(|transcript| reaches(transcript.events()));
-            let fresh = || Transcript::new(session, events.start.saturating_sub(BEFORE));
-            let transcript = self.transcript.insert(kept.unwrap_or_else(fresh));
-            transcript.read(events.end);
+        if !is_zoomed_out {
+            let transcript = transcript_covering(&mut self.transcript, session, &events);
             content.messages = transcript.messages(trace, events.clone()).collect();
             content.marks.extend(transcript.marks(events.clone()));
         }
-        if let (Some(_), cone) = (window.perspective, &self.cone) {
+        if window.perspective.is_some() {
             // A node knows its causal past only. It cannot see that another one has crashed.
-            let known = |event: u32| cone.as_ref().is_some_and(|cone| cone.past(event) || cone.event() == event);
+            let known = |event: u32| self.cone.as_ref().is_some_and(|cone| cone.past(event) || cone.event() == event);
             content.messages.retain(|message| known(message.record.sent) && known(message.record.ended));
-            content.messages.iter_mut().for_each(|message| (message.face, message.barrier) = (None, None));
+            for message in &mut content.messages {
+                message.face = None;
+                message.barrier = None;
+            }
             content.marks.retain(|mark| known(mark.event));
             return content;
         }
         content.spans = self.milestones.spans(head, events.clone(), head.now().max(window.shown));
         match (window.round.zip(window.selected), &self.cone) {
-            (Some((round, commit)), _) => explain(&mut content, round, commit),
+            (Some((round, commit)), _) => explain_commit(&mut content, round, commit),
             (None, Some(cone)) => {
-                content.messages.iter_mut().for_each(|message| message.weight = weight(cone, message))
+                content.messages.iter_mut().for_each(|message| message.weight = causal_weight(cone, message))
             }
             (None, None) => {
                 let later =
                     content.messages.iter_mut().filter(|message| message.record.sent >= session.world().events());
                 later.for_each(|message| message.weight = Weight::Faint);
-                if !far {
-                    self.name_beats(session, &mut content, events.clone());
+                if !is_zoomed_out {
+                    self.add_beat_headings(session, &mut content, events.clone());
                 }
-                // Each message matters to the clocks.
-                if !far && window.clocks.is_none() {
+                // Fade nothing while clocks are shown, because every message affects them.
+                if !is_zoomed_out && window.clocks.is_none() {
                     fade_repetitions(&mut content, &self.beats);
                     if let Some(beat) = &window.beat {
-                        focus(&mut content, head, &self.beats, beat);
+                        emphasise_beat(&mut content, head, &self.beats, beat);
                     }
                 }
             }
@@ -282,8 +311,10 @@ impl SpacetimeDiagram {
         if !window.steps && (window.selected.is_none() || window.round.is_some()) {
             fold_heartbeats(&mut content);
         }
+        // Mark the global stabilisation time (GST), from which messages arrive on time.
         if let Some(gst) = head.gst(head.now().max(window.shown)).filter(|gst| (1..=head.now()).contains(gst)) {
-            let (event, node) = (trace.events.partition_point(|event| event.at < gst) as u32, NodeId(0));
+            let event = trace.events.partition_point(|event| event.at < gst) as u32;
+            let node = NodeId(0);
             // Violations, new leaders and faults get their space first.
             let index = content.headings.partition_point(|heading| matches!(heading.title, Title::Name(_)));
             content.headings.insert(index, Heading { event, node, title: Title::Name(words::GST.to_owned()) });
@@ -292,10 +323,11 @@ impl SpacetimeDiagram {
         content
     }
 
-    /// Determines the causal past and future of the event that is examined.
-    fn examine(&mut self, session: &Session, window: &Window) {
-        let own = window.perspective.and_then(|viewer| *session.known(viewer).get(viewer.index())?);
-        let wanted = if window.clocks.is_none() { own.or(window.selected) } else { own };
+    /// Updates the cone: that of the latest event of the node whose perspective is shown, or else of the selected
+    /// event.
+    fn update_cone(&mut self, session: &Session, window: &Window) {
+        let viewers_latest = window.perspective.and_then(|viewer| *session.known(viewer).get(viewer.index())?);
+        let wanted = if window.clocks.is_none() { viewers_latest.or(window.selected) } else { viewers_latest };
         match self.cone.as_mut().filter(|cone| Some(cone.event()) == wanted) {
             Some(cone) => session.grow(cone),
             None => self.cone = wanted.and_then(|event| session.cone(event)),
@@ -303,30 +335,49 @@ impl SpacetimeDiagram {
     }
 
     /// Gives each beat of `events` its name as a heading.
-    fn name_beats(&mut self, session: &Session, content: &mut Content, events: Range<u32>) {
+    fn add_beat_headings(&mut self, session: &Session, content: &mut Content, events: Range<u32>) {
         // Heartbeats get no beat, so new heartbeats do not require new beats.
-        let told = content.messages.iter().filter(|message| !message.heartbeat);
-        let sent = told.flat_map(|Message { record, .. }| [record.sent, record.ended]);
-        let news = sent.chain(content.marks.iter().map(|mark| mark.event)).filter(|event| events.contains(event)).max();
-        let (known, around) = (&self.narrated, (events.len() as u32 / 2).max(AROUND));
-        let wanted = events.start.saturating_sub(around)..events.end + around;
-        // Beats that were computed for a much longer range fold details that this window has space for.
-        if news.is_some_and(|news| events.start < known.start || news >= known.end || known.len() > 3 * wanted.len()) {
-            (self.narrated, self.beats) = (wanted.clone(), beats::between(session, wanted));
+        let messages = content.messages.iter().filter(|message| !message.heartbeat);
+        let message_events = messages.flat_map(|Message { record, .. }| [record.sent, record.ended]);
+        let mark_events = content.marks.iter().map(|mark| mark.event);
+        let latest = message_events.chain(mark_events).filter(|event| events.contains(event)).max();
+        let margin = (events.len() as u32 / 2).max(MIN_BEAT_MARGIN);
+        let wanted = events.start.saturating_sub(margin)..events.end + margin;
+        let cached = &self.narrated;
+        // Beats that were computed for a much longer range omit details that this window has room for.
+        let is_too_coarse = cached.len() > 3 * wanted.len();
+        if latest.is_some_and(|latest| events.start < cached.start || latest >= cached.end || is_too_coarse) {
+            self.beats = beats::between(session, wanted.clone());
+            self.narrated = wanted;
         }
         let trace = session.head().trace();
         let mut beats: Vec<&Beat> = self.beats.iter().filter(|beat| beat.events.end <= events.end).collect();
-        beats.sort_by_key(|beat| turning_point(beat).unwrap_or(u8::MAX));
+        beats.sort_by_key(|beat| heading_priority(beat).unwrap_or(u8::MAX));
         content.headings.extend(beats.into_iter().map(|beat| {
-            let title = if turning_point(beat).is_some() { Title::Name } else { Title::Aside };
+            let title = if heading_priority(beat).is_some() { Title::Name } else { Title::Aside };
             Heading::of(beat, trace, &content.marks, title(beat.name.clone()))
         }));
     }
 }
 
-/// Returns the priority of a beat's name in the layout, where 0 is the highest. Returns `None` if the beat is no turning
-/// point.
-fn turning_point(beat: &Beat) -> Option<u8> {
+/// Returns a transcript that covers `events`. Extends the one in `cache`, unless that is too far away or too long.
+fn transcript_covering<'a>(
+    cache: &'a mut Option<Transcript>,
+    session: &Session,
+    events: &Range<u32>,
+) -> &'a Transcript {
+    let reusable = cache.take().filter(|transcript| {
+        let cached = transcript.events();
+        (cached.start..cached.end + LOOKBEHIND_EVENTS).contains(&events.start) && cached.len() < MAX_CACHED_EVENTS
+    });
+    let fresh = || Transcript::new(session, events.start.saturating_sub(LOOKBEHIND_EVENTS));
+    let transcript = cache.insert(reusable.unwrap_or_else(fresh));
+    transcript.read(events.end);
+    transcript
+}
+
+/// Returns the priority of a beat's heading in the layout, where 0 is the highest, or `None` for a routine beat.
+fn heading_priority(beat: &Beat) -> Option<u8> {
     match beat.claim {
         BeatClaim::Violated { .. } => Some(0),
         BeatClaim::Leads { .. } => Some(1),
@@ -336,7 +387,7 @@ fn turning_point(beat: &Beat) -> Option<u8> {
 }
 
 /// Returns the weight of a message by its relation to the selected event.
-fn weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
+fn causal_weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
     let arrived = record.status == MessageStatus::Arrived;
     if arrived && cone.past(record.sent) && cone.past(record.ended) {
         Weight::Strong
@@ -349,27 +400,27 @@ fn weight(cone: &Cone, Message { record, .. }: &Message) -> Weight {
 
 /// Fades the repeated messages, except those that belong to a beat.
 fn fade_repetitions(content: &mut Content, beats: &[Beat]) {
-    let told: IndexSet<u32> =
-        beats.iter().filter(|beat| !beat.folded).flat_map(|beat| &beat.messages).map(|told| told.id).collect();
-    for message in content.messages.iter_mut().filter(|message| message.repeats && !told.contains(&message.id)) {
+    let narrated: IndexSet<u32> =
+        beats.iter().filter(|beat| !beat.folded).flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+    for message in content.messages.iter_mut().filter(|message| message.repeats && !narrated.contains(&message.id)) {
         message.weight = Weight::Faint;
     }
 }
 
-/// Stresses the messages of the `present` beat, and fades those that have no part in the story.
-fn focus(content: &mut Content, world: &World, beats: &[Beat], present: &Beat) {
+/// Emphasises the messages of the `current` beat, and fades those that no beat needs.
+fn emphasise_beat(content: &mut Content, world: &World, beats: &[Beat], current: &Beat) {
     let story = story::messages(content, world, beats);
-    let stressed: IndexSet<u32> = present.messages.iter().map(|message| message.id).collect();
+    let emphasised: IndexSet<u32> = current.messages.iter().map(|message| message.id).collect();
     for message in &mut content.messages {
-        let agrees = message.purpose != Purpose::Refuse
-            && message.answers.is_some_and(|(question, _)| story.contains(&question) || stressed.contains(&question));
-        let is_summed_up = present.folded && present.events.contains(&message.record.sent);
-        let is_told = story.contains(&message.id) || agrees || is_summed_up;
+        let is_positive_reply = message.purpose != Purpose::Refuse
+            && message.answers.is_some_and(|(request, _)| story.contains(&request) || emphasised.contains(&request));
+        let is_summarised = current.folded && current.events.contains(&message.record.sent);
+        let is_narrated = story.contains(&message.id) || is_positive_reply || is_summarised;
         message.weight = match message.weight {
-            _ if stressed.contains(&message.id) => Weight::Strong,
-            // It is sent after the present.
+            _ if emphasised.contains(&message.id) => Weight::Strong,
+            // The message is faint because it has not been sent yet.
             Weight::Faint if !message.repeats => Weight::Faint,
-            Weight::Plain if is_told => Weight::Plain,
+            Weight::Plain if is_narrated => Weight::Plain,
             _ => Weight::Untold,
         };
     }
@@ -384,46 +435,49 @@ fn fold_heartbeats(content: &mut Content) {
     content.messages.retain(|message| !message.heartbeat);
 }
 
-/// Stresses the messages by which the round that began in the event `round` led to `commit`, and counts its quorum.
-fn explain(content: &mut Content, round: u32, commit: u32) {
+/// Emphasises the messages that lead from the broadcast in the event `round` to `commit`, and adds headings that count
+/// the acknowledgements.
+fn explain_commit(content: &mut Content, round: u32, commit: u32) {
     let counted = |message: &&Message| {
         let in_time = message.record.status == MessageStatus::Arrived && message.record.ended <= commit;
         in_time && message.purpose == Purpose::Stored && message.answers.is_some_and(|(_, sent)| sent == round)
     };
-    let mut answers: Vec<Message> = content.messages.iter().filter(counted).cloned().collect();
-    answers.sort_by_key(|answer| answer.record.ended);
+    let mut acks: Vec<Message> = content.messages.iter().filter(counted).cloned().collect();
+    acks.sort_by_key(|ack| ack.record.ended);
     for message in &mut content.messages {
-        let needed =
-            answers.iter().any(|answer| answer.id == message.id || answer.answers == Some((message.id, round)));
+        let needed = acks.iter().any(|ack| ack.id == message.id || ack.answers == Some((message.id, round)));
         message.weight = if needed { Weight::Strong } else { Weight::Faint };
     }
     content.marks.retain(|mark| mark.kind != MarkKind::Delivery || mark.event == commit);
-    let Some(leader) = answers.first().map(|answer| answer.record.to) else { return };
+    let Some(leader) = acks.first().map(|ack| ack.record.to) else { return };
     let remark = |event, node, text: String| Mark::new(event, node, MarkKind::Remark, text);
-    let count = |event, node, index: usize| {
-        let dots = "●".repeat(index + 1) + &"○".repeat(answers.len() - index);
-        let name = format!("{dots} {}", words::has_it(node, index == 0, index == answers.len()));
+    let count_heading = |event, node, index: usize| {
+        let dots = "●".repeat(index + 1) + &"○".repeat(acks.len() - index);
+        let name = format!("{dots} {}", words::has_it(node, index == 0, index == acks.len()));
         Heading { event, node: leader, title: Title::Name(name) }
     };
     content.marks.push(remark(round, leader, words::sends(leader)));
-    content.headings.push(count(round, leader, 0));
-    for (index, Message { record, .. }) in answers.iter().enumerate() {
+    content.headings.push(count_heading(round, leader, 0));
+    for (index, Message { record, .. }) in acks.iter().enumerate() {
         content.marks.push(remark(record.sent, record.from, words::writes(record.from)));
-        // The last answer matters most, so its heading is laid out first.
-        content.headings.insert(0, count(record.ended, record.from, index + 1));
+        // The last acknowledgement matters most, so its heading is laid out first.
+        content.headings.insert(0, count_heading(record.ended, record.from, index + 1));
     }
 }
 
 /// Returns the event nearest to a point, if one is near enough.
-fn nearest(frame: &Frame<'_>, events: impl Iterator<Item = u32>, at: Point) -> Option<u32> {
+fn nearest_event(frame: &Frame<'_>, events: impl Iterator<Item = u32>, at: Point) -> Option<u32> {
     let row = frame.rows.iter().position(|row| (row - at.y).abs() < frame.lane / 2.0)?;
     let node = NodeId(row as u8);
-    let own = events.filter(|event| frame.trace.events[*event as usize].node == node);
-    let distances = own.map(|event| ((frame.at(event, node).x - at.x).abs(), event));
-    distances.filter(|(distance, _)| *distance <= NEAR).min_by(|a, b| a.0.total_cmp(&b.0)).map(|(_, event)| event)
+    let node_events = events.filter(|event| frame.trace.events[*event as usize].node == node);
+    let distances = node_events.map(|event| ((frame.at(event, node).x - at.x).abs(), event));
+    distances
+        .filter(|(distance, _)| *distance <= HOVER_RADIUS)
+        .min_by(|a, b| a.0.total_cmp(&b.0))
+        .map(|(_, event)| event)
 }
 
-/// Draws the selected event with its quorum, and the event under the pointer with its words.
+/// Draws rings around the selected event and its quorum, and the tooltip of the event under the pointer.
 fn highlight(drawing: &mut Drawing, session: &Session, window: &Window, frame: &Frame<'_>, hover: Option<u32>) {
     let point_of =
         |event: u32| Some(frame.at(event, frame.trace.events.get(event as usize)?.node)).filter(|at| frame.shows(at.x));
@@ -434,22 +488,22 @@ fn highlight(drawing: &mut Drawing, session: &Session, window: &Window, frame: &
         }
     }
     if let Some((event, at)) = hover.and_then(|event| Some((event, point_of(event)?))) {
-        explain_hover(drawing, session, window, event, at);
+        draw_tooltip(drawing, session, window, event, at);
     }
 }
 
-/// Draws the event under the pointer with its words.
-fn explain_hover(drawing: &mut Drawing, session: &Session, window: &Window, event: u32, at: Point) {
+/// Draws a dot at an event, and a tooltip that describes it.
+fn draw_tooltip(drawing: &mut Drawing, session: &Session, window: &Window, event: u32, at: Point) {
     drawing.add(Form::Circle(at, 4.0), Style::filled(Ink::Text));
-    let words = describe(session.head(), &session.head().trace().events[event as usize]);
-    let lines = FONT.wrap(&words, window.size.0 as i32 - 20);
+    let text = describe(session.head(), &session.head().trace().events[event as usize]);
+    let lines = FONT.wrap(&text, window.size.0 as i32 - 20);
     let width = f64::from(lines.iter().map(|line| FONT.width(line)).max().unwrap_or(0)) + 12.0;
     let height = line_height(FONT) * lines.len() as f64 + 12.0;
     let middle = point((at.x + 10.0 + width / 2.0).min(window.size.0 - 1.0 - width / 2.0), at.y - 8.0 - height / 2.0);
     let card = Rect::around(middle, width, height);
     drawing.add(Form::Box(card, 6.0), Style::hollow(Ink::Text, 1.0));
-    for (line, words) in lines.iter().enumerate() {
+    for (line, text) in lines.iter().enumerate() {
         let y = card.y + 6.0 + line_height(FONT) * (line as f64 + 0.5);
-        drawing.write(Text::new(words, point(middle.x, y), Align::Middle, FONT), Ink::Text);
+        drawing.write(Text::new(text, point(middle.x, y), Align::Middle, FONT), Ink::Text);
     }
 }

@@ -1,4 +1,4 @@
-//! The periods in which no node leads.
+//! Finds the periods of a run in which no node is the leader, so that diagrams can shade them.
 
 use consensus_engine::simulation::World;
 use consensus_stage::state::run;
@@ -6,18 +6,19 @@ use consensus_stage::state::run;
 /// The number of leaderships that are read to find the periods without a leader.
 const RECENT_LEADERSHIPS: usize = 200;
 
-/// Returns the periods up to `now` without a leader, µs. Only replicated logs have such periods.
+/// Returns the start and end, in µs, of each recent period without a leader up to `now`. The result is empty unless the
+/// protocol is a replicated log that needs a leader.
 pub fn leaderless(world: &World, now: u64) -> Vec<(u64, u64)> {
     from_leadership(world, world.leaderships().len().saturating_sub(RECENT_LEADERSHIPS), now)
 }
 
-/// Returns those periods from the leadership with the index `first` on.
+/// Returns the periods without a leader, ignoring the time before the leadership with the index `first`.
 pub(crate) fn from_leadership(world: &World, first: usize, now: u64) -> Vec<(u64, u64)> {
     let mut periods = Vec::new();
     if !run::is_log(world) || consensus_stage::state::origin::may_be_leaderless(world) {
         return periods;
     }
-    // Leaderships are in the order of their beginnings. They may overlap.
+    // Leaderships are sorted by start time, and may overlap.
     let leaderships = world.leaderships();
     let mut led_until = if first == 0 { 0 } else { leaderships[first].from };
     for leadership in leaderships.iter().skip(first) {

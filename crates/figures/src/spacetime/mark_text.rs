@@ -1,8 +1,8 @@
-//! The text of a mark, and where it breaks into two lines.
+//! The label of a mark (a notable event in a space–time diagram), which can wrap into two lines.
 
 use std::rc::Rc;
 
-/// The maximum length in bytes of a text that is not broken in its middle.
+/// The length in bytes up to which a text without an explicit break stays on one line.
 const MAX_UNBROKEN: usize = 12;
 
 /// A text that the layout can set in one line or in two.

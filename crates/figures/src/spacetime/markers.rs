@@ -1,5 +1,5 @@
-//! The markers of a space–time diagram, and its legend. Each marker differs from the others in shape or line, so none depends
-//! on colour.
+//! Draws the symbols (*markers*) of a space–time diagram, and the legend that explains them. Markers differ in shape or
+//! line style, so that the diagram is readable without colour. Lengths are in pixels.
 
 use super::words;
 use crate::drawing::{Align, Drawing, Form, Ink, Stroke, Style, Text, line_height};
@@ -10,13 +10,19 @@ use consensus_stage::protocols::payload;
 use consensus_stage::text::Font;
 use std::collections::BTreeSet;
 
+/// The line of a node while it is down.
 #[doc(hidden)]
 pub const DOWN: Stroke = Stroke { ink: Ink::Alarm, width: 1.6, dashes: &[1.6, 3.4] };
+/// The vertical line at a fault or repair.
 pub(crate) const FAULT: Stroke = Stroke { ink: Ink::Alarm, width: 1.1, dashes: &[9.0, 3.0, 2.0, 3.0] };
+/// The border between the sides of a partition.
 pub(crate) const CUT: Stroke = Stroke { ink: Ink::Alarm, width: 2.0, dashes: &[12.0, 3.0] };
+/// The outline of the placeholder for omitted messages.
 pub(crate) const OMITTED: Stroke = Stroke::dotted(Ink::Text, 1.2);
+/// The vertical line at a safety violation.
 #[doc(hidden)]
 pub const VIOLATION: Stroke = Stroke::solid(Ink::Alarm, 2.2);
+/// The line of a node while it leads.
 pub(crate) const LEADS: Stroke = Stroke::solid(Ink::Soft, 5.0);
 /// The length of an arrow's head.
 #[doc(hidden)]
@@ -24,13 +30,13 @@ pub const HEAD: f64 = 8.0;
 /// Half the height of the band of a causal past or future.
 pub(crate) const BAND: f64 = 6.0;
 /// The length of a line in the legend.
-const SAMPLE: f64 = 24.0;
+const SAMPLE_WIDTH: f64 = 24.0;
 
-/// A marker, in the order of the legend.
+/// A symbol or line style of the diagram. The legend lists them in this order.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[doc(hidden)]
 pub enum Marker {
-    /// An event with logical clocks, and its relations to the chosen one.
+    /// The dot of an event with logical clocks. The next three show its causal relation to the selected event.
     Event,
     Past,
     Future,
@@ -39,18 +45,21 @@ pub enum Marker {
     Reply,
     /// The bent arrow of a message that arrives after its round.
     Late,
-    /// The square on the arrow of a message from a liar's second face.
+    /// The square on the arrow of a message from the second twin of a Byzantine node.
     SecondFace,
-    /// The colours of arrows.
+    /// The colour of election messages. The next two are arrow colours as well.
     Election,
     Command,
     Refusal,
     Repeated,
+    /// A message that the narration skips.
     Untold,
-    /// A message that arrives after a quorum, and the box that counts one.
+    /// A message that arrives after its receiver has a quorum.
     NotNeeded,
+    /// The box with a quorum count.
     Quorum,
     Leads,
+    /// The line of a Byzantine node.
     Lies,
     Heartbeat,
     Delivery,
@@ -63,13 +72,14 @@ pub enum Marker {
     Fault,
     Partition,
     Violation,
+    /// The break in a line where repetitions are omitted.
     Folded,
-    /// The box that stands for messages that are left out.
+    /// The placeholder box for omitted messages.
     Omitted,
     Lost,
     /// The end of a message at a partition or a cut.
     Blocked,
-    /// The arrival of a message whose sending is too far away to be joined to it.
+    /// The arrival of a message that was sent too long ago for a continuous arrow.
     Earlier,
     InFlight,
 }
@@ -85,7 +95,7 @@ impl Marker {
         }
     }
 
-    /// Returns the space that it needs on a node's line.
+    /// Returns the marker's bounding box when it is centred on `at`.
     pub fn area(self, at: Point) -> Rect {
         match self {
             Marker::Heartbeat => Rect::around(at, 4.0, 10.0),
@@ -95,7 +105,7 @@ impl Marker {
         }
     }
 
-    /// Returns the dashes of its arrow.
+    /// Returns the dash pattern for an arrow of this kind.
     pub fn dashes(self) -> &'static [f64] {
         match self {
             Marker::Reply => &[4.5, 2.5],
@@ -104,15 +114,15 @@ impl Marker {
         }
     }
 
-    /// Draws a marker that stands at one point.
+    /// Draws a point symbol centred on `at`. Does nothing for markers that are lines or areas.
     pub fn draw(self, drawing: &mut Drawing, at: Point) {
-        let by = |(x, y): (f64, f64)| point(at.x + x, at.y + y);
-        let polygon = |corners: [(f64, f64); 4]| Form::Polygon(corners.map(by).to_vec());
+        let offset = |(x, y): (f64, f64)| point(at.x + x, at.y + y);
+        let polygon = |corners: [(f64, f64); 4]| Form::Polygon(corners.map(offset).to_vec());
         match self {
             Marker::Crash | Marker::Lost => {
                 let (arm, width) = if self == Marker::Crash { (5.0, 2.6) } else { (2.8, 1.5) };
                 for slope in [arm, -arm] {
-                    drawing.line(by((-arm, -slope)), by((arm, slope)), Stroke::solid(Ink::Alarm, width));
+                    drawing.line(offset((-arm, -slope)), offset((arm, slope)), Stroke::solid(Ink::Alarm, width));
                 }
             }
             Marker::Blocked => drawing.add(Form::Box(Rect::around(at, 5.5, 5.5), 0.0), Style::filled(Ink::Alarm)),
@@ -132,11 +142,11 @@ impl Marker {
                 let hourglass = polygon([(-4.0, -5.0), (4.0, -5.0), (-4.0, 5.0), (4.0, 5.0)]);
                 drawing.add(hourglass, Style::hollow(Ink::Text, 1.2));
             }
-            Marker::Heartbeat => drawing.line(by((0.0, -5.5)), by((0.0, 5.5)), Stroke::solid(Ink::Soft, 1.5)),
+            Marker::Heartbeat => drawing.line(offset((0.0, -5.5)), offset((0.0, 5.5)), Stroke::solid(Ink::Soft, 1.5)),
             Marker::Folded => {
                 drawing.add(polygon([(-1.0, -5.0), (5.0, -5.0), (1.0, 5.0), (-5.0, 5.0)]), Style::filled(Ink::Paper));
                 for x in [-1.0, 5.0] {
-                    drawing.line(by((x, -5.0)), by((x - 4.0, 5.0)), Stroke::solid(Ink::Text, 1.2));
+                    drawing.line(offset((x, -5.0)), offset((x - 4.0, 5.0)), Stroke::solid(Ink::Text, 1.2));
                 }
             }
             _ => {}
@@ -158,9 +168,9 @@ impl Marker {
         }
     }
 
-    /// Draws it for the legend, to the right of a point. Returns its width.
-    fn sample(self, drawing: &mut Drawing, from: Point) -> f64 {
-        let [beside, middle, to] = [0.25, 0.5, 1.0].map(|part| point(from.x + part * SAMPLE, from.y));
+    /// Draws the marker's sample for the legend, to the right of `from`. Returns the sample's width.
+    fn draw_sample(self, drawing: &mut Drawing, from: Point) -> f64 {
+        let [quarter, middle, to] = [0.25, 0.5, 1.0].map(|part| point(from.x + part * SAMPLE_WIDTH, from.y));
         match self {
             Marker::Message | Marker::Reply | Marker::Lost | Marker::Blocked | Marker::Earlier | Marker::InFlight => {
                 drawing.line(from, to, Stroke { ink: Ink::Text, width: 1.1, dashes: self.dashes() });
@@ -173,9 +183,9 @@ impl Marker {
                 }
             }
             Marker::Late => {
-                let way = [point(from.x, from.y - 5.0), beside, point(to.x - 6.0, from.y), point(to.x, from.y + 5.0)];
-                way.windows(2).for_each(|ends| drawing.line(ends[0], ends[1], Stroke::solid(Ink::Text, 1.1)));
-                head(drawing, way[2], way[3], Ink::Text, false);
+                let path = [point(from.x, from.y - 5.0), quarter, point(to.x - 6.0, from.y), point(to.x, from.y + 5.0)];
+                path.windows(2).for_each(|ends| drawing.line(ends[0], ends[1], Stroke::solid(Ink::Text, 1.1)));
+                head(drawing, path[2], path[3], Ink::Text, false);
             }
             Marker::Election => drawing.line(from, to, Stroke::solid(Ink::Vote, 2.0)),
             Marker::Refusal => {
@@ -189,16 +199,19 @@ impl Marker {
             }
             Marker::Quorum => {
                 let middle = point(middle.x + 6.0, from.y);
-                drawing.add(Form::Box(Rect::around(middle, SAMPLE + 12.0, 14.0), 5.0), Style::hollow(Ink::Text, 0.9));
+                drawing.add(
+                    Form::Box(Rect::around(middle, SAMPLE_WIDTH + 12.0, 14.0), 5.0),
+                    Style::hollow(Ink::Text, 0.9),
+                );
                 drawing.write(Text::new("k of n", middle, Align::Middle, Font(11, false)), Ink::Text);
-                return SAMPLE + 14.0;
+                return SAMPLE_WIDTH + 14.0;
             }
             Marker::Repeated | Marker::Untold | Marker::NotNeeded => {
                 let style = Style::stroked(Stroke::solid(Ink::Text, 1.0));
                 drawing.add(Form::Line(from, to), Style { faint: true, ..style });
             }
             Marker::Past | Marker::Future | Marker::Concurrent => {
-                self.draw_band(drawing, Rect::around(middle, SAMPLE, 2.0 * BAND));
+                self.draw_band(drawing, Rect::around(middle, SAMPLE_WIDTH, 2.0 * BAND));
                 drawing.line(from, to, Stroke::solid(Ink::Soft, 1.0));
                 Marker::Event.draw(drawing, middle);
             }
@@ -214,22 +227,22 @@ impl Marker {
             Marker::Down => drawing.line(from, to, DOWN),
             Marker::Partition => drawing.line(from, to, CUT),
             Marker::Omitted => {
-                drawing.add(Form::Box(Rect::around(middle, SAMPLE, 13.0), 5.0), Style::outlined(OMITTED))
+                drawing.add(Form::Box(Rect::around(middle, SAMPLE_WIDTH, 13.0), 5.0), Style::outlined(OMITTED))
             }
             Marker::Fault => drawing.line(from, to, FAULT),
             Marker::Violation => drawing.line(from, to, VIOLATION),
             Marker::Leaderless => {
-                drawing.add(Form::Box(Rect::around(middle, SAMPLE, 12.0), 0.0), Style::filled(Ink::Shade))
+                drawing.add(Form::Box(Rect::around(middle, SAMPLE_WIDTH, 12.0), 0.0), Style::filled(Ink::Shade))
             }
             _ => {
-                self.draw(drawing, beside);
-                return SAMPLE / 2.0;
+                self.draw(drawing, quarter);
+                return SAMPLE_WIDTH / 2.0;
             }
         }
-        SAMPLE + 2.0
+        SAMPLE_WIDTH + 2.0
     }
 
-    fn meaning(self, protocol: &AnyProtocol) -> &'static str {
+    fn legend_label(self, protocol: &AnyProtocol) -> &'static str {
         match self {
             Marker::Event => "event",
             Marker::Past => "causal past",
@@ -270,10 +283,10 @@ impl Marker {
     }
 }
 
-/// Draws the two lines between which the line of a liar runs.
+/// Marks a node as Byzantine by drawing a thin line above and below its own.
 pub(crate) fn rails(drawing: &mut Drawing, from: Point, to: Point) {
-    for by in [-4.5, 4.5] {
-        drawing.line(point(from.x, from.y + by), point(to.x, to.y + by), Stroke::solid(Ink::Alarm, 0.9));
+    for offset in [-4.5, 4.5] {
+        drawing.line(point(from.x, from.y + offset), point(to.x, to.y + offset), Stroke::solid(Ink::Alarm, 0.9));
     }
 }
 
@@ -292,7 +305,7 @@ pub(crate) fn tail(drawing: &mut Drawing, at: Point, ink: Ink) {
     drawing.add(Form::Circle(at, 2.3), Style::hollow(ink, 1.0));
 }
 
-/// Lays out the legend in lines that begin at `corner`. Returns it with its height.
+/// Draws the legend in rows of at most `width`, with its top left at `corner`. Returns the drawing and its height.
 pub(crate) fn legend(
     markers: &BTreeSet<Marker>,
     protocol: &AnyProtocol,
@@ -300,19 +313,21 @@ pub(crate) fn legend(
     width: f64,
     font: Font,
 ) -> (Drawing, f64) {
-    let (mut drawing, row) = (Drawing::default(), line_height(font) + 4.0);
+    let mut drawing = Drawing::default();
+    let row_height = line_height(font) + 4.0;
     let (mut x, mut y) = (0.0, 0.0);
     for marker in markers {
-        let meaning = marker.meaning(protocol);
-        let own = marker.sample(&mut Drawing::default(), corner) + 5.0;
-        let whole = own + f64::from(font.width(meaning));
-        if x > 0.0 && x + whole > width {
-            (x, y) = (0.0, y + row);
+        let legend_label = marker.legend_label(protocol);
+        // Measure the sample by drawing it into a scratch drawing.
+        let label_offset = marker.draw_sample(&mut Drawing::default(), corner) + 5.0;
+        let entry_width = label_offset + f64::from(font.width(legend_label));
+        if x > 0.0 && x + entry_width > width {
+            (x, y) = (0.0, y + row_height);
         }
-        let at = point(corner.x + x, corner.y + y + row / 2.0);
-        marker.sample(&mut drawing, at);
-        drawing.write(Text::new(meaning, point(at.x + own, at.y), Align::Left, font), Ink::Soft);
-        x += whole + 10.0;
+        let at = point(corner.x + x, corner.y + y + row_height / 2.0);
+        marker.draw_sample(&mut drawing, at);
+        drawing.write(Text::new(legend_label, point(at.x + label_offset, at.y), Align::Left, font), Ink::Soft);
+        x += entry_width + 10.0;
     }
-    (drawing, if markers.is_empty() { 0.0 } else { y + row })
+    (drawing, if markers.is_empty() { 0.0 } else { y + row_height })
 }

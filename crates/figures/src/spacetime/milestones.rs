@@ -1,5 +1,6 @@
-//! The marks and spans that come straight from the trace: faults, elections, violations, leaders and crashed nodes. They
-//! are cached from frame to frame.
+//! Converts a trace's *milestones* (faults, elections, commits and violations) into the contents of a space–time
+//! diagram: *marks* for single events, and *spans* for periods such as a leadership or an outage. This needs no replay
+//! of the run, and the marks are cached between animation frames.
 
 use super::commits::Commits;
 use super::content::{Mark, MarkKind, Span, State};
@@ -11,28 +12,27 @@ use consensus_stage::english::short_seconds;
 use consensus_stage::state::run;
 use std::ops::Range;
 
-/// The time in which a node is down, by the events of its crash and of its restart.
+/// A period in which a node is down, from the event of its crash to that of its restart, if any.
 struct Outage {
     node: NodeId,
     from: u32,
     to: Option<u32>,
 }
 
-/// The milestones of a run.
+/// What has been collected from a run's milestones so far.
 #[derive(Default)]
 pub(crate) struct Milestones {
     marks: Vec<Mark>,
     outages: Vec<Outage>,
     commits: Commits,
-    /// The number of milestones that have been read.
-    read: usize,
+    milestones_read: usize,
 }
 
 impl Milestones {
-    /// Reads the new milestones.
+    /// Processes the milestones that were added since the last call.
     pub fn read(&mut self, world: &World) {
         let trace = world.trace();
-        for milestone in trace.milestones.from(self.read.min(trace.milestones.len())) {
+        for milestone in trace.milestones.from(self.milestones_read.min(trace.milestones.len())) {
             let Some(event) = trace.events.get(milestone.event as usize) else { continue };
             let kind = match (milestone.kind, event.kind) {
                 (MilestoneKind::Delivered { .. }, _) => continue,
@@ -49,15 +49,16 @@ impl Milestones {
                 MilestoneKind::Violated { property } => (event.node, words::violated(property)),
                 _ => (event.node, (describe(world, event) + &run::detail(world, milestone.event)).into()),
             };
-            let open = self.outages.iter_mut().rfind(|outage| outage.node == node).filter(|last| last.to.is_none());
-            match (kind, open) {
+            let ongoing_outage =
+                self.outages.iter_mut().rfind(|outage| outage.node == node).filter(|last| last.to.is_none());
+            match (kind, ongoing_outage) {
                 (MarkKind::Crash, None) => self.outages.push(Outage { node, from: milestone.event, to: None }),
                 (MarkKind::Restart, Some(outage)) => outage.to = Some(milestone.event),
                 _ => {}
             }
             self.marks.push(Mark::new(milestone.event, node, kind, text));
         }
-        self.read = trace.milestones.len();
+        self.milestones_read = trace.milestones.len();
         self.commits.read(trace);
     }
 
@@ -68,52 +69,59 @@ impl Milestones {
         &self.marks[first..end.max(first)]
     }
 
-    /// Returns the states that last at some time during `events`, with the words for the page. `now` is in µs.
+    /// Returns the labelled spans that overlap `events`. `now` is the current time in µs.
     pub fn spans(&self, world: &World, events: Range<u32>, now: u64) -> Vec<Span> {
         let trace = world.trace();
         let time = |event: u32| trace.events.get(event as usize).map_or(now, |event| event.at);
-        let (begins, ends) = (events.start.checked_sub(1).map_or(0, time), time(events.end));
+        let start_us = events.start.checked_sub(1).map_or(0, time);
+        let end_us = time(events.end);
         let is_visible = |from: u32, to: Option<u32>| from < events.end && to.is_none_or(|to| to >= events.start);
         let mut spans = Vec::new();
         for (from, to) in leaderless::from_leadership(world, 0, u64::MAX) {
-            if from <= ends && to >= begins {
-                let length = short_seconds(to.min(now).saturating_sub(from));
+            if from <= end_us && to >= start_us {
+                let duration = short_seconds(to.min(now).saturating_sub(from));
                 spans.push(Span {
                     state: State::Leaderless,
-                    from: self.first_at(trace, from, None),
+                    from: self.leadership_end_at(trace, from, None),
                     to: (to != u64::MAX).then(|| self.election_at(trace, to, None)),
-                    words: vec![words::leaderless_for(&length)],
+                    words: vec![words::leaderless_for(&duration)],
                 });
             }
         }
-        for led in world.leaderships().iter().filter(|led| led.from <= ends && led.to.is_none_or(|to| to >= begins)) {
-            let mut words = vec![words::leads(led.node)];
+        for leadership in world.leaderships().iter() {
+            if leadership.from > end_us || leadership.to.is_some_and(|to| to < start_us) {
+                continue;
+            }
+            let mut words = vec![words::leads(leadership.node)];
             if run::is_log(world) {
-                words.push(words::entries_committed(self.commits.by(led.node, led.from, led.to.unwrap_or(now))));
+                let committed = self.commits.by(leadership.node, leadership.from, leadership.to.unwrap_or(now));
+                words.push(words::entries_committed(committed));
                 words.push(words::WITH_NO_OPS.to_owned());
             }
-            let from = self.election_at(trace, led.from, Some(led.node));
-            let to = led.to.map(|to| self.first_at(trace, to, Some(led.node)).max(from));
-            spans.push(Span { state: State::Leads(led.node), from, to, words });
+            let from = self.election_at(trace, leadership.from, Some(leadership.node));
+            let to = leadership.to.map(|to| self.leadership_end_at(trace, to, Some(leadership.node)).max(from));
+            spans.push(Span { state: State::Leads(leadership.node), from, to, words });
         }
         for &Outage { node, from, to } in self.outages.iter().filter(|outage| is_visible(outage.from, outage.to)) {
             let words = vec![words::down_for(to.map_or(now, time).saturating_sub(time(from)))];
             spans.push(Span { state: State::Down(node), from, to, words });
         }
         let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
-        let lies = |liar| Span { state: State::Lies(liar), from, to: None, words: Vec::new() };
-        spans.extend(world.lying().iter().map(lies));
+        let byzantine_span = |node| Span { state: State::Lies(node), from, to: None, words: Vec::new() };
+        spans.extend(world.lying().iter().map(byzantine_span));
         spans.retain(|span| is_visible(span.from, span.to));
         spans
     }
 
-    /// Returns the event that ends a leadership at the time `at`: a crash, or else the first one of `node` or of any node.
-    fn first_at(&self, trace: &Trace, at: u64, node: Option<NodeId>) -> u32 {
+    /// Returns the event that ends a leadership at the time `at`. Among the events at that time, it prefers a crash of
+    /// `node`, then any event of `node`, then the first. `None` matches every node.
+    fn leadership_end_at(&self, trace: &Trace, at: u64, node: Option<NodeId>) -> u32 {
         let mut events = events_at(trace, at);
-        let (first, is_wanted) = (events.start, |other: NodeId| node.is_none_or(|node| node == other));
+        let first = events.start;
+        let is_wanted = |other: NodeId| node.is_none_or(|node| node == other);
         let crash = self.marks(events.clone()).iter().find(|mark| mark.kind == MarkKind::Crash && is_wanted(mark.node));
-        let own = || events.find(|event| is_wanted(trace.events[*event as usize].node));
-        crash.map(|mark| mark.event).or_else(own).unwrap_or(first)
+        let first_of_node = || events.find(|event| is_wanted(trace.events[*event as usize].node));
+        crash.map(|mark| mark.event).or_else(first_of_node).unwrap_or(first)
     }
 
     /// Returns the event in which `node`, or any node, is elected at the time `at`.
@@ -126,6 +134,7 @@ impl Milestones {
 
 /// Returns the events at the time `at`, µs.
 fn events_at(trace: &Trace, at: u64) -> Range<u32> {
-    trace.events.partition_point(|event| event.at < at) as u32
-        ..trace.events.partition_point(|event| event.at <= at) as u32
+    let start = trace.events.partition_point(|event| event.at < at) as u32;
+    let end = trace.events.partition_point(|event| event.at <= at) as u32;
+    start..end
 }

@@ -1,11 +1,14 @@
-//! Space–time diagrams, and their headlines: how a command was committed, or what has happened so far.
+//! Space–time diagrams, which show each node as a line and each message as an arrow. This file computes the facts for
+//! their captions: how a command was committed ([`Confirmation`]), and statistics of the run ([`Summary`]).
 //!
 //! ```text
-//! milestones ─┬─ columns ──────────┬─ drawing    `diagram` chooses the contents for the page, and `figure` for paper.
+//! milestones ─┬─ columns ──────────┬─ drawing
 //! transcript ─┴─ content → layout ─┘
 //! ```
 //!
-//! `episodes` divides a run into the parts of which a figure shows one.
+//! `milestones` and `transcript` read the run. `columns` lays it out with one column per round of messages, and
+//! `layout` along an axis of time or events. `diagram` chooses what the web page shows, and `episodes` divides a run
+//! into parts that each fit one printed figure.
 
 #[doc(hidden)]
 pub mod axis;
@@ -44,38 +47,43 @@ use consensus_stage::state::{origin, run};
 /// How a command was committed.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Confirmation {
-    /// The command as a cell shows it.
+    /// The command's short name, such as "A3".
     pub name: String,
     /// The node that committed it.
     pub leader: NodeId,
     /// The other nodes whose acknowledgements had arrived by then.
     pub acknowledged: NodeSet,
-    /// Whether it is the one value that is decided, and not an entry of a log.
+    /// Whether the command is the value of a single-decree protocol, as opposed to a log entry.
     pub decides: bool,
-    /// How many nodes had it by then, as far as that node knew, and how many members there were.
+    /// How many nodes the leader knew to have stored the command at the commit, including itself.
     pub have: usize,
+    /// The number of cluster members.
     pub nodes: usize,
     /// How many messages were answered later, or never.
     pub late: usize,
     /// The time from the first message to the commit, µs.
     pub took: u64,
-    /// The event in which the round began, the time of its beginning and that of the last answer, µs.
+    /// The event in which the leader broadcast the command.
     pub round: u32,
+    /// The time of that broadcast, in µs.
     pub from: u64,
+    /// The time of the last reply or of the commit, whichever is later, in µs.
     pub to: u64,
     /// The rule by which it was committed.
     pub rule: Option<&'static str>,
 }
 
-/// The time before and after a commit in which its round is searched, µs.
-const BEFORE_US: u64 = 1_500_000;
-const AFTER_US: u64 = 250_000;
+/// How far before a commit its broadcast is searched for, in µs.
+const SEARCH_BEFORE_US: u64 = 1_500_000;
+/// How far after a commit late replies are searched for, in µs.
+const SEARCH_AFTER_US: u64 = 250_000;
 
 impl Confirmation {
-    /// Returns how the command was committed that a node delivered in an event; `None` if there is no such command, or no
-    /// single round that brought it.
+    /// Explains the commit in the event that `detail` describes. Returns `None` if the event commits nothing, or if no
+    /// single round (a broadcast and its replies) accounts for the commit.
     pub fn of(session: &Session, detail: &EventDetail) -> Option<Confirmation> {
-        // Only some protocols are known to commit in a single round of one node, and a liar's commit does not count.
+        // Only some protocols are known to commit in one round led by one node, and a Byzantine node's commit proves
+        // nothing.
         let protocol = session.scenario().protocol;
         if origin::commits_all_to_all(protocol) || origin::is_script(protocol) || session.scenario().setup().has_liars()
         {
@@ -86,21 +94,22 @@ impl Confirmation {
         let at = trace.events.get(event as usize)?.at;
         let events_until = |at: u64| trace.events.partition_point(|event| event.at <= at) as u32;
         let mut rounds = Rounds::default();
-        rounds.read(session, events_until(at.saturating_sub(BEFORE_US)), events_until(at + AFTER_US));
+        rounds.read(session, events_until(at.saturating_sub(SEARCH_BEFORE_US)), events_until(at + SEARCH_AFTER_US));
         let round = rounds.all().iter().find(|round| round.news() && round.confirmed == Some(event))?;
-        if protocol.problem == Problem::Replication && !is_counted(session, round, event) {
+        if protocol.problem == Problem::Replication && !is_committed_directly(session, round, event) {
             return None;
         }
-        let begin = trace.events.get(round.event as usize)?.at;
+        let start_us = trace.events.get(round.event as usize)?.at;
         let messages = round.messages.iter().filter_map(|id| trace.messages.get(*id as usize));
         let answers: Vec<_> = messages.filter_map(|message| rounds.answer(session, message)).collect();
-        let ended = |event: u32| trace.events.get(event as usize).map(|event| event.at);
+        let time_of = |event: u32| trace.events.get(event as usize).map(|event| event.at);
         let in_time = answers.iter().filter(|answer| answer.message.ended <= event);
         let acknowledgements = in_time.clone().filter(|answer| answer.acknowledges());
         let acknowledged: NodeSet = acknowledgements.map(|answer| answer.message.from).collect();
-        let problem = session.scenario().protocol.problem;
-        let (have, nodes) = (acknowledged.len() + 1, session.at(event).members().len());
-        // Some nodes may have it from an earlier round.
+        let problem = protocol.problem;
+        let have = acknowledged.len() + 1;
+        let nodes = session.at(event).members().len();
+        // This round may lack a majority, because some nodes stored the command in an earlier round.
         if 2 * have <= nodes || have > nodes || acknowledged.is_empty() || problem == Problem::Broadcast {
             return None;
         }
@@ -112,20 +121,21 @@ impl Confirmation {
             have,
             nodes,
             late: round.messages.len() - in_time.count(),
-            took: at - begin,
+            took: at - start_us,
             round: round.event,
-            from: begin,
-            to: answers.iter().filter_map(|answer| ended(answer.message.ended)).max().unwrap_or(at).max(at),
+            from: start_us,
+            to: answers.iter().filter_map(|answer| time_of(answer.message.ended)).max().unwrap_or(at).max(at),
             rule: detail.rule,
         })
     }
 }
 
-/// Returns whether the answers to a round are what its sender counted in the event `commit`. They are not if the round, or its
-/// last entry, is from an earlier epoch: a later entry has then committed it.
-fn is_counted(session: &Session, round: &Round, commit: u32) -> bool {
+/// Returns whether the sender of `round` committed in the event `commit` by counting that round's replies. If the round
+/// or its last entry is from an earlier epoch (term), the entry was instead committed indirectly by a later one.
+fn is_committed_directly(session: &Session, round: &Round, commit: u32) -> bool {
     let epoch = |world: &World| world.cluster().summary(round.from).map(|summary| summary.epoch);
-    let (sent, committed) = (session.at(round.event + 1), session.at(commit + 1));
+    let sent = session.at(round.event + 1);
+    let committed = session.at(commit + 1);
     let Some(log) = NodeLog::of(&committed, round.from) else { return false };
     let deliveries = committed.application(round.from).delivered.iter().rev();
     let mut of_commit = deliveries.take_while(|delivery| delivery.event == commit);
@@ -134,26 +144,29 @@ fn is_counted(session: &Session, round: &Round, commit: u32) -> bool {
     epoch(&sent) == epoch(&committed) && entry_epoch == epoch(&committed)
 }
 
-/// Returns whether the nodes of a run toss coins between rounds in which they act on the first messages only.
+/// Returns whether the protocol is randomised like Ben-Or's: nodes count only the first messages of each round, and
+/// toss coins between rounds.
 pub(crate) fn tosses_coins(world: &World) -> bool {
     consensus_stage::protocols::view(world.scenario().protocol).narration.coin_rounds.is_some()
 }
 
-/// Returns the event at which the command at a position was committed first.
+/// Returns the event in which the entry at the log index `position` was first committed.
 pub fn confirmed_at(session: &Session, position: u64) -> Option<u32> {
     let mut milestones = session.head().trace().milestones.iter();
-    milestones.rfind(|mark| mark.kind == MilestoneKind::Delivered { position }).map(|mark| mark.event)
+    milestones
+        .rfind(|milestone| milestone.kind == MilestoneKind::Delivered { position })
+        .map(|milestone| milestone.event)
 }
 
-/// What has happened so far.
+/// Statistics about the leaders and crashes of a run so far.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Summary {
     /// How many times a node became the leader; `None` if the protocol has no leader.
     pub leaders: Option<usize>,
-    /// The nodes that did.
+    /// The nodes that have been the leader.
     pub led: NodeSet,
     pub crashes: usize,
-    /// The longest time without a leader after the first one, µs.
+    /// The longest period without a leader since the first election, in µs.
     pub longest_gap: u64,
     /// The time so far, µs.
     pub now: u64,
@@ -164,7 +177,7 @@ impl Summary {
     pub fn of(session: &Session) -> Summary {
         let world = session.head();
         let gaps = leaderless::from_leadership(world, 0, world.now());
-        // The first period ends with the first election.
+        // The period before the first election does not count as a gap.
         let first = world.leaderships().get(0).map_or(u64::MAX, |leadership| leadership.from);
         Summary {
             leaders: (run::is_log(world) && !origin::may_be_leaderless(world)).then(|| world.leaderships().len()),
@@ -182,7 +195,7 @@ mod tests {
     use consensus_stage::setup;
 
     #[test]
-    fn three_of_five_had_it() {
+    fn a_commit_is_explained_by_a_quorum_of_three_of_five() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(2 * setup::OPENING_US, 100_000);
         let mut seen = 0;

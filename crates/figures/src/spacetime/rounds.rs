@@ -1,4 +1,5 @@
-//! Groups the messages that a node sent together, with their purpose and their answers.
+//! Replays a part of a run and groups its messages into *rounds*: the messages that a node sends in one event for one
+//! purpose. It also finds their replies and the resulting commit, so that the space–time diagram can explain a commit.
 
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::protocol::{Command, NodeId, Purpose};
@@ -18,31 +19,32 @@ pub struct Round {
     pub purpose: Purpose,
     /// The commands that they carry, without no-ops.
     pub commands: Vec<Command>,
-    /// The first of these as a cell shows it, and its colour.
+    /// The short name of the first command, such as "A3".
     pub name: String,
+    /// The palette index of the first command.
     pub colour: Option<u8>,
-    /// Whether an earlier round has brought the same commands.
+    /// Whether the sender has already sent the last of the commands in an earlier round.
     pub repeats: bool,
     /// Whether it answers a message.
     pub reply: bool,
-    /// The numbers of the messages.
+    /// The ids of the messages.
     pub messages: Vec<u32>,
     /// The event at which its sender committed the last of these commands.
     pub confirmed: Option<u32>,
 }
 
 impl Round {
-    /// Returns whether it brings something new.
+    /// Returns whether the round replicates a new command or requests votes.
     pub fn news(&self) -> bool {
         let carries = self.purpose == Purpose::Store && !self.commands.is_empty() && !self.repeats;
         carries || self.purpose == Purpose::AskToLead && !self.reply
     }
 
-    /// Returns its commands in a few letters.
+    /// Returns the first command's name and the number of further commands, as in "A3 +2".
     pub fn label(&self) -> String {
         match self.commands.len() {
             0 | 1 => self.name.clone(),
-            more => format!("{} +{}", self.name, more - 1),
+            count => format!("{} +{}", self.name, count - 1),
         }
     }
 }
@@ -64,40 +66,43 @@ impl Answer<'_> {
 /// The rounds of a part of the run.
 #[derive(Default)]
 pub struct Rounds {
-    /// The branch, and its number of interventions.
+    /// Identifies the run that was read: the session's branch of history, and its number of user interventions.
     branch: (usize, usize),
     /// The first event of the part.
     first: u32,
     tracer: Option<Tracer>,
     rounds: Vec<Round>,
-    /// The answers, keyed by the event in which the answered message arrived and by the receiver of the answer.
+    /// The id and purpose of each reply, keyed by the event in which the request arrived and by the requester.
     answers: IndexMap<(u32, NodeId), (u32, Purpose)>,
 }
 
-/// The number of events that are played again rather than read from a checkpoint.
-const NEAR: u32 = 2000;
-/// The largest number of rounds that are kept.
-const KEPT: usize = 4000;
-/// The number of last rounds in which a command is searched, and in which another message of the same event is.
-const RECENT: usize = 200;
-const OF_ONE_EVENT: usize = 25;
+/// The maximum number of events that are replayed to reach a later range, instead of restarting from a checkpoint.
+const MAX_REPLAY_GAP: u32 = 2000;
+/// The number of rounds above which the cache is discarded.
+const MAX_CACHED_ROUNDS: usize = 4000;
+/// The number of latest rounds that are searched for a command.
+const COMMAND_SEARCH_DEPTH: usize = 200;
+/// The number of latest rounds that are searched for one that a message can join.
+const SAME_EVENT_SEARCH_DEPTH: usize = 25;
 
 impl Rounds {
     /// Reads the events from `first` to `last`.
     pub fn read(&mut self, session: &Session, first: u32, last: u32) {
         let branch = (session.branch(), session.interventions().len());
         let until = self.tracer.as_ref().map_or(0, |tracer| tracer.world().events());
-        let known = self.tracer.is_some() && self.branch == branch && first >= self.first && first <= until + NEAR;
-        if !known || self.rounds.len() > KEPT {
+        let can_continue =
+            self.tracer.is_some() && self.branch == branch && first >= self.first && first <= until + MAX_REPLAY_GAP;
+        if !can_continue || self.rounds.len() > MAX_CACHED_ROUNDS {
             // Reading starts earlier than asked, so that scrolling to the left is fast.
-            let first = first.saturating_sub(NEAR / 2);
+            let first = first.saturating_sub(MAX_REPLAY_GAP / 2);
             *self = Rounds { branch, first, tracer: Some(Tracer::new(session.at(first))), ..Rounds::default() };
         }
         let Some(mut tracer) = self.tracer.take() else { return };
         while tracer.world().events() < last
             && let Some(event) = tracer.next()
         {
-            self.add(tracer.world(), &event);
+            self.record_commits(&event);
+            self.record_sends(tracer.world(), &event);
         }
         self.tracer = Some(tracer);
     }
@@ -113,43 +118,49 @@ impl Rounds {
         Some(Answer { message: session.head().trace().messages.get(id as usize)?, purpose })
     }
 
-    /// Adds what was committed and sent in an event.
-    fn add(&mut self, world: &World, seen: &TraceEvent) {
-        let event = seen.number;
-        for delivery in seen.delivered.iter().filter(|delivery| is_first(seen, delivery)) {
-            let confirms = |round: &&mut Round| {
-                round.from == seen.event.node
+    /// Marks the rounds whose last command is first committed in this event.
+    fn record_commits(&mut self, traced: &TraceEvent) {
+        for delivery in traced.delivered.iter().filter(|delivery| is_first(traced, delivery)) {
+            let is_committed_now = |round: &&mut Round| {
+                round.from == traced.event.node
                     && round.confirmed.is_none()
                     && round.commands.last() == Some(&delivery.command)
             };
-            if let Some(round) = self.rounds.iter_mut().rev().take(RECENT).filter(|round| !round.repeats).find(confirms)
-            {
-                round.confirmed = Some(event);
+            let latest = self.rounds.iter_mut().rev().take(COMMAND_SEARCH_DEPTH);
+            if let Some(round) = latest.filter(|round| !round.repeats).find(is_committed_now) {
+                round.confirmed = Some(traced.number);
             }
         }
-        let travels = |record: MessageRecord| record.from != record.to && record.status == MessageStatus::InFlight;
-        for sent in seen.sent.iter().filter(|sent| travels(sent.record)) {
-            let (flight, contents) = (sent.record, &sent.contents);
+    }
+
+    /// Adds each message that is sent in this event to an existing or a new round.
+    fn record_sends(&mut self, world: &World, traced: &TraceEvent) {
+        let event = traced.number;
+        let is_on_network =
+            |record: MessageRecord| record.from != record.to && record.status == MessageStatus::InFlight;
+        for sent in traced.sent.iter().filter(|sent| is_on_network(sent.record)) {
+            let record = sent.record;
+            let contents = &sent.contents;
             if sent.cause.is_some() {
-                self.answers.entry((sent.handler, flight.to)).or_insert((sent.id, contents.purpose));
+                self.answers.entry((sent.handler, record.to)).or_insert((sent.id, contents.purpose));
             }
             let commands = contents.commands.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
             let commands: Vec<Command> = commands.collect();
-            let same = |round: &&mut Round| {
-                (round.event, round.from, round.purpose) == (event, flight.from, contents.purpose)
+            let is_same_round = |round: &&mut Round| {
+                (round.event, round.from, round.purpose) == (event, record.from, contents.purpose)
                     && round.commands == commands
             };
-            if let Some(round) = self.rounds.iter_mut().rev().take(OF_ONE_EVENT).find(same) {
+            if let Some(round) = self.rounds.iter_mut().rev().take(SAME_EVENT_SEARCH_DEPTH).find(is_same_round) {
                 round.messages.push(sent.id);
                 continue;
             }
-            let earlier = self.rounds.iter().rev().take(RECENT).filter(|round| round.from == flight.from);
+            let earlier = self.rounds.iter().rev().take(COMMAND_SEARCH_DEPTH).filter(|round| round.from == record.from);
             let first = commands.first().copied();
             self.rounds.push(Round {
                 event,
-                from: flight.from,
+                from: record.from,
                 purpose: contents.purpose,
-                reply: run::message_kind(world, flight.kind).reply,
+                reply: run::message_kind(world, record.kind).reply,
                 repeats: earlier
                     .filter(|round| round.purpose == Purpose::Store)
                     .any(|round| commands.last().is_some_and(|last| round.commands.contains(last))),
@@ -169,7 +180,7 @@ mod tests {
     use consensus_stage::setup;
 
     #[test]
-    fn a_round_has_answers_and_an_end() {
+    fn a_round_commits_at_its_second_reply() {
         let mut session = Session::new(setup::opening()).unwrap();
         session.play(2 * setup::OPENING_US, 100_000);
         let mut rounds = Rounds::default();

@@ -1,4 +1,7 @@
-//! Reduces the content of a diagram to the story that its beats tell.
+//! Reduces a space–time diagram to the messages and marks (notable events) that its narration needs.
+//!
+//! The narration is a list of *beats*, each of which describes one step of the run. A *folded* beat summarises a range
+//! of repetitive events, which the diagram replaces with a break symbol.
 
 use super::content::{Content, Heading, Mark, MarkKind, Message, Title};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
@@ -6,10 +9,11 @@ use consensus_stage::beats::{Beat, BeatClaim};
 use consensus_stage::state::run;
 use indexmap::IndexSet;
 
-/// The most messages of a range in which a broadcast that takes several events is drawn whole.
-const FEW: usize = 60;
+/// A broadcast that spans several events is drawn in full only if the diagram has at most this many messages.
+const SMALL_DIAGRAM_MESSAGES: usize = 60;
 
-fn round(message: &Message) -> (u32, u8) {
+/// Returns what the messages of one broadcast share: the event that sent them, and their kind.
+fn broadcast_key(message: &Message) -> (u32, u8) {
     (message.record.sent, message.record.kind)
 }
 
@@ -17,13 +21,15 @@ fn is_folded(beats: &[Beat], event: u32) -> bool {
     beats.iter().any(|beat| beat.folded && beat.events.contains(&event))
 }
 
+/// Returns the last event of each beat that is not folded.
 fn last_events(beats: &[Beat]) -> impl Iterator<Item = u32> {
     beats.iter().filter(|beat| !beat.folded).map(|beat| beat.events.end.saturating_sub(1))
 }
 
-/// Returns the messages of which `beats` tell, and those that lead to them or to a result.
+/// Returns the ids of the messages that `beats` describe, and of those that lead to them or to a result.
 pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u32> {
-    let (trace, log) = (world.trace(), run::is_log(world));
+    let trace = world.trace();
+    let is_log = run::is_log(world);
     let Content { messages, marks, events, .. } = content;
     let folded = |event: u32| is_folded(beats, event);
     // The message on whose arrival a node acts in an event.
@@ -31,42 +37,60 @@ pub fn messages(content: &Content, world: &World, beats: &[Beat]) -> IndexSet<u3
         let event = trace.events.get(trace.trigger(event) as usize)?;
         (event.kind == EventKind::Arrive).then_some(event.data)
     };
-    let mut told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-    let is_sent_here =
+    let mut narrated: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+    let is_sent_in_range =
         |id: &u32| trace.messages.get(*id as usize).is_some_and(|message| events.contains(&message.sent));
-    told.extend(last_events(beats).filter_map(cause).filter(is_sent_here));
-    let results = marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !log);
-    told.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
-    let replies = messages.iter().filter(|message| told.contains(&message.id) && !folded(message.record.sent));
-    let questions: Vec<u32> = replies.filter_map(|reply| Some(reply.answers?.0)).filter(is_sent_here).collect();
-    told.extend(questions);
-    // A broadcast is drawn whole, if it is sent within the range.
-    let rounds: IndexSet<_> = messages.iter().filter(|message| told.contains(&message.id)).map(round).collect();
-    let goes_on = |message: &Message| {
+
+    // Add the messages that trigger the end of a beat, a won election or a decision.
+    narrated.extend(last_events(beats).filter_map(cause).filter(is_sent_in_range));
+    let results =
+        marks.iter().filter(|mark| mark.kind == MarkKind::Elected || mark.kind == MarkKind::Delivery && !is_log);
+    narrated.extend(results.filter(|mark| !folded(mark.event)).filter_map(|mark| cause(mark.event)));
+
+    // Add the request of each reply.
+    let replies = messages.iter().filter(|message| narrated.contains(&message.id) && !folded(message.record.sent));
+    let requests: Vec<u32> = replies.filter_map(|reply| Some(reply.answers?.0)).filter(is_sent_in_range).collect();
+    narrated.extend(requests);
+
+    // Add the rest of each broadcast that is sent within the range.
+    let broadcasts: IndexSet<_> =
+        messages.iter().filter(|message| narrated.contains(&message.id)).map(broadcast_key).collect();
+    let continues_narrated = |message: &Message| {
         let is_lost = matches!(message.record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
-        messages.len() <= FEW && !is_lost && message.continues.is_some_and(|first| told.contains(&first))
+        messages.len() <= SMALL_DIAGRAM_MESSAGES
+            && !is_lost
+            && message.continues.is_some_and(|first| narrated.contains(&first))
     };
-    // A node of Ben-Or acts on every message that it counts.
-    let counts = |message: &Message| super::tosses_coins(world) && !message.uncounted && !folded(message.record.sent);
-    let belongs = |message: &Message| rounds.contains(&round(message)) || goes_on(message) || counts(message);
-    let is_kept = |own: &&Message| told.contains(&own.id) || events.contains(&own.record.sent) && belongs(own);
+    // In Ben-Or's protocol, every message that a node counts affects its next step.
+    let is_counted =
+        |message: &Message| super::tosses_coins(world) && !message.uncounted && !folded(message.record.sent);
+    let is_related = |message: &Message| {
+        broadcasts.contains(&broadcast_key(message)) || continues_narrated(message) || is_counted(message)
+    };
+    let is_kept = |message: &&Message| {
+        narrated.contains(&message.id) || events.contains(&message.record.sent) && is_related(message)
+    };
     messages.iter().filter(is_kept).map(|message| message.id).collect()
 }
 
-/// Keeps the [`messages`] of the story, and the marks that belong to them.
+/// Removes all but the narrated [`messages`] and their marks, and adds a break symbol for each folded beat.
 pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
-    let (trace, log) = (world.trace(), run::is_log(world));
-    let told = messages(content, world, beats);
+    let trace = world.trace();
+    let is_log = run::is_log(world);
+    let narrated = messages(content, world, beats);
     let Content { messages, marks, .. } = content;
     let folded = |event: u32| is_folded(beats, event);
-    messages.retain(|message| told.contains(&message.id));
+    messages.retain(|message| narrated.contains(&message.id));
 
     // In Ben-Or's protocol, all nodes send to all, but each counts only the first messages. Of the others, the diagram
     // keeps one arrow for a broadcast that no node counts, and each message that a fault concerns.
     let faults = beats.iter().filter(|beat| matches!(beat.claim, BeatClaim::Faults(_)));
     let faulty: IndexSet<u32> = faults.flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-    let mut heard: IndexSet<_> = messages.iter().filter(|message| !message.uncounted).map(round).collect();
-    messages.retain(|message| !message.uncounted || heard.insert(round(message)) || faulty.contains(&message.id));
+    let mut shown_broadcasts: IndexSet<_> =
+        messages.iter().filter(|message| !message.uncounted).map(broadcast_key).collect();
+    messages.retain(|message| {
+        !message.uncounted || shown_broadcasts.insert(broadcast_key(message)) || faulty.contains(&message.id)
+    });
 
     let ends =
         messages.iter().flat_map(|Message { record, .. }| [trace.trigger(record.sent), record.sent, record.ended]);
@@ -74,7 +98,7 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     marks.retain(|mark| match mark.kind {
         _ if drawn.contains(&mark.event) => true,
         MarkKind::Timeout => false,
-        MarkKind::Delivery => drawn.contains(&trace.trigger(mark.event)) || !log && !folded(mark.event),
+        MarkKind::Delivery => drawn.contains(&trace.trigger(mark.event)) || !is_log && !folded(mark.event),
         MarkKind::Elected | MarkKind::Toss | MarkKind::Adoption => !folded(mark.event),
         _ => true,
     });
@@ -85,12 +109,15 @@ pub fn reduce(content: &mut Content, world: &World, beats: &[Beat]) {
     fold_spans(content, beats);
 }
 
-/// Moves the ends of spans that lie within a fold to the fold's marker, unless a mark shows their cause.
+/// Moves each end of a span (such as a leadership) that lies within a folded beat to that beat's break symbol, unless a
+/// mark shows its cause.
 pub fn fold_spans(Content { marks, spans, .. }: &mut Content, beats: &[Beat]) {
     let causes = [MarkKind::Crash, MarkKind::Restart, MarkKind::Elected];
     let is_shown = |at: u32| marks.iter().any(|mark| mark.event == at && causes.contains(&mark.kind));
     for end in spans.iter_mut().flat_map(|span| [Some(&mut span.from), span.to.as_mut()]).flatten() {
         let fold = beats.iter().find(|beat| beat.folded && beat.events.contains(end) && !is_shown(*end));
-        *end = fold.map_or(*end, |beat| beat.events.end - 1);
+        if let Some(beat) = fold {
+            *end = beat.events.end - 1;
+        }
     }
 }

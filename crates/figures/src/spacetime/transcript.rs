@@ -1,4 +1,6 @@
-//! Turns the annotated trace into the messages and marks of a diagram. What has been read is kept from frame to frame.
+//! Replays a run with detailed tracing, and records what a space–time diagram needs: messages, marks (notable events
+//! such as timeouts), the nodes' other actions, and partitions. Reading is incremental, so that a transcript can be
+//! reused between animation frames.
 
 use super::barrier::{Barrier, Division};
 use super::content::{Mark, MarkKind, Message, Weight};
@@ -30,8 +32,9 @@ pub(crate) struct NodeAction {
 
 #[derive(Clone, Debug)]
 pub(crate) enum NodeActionKind {
-    /// A client sends the node a command, or gets its reply.
+    /// A client sends the node a command.
     Request(Command),
+    /// The node replies to the client of a command.
     Reply(Command),
     /// The node has heard from these nodes, which are a quorum.
     Quorum(NodeSet),
@@ -40,16 +43,13 @@ pub(crate) enum NodeActionKind {
     /// The node applies a rule, which has this label.
     Rule(String),
     /// The node delivers commands. In a log, `is_news` holds only for the first delivery of an entry.
-    Delivery {
-        commands: Vec<Command>,
-        is_news: bool,
-    },
+    Delivery { commands: Vec<Command>, is_news: bool },
 }
 
-/// The link, kind, label, last command and round of a request.
-type Request = (NodeId, NodeId, u8, Rc<str>, Option<Command>, u64);
+/// Identifies a request, to detect retransmissions: its sender, receiver, kind, label, last command and round.
+type RequestKey = (NodeId, NodeId, u8, Rc<str>, Option<Command>, u64);
 
-/// A run, read from one event on.
+/// The record of a run from the event `first` up to the last event that has been replayed.
 pub(crate) struct Transcript {
     first: u32,
     tracer: Tracer,
@@ -60,19 +60,28 @@ pub(crate) struct Transcript {
     marks: Vec<Mark>,
     actions: Vec<NodeAction>,
     /// The requests since the last election was won.
-    requests: IndexSet<Request>,
+    requests: IndexSet<RequestKey>,
     /// The sides of the network at the beginning, and after each change.
     divisions: Vec<Division>,
 }
 
 impl Transcript {
-    /// Begins before the event `first`, with the messages that are in flight there.
+    /// Creates a transcript that starts just before the event `first`, with the messages that are in flight then.
     pub fn new(session: &Session, first: u32) -> Transcript {
-        let (tracer, (messages, marks, actions, requests)) = (Tracer::new(session.at(first)), Default::default());
+        let tracer = Tracer::new(session.at(first));
         let in_flight: Vec<_> = tracer.in_flight().cloned().collect();
         let narration = &protocols::view(session.scenario().protocol).narration;
         let divisions = vec![Division::of(tracer.world())];
-        let mut transcript = Transcript { first, tracer, narration, messages, marks, actions, requests, divisions };
+        let mut transcript = Transcript {
+            first,
+            tracer,
+            narration,
+            messages: IndexMap::new(),
+            marks: Vec::new(),
+            actions: Vec::new(),
+            requests: IndexSet::new(),
+            divisions,
+        };
         in_flight.iter().for_each(|message| transcript.read_message(message));
         transcript
     }
@@ -87,7 +96,7 @@ impl Transcript {
         self.tracer.world()
     }
 
-    /// Reads on up to the event `end`, exclusive.
+    /// Continues the replay up to the event `end`, exclusive.
     pub fn read(&mut self, end: u32) {
         while self.world().events() < end
             && let Some(event) = self.tracer.next()
@@ -100,17 +109,19 @@ impl Transcript {
                 self.read_timeout(&event, message);
                 self.read_message(message);
             }
-            if let (EventKind::Lose, None) = (event.event.kind, &event.after)
+            // A receiver that has no state after the event is down.
+            if event.event.kind == EventKind::Lose
+                && event.after.is_none()
                 && let Some(lost) = self.messages.get_mut(&event.event.data)
             {
-                lost.finds_nobody = true;
+                lost.is_receiver_down = true;
             }
             self.read_barriers(&event);
             self.read_actions(&event);
         }
     }
 
-    /// Returns the messages that are on their way at some time during `events`. `trace` knows what became of them.
+    /// Returns the messages that are in flight at some time during `events`, with their final status from `trace`.
     pub fn messages<'a>(&'a self, trace: &'a Trace, events: Range<u32>) -> impl Iterator<Item = Message> + 'a {
         let sent = self.messages.values().take_while(move |message| message.record.sent < events.end);
         sent.filter_map(move |message| {
@@ -129,12 +140,12 @@ impl Transcript {
         self.actions.iter().filter(move |action| events.contains(&action.event)).cloned()
     }
 
-    /// Returns the sides of the network up to the event `end`.
+    /// Returns the successive partitions of the network before the event `end`.
     pub fn divisions(&self, end: u32) -> impl Iterator<Item = Division> {
         self.divisions.iter().filter(move |division| division.since < end).cloned()
     }
 
-    /// Reads which messages a change of the network stops or releases, and whether a barrier is why one is lost.
+    /// Updates the barriers (partitions and cut links) of messages when the network changes or a message is lost.
     fn read_barriers(&mut self, event: &TraceEvent) {
         let world = self.tracer.world();
         match event.event.kind {
@@ -147,8 +158,8 @@ impl Transcript {
                 self.divisions.push(Division::of(world));
                 for (_, flight) in world.in_flight() {
                     let Some(message) = self.messages.get_mut(&flight.id) else { continue };
-                    let standing = message.barrier.filter(|barrier| barrier.until.is_none());
-                    message.barrier = match (standing, Barrier::of(world, message.record)) {
+                    let active = message.barrier.filter(|barrier| barrier.until.is_none());
+                    message.barrier = match (active, Barrier::of(world, message.record)) {
                         (Some(old), None) => Some(old.removed_in(event.number)),
                         (old, new) => old.or(new).or(message.barrier),
                     };
@@ -158,30 +169,35 @@ impl Transcript {
         }
     }
 
+    /// Records a sent message, unless a node has sent it to itself.
     fn read_message(&mut self, sent: &Rc<TraceMessage>) {
-        let (world, record, purpose) = (self.tracer.world(), sent.record, sent.contents.purpose);
+        let world = self.tracer.world();
+        let record = sent.record;
+        let purpose = sent.contents.purpose;
         let Some(kind) = world.scenario().protocol.message_kinds().get(usize::from(record.kind)) else { return };
         if record.from == record.to {
             return;
         }
         let is_copy = sent.original != sent.id;
-        let after = sent.cause.and_then(|(id, _)| self.messages.get(&id));
-        let heartbeat = match (purpose, after) {
+        let cause = sent.cause.and_then(|(id, _)| self.messages.get(&id));
+        let heartbeat = match (purpose, cause) {
             (Purpose::Refuse, _) => false,
-            // The acknowledgements of a broadcast's links.
+            // Link-level acknowledgements in broadcast protocols count as heartbeats.
             _ if kind.reply && kind.heartbeat => true,
-            (Purpose::Alive | Purpose::Stored, Some(after)) if kind.reply => after.heartbeat,
-            // A new leader's first message can be empty.
-            (Purpose::Alive, Some(after)) => kind.heartbeat || after.purpose != Purpose::Support,
+            (Purpose::Alive | Purpose::Stored, Some(cause)) if kind.reply => cause.heartbeat,
+            // A new leader's announcement, which a vote causes, can be empty without being a heartbeat.
+            (Purpose::Alive, Some(cause)) => kind.heartbeat || cause.purpose != Purpose::Support,
             _ => purpose == Purpose::Alive,
         };
         let payload: Rc<str> = payload::of(world, kind, sent).join(", ").into();
-        // Other messages, such as the news of a commit, can differ in what their labels do not say.
+        // Only requests are checked for retransmission. Other messages, such as commit notices, can differ even though
+        // their labels are equal.
         let is_request = matches!(purpose, Purpose::AskToLead | Purpose::Support | Purpose::Store) && !kind.reply;
-        let answers_repetition = kind.reply && after.is_some_and(|request| request.repeats);
-        let own = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
-        let begun =
-            own.take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind)).last();
+        let answers_repetition = kind.reply && cause.is_some_and(|request| request.repeats);
+        let from_sender = self.messages.values().rev().filter(|earlier| earlier.record.from == record.from);
+        let broadcast_start = from_sender
+            .take_while(|earlier| (earlier.handler, earlier.record.kind) == (sent.handler, record.kind))
+            .last();
         let mut message = Message {
             id: sent.id,
             record,
@@ -191,7 +207,9 @@ impl Transcript {
             colour: sent.contents.commands.iter().find_map(|(_, command)| colour::colour(*command, world.values())),
             payload,
             answers: if kind.reply { sent.cause } else { None },
-            continues: begun.filter(|first| first.record.sent < record.sent && !is_copy).map(|first| first.id),
+            continues: broadcast_start
+                .filter(|first| first.record.sent < record.sent && !is_copy)
+                .map(|first| first.id),
             heartbeat,
             uncounted: self.narration.coin_rounds.is_some(),
             repeats: answers_repetition,
@@ -199,21 +217,23 @@ impl Transcript {
             traced: sent.clone(),
             part: beats::part(world.scenario().protocol, record.kind, purpose),
             senders_epoch: world.cluster().summary(record.from).map_or(0, |summary| summary.epoch),
-            finds_nobody: record.status == MessageStatus::LostAtOnce && world.cluster().summary(record.to).is_none(),
+            is_receiver_down: record.status == MessageStatus::LostAtOnce
+                && world.cluster().summary(record.to).is_none(),
             barrier: Barrier::of(world, record),
             weight: Weight::Plain,
         };
         if is_request && !heartbeat {
-            let (label, last) = (message.payload.clone(), sent.contents.commands.last().map(|(_, command)| *command));
-            message.repeats =
-                !self.requests.insert((record.from, record.to, record.kind, label, last, message.round()));
+            let last_command = sent.contents.commands.last().map(|(_, command)| *command);
+            let key = (record.from, record.to, record.kind, message.payload.clone(), last_command, message.round());
+            message.repeats = !self.requests.insert(key);
         }
         self.messages.insert(sent.id, message);
     }
 
-    /// Marks the timeout that has caused a call for an election.
+    /// Adds a mark if `sent` is a request for votes that a timeout caused.
     fn read_timeout(&mut self, event: &TraceEvent, sent: &TraceMessage) {
-        let (node, world) = (sent.record.from, self.tracer.world());
+        let node = sent.record.from;
+        let world = self.tracer.world();
         let handler = self.tracer.handler(node, sent.handler).map_or(event, Rc::as_ref);
         let is_unmarked = self.marks.last().is_none_or(|last| last.event != handler.number);
         if is_unmarked && handler.times_out() && sent.contents.purpose == Purpose::AskToLead && sent.record.to != node {
@@ -221,9 +241,11 @@ impl Transcript {
         }
     }
 
-    /// Reads which messages a node counts in a round with coins, and how it comes to its next value.
+    /// Records which messages a node counts in a randomised protocol such as Ben-Or's, and whether it tosses a coin or
+    /// adopts a value.
     fn read_coins(&mut self, event: &TraceEvent) {
-        let (Some(rounds), node) = (&self.narration.coin_rounds, event.event.node) else { return };
+        let Some(rounds) = &self.narration.coin_rounds else { return };
+        let node = event.event.node;
         for applied in &event.rules {
             if rounds.counts.contains(&applied.rule)
                 && let Some(message) = event.received().and_then(|received| self.messages.get_mut(&received.id))
@@ -241,31 +263,37 @@ impl Transcript {
         }
     }
 
+    /// Records the client requests, quorums, applied rules, deliveries and client replies of an event.
     fn read_actions(&mut self, event: &TraceEvent) {
-        let (node, world) = (event.event.node, self.tracer.world());
+        let node = event.event.node;
+        let world = self.tracer.world();
         let problem = run::problem(world);
         let mut kinds = Vec::from_iter(event.request.map(NodeActionKind::Request));
-        // Where every step waits for a quorum, the next wait can look like the last one.
+        // A node has passed a quorum if it now waits for something else. In a round-based protocol, two consecutive
+        // waits can look equal, so they are not compared.
         let has_moved_on = self.narration.has(Part::Round)
             || event.before.as_ref().map(|node| &node.waits) != event.after.as_ref().map(|node| &node.waits);
         let is_trusted = !is_broken_variant(world.scenario()) && !world.lying().contains(node);
-        kinds.extend(
-            Support::completed(event)
-                .filter(|_| has_moved_on && is_trusted)
-                .map(|own| NodeActionKind::Quorum(own.from)),
-        );
-        kinds.extend(
-            tally(event)
-                .filter(|_| is_trusted && !rests_on_bounds(world.scenario().protocol))
-                .map(|(have, need)| NodeActionKind::Tally(have, need)),
-        );
+        if is_trusted
+            && has_moved_on
+            && let Some(support) = Support::completed(event)
+        {
+            kinds.push(NodeActionKind::Quorum(support.from));
+        }
+        if is_trusted
+            && let Some((have, need)) = tally(event)
+            && !rests_on_bounds(world.scenario().protocol)
+        {
+            kinds.push(NodeActionKind::Tally(have, need));
+        }
         kinds.extend(beats::reasons::note(world, event).map(NodeActionKind::Rule));
         let is_news = |delivery: &&Delivery| problem != Problem::Replication || is_first(event, delivery);
-        let news: Vec<Command> = event.delivered.iter().filter(is_news).map(|delivery| delivery.command).collect();
-        if !news.is_empty() {
-            let text = format!("{} {}", payload::delivers(problem).0, payload::commands(world, &news));
+        let new_commands: Vec<Command> =
+            event.delivered.iter().filter(is_news).map(|delivery| delivery.command).collect();
+        if !new_commands.is_empty() {
+            let text = format!("{} {}", payload::delivers(problem).0, payload::commands(world, &new_commands));
             self.marks.push(Mark::new(event.number, node, MarkKind::Delivery, text));
-            kinds.push(NodeActionKind::Delivery { commands: news, is_news: true });
+            kinds.push(NodeActionKind::Delivery { commands: new_commands, is_news: true });
         } else if !event.delivered.is_empty() {
             let commands = event.delivered.iter().map(|delivery| delivery.command).collect();
             kinds.push(NodeActionKind::Delivery { commands, is_news: false });
@@ -275,13 +303,15 @@ impl Transcript {
     }
 }
 
-/// Returns the nodes that a node has counted and the number that it needs, if it has just counted one and still lacks its quorum.
+/// Returns the votes that a node has and the number that it needs, if this event adds a vote without completing the
+/// quorum.
 fn tally(event: &TraceEvent) -> Option<(NodeSet, usize)> {
-    let (sender, before) = (event.received()?.record.from, &event.before.as_ref()?.waits);
+    let sender = event.received()?.record.from;
+    let waits_before = &event.before.as_ref()?.waits;
     event.after.as_ref()?.waits.iter().find_map(|wait| {
         let Wait::Quorum { what, epoch, have, need } = *wait else { return None };
         let has_grown =
-            before.contains(&Wait::Quorum { what, epoch, have: have.difference(NodeSet::of(sender)), need });
+            waits_before.contains(&Wait::Quorum { what, epoch, have: have.difference(NodeSet::of(sender)), need });
         (has_grown && have.contains(sender) && have.contains(event.event.node) && have.len() < need)
             .then_some((have, need))
     })

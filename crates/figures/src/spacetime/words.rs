@@ -1,4 +1,5 @@
-//! The titles and labels of the space–time diagram.
+//! The user-facing text of the space–time diagram: button labels, captions, and the labels inside the diagram. A
+//! caption is a pair of a title and an explanation.
 
 use crate::spacetime::mark_text::MarkText;
 use crate::spacetime::{Confirmation, Summary};
@@ -10,6 +11,7 @@ use consensus_stage::events::detail::EventDetail;
 pub const ZOOM_IN: &str = "Show less time";
 pub const ZOOM_OUT: &str = "Show more time";
 pub const LABEL: &str = "What each node has sent and received. The list of events has the same information as text.";
+/// The label at the global stabilisation time, from which messages arrive within their bound.
 pub const GST: &str = "on time from here";
 pub const BACK: &str = "Back to now";
 pub const FOLLOW: &str = "Follow the run";
@@ -38,66 +40,66 @@ pub const FAR: &str = "Zoom out";
 pub const NEAR: &str = "Zoom in";
 pub const BLOCK: &str = "Click a block to see its rounds.";
 
-/// The title and the sentence for the messages of the last moments.
+/// The default caption, for a diagram of the most recent messages.
 pub const ROUNDS: (&str, &str) = (
     "Who told whom, and when",
     "Time runs from left to right. Each arrow leads from the node that sends a message to the node that gets it.",
 );
 
-/// Says how a command was committed, or a value decided.
-pub fn confirmation(found: &Confirmation) -> (String, String) {
-    let Confirmation { name, leader, have, nodes: all, late, took, acknowledged, .. } = found;
+/// Returns the caption that explains how a command was committed, or a value decided.
+pub fn confirmation(commit: &Confirmation) -> (String, String) {
+    let Confirmation { name, leader, have, nodes: total, late, took, acknowledged, .. } = commit;
     let title = format!(
         "How {name} was {}: after {}, {leader} knew that {} of {} had stored it.",
-        if found.decides { "decided" } else { "committed" },
+        if commit.decides { "decided" } else { "committed" },
         short_seconds(*took),
         number(*have),
-        number(*all)
+        number(*total)
     );
-    let grey = match late {
+    let late_note = match late {
         0 => "",
         1 => " The pale message was not needed.",
         _ => " The pale messages were not needed.",
     };
-    (title, format!("{} had acknowledged it. With {leader} itself, that is a quorum.{grey}", nodes(*acknowledged)))
+    (title, format!("{} had acknowledged it. With {leader} itself, that is a quorum.{late_note}", nodes(*acknowledged)))
 }
 
-/// Says what led to an event.
-pub fn event(detail: &EventDetail, all: usize) -> (String, String) {
+/// Returns the caption for a selected event in a cluster of `total` nodes.
+pub fn event(detail: &EventDetail, total: usize) -> (String, String) {
     let title = format!("What led to event {}", detail.number);
-    let had = detail.quorum.as_ref().map(|(quorum, _)| format!(" {}", self::quorum(*quorum, all)));
+    let quorum_note = detail.quorum.as_ref().map(|(quorum, _)| format!(" {}", self::quorum(*quorum, total)));
     let (past, future) = detail.cone;
-    let lead = format!(
+    let explanation = format!(
         "{}.{} Its causal past has {}, and its causal future so far {}.",
         upper(&detail.text),
-        had.unwrap_or_default(),
-        events(past),
-        events(future)
+        quorum_note.unwrap_or_default(),
+        event_count(past),
+        event_count(future)
     );
-    (title, lead)
+    (title, explanation)
 }
 
-/// Says what led to the violation of a guarantee.
+/// Returns the caption for a safety violation. `missing` is the rule that a deliberately broken protocol omits.
 pub fn violation(detail: &EventDetail, missing: Option<&str>) -> (String, String) {
     let missing = missing.map_or(String::new(), |rule| format!(" {}{rule}", consensus_stage::labels::LEFT_OUT));
-    ("What led to the violation".to_owned(), format!("Its causal past has {}.{missing}", events(detail.cone.0)))
+    ("What led to the violation".to_owned(), format!("Its causal past has {}.{missing}", event_count(detail.cone.0)))
 }
 
-fn events(number: usize) -> String {
+fn event_count(number: usize) -> String {
     if number == 0 { "no event".to_owned() } else { count(number, "event", "events") }
 }
 
-fn quorum(having: NodeSet, all: usize) -> String {
-    let least = if having.len() < all { "at least " } else { "" };
+fn quorum(holders: NodeSet, total: usize) -> String {
+    let qualifier = if holders.len() < total { "at least " } else { "" };
     format!(
-        "By then {least}{} of {} had the command: {}.",
-        number(having.len()),
-        count(all, "node", "nodes"),
-        nodes(having)
+        "By then {qualifier}{} of {} had the command: {}.",
+        number(holders.len()),
+        count(total, "node", "nodes"),
+        nodes(holders)
     )
 }
 
-/// Says what has happened so far.
+/// Returns the caption that summarises the leaders and crashes of the run so far.
 pub fn summary(summary: &Summary) -> (String, String) {
     let time = short_seconds(summary.now);
     let Some(elections) = summary.leaders else { return (format!("The first {time}"), String::new()) };
@@ -128,12 +130,13 @@ pub fn confirmed(count: usize) -> String {
     format!("{count} committed")
 }
 
-/// Counts entries, unlike the curve, which counts the commands of clients.
+/// Returns the label for a leader's commits. It says "entries" because the count includes no-ops as well as clients'
+/// commands.
 pub(crate) fn entries_committed(entries: usize) -> String {
     format!("{entries} {} committed", if entries == 1 { "entry" } else { "entries" })
 }
 
-/// Says what a node becomes, as in "becomes leader of term 2".
+/// Returns the label of a won election, as in "becomes leader of term 2".
 pub(crate) fn elected(protocol: &ProtocolInfo, epoch: u64) -> MarkText {
     let role = format!("becomes {}", protocol.leader_word());
     match protocol.epoch_word {
@@ -155,11 +158,11 @@ pub(crate) fn event_number(event: u32) -> String {
     format!("event {event}")
 }
 
-pub fn down_for(us: u64) -> String {
-    format!("down for {}", short_seconds(us))
+pub fn down_for(duration_us: u64) -> String {
+    format!("down for {}", short_seconds(duration_us))
 }
 
-/// The number of heartbeats and other routine messages that are drawn as one.
+/// Returns the label for `count` heartbeats or other routine messages that are drawn as one.
 #[doc(hidden)]
 pub fn times(count: usize) -> String {
     format!("{count}×")
@@ -173,7 +176,7 @@ pub fn writes(node: NodeId) -> String {
     format!("{node} stores it")
 }
 
-/// Says that a node has stored the command. The `last` such node completes a quorum.
+/// Returns one item in the running list of nodes that have stored a command. The `last` node completes the quorum.
 pub fn has_it(node: NodeId, first: bool, last: bool) -> String {
     match (first, last) {
         (true, _) => node.to_string(),
@@ -190,15 +193,15 @@ pub(crate) fn broadcasts(value: &str) -> String {
     format!("broadcasts {value}")
 }
 
-pub(crate) fn so_many_of(have: usize, all: usize) -> String {
-    format!("{have} of {all}")
+pub(crate) fn count_of_total(have: usize, total: usize) -> String {
+    format!("{have} of {total}")
 }
 
 pub(crate) fn too_few(count: &str, need: usize) -> String {
     format!("{count}, needs {need}")
 }
 
-/// Names the receivers of a message by the numbers of their nodes.
+/// Lists the receivers of a message, which are given as node indices.
 pub(crate) fn to(receivers: impl Iterator<Item = usize>) -> String {
     format!("to {}", Vec::from_iter(receivers.map(|node| NodeId(node as u8).to_string())).join(", "))
 }

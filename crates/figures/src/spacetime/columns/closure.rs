@@ -1,4 +1,7 @@
-//! Extends a choice of messages by their causes, so that no effect is shown without its cause.
+//! Computes the causal closure of the messages chosen for a diagram, so that no effect is shown without its cause.
+//!
+//! A *round* is a group of messages that share a column, such as a broadcast or the replies to it. An *epoch* is a
+//! term, ballot or view. The functions return messages as indices into `Source::messages`.
 
 use super::grouping::Grouping;
 use super::source::Source;
@@ -9,69 +12,87 @@ use consensus_engine::simulation::MessageStatus;
 use consensus_stage::protocols::narration::Part;
 use std::collections::BTreeSet;
 
-/// Returns the indices of the `chosen` messages, of their whole rounds with the replies, and of all their causes.
-pub fn closed(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) -> BTreeSet<usize> {
-    let mut open: Vec<usize> = chosen.iter().filter_map(|id| source.index_of(*id)).collect();
-    let (mut kept, mut whole) = (BTreeSet::new(), BTreeSet::new());
-    while let Some(index) = open.pop() {
-        if !kept.insert(index) {
+/// Returns the messages with the `chosen` ids, the rest of their rounds, the replies, and recursively all their causes.
+pub fn causal_closure(source: &Source<'_>, grouping: &Grouping, chosen: &[u32]) -> BTreeSet<usize> {
+    let mut pending: Vec<usize> = chosen.iter().filter_map(|id| source.index_of(*id)).collect();
+    let mut included = BTreeSet::new();
+    let mut visited_rounds = BTreeSet::new();
+    while let Some(index) = pending.pop() {
+        if !included.insert(index) {
             continue;
         }
-        let (message, round) = (&source.messages[index], grouping.round_of[index]);
+        let message = &source.messages[index];
+        let round = grouping.round_of[index];
         let responses = grouping.rounds[round].responses.iter().copied();
-        for round in responses.chain([round]).filter(|round| whole.insert(*round)) {
-            open.extend(grouping.rounds[round].messages.iter().filter(|other| belongs(&source.messages[**other])));
+        for related_round in responses.chain([round]) {
+            if visited_rounds.insert(related_round) {
+                let members = grouping.rounds[related_round].messages.iter();
+                pending.extend(members.filter(|member| is_drawn_with_round(&source.messages[**member])));
+            }
         }
-        open.extend(cause(source, message));
-        open.extend(reason_to_refuse(source, message));
-        open.extend(rest_of_quorum(source, message));
+        pending.extend(cause(source, message));
+        pending.extend(cause_of_rejection(source, message));
+        pending.extend(rest_of_quorum(source, message));
     }
-    kept
+    included
 }
 
-/// Returns whether a message is drawn with the rest of its round. A reply that is still on its way has caused nothing.
-fn belongs(message: &Message) -> bool {
+/// Returns whether a message is drawn whenever its round is. Heartbeats are not, nor are replies in flight, which have
+/// had no effect yet.
+fn is_drawn_with_round(message: &Message) -> bool {
     !(message.heartbeat || message.kind.reply && message.record.status == MessageStatus::InFlight)
 }
 
-/// Returns the message that has made the sender of `message` act, unless that belongs to another story.
+/// Returns the message that caused `message` to be sent, unless it is not needed to understand `message`.
 fn cause(source: &Source<'_>, message: &Message) -> Option<usize> {
-    let (own, from) = (&message.traced.contents, message.record.from);
+    let contents = &message.traced.contents;
+    let sender = message.record.from;
     let (id, _) = message.traced.cause?;
+    if message.kind.reply {
+        return source.request(message);
+    }
     let index = match source.trigger(message.handler) {
-        _ if message.kind.reply => return source.request(message),
         Some(_) => source.index_of(id)?,
-        // A node's own answer has completed a quorum.
+        // The sender's reply to itself completed a quorum, so use the last reply from another node.
         None => source.last_arrival(message.handler, |other| {
-            other.record.to == from && other.kind.reply && other.traced.contents.epoch == own.epoch
+            other.record.to == sender && other.kind.reply && other.traced.contents.epoch == contents.epoch
         })?,
     };
     let cause = &source.messages[index];
-    let matters = match message.part {
+    let is_relevant = match message.part {
         _ if cause.heartbeat => false,
-        // The messages of a round carry all that the nodes know, so a cause in an earlier epoch is not needed.
-        Part::Round => cause.traced.contents.epoch == own.epoch,
+        // In a round-based protocol, messages carry all that their senders know, so earlier epochs are not needed.
+        Part::Round => cause.traced.contents.epoch == contents.epoch,
         // The acknowledgement of an earlier command only tells the leader when to go on.
         Part::Command => cause.purpose != Purpose::Stored,
         _ => true,
     };
-    matters.then_some(index)
+    is_relevant.then_some(index)
 }
 
-/// Returns the message with which the sender of a refusal has entered the epoch in which it refuses.
-fn reason_to_refuse(source: &Source<'_>, refusal: &Message) -> Option<usize> {
-    let (node, epoch) = (refusal.record.from, refusal.senders_epoch);
-    if refusal.purpose != Purpose::Refuse || !refusal.kind.reply {
+/// Returns the message that explains a rejection: the first one that the rejecting node sent or received in its current
+/// epoch. Returns `None` unless the rejected request is from an older epoch or asks for leadership.
+fn cause_of_rejection(source: &Source<'_>, rejection: &Message) -> Option<usize> {
+    let node = rejection.record.from;
+    let epoch = rejection.senders_epoch;
+    if rejection.purpose != Purpose::Refuse || !rejection.kind.reply {
         return None;
     }
-    let request = &source.messages[source.request(refusal)?];
-    let is_rival = epoch > request.traced.contents.epoch || request.purpose == Purpose::AskToLead;
-    let is_known = |other: &Message| match other.record.from == node {
-        true => other.record.sent < refusal.record.sent,
-        false => other.record.to == node && other.has_arrived(refusal.handler),
+    let request = &source.messages[source.request(rejection)?];
+    let has_rival = epoch > request.traced.contents.epoch || request.purpose == Purpose::AskToLead;
+    if !has_rival {
+        return None;
+    }
+    let is_known = |other: &Message| {
+        if other.record.from == node {
+            other.record.sent < rejection.record.sent
+        } else {
+            other.record.to == node && other.has_arrived(rejection.handler)
+        }
     };
-    let enters = |other: &Message| other.traced.contents.epoch == epoch && !other.heartbeat && is_known(other);
-    is_rival.then(|| source.messages.iter().position(enters))?
+    let introduces_epoch =
+        |other: &Message| other.traced.contents.epoch == epoch && !other.heartbeat && is_known(other);
+    source.messages.iter().position(introduces_epoch)
 }
 
 /// Returns the other messages of the quorum that `message` completes.
@@ -83,9 +104,9 @@ fn rest_of_quorum(source: &Source<'_>, message: &Message) -> Vec<usize> {
         actions.find_map(|action| if let NodeActionKind::Quorum(voters) = action.kind { Some(voters) } else { None });
     let vote = |voter| {
         source.last_arrival(record.ended, |other| {
-            let is_alike =
+            let is_same_phase =
                 (other.record.kind, other.traced.contents.epoch) == (record.kind, message.traced.contents.epoch);
-            is_alike && (other.record.from, other.record.to) == (voter, record.to)
+            is_same_phase && (other.record.from, other.record.to) == (voter, record.to)
         })
     };
     voters.unwrap_or_default().iter().filter_map(vote).collect()

@@ -1,4 +1,5 @@
-//! Sorts messages into rounds: a broadcast, the replies to it, or what all nodes send in one phase.
+//! Groups messages into *rounds*, which become the columns of a space–time diagram. A round is a broadcast, the replies
+//! to a broadcast, or what all nodes send in one phase of a protocol.
 
 use super::source::Source;
 use crate::spacetime::content::Message;
@@ -10,12 +11,14 @@ use indexmap::{IndexMap, IndexSet};
 
 /// What the messages of a round have in common.
 #[derive(Clone, Copy, PartialEq, Eq, Hash)]
-enum Key {
-    /// They answer this round.
+enum RoundKey {
+    /// The messages reply to the round with this index.
     Replies(usize),
-    Alike {
+    SameContents {
         kind: u8,
+        /// The term, ballot or view, and the protocol's own round number within it.
         epoch: (u64, u64),
+        /// The log index of the last command, or 0.
         position: u64,
         command: Option<Command>,
         heartbeat: bool,
@@ -24,15 +27,17 @@ enum Key {
 
 #[derive(Default)]
 pub struct Round {
-    /// The indices of its messages in the source.
+    /// The round's messages, as indices into `Source::messages`.
     pub messages: Vec<usize>,
-    /// The rounds of the replies to it, and of the votes that all nodes send about it.
+    /// The rounds that respond to this one, with replies or with all-to-all votes.
     pub responses: IndexSet<usize>,
+    /// The sender, receiver and Byzantine twin (`Face`) of each message. A second message on one link starts a new
+    /// round.
     links: IndexSet<(NodeId, NodeId, Option<Face>)>,
 }
 
 pub struct Grouping {
-    /// In the order of their first messages.
+    /// The rounds, ordered by their first messages.
     pub rounds: Vec<Round>,
     /// The round of each message, by the index of the message.
     pub round_of: Vec<usize>,
@@ -40,41 +45,58 @@ pub struct Grouping {
 
 impl Grouping {
     pub fn of(source: &Source<'_>) -> Grouping {
-        let (mut rounds, mut round_of) = (Vec::<Round>::new(), Vec::<usize>::new());
-        let mut newest: IndexMap<Key, usize> = IndexMap::new();
-        // A broadcast stays in one round.
-        let mut begun: IndexMap<(u32, Key), usize> = IndexMap::new();
+        let mut rounds: Vec<Round> = Vec::new();
+        let mut round_of: Vec<usize> = Vec::new();
+        let mut latest_by_key: IndexMap<RoundKey, usize> = IndexMap::new();
+        // Keeps the messages that one handler call broadcasts in one round.
+        let mut by_handler: IndexMap<(u32, RoundKey), usize> = IndexMap::new();
         for (index, message) in source.messages.iter().enumerate() {
-            let round = |index: Option<usize>| round_of.get(index?).copied();
-            let request = round(source.request(message));
-            let key = request.map_or_else(|| key(source, message), Key::Replies);
-            let open = newest.get(&key).filter(|open| request.is_some() || rounds[**open].takes(source, message));
-            let open = begun.get(&(message.handler, key)).or(open);
-            let own = round(source.index_of(message.traced.original)).or(open.copied()).unwrap_or(rounds.len());
-            if own == rounds.len() {
+            let known_round = |index: Option<usize>| round_of.get(index?).copied();
+            let request_round = known_round(source.request(message));
+            let key = request_round.map_or_else(|| contents_key(source, message), RoundKey::Replies);
+
+            // A duplicate joins its original. Any other message joins its broadcast, or the latest matching round.
+            let original_round = known_round(source.index_of(message.traced.original));
+            let broadcast_round = by_handler.get(&(message.handler, key)).copied();
+            let can_join = |round: &usize| request_round.is_some() || rounds[*round].accepts(source, message);
+            let latest_round = latest_by_key.get(&key).copied().filter(can_join);
+            let round = original_round.or(broadcast_round).or(latest_round).unwrap_or(rounds.len());
+            if round == rounds.len() {
                 rounds.push(Round::default());
-                newest.insert(key, own);
+                latest_by_key.insert(key, round);
             }
-            let echoed = message.traced.cause.filter(|_| message.part == Part::Echo);
-            if let Some(earlier) = request.or_else(|| round(source.index_of(echoed?.0))) {
-                rounds[earlier].responses.insert(own);
+
+            let echoed_round = match message.traced.cause {
+                Some((cause, _)) if message.part == Part::Echo => known_round(source.index_of(cause)),
+                _ => None,
+            };
+            if let Some(answered) = request_round.or(echoed_round) {
+                rounds[answered].responses.insert(round);
             }
-            begun.insert((message.handler, key), own);
-            rounds[own].messages.push(index);
-            rounds[own].links.insert((message.record.from, message.record.to, message.face));
-            round_of.push(own);
+            by_handler.insert((message.handler, key), round);
+            rounds[round].messages.push(index);
+            rounds[round].links.insert((message.record.from, message.record.to, message.face));
+            round_of.push(round);
         }
         Grouping { rounds, round_of }
     }
 }
 
-fn key(source: &Source<'_>, message: &Message) -> Key {
+/// Returns the key of a message that does not reply to a known request.
+fn contents_key(source: &Source<'_>, message: &Message) -> RoundKey {
     let contents = &message.traced.contents;
-    let last = contents.commands.last().filter(|_| !matches!(message.part, Part::Round | Part::Call | Part::Report));
-    let position = last.map_or(0, |(position, _)| *position);
-    // Broadcasts that cross each other share a column, and so do the commands that a liar gives one position.
-    let command = last.filter(|_| position == 0 && run::is_log(source.world)).map(|(_, command)| *command);
-    Key::Alike {
+    let last_entry = match message.part {
+        Part::Round | Part::Call | Part::Report => None,
+        _ => contents.commands.last(),
+    };
+    let position = last_entry.map_or(0, |(position, _)| *position);
+    // The command distinguishes only log entries that have no index. So concurrent broadcasts share a column, as do the
+    // conflicting commands that a Byzantine node proposes for one index.
+    let command = match last_entry {
+        Some((0, command)) if run::is_log(source.world) => Some(*command),
+        _ => None,
+    };
+    RoundKey::SameContents {
         kind: message.record.kind,
         epoch: (contents.epoch, message.round()),
         position,
@@ -85,13 +107,14 @@ fn key(source: &Source<'_>, message: &Message) -> Key {
 
 impl Round {
     /// Returns whether a message with this round's key belongs to this round, and not to a repetition of it.
-    fn takes(&self, source: &Source<'_>, message: &Message) -> bool {
-        let (record, others) = (message.record, self.messages.iter().map(|index| &source.messages[*index]));
+    fn accepts(&self, source: &Source<'_>, message: &Message) -> bool {
+        let record = message.record;
+        let others = self.messages.iter().map(|index| &source.messages[*index]);
         let is_concurrent = || {
             others.clone().any(|other| other.record.ended > record.sent || other.record.from == record.from)
                 && !others.clone().any(|other| other.record.to == record.from && other.has_arrived(record.sent))
         };
-        let all_send = matches!(message.part, Part::Round | Part::Echo | Part::Call | Part::Report);
-        !self.links.contains(&(record.from, record.to, message.face)) && (all_send || is_concurrent())
+        let is_sent_by_all = matches!(message.part, Part::Round | Part::Echo | Part::Call | Part::Report);
+        !self.links.contains(&(record.from, record.to, message.face)) && (is_sent_by_all || is_concurrent())
     }
 }

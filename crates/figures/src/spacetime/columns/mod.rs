@@ -1,11 +1,13 @@
-//! The axis of rounds: a column holds one round of messages, under its name in the paper.
+//! Draws a space–time diagram with one column per *round* of messages, such as a broadcast or the replies to it. Each
+//! column is headed by the name that the protocol's paper gives those messages.
 //!
-//! ```text
-//! Source → grouping → closure → Exchange → Plan → strips
-//! ```
+//! 1. [`Source`] holds the messages and events of a part of the run.
+//! 2. `grouping` groups the messages into rounds, and `closure` adds the causes of the chosen messages.
+//! 3. [`Exchange`] turns them into arrows and annotations.
+//! 4. [`Plan`] assigns those to columns, and draws a range of columns as a [`Strip`].
 //!
-//! Each line keeps the true order of its node's events, and every arrow points to the right. So a message that misses its
-//! round ends in a later column, and a node that lags behind gets columns of its own.
+//! Each node's events stay in their real order, and every arrow points to the right. Therefore a late message ends in a
+//! later column than its round, and a lagging node gets extra columns.
 
 mod closure;
 mod exchange;
@@ -23,5 +25,5 @@ pub(crate) use recent::recent;
 pub(crate) use source::Source;
 pub(crate) use strip::{Frame, Strip};
 
-/// The most nodes for which rounds are the default. More leave no space for words on their lines.
+/// The maximum cluster size for which this layout is the default. With more nodes, the labels do not fit.
 pub(crate) const MOST_NODES: u8 = 9;

@@ -1,5 +1,7 @@
-//! Chooses the messages of the last rounds. Of the commands that a leader handles at once, it follows one: the
-//! visitor's, if there is one.
+//! Chooses the recent messages that the web page's space–time diagram shows when it has one column per round.
+//!
+//! If a leader replicates several commands concurrently, only one of them is shown, preferably one that the user
+//! submitted.
 
 use super::source::Source;
 use crate::spacetime::content::Message;
@@ -11,52 +13,68 @@ use consensus_stage::state::run;
 use indexmap::{IndexMap, IndexSet};
 use std::ops::Range;
 
-/// The most messages that are chosen, for each node.
-const FOR_EACH_NODE: usize = 40;
+/// The limit on the number of chosen messages, per node of the cluster.
+const MAX_MESSAGES_PER_NODE: usize = 40;
 
-/// A command in an epoch.
-type Thread = (u64, Command);
-
-/// Returns the ids of the chosen messages. The messages `told` are among them.
-pub(crate) fn recent(source: &Source<'_>, told: &[u32]) -> Vec<u32> {
-    let threads = threads(source);
-    let mut lives: IndexMap<Thread, Range<u32>> = IndexMap::new();
-    for (Message { record, repeats, .. }, thread) in source.messages.iter().zip(&threads) {
-        let Some(thread) = thread.filter(|_| !repeats) else { continue };
-        let is_lost = matches!(record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
-        let life = lives.entry(thread).or_insert(record.sent..record.sent);
-        life.end = life.end.max(if is_lost { record.sent } else { record.ended });
-    }
-    let mut followed: IndexSet<Thread> = told.iter().filter_map(|id| threads[source.index_of(*id)?]).collect();
-    followed.extend(lives.keys().filter(|(_, command)| input::is_visitors(source.world, *command)));
-    for (thread, life) in &lives {
-        let meets = |other: &Range<u32>| other.start < life.end && life.start < other.end;
-        if !followed.iter().any(|other| other.0 == thread.0 && lives.get(other).is_some_and(meets)) {
-            followed.insert(*thread);
-        }
-    }
-    let news = source.messages.iter().zip(&threads).filter(|(message, thread)| {
-        !message.heartbeat && !message.repeats && thread.is_none_or(|thread| followed.contains(&thread))
-    });
-    let most = FOR_EACH_NODE * usize::from(source.world.scenario().nodes);
-    news.rev().take(most).map(|(message, _)| message.id).chain(told.iter().copied()).collect()
+/// Identifies the replication of one command in one epoch (a term, ballot or view).
+#[derive(Clone, Copy, PartialEq, Eq, Hash)]
+struct Replication {
+    epoch: u64,
+    command: Command,
 }
 
-/// Returns the thread of each message, by the index of the message.
-fn threads(source: &Source<'_>) -> Vec<Option<Thread>> {
-    let (mut threads, is_log) = (Vec::<Option<Thread>>::new(), run::is_log(source.world));
+/// Returns the ids of the messages to show. They include `narrated`, the messages that the page is describing.
+pub(crate) fn recent(source: &Source<'_>, narrated: &[u32]) -> Vec<u32> {
+    let replications = replications(source);
+    let ranges = event_ranges(source, &replications);
+    let mut shown: IndexSet<Replication> =
+        narrated.iter().filter_map(|id| replications[source.index_of(*id)?]).collect();
+    shown.extend(ranges.keys().filter(|replication| input::is_visitors(source.world, replication.command)));
+    for (replication, range) in &ranges {
+        let overlaps = |other: &Range<u32>| other.start < range.end && range.start < other.end;
+        if !shown.iter().any(|other| other.epoch == replication.epoch && ranges.get(other).is_some_and(overlaps)) {
+            shown.insert(*replication);
+        }
+    }
+    let candidates = source.messages.iter().zip(&replications).filter(|(message, replication)| {
+        !message.heartbeat && !message.repeats && replication.is_none_or(|replication| shown.contains(&replication))
+    });
+    let limit = MAX_MESSAGES_PER_NODE * usize::from(source.world.scenario().nodes);
+    candidates.rev().take(limit).map(|(message, _)| message.id).chain(narrated.iter().copied()).collect()
+}
+
+/// Returns the events from the first send to the last arrival of each replication, ignoring retransmissions.
+fn event_ranges(source: &Source<'_>, replications: &[Option<Replication>]) -> IndexMap<Replication, Range<u32>> {
+    let mut ranges: IndexMap<Replication, Range<u32>> = IndexMap::new();
+    for (Message { record, repeats, .. }, replication) in source.messages.iter().zip(replications) {
+        if *repeats {
+            continue;
+        }
+        let Some(replication) = *replication else { continue };
+        let is_lost = matches!(record.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+        let range = ranges.entry(replication).or_insert(record.sent..record.sent);
+        range.end = range.end.max(if is_lost { record.sent } else { record.ended });
+    }
+    ranges
+}
+
+/// Returns, for each message of `source`, the replication that it belongs to. An acknowledgement or a commit notice
+/// inherits it from the message that caused it.
+fn replications(source: &Source<'_>) -> Vec<Option<Replication>> {
+    let is_log = run::is_log(source.world);
+    let mut replications: Vec<Option<Replication>> = Vec::new();
     for message in &source.messages {
         let contents = &message.traced.contents;
-        let own = contents.commands.last().map(|(_, command)| (contents.epoch, *command));
-        let inherited = || *threads.get(source.index_of(message.traced.cause?.0)?)?;
-        let thread = match (message.part, message.purpose) {
+        let carried = contents.commands.last().map(|&(_, command)| Replication { epoch: contents.epoch, command });
+        let inherited = || *replications.get(source.index_of(message.traced.cause?.0)?)?;
+        let replication = match (message.part, message.purpose) {
             _ if !is_log || message.heartbeat => None,
             (Part::Round, _) => None,
-            (Part::Command | Part::Echo, _) | (_, Purpose::Store) => own,
+            (Part::Command | Part::Echo, _) | (_, Purpose::Store) => carried,
             (_, Purpose::Stored | Purpose::Confirm) => inherited(),
             _ => None,
         };
-        threads.push(thread);
+        replications.push(replication);
     }
-    threads
+    replications
 }

@@ -1,4 +1,5 @@
-//! All that has been read of a run, from which a diagram of rounds chooses.
+//! The input for a space–time diagram with one column per round: all messages, notable events and partitions in a range
+//! of a run, with lookups by id and by cause.
 
 use crate::spacetime::barrier::Division;
 use crate::spacetime::content::{Mark, MarkKind, Message};
@@ -7,32 +8,39 @@ use crate::spacetime::transcript::{NodeAction, Transcript};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
 use std::ops::Range;
 
+/// Everything that happens in a range of events, from which a diagram selects what to show.
 pub(crate) struct Source<'a> {
     pub world: &'a World,
     pub events: Range<u32>,
-    /// The messages by their ids. One that ends after the last event is in flight.
+    /// The messages, sorted by id. One that arrives or is lost after `events` counts as in flight.
     pub messages: Vec<Message>,
-    /// All marks except the deliveries, which are in `actions`.
+    /// Notable events, such as faults and elections. Deliveries of commands are in `actions` instead.
     pub marks: Vec<Mark>,
     pub actions: Vec<NodeAction>,
+    /// The successive partitions of the network.
     pub divisions: Vec<Division>,
 }
 
 impl<'a> Source<'a> {
-    /// Collects what happens in `events`. `world` has come at least so far.
+    /// Collects what happens in `events`. `world` must have executed all of them.
     pub fn of(world: &'a World, transcript: &Transcript, milestones: &Milestones, events: Range<u32>) -> Source<'a> {
         let mut messages: Vec<Message> = transcript.messages(world.trace(), events.clone()).collect();
         messages.iter_mut().for_each(|message| message.cut_short(events.end));
         let mut marks = milestones.marks(events.clone()).to_vec();
         marks.extend(transcript.marks(events.clone()).filter(|mark| mark.kind != MarkKind::Delivery));
-        let (actions, divisions) = (transcript.actions(events.clone()).collect(), transcript.divisions(events.end));
-        Source { world, events, messages, marks, actions, divisions: divisions.collect() }
+        let actions = transcript.actions(events.clone()).collect();
+        let divisions = transcript.divisions(events.end).collect();
+        Source { world, events, messages, marks, actions, divisions }
     }
 
-    /// Keeps only the parts of the run whose events are `known` to a node.
+    /// Restricts the source to one node's point of view, given the events that are `known` to that node.
     pub fn keep(&mut self, known: impl Fn(u32) -> bool) {
         self.messages.retain(|message| message.record.status == MessageStatus::Arrived && known(message.record.ended));
-        self.messages.iter_mut().for_each(|message| (message.face, message.barrier) = (None, None));
+        // A node can see neither which twin of a Byzantine node sent a message, nor partitions.
+        for message in &mut self.messages {
+            message.face = None;
+            message.barrier = None;
+        }
         self.divisions.clear();
         self.marks.retain(|mark| known(mark.event));
         self.actions.retain(|action| known(action.event));
@@ -47,13 +55,14 @@ impl<'a> Source<'a> {
         self.index_of(id).map(|index| &self.messages[index])
     }
 
-    /// Returns the index of the request that a reply answers. If a node has sent the request to itself, another message of
-    /// the same broadcast is used.
+    /// Returns the index of the request that `reply` answers. A node's messages to itself are not stored, so for those
+    /// it returns another message of the same broadcast.
     pub fn request(&self, reply: &Message) -> Option<usize> {
         let (id, sent) = reply.answers?;
         let kind = self.world.trace().messages.get(id as usize)?.kind;
-        self.index_of(id)
-            .or_else(|| self.messages.iter().position(|own| (own.record.sent, own.record.kind) == (sent, kind)))
+        self.index_of(id).or_else(|| {
+            self.messages.iter().position(|message| (message.record.sent, message.record.kind) == (sent, kind))
+        })
     }
 
     /// Returns the id of the message from another node to which a node reacts in an event.
@@ -65,7 +74,8 @@ impl<'a> Source<'a> {
 
     /// Returns the index of the last message that is `wanted` and has arrived by the end of an event.
     pub(super) fn last_arrival(&self, event: u32, wanted: impl Fn(&Message) -> bool) -> Option<usize> {
-        let arrived = self.messages.iter().enumerate().filter(|(_, own)| own.has_arrived(event) && wanted(own));
+        let arrived =
+            self.messages.iter().enumerate().filter(|(_, message)| message.has_arrived(event) && wanted(message));
         arrived.max_by_key(|(_, message)| message.record.ended).map(|(index, _)| index)
     }
 }

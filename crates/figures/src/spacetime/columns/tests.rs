@@ -1,4 +1,5 @@
-//! On random runs of all protocols, a diagram of rounds is closed, and keeps causality.
+//! Property tests of the space–time diagram with one column per round of messages. On random runs of every protocol, an
+//! excerpt must include the causes of everything that it shows, and keep events in causal order.
 
 use super::exchange::{End, NoteKind};
 use super::plan::StepKind;
@@ -12,18 +13,24 @@ use consensus_engine::simulation::{EventKind, MessageStatus, Random};
 use consensus_engine::swarm;
 use consensus_stage::text::SMALL;
 
-/// Gives `check` the plan that grows from three random messages, for each of many runs.
+const RUNS_PER_PROTOCOL: u64 = 20;
+const EVENTS_PER_RUN: u32 = 900;
+
+/// For each of many random runs, lays out an excerpt of three random messages and their causes. Calls `check` with the
+/// run's data, the layout, and a description of the case for failure messages.
 fn for_random_excerpts(mut check: impl FnMut(&Source<'_>, &Plan, &str)) {
-    for seed in 0..20 * registry::ALL.len() as u64 {
+    for seed in 0..RUNS_PER_PROTOCOL * registry::ALL.len() as u64 {
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
         let session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
-        let (mut transcript, mut milestones) = (Transcript::new(&session, 0), Milestones::default());
-        transcript.read(900);
+        let mut transcript = Transcript::new(&session, 0);
+        let mut milestones = Milestones::default();
+        transcript.read(EVENTS_PER_RUN);
         milestones.read(transcript.world());
         let source = Source::of(transcript.world(), &transcript, &milestones, transcript.events());
-        let news: Vec<_> = source.messages.iter().filter(|message| !message.heartbeat).collect();
+        let candidates: Vec<_> = source.messages.iter().filter(|message| !message.heartbeat).collect();
         let mut random = Random::stream(seed, 51);
-        let chosen: Vec<u32> = news.iter().take(3).map(|_| news[random.below(news.len() as u64) as usize].id).collect();
+        let chosen: Vec<u32> =
+            candidates.iter().take(3).map(|_| candidates[random.below(candidates.len() as u64) as usize].id).collect();
         let plan = Plan::of(Exchange::of(&source, &chosen, 0..0, |_| true), SMALL, true);
         check(&source, &plan, &format!("{} with seed {seed}", protocol.id));
     }
@@ -43,8 +50,8 @@ fn an_excerpt_has_whole_rounds_and_the_request_of_each_reply() {
                     && (other.record.kind, &other.traced.fields) == (message.record.kind, &message.traced.fields)
                     && other.record.to != message.record.to;
                 let answers = other.answers.is_some_and(|(id, _)| id == message.id);
-                let is_awaited = other.kind.reply && other.record.status == MessageStatus::InFlight;
-                assert!(is_awaited || !is_sibling && !answers, "{case}: {other:?} belongs to {message:?}");
+                let is_reply_in_flight = other.kind.reply && other.record.status == MessageStatus::InFlight;
+                assert!(is_reply_in_flight || !is_sibling && !answers, "{case}: {other:?} belongs to {message:?}");
             }
         }
         for arrow in plan.exchange.arrows.iter().filter(|arrow| arrow.end == End::InFlight) {
@@ -56,10 +63,11 @@ fn an_excerpt_has_whole_rounds_and_the_request_of_each_reply() {
 }
 
 #[test]
-fn a_node_counts_only_what_it_is_seen_to_receive() {
+fn quorum_counts_and_results_follow_from_drawn_messages() {
     let (mut quorums, mut results) = (0, 0);
     for_random_excerpts(|source, plan, case| {
-        let (trace, exchange) = (source.world.trace(), &plan.exchange);
+        let trace = source.world.trace();
+        let exchange = &plan.exchange;
         for note in &exchange.notes {
             let arrived = |arrow: &&super::exchange::Arrow| arrow.arrival().is_some_and(|event| event <= note.event);
             let received = exchange.arrows.iter().filter(|arrow| arrow.to == note.lane).filter(arrived);
@@ -80,12 +88,14 @@ fn a_node_counts_only_what_it_is_seen_to_receive() {
 }
 
 #[test]
-fn a_refused_ballot_has_its_rival() {
+fn a_rejection_is_drawn_with_the_competing_ballot() {
     let mut refusals = 0;
     for_random_excerpts(|source, plan, case| {
         let drawn = || source.messages.iter().filter(|message| plan.exchange.messages.contains(&message.id));
-        let is_single = source.world.scenario().protocol.problem == Problem::Consensus;
-        for refusal in drawn().filter(|own| is_single && own.kind.reply && own.purpose == Purpose::Refuse) {
+        let is_single_decree = source.world.scenario().protocol.problem == Problem::Consensus;
+        for refusal in
+            drawn().filter(|message| is_single_decree && message.kind.reply && message.purpose == Purpose::Refuse)
+        {
             let promised = refusal.traced.field("maxBal").unwrap();
             let mut rivals = drawn().filter(|other| other.traced.field("bal") == Some(promised));
             assert!(rivals.any(|rival| rival.handler < refusal.handler), "{case}: {refusal:?}");
@@ -106,11 +116,14 @@ fn each_line_keeps_its_order_and_each_arrow_points_to_the_right() {
             assert!(earlier.is_none_or(keeps_order), "{case}: {step:?}");
             match &step.kind {
                 StepKind::Receive(arrow) => {
-                    assert!(position(plan.starts[*arrow]) < position(index), "{case}: {step:?}")
+                    assert!(position(plan.send_steps[*arrow]) < position(index), "{case}: {step:?}")
                 }
                 StepKind::Send(arrows) => {
                     let name = plan.exchange.arrows[arrows[0]].name;
-                    assert!(plan.columns[step.column].name.split(" / ").any(|own| own == name), "{case}: {step:?}");
+                    assert!(
+                        plan.columns[step.column].name.split(" / ").any(|heading| heading == name),
+                        "{case}: {step:?}"
+                    );
                 }
                 StepKind::Note(_) => {}
             }

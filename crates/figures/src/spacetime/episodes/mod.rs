@@ -1,13 +1,19 @@
-//! A run as a list of episodes, each of which makes one diagram.
+//! Divides a run into *episodes*: self-contained parts, each of which makes one space–time diagram.
+//!
+//! An episode consists of *attempts*, which a diagram can omit individually. Most attempts come from one *thread* of
+//! related messages (see `threads`). An *epoch* is a term, ballot or view.
 //!
 //! | problem | an episode | its attempts |
 //! |---|---|---|
-//! | a log with a leader | an election or view change, a command, or what a node fetches after a repair | candidacies, ballots or views; the command's epochs |
-//! | a log without one | an epoch | |
+//! | a log with a leader | an election or view change | candidacies, ballots or views |
+//! | | a command | one for each epoch in which it is sent |
+//! | | a node catching up after a repair | |
+//! | a log without a leader | an epoch | |
 //! | one decision | the decision, or one of its attempts | ballots or rounds |
 //! | a broadcast | one broadcast | the broadcast itself, and those for which its deliveries wait |
 //!
-//! What leads to a violation is an episode too, and so is a short script that delivers each message.
+//! The events that lead to a safety violation also form an episode, as does a short run whose script schedules every
+//! message.
 
 mod choice;
 mod threads;
@@ -30,28 +36,34 @@ use std::collections::BTreeSet;
 use std::ops::Range;
 use threads::{Key, Threads};
 
-/// The most messages of a script that is an episode. With half as many, it has its heartbeats too.
-const SCRIPT: usize = 120;
-/// The most faults that lead into an episode, and the longest time from one of them to its first message, µs.
-const LEADING_FAULTS: usize = 3;
-const LEAD_US: u64 = 3_000_000;
+/// The maximum number of messages in a scripted run that forms one episode. Up to half this number, heartbeats are
+/// included.
+const MAX_SCRIPT_MESSAGES: usize = 120;
+/// The maximum number of faults before an episode that are shown with it.
+const MAX_PRECEDING_FAULTS: usize = 3;
+/// The maximum time from such a fault to the episode's first message, in µs.
+const MAX_FAULT_AGE_US: u64 = 3_000_000;
 /// The longest time between two broadcasts of one episode, µs.
-const NEAR_US: u64 = 500_000;
-/// The most broadcasts that explain a violation.
-const BROADCASTS: usize = 4;
+const MAX_BROADCAST_GAP_US: u64 = 500_000;
+/// The maximum number of broadcasts that are shown to explain a violation.
+const MAX_VIOLATION_BROADCASTS: usize = 4;
 
 /// One part of an episode that can be left out as a whole.
 #[derive(Clone, Debug)]
 pub(crate) struct Attempt {
     /// Its epoch or its command, as in "term 2".
     pub name: String,
-    /// The event and the node with which it begins, and the event in which its last message is sent or arrives.
+    /// The event that causes the first message.
     pub first: u32,
+    /// The sender of the first message.
     pub node: NodeId,
+    /// The last event in which one of the messages is sent or arrives.
     pub last: u32,
-    /// The ids of its first message, of all that it needs, and of the repetitions that add nothing to them.
+    /// The id of the first message.
     pub origin: u32,
+    /// The ids of the messages to draw.
     pub messages: BTreeSet<u32>,
+    /// The ids of the redundant messages, such as retransmissions.
     pub repetitions: Vec<u32>,
 }
 
@@ -59,11 +71,11 @@ pub(crate) struct Attempt {
 pub(crate) struct Episode {
     pub topic: Topic,
     pub name: String,
-    /// In the order of their beginnings.
+    /// The attempts, ordered by their first events.
     pub attempts: Vec<Attempt>,
     /// The index of the attempt that brings the result, or else of the first one.
     pub main: usize,
-    /// The ids of the first messages of the leader that it elects.
+    /// For an election, the ids of the first messages that the winner sends as leader.
     pub announcement: Vec<u32>,
     /// The event of its result: a victory, a commit, a decision, or the last delivery of a broadcast.
     pub result: Option<u32>,
@@ -71,7 +83,7 @@ pub(crate) struct Episode {
     pub commands: Vec<Command>,
     /// Its events, with the faults that lead into it.
     pub events: Range<u32>,
-    /// The first fault or repair after its result. What becomes of its messages from there on is no part of it.
+    /// The first fault or repair after the result. The episode is cut off at this event.
     pub horizon: Option<u32>,
 }
 
@@ -89,39 +101,61 @@ impl Episode {
         self.attempts.iter().flat_map(|attempt| &attempt.messages).copied()
     }
 
-    /// Returns an episode of at least one attempt. `main` is the index of one of them.
+    /// Creates an episode. `main` must be a valid index into `attempts`.
     fn new(topic: Topic, name: String, mut attempts: Vec<Attempt>, main: usize, result: Option<u32>) -> Episode {
-        let main = attempts[main].messages.clone();
+        let main_messages = attempts[main].messages.clone();
         attempts.sort_by_key(|attempt| attempt.first);
-        let main = attempts.iter().position(|attempt| attempt.messages == main).unwrap_or(0);
+        let main = attempts.iter().position(|attempt| attempt.messages == main_messages).unwrap_or(0);
         let last = attempts.iter().map(|attempt| attempt.last).chain(result).max().unwrap_or(0);
-        let (events, (announcement, commands)) = (attempts[0].first..last + 1, Default::default());
-        Episode { topic, name, attempts, main, announcement, result, commands, events, horizon: None }
+        let events = attempts[0].first..last + 1;
+        Episode {
+            topic,
+            name,
+            attempts,
+            main,
+            announcement: Vec::new(),
+            result,
+            commands: Vec::new(),
+            events,
+            horizon: None,
+        }
     }
 }
 
-/// Returns the episodes that begin within `events`, in that order, and then the attempts of a decision, the violation and the
-/// script. `present` is the run at the moment of the diagram.
+/// Returns the episodes that begin within `events` in chronological order, followed by those for the individual
+/// attempts at a decision, for a violation and for a script. `present` is the run at the moment of the diagram.
 pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> Vec<Episode> {
-    let finder = Finder { source, threads: Threads::of(source), present };
+    let finder = EpisodeFinder { source, threads: Threads::of(source), present };
     let mut topics: IndexMap<Topic, Vec<Key>> = IndexMap::new();
     finder.threads.all.keys().for_each(|key| topics.entry(key.topic).or_default().push(*key));
     let mut episodes: Vec<Episode> = topics.iter().filter_map(|(topic, keys)| finder.episode(*topic, keys)).collect();
     episodes.retain(|episode| episode.topic == Topic::Decision || events.contains(&episode.first()));
     episodes.sort_by_key(Episode::first);
-    // The last episode of each class, by its first event.
-    let mut earlier = [0, 0];
+
+    // Extend each episode back to the faults that precede it, but not beyond the start of the previous episode.
+    // Elections and other episodes are tracked separately.
+    let mut previous_election = 0;
+    let mut previous_other = 0;
     for episode in &mut episodes {
         let first = episode.first();
-        let since = std::mem::replace(&mut earlier[usize::from(episode.is_election())], first);
-        episode.events.start = finder.leading_fault(since..first).unwrap_or(first);
+        let previous = if episode.is_election() { &mut previous_election } else { &mut previous_other };
+        episode.events.start = finder.first_preceding_fault(*previous..first).unwrap_or(first);
+        *previous = first;
     }
-    let whole = [finder.violation(&episodes), finder.script()];
-    let attempts = episodes.iter().filter(|own| own.topic == Topic::Decision && own.attempts.len() > 1);
-    let single = |own: &Attempt| Episode::new(Topic::Attempt, own.name.clone(), vec![own.clone()], 0, None);
-    let attempts = attempts.flat_map(|own| &own.attempts).filter(|own| events.contains(&own.first));
-    let attempts: Vec<Episode> = attempts.map(single).collect();
-    episodes.extend(attempts.into_iter().chain(whole.into_iter().flatten()));
+
+    let violation = finder.violation(&episodes);
+    let single_attempts: Vec<Episode> = episodes
+        .iter()
+        .filter(|episode| episode.topic == Topic::Decision && episode.attempts.len() > 1)
+        .flat_map(|episode| &episode.attempts)
+        .filter(|attempt| events.contains(&attempt.first))
+        .map(|attempt| Episode::new(Topic::Attempt, attempt.name.clone(), vec![attempt.clone()], 0, None))
+        .collect();
+    episodes.extend(single_attempts);
+    episodes.extend(violation);
+    episodes.extend(finder.script());
+
+    // Cut each episode off at the first fault after its result.
     let faults = Vec::from_iter(source.marks.iter().filter(|mark| mark.kind.is_fault()).map(|mark| mark.event));
     for episode in &mut episodes {
         let result = episode.result.map(|result| result.max(episode.first()));
@@ -131,17 +165,18 @@ pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> 
     episodes
 }
 
-struct Finder<'a> {
+struct EpisodeFinder<'a> {
     source: &'a Source<'a>,
     threads: Threads<'a>,
     present: &'a World,
 }
 
-impl Finder<'_> {
+impl EpisodeFinder<'_> {
     /// Returns the attempt that consists of the messages with these indices, of which there is at least one.
     fn attempt(&self, name: String, indices: &BTreeSet<usize>, repetitions: &[usize]) -> Attempt {
         let messages = || indices.iter().map(|index| &self.source.messages[*index]);
-        let (first, node) = messages().map(|own| (own.handler, own.record.from)).min().unwrap_or((0, NodeId(0)));
+        let (first, node) =
+            messages().map(|message| (message.handler, message.record.from)).min().unwrap_or((0, NodeId(0)));
         let last = |Message { record, .. }: &Message| match record.status {
             MessageStatus::Arrived => record.ended,
             _ => record.sent,
@@ -157,10 +192,10 @@ impl Finder<'_> {
         }
     }
 
-    fn thread(&self, key: &Key) -> Attempt {
+    fn attempt_of_thread(&self, key: &Key) -> Attempt {
         let (indices, repetitions) = self.threads.without_repetitions(key);
         let name = match (key.topic, key.epoch) {
-            // The news of a decision may belong to no round.
+            // A message that announces the decision may belong to no round, so name the attempt after the message.
             (Topic::Decision, 0) => self.source.messages[self.threads.all[key][0]].kind.name.to_owned(),
             (topic, epoch) => words::attempt(self.source.world, topic, epoch),
         };
@@ -184,9 +219,13 @@ impl Finder<'_> {
                 let sent = self.threads.all[&keys[0]].iter().map(|index| self.source.messages[*index].record.sent);
                 // A command that is not committed in its epoch comes again in a later one.
                 let next = self.threads.all.get_index(self.threads.all.get_index_of(&keys[0])? + 1);
-                let end = next.map(|(_, own)| self.source.messages[own[own.len() - 1]].handler).max(sent.max());
-                let own = commands.iter().flat_map(events).filter(|event| next.is_none() || Some(*event) < end);
-                (!commands.is_empty()).then(|| Vec::from_iter(own.min()))?
+                let end =
+                    next.map(|(_, indices)| self.source.messages[indices[indices.len() - 1]].handler).max(sent.max());
+                if commands.is_empty() {
+                    return None;
+                }
+                let commits = commands.iter().flat_map(events).filter(|event| next.is_none() || Some(*event) < end);
+                Vec::from_iter(commits.min())
             }
             Topic::Decision => deliveries.keys().flat_map(events).collect(),
             _ => Vec::new(),
@@ -200,24 +239,29 @@ impl Finder<'_> {
         Vec::from_iter(commands.filter(|command| !command.is_noop()).collect::<BTreeSet<_>>())
     }
 
+    /// Builds the episode about `topic` from the threads with these keys.
     fn episode(&self, topic: Topic, keys: &[Key]) -> Option<Episode> {
-        let (world, results) = (self.source.world, self.results(topic, keys)?);
-        let mut attempts: Vec<Attempt> = keys.iter().map(|key| self.thread(key)).collect();
+        let world = self.source.world;
+        let results = self.results(topic, keys)?;
+        let mut attempts: Vec<Attempt> = keys.iter().map(|key| self.attempt_of_thread(key)).collect();
         let is_broadcast = run::problem(world) == Problem::Broadcast;
         let triggers = results.iter().filter_map(|event| self.trigger(*event));
         let has_trigger = |key: &Key| triggers.clone().any(|index| self.threads.of_message[index].contains(key));
-        let begun = results.first().and_then(|result| attempts.iter().rposition(|own| own.first <= *result));
-        let main = keys.iter().position(has_trigger).or(begun).unwrap_or(0);
+        let last_before_result =
+            results.first().and_then(|result| attempts.iter().rposition(|attempt| attempt.first <= *result));
+        let main = keys.iter().position(has_trigger).or(last_before_result).unwrap_or(0);
         let mut commands = Vec::new();
-        // A result can also come with a repetition, a heartbeat or another command.
+        // Add the messages that trigger the results. They may be missing so far, because a retransmission, a heartbeat
+        // or a message about another command can trigger a result too.
         for index in triggers {
             let message = &self.source.messages[index];
             let is_known = attempts.iter().any(|attempt| attempt.messages.contains(&message.id));
             match self.threads.of_message[index].first() {
                 // The delivery has waited for that broadcast.
                 Some(key @ Key { topic: Topic::Command(other), .. }) if is_broadcast && !message.kind.reply => {
-                    let (awaited, time) = (self.thread(key), |event: u32| world.trace().events[event as usize].at);
-                    let is_near = time(awaited.first).abs_diff(time(attempts[main].first)) <= NEAR_US;
+                    let awaited = self.attempt_of_thread(key);
+                    let time = |event: u32| world.trace().events[event as usize].at;
+                    let is_near = time(awaited.first).abs_diff(time(attempts[main].first)) <= MAX_BROADCAST_GAP_US;
                     if key.topic != topic && is_near && !commands.contains(other) {
                         commands.push(*other);
                         attempts.push(awaited);
@@ -244,7 +288,10 @@ impl Finder<'_> {
             Topic::Command(command) if is_broadcast => {
                 let deliveries = self.threads.deliveries.get(&command).into_iter().flatten();
                 let delivered: NodeSet = deliveries.map(|(_, node)| *node).collect();
-                episode.result = episode.result.filter(|_| self.present.up().difference(delivered).is_empty());
+                // A broadcast is finished only when every running node has delivered it.
+                if !self.present.up().difference(delivered).is_empty() {
+                    episode.result = None;
+                }
                 episode.commands = commands.into_iter().chain([command]).collect();
                 words::broadcast(world, command)
             }
@@ -272,7 +319,7 @@ impl Finder<'_> {
         Some(episode)
     }
 
-    /// Returns the event after the deliveries that repeat the one in the event `first`.
+    /// Returns the event just after the other nodes have delivered the entry that was first committed in `first`.
     fn end_of_commit(&self, first: u32) -> u32 {
         let later = self.source.actions.iter().filter(|action| action.event > first);
         let deliveries = later.filter_map(|action| match action.kind {
@@ -283,18 +330,18 @@ impl Finder<'_> {
         repeated.last().map_or(first, |(event, _)| event) + 1
     }
 
-    /// Returns the first of the last few faults in `events`, if they come shortly before its end.
-    fn leading_fault(&self, events: Range<u32>) -> Option<u32> {
+    /// Returns the earliest of the last few faults that happen shortly before the end of `events`.
+    fn first_preceding_fault(&self, events: Range<u32>) -> Option<u32> {
         let time = |event: u32| self.source.world.trace().events[event as usize].at;
         let faults = self.source.marks.iter().filter(|mark| mark.kind.is_fault() && events.contains(&mark.event));
-        let recent = faults.map(|mark| mark.event).filter(|fault| time(events.end) - time(*fault) <= LEAD_US);
-        recent.rev().take(LEADING_FAULTS).last()
+        let recent = faults.map(|mark| mark.event).filter(|fault| time(events.end) - time(*fault) <= MAX_FAULT_AGE_US);
+        recent.rev().take(MAX_PRECEDING_FAULTS).last()
     }
 
-    /// Joins the episodes that lead to the violation: those of the commands on which nodes disagree with the elections
-    /// between them, or the last few broadcasts.
+    /// Merges the episodes that lead to a violation into one: those of the commands on which nodes disagree and the
+    /// elections since the first of them, or else the last few broadcasts.
     fn violation(&self, episodes: &[Episode]) -> Option<Episode> {
-        let broken = BrokenGuarantee::of(self.present).filter(|own| self.source.events.contains(&own.event))?;
+        let broken = BrokenGuarantee::of(self.present).filter(|broken| self.source.events.contains(&broken.event))?;
         let earlier: Vec<&Episode> = episodes.iter().filter(|episode| episode.first() <= broken.event).collect();
         let trigger = self.source.trigger(broken.event);
         let mut commands = Vec::new();
@@ -314,12 +361,12 @@ impl Finder<'_> {
         };
         let mut parts: Vec<usize> = (0..earlier.len()).filter(|index| is_about(earlier[*index])).collect();
         if parts.is_empty() {
-            parts.push(earlier.iter().rposition(|own| has_trigger(own)).or(earlier.len().checked_sub(1))?);
+            parts.push(earlier.iter().rposition(|episode| has_trigger(episode)).or(earlier.len().checked_sub(1))?);
         }
         let (first, last) = (parts[0], parts[parts.len() - 1]);
         parts.extend((first..earlier.len()).filter(|index| earlier[*index].is_election()));
         if run::problem(self.present) == Problem::Broadcast && broken.disagreement.is_none() {
-            parts.extend((last + 1).saturating_sub(BROADCASTS)..last);
+            parts.extend((last + 1).saturating_sub(MAX_VIOLATION_BROADCASTS)..last);
         }
         let parts: Vec<&Episode> = BTreeSet::from_iter(parts).into_iter().map(|index| earlier[index]).collect();
         let attempts = parts.iter().flat_map(|part| &part.attempts).filter(|attempt| attempt.first <= broken.event);
@@ -332,26 +379,27 @@ impl Finder<'_> {
         Some(Episode { commands, events: parts[0].events.start..episode.events.end, ..episode })
     }
 
-    /// Returns all that a script has asked for, if it schedules the messages and is short.
+    /// Returns the whole run as one episode, if it is short and its script schedules the messages manually.
     fn script(&self) -> Option<Episode> {
         let Source { world, messages, events, marks, actions, .. } = self.source;
         if world.scenario().network.scheduler != Scheduler::Manual || events.start > 0 {
             return None;
         }
-        let is_asked = |own: &Message| match own.record.status {
-            // The acknowledgements of links come by themselves.
-            MessageStatus::Arrived if own.kind.reply && own.kind.heartbeat => false,
-            status => status != MessageStatus::InFlight && messages.len() <= SCRIPT / 2,
+        let is_scripted = |message: &Message| match message.record.status {
+            // Link-level acknowledgements are delivered automatically, not by the script.
+            MessageStatus::Arrived if message.kind.reply && message.kind.heartbeat => false,
+            status => status != MessageStatus::InFlight && messages.len() <= MAX_SCRIPT_MESSAGES / 2,
         };
         let indices: BTreeSet<usize> =
-            (0..messages.len()).filter(|index| !messages[*index].heartbeat || is_asked(&messages[*index])).collect();
-        if !(1..=SCRIPT).contains(&indices.len()) {
+            (0..messages.len()).filter(|index| !messages[*index].heartbeat || is_scripted(&messages[*index])).collect();
+        if !(1..=MAX_SCRIPT_MESSAGES).contains(&indices.len()) {
             return None;
         }
         let attempt = self.attempt(String::new(), &indices, &[]);
         let episode = Episode::new(Topic::Script, words::SCRIPT.to_owned(), vec![attempt], 0, None);
-        let turns = marks.iter().filter(|mark| mark.kind.is_fault() || mark.kind == MarkKind::Violation);
-        let first = turns.map(|mark| mark.event).fold(episode.first(), u32::min);
+        let faults_and_violations =
+            marks.iter().filter(|mark| mark.kind.is_fault() || mark.kind == MarkKind::Violation);
+        let first = faults_and_violations.map(|mark| mark.event).fold(episode.first(), u32::min);
         let requests = actions.iter().filter_map(|action| match action.kind {
             NodeActionKind::Request(command) => Some(command),
             _ => None,

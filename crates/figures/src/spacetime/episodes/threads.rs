@@ -1,4 +1,5 @@
-//! Sorts the messages of a run into threads: a candidacy, a ballot, a round, or a command in one epoch.
+//! Groups the messages of a run into *threads*: one candidacy, ballot or round, or the replication of one command in
+//! one epoch (a term, ballot or view). Threads with the same [`Topic`] form an *episode*, which makes one diagram.
 
 use crate::spacetime::columns::Source;
 use crate::spacetime::content::{MarkKind, Message};
@@ -10,10 +11,10 @@ use consensus_stage::state::run;
 use indexmap::IndexMap;
 use std::collections::BTreeSet;
 
-/// The time after a victory in which further messages of its epoch belong to that election, µs.
-const STRAGGLING_US: u64 = 200_000;
-/// The age from which an election ends with the next fault or repair, µs.
-const OLD_US: u64 = 1_500_000;
+/// How long after an election is won late messages of its epoch still count towards that election, in µs.
+const GRACE_PERIOD_US: u64 = 200_000;
+/// The duration after which an unfinished election is ended by the next fault or repair, in µs.
+const LONG_ELECTION_US: u64 = 1_500_000;
 
 /// What an episode is about.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Hash)]
@@ -26,10 +27,13 @@ pub(crate) enum Topic {
     Epoch(u64),
     /// What nodes fetch after the repair in this event.
     CatchUp(u32),
-    /// The one decision of a run, and a ballot or round of it.
+    /// The decision of a single-decree protocol.
     Decision,
+    /// One ballot or round towards that decision.
     Attempt,
+    /// The events that lead to a safety violation.
     Violation,
+    /// A whole scripted run.
     Script,
 }
 
@@ -38,7 +42,7 @@ pub(crate) enum Topic {
 pub(super) struct Key {
     pub topic: Topic,
     pub epoch: u64,
-    /// Where several nodes can stand in one epoch: the candidate, and the event of its poll.
+    /// If several nodes can campaign in one epoch: the candidate, and the event of its pre-vote (0 for a real vote).
     candidacy: Option<(NodeId, u32)>,
 }
 
@@ -51,11 +55,12 @@ pub(super) struct Victory {
 }
 
 struct Election {
-    /// The number of victories before it.
-    after: usize,
-    /// The events in which its first and its last thread have begun, and its highest round of votes.
-    first_call: u32,
-    last_call: u32,
+    /// The number of elections that were won before this one.
+    prior_victories: usize,
+    /// The event in which the election's first thread began.
+    first_thread_start: u32,
+    last_thread_start: u32,
+    /// The highest voting round so far.
     round: u64,
 }
 
@@ -63,7 +68,7 @@ struct Election {
 pub(super) struct Threads<'a> {
     source: &'a Source<'a>,
     narration: &'static Narration,
-    /// In the order of their first messages.
+    /// The messages of each thread. Threads are ordered by their first messages.
     pub all: IndexMap<Key, Vec<usize>>,
     /// The threads of each message. One that carries several commands has several.
     pub of_message: Vec<Vec<Key>>,
@@ -78,7 +83,9 @@ impl<'a> Threads<'a> {
         let mut deliveries: IndexMap<Command, Vec<_>> = IndexMap::new();
         for action in &source.actions {
             let NodeActionKind::Delivery { commands, is_news: true } = &action.kind else { continue };
-            commands.iter().for_each(|own| deliveries.entry(*own).or_default().push((action.event, action.node)));
+            for command in commands {
+                deliveries.entry(*command).or_default().push((action.event, action.node));
+            }
         }
         let victories = source.world.trace().milestones.iter().filter_map(|mark| match mark.kind {
             MilestoneKind::Elected { epoch } if source.events.contains(&mark.event) => {
@@ -86,10 +93,15 @@ impl<'a> Threads<'a> {
             }
             _ => None,
         });
-        let (narration, victories) =
-            (&consensus_stage::protocols::view(source.world.scenario().protocol).narration, victories.collect());
-        let (all, of_message, elections) = Default::default();
-        let mut threads = Threads { source, narration, all, of_message, deliveries, victories, elections };
+        let mut threads = Threads {
+            source,
+            narration: &consensus_stage::protocols::view(source.world.scenario().protocol).narration,
+            all: IndexMap::new(),
+            of_message: Vec::new(),
+            deliveries,
+            victories: victories.collect(),
+            elections: Vec::new(),
+        };
         for (index, message) in source.messages.iter().enumerate() {
             let keys = if message.heartbeat { Vec::new() } else { threads.keys(message) };
             keys.iter().for_each(|key| threads.all.entry(*key).or_default().push(index));
@@ -100,39 +112,41 @@ impl<'a> Threads<'a> {
 
     /// Returns the victory with which an election ends.
     pub fn victory(&self, election: usize) -> Option<Victory> {
-        let after = self.elections[election].after;
-        let is_last = self.elections.get(election + 1).is_none_or(|next| next.after > after);
-        self.victories.get(after).copied().filter(|_| is_last)
+        let prior_victories = self.elections[election].prior_victories;
+        let is_last = self.elections.get(election + 1).is_none_or(|next| next.prior_victories > prior_victories);
+        if is_last { self.victories.get(prior_victories).copied() } else { None }
     }
 
-    /// Returns the messages of the first kind that a node sends as the new leader.
+    /// Returns the first broadcast that the winner of an election sends as leader.
     pub fn announcement(&self, victory: Victory) -> Vec<usize> {
-        let (messages, handler) = (&self.source.messages, self.source.world.trace().trigger(victory.event));
-        let later = (messages.partition_point(|own| own.record.sent < handler)..messages.len())
-            .take_while(|index| self.time(messages[*index].record.sent) <= self.time(handler) + STRAGGLING_US);
-        let mut own: Vec<usize> =
+        let messages = &self.source.messages;
+        let handler = self.source.world.trace().trigger(victory.event);
+        let later = (messages.partition_point(|message| message.record.sent < handler)..messages.len())
+            .take_while(|index| self.time(messages[*index].record.sent) <= self.time(handler) + GRACE_PERIOD_US);
+        let mut broadcast: Vec<usize> =
             later.filter(|index| messages[*index].handler == handler && !messages[*index].kind.reply).collect();
-        let label = own.first().map(|first| messages[*first].label_key());
-        own.retain(|index| Some(messages[*index].label_key()) == label);
-        own
+        let label = broadcast.first().map(|first| messages[*first].label_key());
+        broadcast.retain(|index| Some(messages[*index].label_key()) == label);
+        broadcast
     }
 
-    /// Splits a thread into the messages that matter, and those that are repeated or that their receivers ignore. A repetition
-    /// matters if it is the first one to arrive, or if a reply that matters answers it.
+    /// Splits a thread into the messages to draw and the redundant ones, which are retransmitted or ignored by their
+    /// receivers. A retransmission is drawn if it is the first to arrive, or if a drawn reply answers it.
     pub fn without_repetitions(&self, key: &Key) -> (BTreeSet<usize>, Vec<usize>) {
-        let (mut kept, mut has_arrived) = (BTreeSet::new(), IndexMap::new());
+        let mut kept = BTreeSet::new();
+        let mut has_arrived = IndexMap::new();
         for &index in &self.all[key] {
             let message = &self.source.messages[index];
             let Message { record, purpose, face, traced, .. } = message;
-            // A command is repeated together with later ones.
+            // A command may be resent in a batch with later ones, so ignore the payload when comparing.
             let label = if matches!(key.topic, Topic::Command(_)) { "" } else { &*message.payload };
             let copy = (traced.original != message.id).then_some(message.id);
-            let link = (record.from, record.to, record.kind, *purpose as u8, *face, label, message.round(), copy);
+            let identity = (record.from, record.to, record.kind, *purpose as u8, *face, label, message.round(), copy);
             let arrives = record.status == MessageStatus::Arrived;
-            if !(arrives && message.uncounted)
-                && has_arrived.get(&link).is_none_or(|earlier: &bool| arrives && !earlier)
-            {
-                has_arrived.insert(link, arrives);
+            let is_ignored = arrives && message.uncounted;
+            let is_new = has_arrived.get(&identity).is_none_or(|arrived_before: &bool| arrives && !arrived_before);
+            if is_new && !is_ignored {
+                has_arrived.insert(identity, arrives);
                 kept.insert(index);
                 kept.extend(self.source.request(message).filter(|request| self.of_message[*request].contains(key)));
             }
@@ -148,20 +162,22 @@ impl<'a> Threads<'a> {
         self.source.world.trace().events[event as usize].at
     }
 
-    /// Returns whether a node decides on account of an event.
+    /// Returns whether an event causes a node to decide.
     fn decides(&self, event: u32) -> bool {
-        self.deliveries.values().flatten().any(|(own, _)| self.source.world.trace().trigger(*own) == event)
+        self.deliveries.values().flatten().any(|(delivery, _)| self.source.world.trace().trigger(*delivery) == event)
     }
 
+    /// Returns the threads to which a message belongs. A reply usually inherits those of its request.
     fn keys(&mut self, message: &Message) -> Vec<Key> {
-        let (world, contents) = (self.source.world, &message.traced.contents);
+        let world = self.source.world;
+        let contents = &message.traced.contents;
         let key = |topic: Topic, epoch: u64| Key { topic, epoch, candidacy: None };
         let cause = message.traced.cause.and_then(|(id, _)| self.of_message.get(self.source.index_of(id)?));
         let inherited = cause.cloned().unwrap_or_default();
         let commands = contents.commands.iter().map(|(_, command)| *command).filter(|command| !command.is_noop());
-        let is_call = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
+        let is_about_election = matches!(message.part, Part::Election | Part::Call | Part::Report | Part::Request);
         match run::problem(world) {
-            // Nodes go on telling each other the decision.
+            // Nodes keep announcing the decision. Skip all but the announcements that they send on deciding.
             Problem::Consensus if message.purpose == Purpose::Confirm && !self.decides(message.handler) => Vec::new(),
             Problem::Consensus if contents.epoch == 0 && message.kind.reply && !inherited.is_empty() => inherited,
             Problem::Consensus => vec![key(Topic::Decision, contents.epoch)],
@@ -172,66 +188,81 @@ impl<'a> Threads<'a> {
                 let repairs = [MarkKind::Restart, MarkKind::Network, MarkKind::NodeFault];
                 let earlier = self.source.marks.iter().filter(|mark| mark.event <= message.handler);
                 let repair = earlier.filter(|mark| repairs.contains(&mark.kind)).map(|mark| mark.event).max();
-                // A new leader's announcement follows from its election.
-                let is_answer = !inherited.iter().any(|own| matches!(own.topic, Topic::Election(_)));
-                Vec::from_iter(repair.filter(|_| is_answer).map(|event| key(Topic::CatchUp(event), 0)))
+                // A new leader's announcement is caused by its election, not by a repair.
+                if inherited.iter().any(|thread| matches!(thread.topic, Topic::Election(_))) {
+                    return Vec::new();
+                }
+                Vec::from_iter(repair.map(|event| key(Topic::CatchUp(event), 0)))
             }
-            _ if is_call && message.purpose != Purpose::Confirm => {
+            _ if is_about_election && message.purpose != Purpose::Confirm => {
                 Vec::from_iter(self.election(message, inherited.first()))
             }
             _ if message.kind.reply || message.purpose == Purpose::Confirm && contents.commands.is_empty() => inherited,
             _ if !matches!(message.part, Part::Command | Part::Echo) && contents.commands.len() > 1 => Vec::new(),
             _ => {
-                let is_open = |own: &Key| {
-                    let Topic::Command(command) = own.topic else { return false };
+                let is_in_progress = |thread: &Key| {
+                    let Topic::Command(command) = thread.topic else { return false };
                     self.deliveries.get(&command).is_none_or(|events| message.handler <= events[0].0)
-                        || message.part == Part::Echo && self.all.contains_key(own)
+                        || message.part == Part::Echo && self.all.contains_key(thread)
                 };
-                commands.map(|command| key(Topic::Command(command), contents.epoch)).filter(is_open).collect()
+                commands.map(|command| key(Topic::Command(command), contents.epoch)).filter(is_in_progress).collect()
             }
         }
     }
 
-    /// Returns the thread of a message that asks for a leader or installs one. `cause` is the thread of its cause.
+    /// Returns the thread of an election message, and records a new election if the message starts one. `cause` is the
+    /// thread of the message that caused it.
     fn election(&mut self, message: &Message, cause: Option<&Key>) -> Option<Key> {
-        let (epoch, event, succession) = (message.traced.contents.epoch, message.handler, self.narration.succession);
+        let epoch = message.traced.contents.epoch;
+        let event = message.handler;
+        let succession = self.narration.succession;
         let cause = cause.filter(|cause| matches!(cause.topic, Topic::Election(_)));
         if let Some(cause) = cause.filter(|cause| cause.epoch == epoch && succession != Succession::Elections) {
             return Some(*cause);
         }
-        let after = self.victories.partition_point(|victory| victory.event < event);
-        let straggles = self.victories[..after]
+        let prior_victories = self.victories.partition_point(|victory| victory.event < event);
+        let is_straggler = self.victories[..prior_victories]
             .last()
-            .is_some_and(|last| epoch <= last.epoch && self.time(event) - self.time(last.event) <= STRAGGLING_US);
-        let index = if straggles {
-            self.elections.iter().rposition(|own| own.after + 1 == after)?
+            .is_some_and(|last| epoch <= last.epoch && self.time(event) - self.time(last.event) <= GRACE_PERIOD_US);
+        let index = if is_straggler {
+            self.elections.iter().rposition(|election| election.prior_victories + 1 == prior_victories)?
         } else {
-            if self.elections.last().is_none_or(|last| last.after != after || self.is_interrupted(last, event)) {
-                self.elections.push(Election { after, first_call: event, last_call: event, round: 0 });
+            if self
+                .elections
+                .last()
+                .is_none_or(|last| last.prior_victories != prior_victories || self.is_interrupted(last, event))
+            {
+                self.elections.push(Election {
+                    prior_victories,
+                    first_thread_start: event,
+                    last_thread_start: event,
+                    round: 0,
+                });
             }
             self.elections.len() - 1
         };
         let election = &mut self.elections[index];
         election.round = election.round.max(message.round());
-        let poll = if self.narration.pre_vote == Some(message.kind.name) { event } else { 0 };
+        let pre_vote_event = if self.narration.pre_vote == Some(message.kind.name) { event } else { 0 };
         let key = Key {
             topic: Topic::Election(index),
             epoch: if succession == Succession::Elections { election.round } else { epoch },
-            candidacy: (succession == Succession::Candidacies).then_some((message.record.from, poll)),
+            candidacy: (succession == Succession::Candidacies).then_some((message.record.from, pre_vote_event)),
         };
         if !self.all.contains_key(&key) {
-            election.last_call = event;
+            election.last_thread_start = event;
         }
         Some(key)
     }
 
-    /// Returns whether a fault has come since the last call of an election that is old, or in spite of which the log grows.
+    /// Returns whether `event` starts a new election instead of continuing `election`. That requires a fault since the
+    /// last thread began, and that the election has lasted long or an entry was committed meanwhile.
     fn is_interrupted(&self, election: &Election, event: u32) -> bool {
         let milestones = &self.source.world.trace().milestones;
-        let first = milestones.partition_point(|mark| mark.event <= election.last_call);
+        let first = milestones.partition_point(|mark| mark.event <= election.last_thread_start);
         let since = || milestones.from(first).take_while(|mark| mark.event < event);
-        let is_old = self.time(event).saturating_sub(self.time(election.first_call)) > OLD_US;
+        let is_long = self.time(event).saturating_sub(self.time(election.first_thread_start)) > LONG_ELECTION_US;
         since().any(|mark| mark.kind == MilestoneKind::Fault)
-            && (is_old || since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })))
+            && (is_long || since().any(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })))
     }
 }

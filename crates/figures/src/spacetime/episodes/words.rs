@@ -1,4 +1,5 @@
-//! The names of episodes, and what a diagram says about the parts that it leaves out.
+//! The user-facing names of episodes, and the captions that say what a diagram omits. An *episode* is a part of a run
+//! that makes one diagram, such as an election, and consists of *attempts*, such as candidacies.
 
 use super::threads::Topic;
 use crate::spacetime::words;
@@ -15,18 +16,20 @@ pub const CATCH_UP: &str = "catching up after a repair";
 pub const VIOLATION: &str = "what led to the violation";
 pub const SCRIPT: &str = "the whole script";
 
-/// The most items that a sentence lists.
-const LISTED: usize = 4;
+/// The number of items to which a long list is shortened.
+const MAX_LISTED: usize = 4;
 
+/// Returns how the protocol replaces its leader, for example by ballots or by view changes.
 fn succession(world: &World) -> Succession {
     protocols::view(world.scenario().protocol).narration.succession
 }
 
+/// Names an epoch in the protocol's own terms, as in "term 2" or "view 2".
 fn named_epoch(world: &World, epoch: u64) -> String {
     stage::epoch(world.scenario().protocol.epoch_word.unwrap_or("round"), epoch)
 }
 
-/// Names a thread, as in "term 2" or "A3".
+/// Names an attempt by its epoch or its command, as in "term 2" or "A3".
 pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
     match topic {
         Topic::Command(command) if epoch == 0 => payload::commands(world, &[command]),
@@ -37,6 +40,7 @@ pub fn attempt(world: &World, topic: Topic, epoch: u64) -> String {
     }
 }
 
+/// Names an election. `victory` holds the winner and its epoch, if there is a winner.
 pub fn election(world: &World, victory: Option<(NodeId, u64)>) -> String {
     match victory {
         Some((node, epoch)) => format!("{node} {}", words::elected(world.scenario().protocol, epoch).as_str()),
@@ -72,24 +76,26 @@ pub fn decision(world: &World, decided: &[Command]) -> String {
 
 /// Lists the first few items, and counts the others.
 pub fn few(items: &[String]) -> String {
-    match items.len().saturating_sub(LISTED) {
+    match items.len().saturating_sub(MAX_LISTED) {
         0 | 1 => joined(items),
-        more => format!("{} and {more} more", items[..LISTED].join(", ")),
+        more => format!("{} and {more} more", items[..MAX_LISTED].join(", ")),
     }
 }
 
-/// Returns the words in the box that stands for messages that are left out.
+/// Returns the label of the placeholder box for omitted messages.
 pub fn omitted(name: &str, more: usize) -> String {
     if more == 0 { format!("{name} …") } else { format!("{name}, {more} more …") }
 }
 
-/// Says which attempts are left out. `fail`: whether they are attempts of an election that have no winner.
-pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], fail: bool) -> String {
-    let is_owned = fail && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
-    let name = |(name, node): &(&str, NodeId)| if is_owned { format!("{node} in {name}") } else { (*name).to_owned() };
+/// Returns the caption for omitted attempts, each given by its name and the node that started it.
+pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_elections: bool) -> String {
+    let names_candidate =
+        are_failed_elections && matches!(succession(world), Succession::Candidacies | Succession::Ballots);
+    let name =
+        |(name, node): &(&str, NodeId)| if names_candidate { format!("{node} in {name}") } else { (*name).to_owned() };
     let names = Vec::from_iter(attempts.iter().map(name).collect::<IndexSet<_>>());
     let (one, many) = succession(world).attempt();
-    match (fail, attempts.len()) {
+    match (are_failed_elections, attempts.len()) {
         (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), few(&names)),
         _ => format!("Not drawn: the messages of {}.", few(&names)),
     }
@@ -101,8 +107,8 @@ pub fn phase_left_out(kinds: &[String], messages: usize) -> String {
 }
 
 pub fn repetitions_left_out(world: &World, messages: usize) -> String {
-    let why = if crate::spacetime::tosses_coins(world) { "repeated or ignored" } else { "repeated" };
-    format!("Not drawn: {}.", count(messages, &format!("{why} message"), &format!("{why} messages")))
+    let reason = if crate::spacetime::tosses_coins(world) { "repeated or ignored" } else { "repeated" };
+    format!("Not drawn: {}.", count(messages, &format!("{reason} message"), &format!("{reason} messages")))
 }
 
 pub fn results_left_out(results: &[String]) -> String {
@@ -114,8 +120,8 @@ pub fn deliveries_left_out(world: &World, commands: &[Command]) -> String {
     format!("Not drawn: deliveries of {}.", few(&names))
 }
 
-pub fn stall(why: &str) -> String {
-    format!("The run stalls. {why}")
+pub fn stall(reason: &str) -> String {
+    format!("The run stalls. {reason}")
 }
 
 pub fn later(events: &[String]) -> String {

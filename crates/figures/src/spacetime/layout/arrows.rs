@@ -1,6 +1,7 @@
-//! The arrows of messages. One that does not arrive ends at the cut that stops it, or shortly before the line of its receiver.
+//! Draws the message arrows of a space–time diagram, in which each node is a horizontal line. The arrow of an
+//! undelivered message ends at the partition that blocks it, or just short of its receiver's line.
 
-use super::{Draft, Frame, Label};
+use super::{Frame, Label, LayoutBuilder};
 use crate::drawing::{Drawing, Form, Stroke, Style};
 use crate::spacetime::content::{Message, Weight};
 use crate::spacetime::markers::{self, HEAD, Marker};
@@ -8,12 +9,21 @@ use consensus_engine::simulation::MessageStatus;
 use consensus_stage::beats::faces::Face;
 use consensus_stage::geometry::{Point, Rect, point};
 
-/// The horizontal length of an arrow that shows only the beginning or the end of a message's way.
-const SHORT: f64 = 16.0;
-/// The most arrows that get heads. More could not be told apart.
-const HEADS: usize = 400;
-/// The place of a second face's square along its arrow. In the middle, it would often lie on the line of a third node.
-const SQUARE: f64 = 0.42;
+/// The width in pixels of a stub: a short arrow that shows only the departure or only the arrival of a message.
+const STUB_WIDTH: f64 = 16.0;
+/// The gap between the loose end of an arrow and a node's line, as a fraction of the distance between two lines.
+const LOOSE_END_GAP: f64 = 0.3;
+/// With more arrows than this, the faint ones get no heads, which would be indistinguishable.
+const MAX_ARROWS_WITH_HEADS: usize = 400;
+/// How far along an arrow the square is drawn that marks a message from a Byzantine node's second twin. At 0.5, it
+/// would often lie on a third node's line.
+const TWIN_MARKER_FRACTION: f64 = 0.42;
+/// The gap in pixels between an arrow's tip and its event, which keeps the head clear of a thick line.
+const TIP_GAP: f64 = 2.0;
+/// The larger gap for an event that has a marker.
+const TIP_GAP_AT_MARKER: f64 = 6.5;
+/// The side of the square around an arrowhead that labels must not cover.
+const HEAD_BOX_SIZE: f64 = 7.0;
 
 /// An arrow. Its marker determines how its ends are drawn.
 struct Arrow<'a> {
@@ -24,105 +34,138 @@ struct Arrow<'a> {
 }
 
 impl Frame<'_> {
-    /// Returns the arrows of a message: one, or two if it takes too long.
+    /// Returns the arrows of a message: usually one, or two stubs if a single arrow would be too long.
     fn arrows<'a>(&self, message: &'a Message, events: &std::ops::Range<u32>) -> [Option<Arrow<'a>>; 2] {
         let record = message.record;
         let arrow = |from, to, marker| Some(Arrow { message, from, to, marker });
-        let (from, y) = (self.at(record.sent, record.from), self.y(record.to));
-        let gap = (y - from.y).signum() * self.lane * 0.3;
+        let from = self.at(record.sent, record.from);
+        let y = self.y(record.to);
+        let gap = (y - from.y).signum() * self.lane * LOOSE_END_GAP;
         let is_sent_here = record.sent >= events.start;
-        let beginning = |marker| if is_sent_here { arrow(from, point(from.x + SHORT, y - gap), marker) } else { None };
-        if let Some(barrier) = message.barrier.filter(|_| message.is_blocked()) {
-            let x = self.place(barrier.since.max(record.sent)).acts + SHORT;
+        let departure_stub =
+            |marker| if is_sent_here { arrow(from, point(from.x + STUB_WIDTH, y - gap), marker) } else { None };
+        if message.is_blocked()
+            && let Some(barrier) = message.barrier
+        {
+            if !is_sent_here {
+                return [None, None];
+            }
+            let x = self.place(barrier.since.max(record.sent)).acts + STUB_WIDTH;
             let tip = point(x, barrier.height(self.rows, from.y, y));
-            return [arrow(from, tip, Marker::Blocked).filter(|_| is_sent_here), None];
+            return [arrow(from, tip, Marker::Blocked), None];
         }
         let x = match record.status {
-            MessageStatus::LostAtOnce => return [beginning(Marker::Lost), None],
-            MessageStatus::InFlight => return [beginning(Marker::InFlight), None],
+            MessageStatus::LostAtOnce => return [departure_stub(Marker::Lost), None],
+            MessageStatus::InFlight => return [departure_stub(Marker::InFlight), None],
             _ => self.place(record.ended).arrives,
         };
-        let joined = is_sent_here && x - from.x <= self.longest;
+        let is_drawn_whole = is_sent_here && x - from.x <= self.longest;
         match record.status {
-            MessageStatus::Lost if joined => [arrow(from, point(x, y - gap), Marker::Lost), None],
-            MessageStatus::Lost => [beginning(Marker::Lost), None],
-            _ if joined => {
+            MessageStatus::Lost if is_drawn_whole => [arrow(from, point(x, y - gap), Marker::Lost), None],
+            MessageStatus::Lost => [departure_stub(Marker::Lost), None],
+            _ if is_drawn_whole => {
                 [arrow(from, point(x, y), if message.kind.reply { Marker::Reply } else { Marker::Message }), None]
             }
-            _ => [beginning(Marker::InFlight), arrow(point(x - SHORT, from.y + gap), point(x, y), Marker::Earlier)],
+            _ => [
+                departure_stub(Marker::InFlight),
+                arrow(point(x - STUB_WIDTH, from.y + gap), point(x, y), Marker::Earlier),
+            ],
         }
     }
 
     /// Returns the part of a line that lies within the area.
     fn clipped(&self, from: Point, to: Point) -> Option<(Point, Point)> {
         let (left, right) = (self.area.x, self.area.right());
-        let at = |x: f64| point(x, from.y + (to.y - from.y) * (x - from.x) / (to.x - from.x));
-        (to.x >= left && from.x <= right)
-            .then(|| (if from.x < left { at(left) } else { from }, if to.x > right { at(right) } else { to }))
+        let is_visible = to.x >= left && from.x <= right;
+        if !is_visible {
+            return None;
+        }
+        let point_at = |x: f64| point(x, from.y + (to.y - from.y) * (x - from.x) / (to.x - from.x));
+        let start = if from.x < left { point_at(left) } else { from };
+        let end = if to.x > right { point_at(right) } else { to };
+        Some((start, end))
     }
 }
 
-impl Draft<'_> {
-    pub(super) fn messages(&mut self) {
-        let (frame, content) = (self.frame, self.content);
+/// Returns the stroke width of a message's arrow, which scales with the font size.
+fn stroke_width(message: &Message, font_size: f64) -> f64 {
+    match message.weight {
+        Weight::Strong => font_size / 5.5,
+        Weight::Untold => font_size / 20.0,
+        Weight::Faint if message.repeats => font_size / 20.0,
+        _ => font_size / 10.0,
+    }
+}
+
+impl LayoutBuilder<'_> {
+    /// Draws all visible arrows, and records their symbols for the legend and the space that labels should avoid.
+    pub(super) fn draw_messages(&mut self) {
+        let Self { frame, content, .. } = *self;
         let all = content.messages.iter().flat_map(|message| frame.arrows(message, &content.events)).flatten();
         let mut arrows: Vec<Arrow<'_>> = all.filter(|arrow| frame.clipped(arrow.from, arrow.to).is_some()).collect();
-        // A canvas paints neighbours of one style in one stroke.
+        // Sort by style, because the canvas paints consecutive lines of one style in a single call.
         arrows.sort_by_key(|arrow| (arrow.message.weight, arrow.message.kind.reply, arrow.marker));
-        let (with_heads, markers) = (arrows.len() <= HEADS, self.space.taken.len());
+        let with_heads = arrows.len() <= MAX_ARROWS_WITH_HEADS;
+        let marker_count = self.space.taken.len();
         let mut heads = Vec::new();
         for Arrow { message, from, to, marker } in arrows {
-            // The head stays clear of a thick line, and of a marker at its tip.
-            let at_marker = self.space.taken[..markers].iter().any(|area| area.meets(Rect::around(to, 1.0, 1.0)));
-            let short_by = match marker {
+            let at_marker = self.space.taken[..marker_count].iter().any(|area| area.meets(Rect::around(to, 1.0, 1.0)));
+            let tip_gap = match marker {
                 Marker::Lost | Marker::Blocked | Marker::InFlight => 0.0,
-                _ if at_marker => 6.5,
-                _ => 2.0,
+                _ if at_marker => TIP_GAP_AT_MARKER,
+                _ => TIP_GAP,
             };
-            let back = |length: f64| to.towards(from, (length / from.distance(to).max(1.0)).min(1.0));
-            let (tip, ink, faint) = (back(short_by), message.ink(), message.weight <= Weight::Faint);
-            let untold = message.weight == Weight::Untold;
+            let before_end = |length: f64| to.towards(from, (length / from.distance(to).max(1.0)).min(1.0));
+            let tip = before_end(tip_gap);
+            let ink = message.ink();
+            let faint = message.weight <= Weight::Faint;
             let Some(line) = frame.clipped(from, tip) else { continue };
             let kind = if message.kind.reply { Marker::Reply } else { Marker::Message };
             let is_stopped = matches!(marker, Marker::Lost | Marker::Blocked);
             let dashes = if is_stopped { marker.dashes() } else { kind.dashes() };
-            let thinness = match message.weight {
-                Weight::Strong => 5.5,
-                Weight::Untold => 20.0,
-                Weight::Faint if message.repeats => 20.0,
-                _ => 10.0,
-            };
-            let stroke = Stroke { ink, width: f64::from(frame.font.0) / thinness, dashes };
+            let stroke = Stroke { ink, width: stroke_width(message, f64::from(frame.font.0)), dashes };
             self.arrows.add(Form::Line(line.0, line.1), Style { faint, ..Style::stroked(stroke) });
-            if untold {
+
+            // Record the symbols for the legend.
+            if message.weight == Weight::Untold {
                 self.layout.markers.insert(Marker::Untold);
                 continue;
             }
             self.layout.markers.extend([marker, if is_stopped { marker } else { kind }]);
             if frame.folds {
                 self.layout.markers.extend(Marker::of_ink(ink));
-                self.layout.markers.extend((faint && message.repeats).then_some(Marker::Repeated));
+                if faint && message.repeats {
+                    self.layout.markers.insert(Marker::Repeated);
+                }
             }
-            self.space.arrows.extend((!faint).then_some(line));
+            if !faint {
+                self.space.arrows.push(line);
+            }
+
+            // Draw the head and the other symbols on the arrow.
             if faint && (!with_heads || message.repeats) {
                 continue;
             }
             let mut ends = Drawing::default();
             if message.face == Some(Face::Second) {
-                Marker::SecondFace.draw(&mut ends, line.0.towards(line.1, SQUARE));
+                Marker::SecondFace.draw(&mut ends, line.0.towards(line.1, TWIN_MARKER_FRACTION));
                 self.layout.markers.insert(Marker::SecondFace);
             }
             if marker == Marker::Earlier && frame.shows(from.x) {
                 markers::tail(&mut ends, from, ink);
-                self.arrivals.extend((!faint).then(|| Label::on_arrival(message)));
+                if !faint {
+                    self.arrivals.push(Label::on_arrival(message));
+                }
             }
             match marker {
                 _ if !frame.shows(tip.x) => {}
                 _ if is_stopped && faint => marker.draw(&mut ends, tip),
-                _ if is_stopped => _ = self.marker(marker, tip),
+                _ if is_stopped => _ = self.try_draw_marker(marker, tip),
                 _ => {
                     markers::head(&mut ends, from, tip, ink, marker == Marker::InFlight);
-                    heads.extend((!faint).then(|| Rect::around(back(short_by + HEAD / 2.0), 7.0, 7.0)));
+                    if !faint {
+                        heads.push(Rect::around(before_end(tip_gap + HEAD / 2.0), HEAD_BOX_SIZE, HEAD_BOX_SIZE));
+                    }
                 }
             }
             ends.shapes.iter_mut().for_each(|shape| shape.style.faint = faint);

@@ -1,34 +1,43 @@
-//! The horizontal axis: where each event stands, and the numbers below the diagram.
+//! The horizontal axis of a space–time diagram: maps events to x coordinates, and draws the labelled ticks. Lengths are
+//! in pixels.
 
-use super::{Draft, Frame};
+use super::{Frame, LayoutBuilder};
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use crate::spacetime::words;
 use consensus_stage::english::seconds;
 use consensus_stage::geometry::point;
 use std::collections::BTreeMap;
 
-/// The least distance between two ticks of a uniform axis, in sizes of the font.
-const TICKS: f64 = 7.0;
+/// The minimum distance between two ticks of a linear axis, as a multiple of the font size.
+const MIN_TICK_SPACING_EM: f64 = 7.0;
+const TICK_LENGTH: f64 = 4.0;
+/// The distance from the axis down to the tick labels.
+const LABEL_OFFSET: f64 = 6.0;
+const MIN_LABEL_GAP: f64 = 16.0;
+/// On a non-linear axis, how far to the right of the last drawn event all later events are located.
+const TRAILING_GAP: f64 = 8.0;
 
-/// The horizontal positions of an event: where a message arrives, and where the node then acts and sends.
+/// The x coordinates of an event: where its message arrives, and where the node then acts and sends.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) struct Place {
     pub arrives: f64,
     pub acts: f64,
 }
 
-/// What the horizontal position stands for. `origin` is the position of zero.
+/// How events map to x coordinates. `origin` is the x coordinate of zero.
 #[derive(Clone, Copy)]
 pub(crate) enum Axis<'a> {
-    /// `scale` is the length of a microsecond.
+    /// Linear in time, with `scale` pixels per microsecond.
     Time { origin: f64, scale: f64 },
-    /// Each event is one step of the length `scale`.
+    /// Linear in the event number, with `scale` pixels per event.
     Steps { origin: f64, scale: f64 },
-    /// The events that are drawn have the space that they need. The ticks give their times if `timed`, or their numbers.
+    /// Non-linear: `places` holds the offset of each drawn event. Ticks show times if `timed`, or else event numbers.
     Spaced { origin: f64, places: &'a BTreeMap<u32, Place>, timed: bool },
 }
 
 impl Axis<'_> {
+    /// Returns the x coordinates of an event. On a non-linear axis, an event that is not drawn lies halfway between its
+    /// drawn neighbours.
     pub fn place(&self, trace: &consensus_engine::simulation::Trace, event: u32) -> Place {
         let x = match *self {
             Axis::Time { origin, scale } => {
@@ -41,7 +50,7 @@ impl Axis<'_> {
                         return Place { arrives: origin + place.arrives, acts: origin + place.acts };
                     }
                     (Some((_, before)), Some((_, after))) => origin + (before.acts + after.acts) / 2.0,
-                    (Some((_, last)), None) => origin + last.acts + 8.0,
+                    (Some((_, last)), None) => origin + last.acts + TRAILING_GAP,
                     (None, _) => f64::NEG_INFINITY,
                 }
             }
@@ -51,15 +60,17 @@ impl Axis<'_> {
 }
 
 impl Frame<'_> {
-    /// Returns the ticks, each with its position. Those that matter most come first.
+    /// Returns the x coordinate and label of each candidate tick, in order of priority. `headings` are the events that
+    /// have headings.
     fn ticks(&self, headings: impl Iterator<Item = u32>) -> Vec<(f64, String)> {
-        let uniform = |origin: f64, scale: f64, name: &dyn Fn(u64, u64) -> String| {
-            let least = TICKS * f64::from(self.font.0) / scale;
+        let uniform = |origin: f64, scale: f64, label: &dyn Fn(u64, u64) -> String| {
+            let min_step = MIN_TICK_SPACING_EM * f64::from(self.font.0) / scale;
+            // Use the smallest step of 1, 2, 5, 10, 20, … that leaves enough room.
             let mut steps = (0..12).flat_map(|power| [1, 2, 5].map(|digit| digit * 10u64.pow(power)));
-            let step = steps.find(|step| *step as f64 >= least).unwrap_or(u64::MAX);
+            let step = steps.find(|step| *step as f64 >= min_step).unwrap_or(u64::MAX);
             let first = (((self.area.x - origin) / scale).max(0.0).ceil() as u64).div_ceil(step);
             let values = (first..).map(|count| count.saturating_mul(step));
-            let ticks = values.map(|value| (origin + value as f64 * scale, name(value, step)));
+            let ticks = values.map(|value| (origin + value as f64 * scale, label(value, step)));
             ticks.take_while(|(x, _)| *x <= self.area.right()).collect()
         };
         match self.axis {
@@ -69,34 +80,37 @@ impl Frame<'_> {
             }),
             Axis::Steps { origin, scale } => uniform(origin + scale, scale, &|event, _| event.to_string()),
             Axis::Spaced { places, timed, .. } => {
-                let name = |event: u32| match self.trace.events.get(event as usize) {
+                let label = |event: u32| match self.trace.events.get(event as usize) {
                     Some(event) if timed => format!("{} s", seconds(event.at)),
                     _ => words::event_number(event),
                 };
-                // Where headings are few, other events help out.
+                // Also offer every third event, in case there are few headings.
                 let others = places.keys().copied().step_by(3);
                 let events = headings.chain(others).map(|event| (self.place(event).acts, event));
-                events.filter(|(x, _)| self.shows(*x)).map(|(x, event)| (x, name(event))).collect()
+                events.filter(|(x, _)| self.shows(*x)).map(|(x, event)| (x, label(event))).collect()
             }
         }
     }
 }
 
-impl Draft<'_> {
-    /// Draws the axis below the area.
-    pub(super) fn ticks(&mut self) {
-        let (frame, stroke) = (self.frame, Stroke::solid(Ink::Guide, 1.0));
-        let (area, mut written) = (frame.area, Vec::<Text>::new());
+impl LayoutBuilder<'_> {
+    /// Draws the axis below the diagram, skipping ticks whose labels would overlap or repeat.
+    pub(super) fn draw_axis(&mut self) {
+        let frame = self.frame;
+        let area = frame.area;
+        let stroke = Stroke::solid(Ink::Guide, 1.0);
+        let mut labels: Vec<Text> = Vec::new();
         self.back.line(point(area.x, area.bottom()), point(area.right(), area.bottom()), stroke);
-        for (x, name) in frame.ticks(self.content.headings.iter().map(|heading| heading.event)) {
-            let at = point(x, area.bottom() + 6.0 + line_height(frame.font) / 2.0);
-            let text = Text::new(&name, at, Align::Middle, frame.font);
-            let apart = |other: &Text| !other.area.widened(16.0).meets(text.area) && other.words != name;
-            if frame.spans(text.area) && written.iter().all(apart) {
-                self.back.line(point(x, area.bottom()), point(x, area.bottom() + 4.0), stroke);
-                written.push(text);
+        for (x, label) in frame.ticks(self.content.headings.iter().map(|heading| heading.event)) {
+            let at = point(x, area.bottom() + LABEL_OFFSET + line_height(frame.font) / 2.0);
+            let text = Text::new(&label, at, Align::Middle, frame.font);
+            let is_distinct_from =
+                |other: &Text| !other.area.widened(MIN_LABEL_GAP).meets(text.area) && other.words != label;
+            if frame.fits_horizontally(text.area) && labels.iter().all(is_distinct_from) {
+                self.back.line(point(x, area.bottom()), point(x, area.bottom() + TICK_LENGTH), stroke);
+                labels.push(text);
             }
         }
-        written.into_iter().for_each(|text| self.front.write(text, Ink::Soft));
+        labels.into_iter().for_each(|text| self.front.write(text, Ink::Soft));
     }
 }

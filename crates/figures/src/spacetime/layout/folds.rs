@@ -1,6 +1,7 @@
-//! Messages that are too close for labels of their own. A bracket below the lines spans them, and names their kinds.
+//! Summarises the messages of a space–time diagram that are too close together for individual labels. They are *folded*
+//! into brackets at the bottom of the diagram, each labelled with its messages' kinds. Lengths are in pixels.
 
-use super::Draft;
+use super::LayoutBuilder;
 use super::labels::Rank;
 use crate::drawing::{Align, Ink, Stroke, Text, line_height};
 use consensus_stage::english::shortened_lists;
@@ -8,14 +9,15 @@ use consensus_stage::geometry::{Point, Rect, point};
 use indexmap::IndexSet;
 
 /// The widest gap between two messages of one bracket.
-const GAP: f64 = 30.0;
-/// The length by which a bracket reaches beyond its outer messages, and the least distance of its words from the next ones.
+const MAX_MESSAGE_GAP: f64 = 30.0;
+/// How far a bracket extends beyond its outer messages. This is also the height of its ends.
 const OVERHANG: f64 = 4.0;
-const APART: f64 = 12.0;
-/// How many times as wide as its bracket a list of several kinds may be.
-const WIDER: f64 = 2.0;
+/// The minimum gap between the labels of neighbouring brackets.
+const MIN_LABEL_GAP: f64 = 12.0;
+/// The maximum width of a label that lists several kinds, as a multiple of its bracket's width.
+const MAX_LABEL_RATIO: f64 = 2.0;
 
-/// A label of messages that has no place.
+/// A message whose own label did not fit.
 #[derive(Clone, Copy)]
 pub struct Folded {
     pub x: f64,
@@ -23,64 +25,71 @@ pub struct Folded {
     pub rank: Rank,
 }
 
-/// Returns the ways to name the kinds of some messages, the longest one first. Those of an election are the last to go.
-fn names(messages: &[Folded]) -> Vec<String> {
+/// Returns ever shorter lists of the messages' kinds. Election messages are the last to be dropped from the list.
+fn label_candidates(messages: &[Folded]) -> Vec<String> {
     let mut ranked = messages.to_vec();
     ranked.sort_by_key(|message| message.rank);
     shortened_lists(&Vec::from_iter(ranked.iter().map(|message| message.kind).collect::<IndexSet<_>>()))
 }
 
-/// Returns the positions of the first and of the last message.
-fn ends(messages: &[Folded]) -> (f64, f64) {
+/// Returns the x coordinates of the first and last messages.
+fn x_range(messages: &[Folded]) -> (f64, f64) {
     (messages[0].x, messages[messages.len() - 1].x)
 }
 
-impl Draft<'_> {
-    /// Returns the space of the brackets and their words.
-    pub(super) fn band(&self) -> Rect {
-        let (area, height) = (self.frame.area, line_height(self.frame.font) + 1.0);
+impl LayoutBuilder<'_> {
+    /// Returns the area at the bottom of the diagram that is reserved for the brackets and their labels.
+    pub(super) fn bracket_band(&self) -> Rect {
+        let area = self.frame.area;
+        let height = line_height(self.frame.font) + 1.0;
         Rect { y: area.bottom() - height, height, ..area }
     }
 
-    /// Draws the brackets. One that has no space for a name joins its nearest neighbour.
-    pub(super) fn fold(&mut self, mut messages: Vec<Folded>) {
+    /// Groups the messages and draws a bracket for each group. A group whose label does not fit is merged with its
+    /// nearest neighbour.
+    pub(super) fn draw_brackets(&mut self, mut messages: Vec<Folded>) {
         self.layout.folded_votes = messages.iter().filter(|message| message.rank == Rank::Election).count();
         messages.sort_by(|a, b| a.x.total_cmp(&b.x));
-        let mut groups: Vec<Vec<Folded>> = messages.chunk_by(|a, b| b.x - a.x <= GAP).map(<[_]>::to_vec).collect();
+        let mut groups: Vec<Vec<Folded>> =
+            messages.chunk_by(|a, b| b.x - a.x <= MAX_MESSAGE_GAP).map(<[_]>::to_vec).collect();
         while groups.len() > 1
-            && let Some(index) = (0..groups.len()).find(|index| self.words_of(&groups, *index).is_none())
+            && let Some(index) = (0..groups.len()).find(|index| self.bracket_label(&groups, *index).is_none())
         {
-            let gap = |right: &usize| ends(&groups[*right]).0 - ends(&groups[right - 1]).1;
-            let joints = (index.max(1)..=(index + 1).min(groups.len() - 1)).min_by(|a, b| gap(a).total_cmp(&gap(b)));
-            let right = joints.unwrap_or(1);
+            let gap = |right: &usize| x_range(&groups[*right]).0 - x_range(&groups[right - 1]).1;
+            // A pair of neighbouring groups is identified by the index of its right group.
+            let pairs = index.max(1)..=(index + 1).min(groups.len() - 1);
+            let right = pairs.min_by(|a, b| gap(a).total_cmp(&gap(b))).unwrap_or(1);
             let joined = groups.remove(right);
             groups[right - 1].extend(joined);
         }
         for (index, group) in groups.iter().enumerate() {
-            let (Some(text), (left, right), band) = (self.words_of(&groups, index), ends(group), self.band()) else {
-                continue;
-            };
+            let Some(text) = self.bracket_label(&groups, index) else { continue };
+            let (left, right) = x_range(group);
+            let band = self.bracket_band();
             let [from, to] = [left - OVERHANG, right + OVERHANG].map(|x| point(x.clamp(band.x, band.right()), band.y));
             let up = |at: Point| point(at.x, at.y - OVERHANG);
             for (from, to) in [(up(from), from), (from, to), (to, up(to))] {
                 self.back.line(from, to, Stroke::solid(Ink::Text, 1.0));
             }
-            self.clear(text.area);
+            self.erase_lines(text.area);
             self.front.write(text, Ink::Text);
         }
     }
 
-    /// Returns the longest words of a group that keep to its half of the gaps on both sides.
-    fn words_of(&self, groups: &[Vec<Folded>], index: usize) -> Option<Text> {
-        let (band, font, (first, last)) = (self.band(), self.frame.font, ends(&groups[index]));
-        let left = groups[..index].last().map_or(band.x, |before| (ends(before).1 + first + APART) / 2.0);
-        let right = groups.get(index + 1).map_or(band.right(), |after| (last + ends(after).0 - APART) / 2.0);
-        let names = names(&groups[index]);
-        let widest =
-            f64::from(font.width(names.last()?)).max(WIDER * (last - first + 2.0 * OVERHANG)).min(right - left);
-        let words = names.into_iter().find(|words| f64::from(font.width(words)) <= widest)?;
-        let half = f64::from(font.width(&words)) / 2.0;
-        let x = ((first + last) / 2.0).min(right - half).max(left + half);
-        Some(Text::new(&words, point(x, band.bottom() - line_height(font) / 2.0), Align::Middle, font))
+    /// Returns the longest label for a group that reaches at most halfway to each neighbouring group, if any fits.
+    fn bracket_label(&self, groups: &[Vec<Folded>], index: usize) -> Option<Text> {
+        let band = self.bracket_band();
+        let font = self.frame.font;
+        let (first, last) = x_range(&groups[index]);
+        let left = groups[..index].last().map_or(band.x, |before| (x_range(before).1 + first + MIN_LABEL_GAP) / 2.0);
+        let right = groups.get(index + 1).map_or(band.right(), |after| (last + x_range(after).0 - MIN_LABEL_GAP) / 2.0);
+        let candidates = label_candidates(&groups[index]);
+        let shortest_width = f64::from(font.width(candidates.last()?));
+        let bracket_width = last - first + 2.0 * OVERHANG;
+        let max_width = shortest_width.max(MAX_LABEL_RATIO * bracket_width).min(right - left);
+        let label = candidates.into_iter().find(|label| f64::from(font.width(label)) <= max_width)?;
+        let half_width = f64::from(font.width(&label)) / 2.0;
+        let x = ((first + last) / 2.0).min(right - half_width).max(left + half_width);
+        Some(Text::new(&label, point(x, band.bottom() - line_height(font) / 2.0), Align::Middle, font))
     }
 }

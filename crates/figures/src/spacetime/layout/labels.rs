@@ -1,5 +1,5 @@
-//! The labels of a diagram. A broadcast has one label, and so have the equal replies to it. A kind of message always has the
-//! same name.
+//! Builds the text labels of a space–time diagram, for messages and for marks (notable events such as a commit). The
+//! messages of a broadcast share one label, as do identical replies to it. `spots` then positions the labels.
 
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};
@@ -7,33 +7,33 @@ use consensus_engine::protocol::{NodeId, ProtocolInfo, Purpose};
 use consensus_stage::text::Font;
 use indexmap::IndexMap;
 
-/// The most labels of the messages that are sent in one event. If there are more, each kind has one.
-pub const AT_ONCE: usize = 3;
+/// The maximum number of labels for the messages sent in one event. Above it, there is one label per message kind.
+pub const MAX_LABELS_PER_EVENT: usize = 3;
 
-/// How much a label matters where not all have space.
+/// The priority of a label when not all labels fit, from highest to lowest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Rank {
     /// A new leader, a violation, or a remark.
     Outcome,
-    /// A message of an election, the first one of its winner, or one that is stressed.
+    /// An election message, the winner's first message, or an emphasised message.
     Election,
-    /// What a node delivers, tosses or adopts.
+    /// A delivered command, or a value from a coin toss or a proposal.
     Result,
     Routine,
 }
 
-/// Words at an event.
+/// A text that is to be placed next to an event.
 #[derive(Clone, Debug)]
 pub(crate) struct Label {
-    /// The events at which it can stand, the best one first.
+    /// The events to which the label can be attached, best first.
     pub(super) anchors: Vec<(u32, NodeId)>,
-    /// Whether it stands where a message arrives.
+    /// Whether the label belongs at a message's arrival instead of its departure.
     pub(super) on_arrival: bool,
-    /// Whether it tells of a state that begins at its event. On an axis of time, it must not start earlier.
-    pub(super) begins: bool,
-    /// Its words in one line, and the same in two.
+    /// Whether the label describes a state that starts at its event. On a time axis, it must not begin further left.
+    pub(super) starts_state: bool,
+    /// The alternative layouts of the text: in one line, and possibly in two.
     pub(super) forms: Vec<Vec<String>>,
-    /// Its words without the details, if it has any.
+    /// A shorter text without the details, as a last resort.
     pub(super) brief: Option<Vec<String>>,
     /// The kind of its messages; `None` for the label of a mark, which is bold.
     pub(super) kind: Option<&'static str>,
@@ -42,8 +42,14 @@ pub(crate) struct Label {
 }
 
 impl Label {
-    /// Returns the labels of a diagram, in the order in which they get their space.
+    /// Returns the labels of a diagram, in the order in which they are placed.
     pub fn all(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
+        let mut labels = Label::for_marks(content, protocol);
+        labels.extend(Label::for_messages(content));
+        labels
+    }
+
+    fn for_marks(content: &Content, protocol: &ProtocolInfo) -> Vec<Label> {
         let mut marks: Vec<_> = content.marks.iter().collect();
         marks.sort_by_key(|mark| mark.kind);
         let mut labels = Vec::new();
@@ -56,44 +62,68 @@ impl Label {
             };
             let mut forms = vec![vec![mark.text.as_str().to_owned()]];
             forms.extend(mark.text.two_lines().map(|lines| Vec::from(lines.map(str::to_owned))));
-            // Of "becomes leader of term 2", the role remains.
-            let (anchors, begins) = (vec![(mark.event, mark.node)], mark.kind == MarkKind::Elected);
-            let brief = begins.then(|| vec![protocol.leader_word().to_owned()]);
-            labels.push(Label { anchors, on_arrival: false, begins, forms, brief, kind: None, rank, ink });
+            let anchors = vec![(mark.event, mark.node)];
+            let starts_state = mark.kind == MarkKind::Elected;
+            // The brief form of "becomes leader of term 2" is "leader".
+            let brief = starts_state.then(|| vec![protocol.leader_word().to_owned()]);
+            labels.push(Label { anchors, on_arrival: false, starts_state, forms, brief, kind: None, rank, ink });
         }
-        let labelled =
-            |message: &&Message| message.weight > Weight::Faint && message.record.sent >= content.events.start;
-        let ids: indexmap::IndexSet<u32> = content.messages.iter().filter(labelled).map(|message| message.id).collect();
-        let begins = |message: &&Message| message.continues.is_none_or(|first| !ids.contains(&first));
-        let mut sent = sendings(&content.messages.iter().filter(labelled).filter(begins).collect::<Vec<_>>());
-        for won in content.marks.iter().filter(|mark| mark.kind == MarkKind::Elected) {
-            let later =
-                sent.iter_mut().filter(|label| label.anchors[0].1 == won.node && label.anchors[0].0 >= won.event);
-            later.min_by_key(|label| label.anchors[0].0).into_iter().for_each(|first| first.rank = Rank::Election);
-        }
-        labels.extend(sent);
         labels
     }
 
-    /// Returns the label that stands where a message arrives, for one whose sending is out of sight.
+    fn for_messages(content: &Content) -> Vec<Label> {
+        let needs_label =
+            |message: &&Message| message.weight > Weight::Faint && message.record.sent >= content.events.start;
+        let mut messages: Vec<&Message> = content.messages.iter().filter(needs_label).collect();
+        // A broadcast that spans several events is labelled only at its start.
+        let ids: indexmap::IndexSet<u32> = messages.iter().map(|message| message.id).collect();
+        messages.retain(|message| message.continues.is_none_or(|first| !ids.contains(&first)));
+        let mut labels = send_labels(&messages);
+        // Raise the priority of each new leader's first message.
+        for elected in content.marks.iter().filter(|mark| mark.kind == MarkKind::Elected) {
+            let from_leader = labels.iter_mut().filter(|label| {
+                let (event, node) = label.anchors[0];
+                node == elected.node && event >= elected.event
+            });
+            if let Some(first) = from_leader.min_by_key(|label| label.anchors[0].0) {
+                first.rank = Rank::Election;
+            }
+        }
+        labels
+    }
+
+    /// Returns the label at the arrival of a message whose departure is not visible.
     pub fn on_arrival(message: &Message) -> Label {
-        let (record, sender) = (message.record, format!(" from {}", message.record.from));
+        let record = message.record;
+        let sender = format!(" from {}", record.from);
         Label { on_arrival: true, ..Label::of(message, "", &sender, vec![(record.ended, record.to)]) }
     }
 
-    fn of(message: &Message, before: &str, after: &str, anchors: Vec<(u32, NodeId)>) -> Label {
+    fn of(message: &Message, prefix: &str, suffix: &str, anchors: Vec<(u32, NodeId)>) -> Label {
         let details = message.details();
-        let (name, rest) = (format!("{before}{}", message.kind.name), format!("{details}{after}"));
+        let name = format!("{prefix}{}", message.kind.name);
+        let rest = format!("{details}{suffix}");
         let mut forms = vec![vec![format!("{name}{rest}")]];
-        let brief = (!details.is_empty()).then(|| vec![format!("{name}{after}")]);
-        forms.extend((!rest.is_empty()).then(|| vec![name, rest.trim_start().to_owned()]));
+        let brief = if details.is_empty() { None } else { Some(vec![format!("{name}{suffix}")]) };
+        if !rest.is_empty() {
+            forms.push(vec![name, rest.trim_start().to_owned()]);
+        }
         let ink = if message.kind.reply { Ink::Soft } else { Ink::Text };
         let rank = match message.purpose {
             _ if message.weight == Weight::Strong => Rank::Election,
             Purpose::AskToLead | Purpose::Support => Rank::Election,
             _ => Rank::Routine,
         };
-        Label { anchors, on_arrival: false, begins: false, forms, brief, kind: Some(message.kind.name), rank, ink }
+        Label {
+            anchors,
+            on_arrival: false,
+            starts_state: false,
+            forms,
+            brief,
+            kind: Some(message.kind.name),
+            rank,
+            ink,
+        }
     }
 
     pub(super) fn font(&self, font: Font) -> Font {
@@ -106,57 +136,60 @@ impl Label {
 }
 
 /// Returns the labels of messages at their senders: those of requests, then those of replies.
-fn sendings(messages: &[&Message]) -> Vec<Label> {
-    let alike = |a: &Message, b: &Message| a.label_key() == b.label_key();
+fn send_labels(messages: &[&Message]) -> Vec<Label> {
+    let have_same_label = |a: &Message, b: &Message| a.label_key() == b.label_key();
     let mut requests = Vec::new();
-    // By the round that they answer, their kind, and the number of requests before them.
+    // Replies that may share a label, keyed by the event that sent their request, their kind, and the number of request
+    // labels before them.
     let mut replies: IndexMap<(u32, u8, usize), Vec<&Message>> = IndexMap::new();
-    let mut single = Vec::new();
-    for event in messages.chunk_by(|a, b| a.record.sent == b.record.sent) {
-        let different: IndexMap<_, _> = event.iter().map(|message| (message.label_key(), *message)).collect();
-        let mixed = different.len() > 1;
-        if different.len() > AT_ONCE {
-            requests.extend(by_kind(event));
+    let mut single_replies = Vec::new();
+    for sent_together in messages.chunk_by(|a, b| a.record.sent == b.record.sent) {
+        let by_label: IndexMap<_, _> = sent_together.iter().map(|message| (message.label_key(), *message)).collect();
+        let has_several_labels = by_label.len() > 1;
+        if by_label.len() > MAX_LABELS_PER_EVENT {
+            requests.extend(labels_by_kind(sent_together));
             continue;
         }
-        for message in different.into_values() {
-            let receivers = receivers_of(event.iter().filter(|other| alike(message, other)));
+        for message in by_label.into_values() {
+            let receivers = receivers_of(sent_together.iter().filter(|other| have_same_label(message, other)));
             let to = match receivers.len() {
-                _ if !mixed || receivers == receivers_of(event.iter()) => String::new(),
+                _ if !has_several_labels || receivers == receivers_of(sent_together.iter()) => String::new(),
                 count @ 4.. => format!(" to {count} nodes"),
                 _ => format!(" to {}", receivers.iter().map(|node| node.to_string()).collect::<Vec<_>>().join(", ")),
             };
             let label = || Label::of(message, "", &to, vec![(message.record.sent, message.record.from)]);
             match message.answers {
-                Some((_, round)) if !mixed => {
+                Some((_, round)) if !has_several_labels => {
                     replies.entry((round, message.record.kind, requests.len())).or_default().push(message);
                 }
-                _ if message.kind.reply => single.push(label()),
+                _ if message.kind.reply => single_replies.push(label()),
                 _ => requests.push(label()),
             }
         }
     }
     for group in replies.into_values() {
         let anchor = |message: &&Message| (message.record.sent, message.record.from);
-        if group.len() > 1 && group.iter().all(|message| alike(message, group[0])) {
+        if group.len() > 1 && group.iter().all(|message| have_same_label(message, group[0])) {
             let mut anchors: Vec<_> = group.iter().map(anchor).collect();
-            // Fewer arrows pass the nodes that are far from the one that has asked.
+            // Prefer the nodes farthest from the requester, because fewer arrows pass them.
             anchors.sort_by_key(|(_, node)| std::cmp::Reverse(node.0.abs_diff(group[0].record.to.0)));
             requests.push(Label::of(group[0], &format!("{} × ", group.len()), "", anchors));
         } else {
-            single.extend(group.iter().map(|message| Label::of(message, "", "", vec![anchor(message)])));
+            single_replies.extend(group.iter().map(|message| Label::of(message, "", "", vec![anchor(message)])));
         }
     }
-    requests.extend(single);
+    requests.extend(single_replies);
     requests
 }
 
-/// Returns a label for each kind among the messages of one event. If those of a kind differ, it gives their number only.
-fn by_kind(messages: &[&Message]) -> Vec<Label> {
+/// Returns one label per kind for the messages of one event. If the messages of a kind differ, the label shows their
+/// count instead of their contents.
+fn labels_by_kind(messages: &[&Message]) -> Vec<Label> {
     let mut kinds: IndexMap<u8, Vec<&Message>> = IndexMap::new();
     messages.iter().for_each(|message| kinds.entry(message.record.kind).or_default().push(message));
     let label = |group: Vec<&Message>| {
-        let (first, anchors) = (group[0], vec![(group[0].record.sent, group[0].record.from)]);
+        let first = group[0];
+        let anchors = vec![(first.record.sent, first.record.from)];
         if group.iter().all(|message| message.label_key() == first.label_key()) {
             return Label::of(first, "", "", anchors);
         }

@@ -1,8 +1,8 @@
-//! The layout of a space–time diagram: from its content and a frame to shapes. The page lays out its window with it, and a
-//! figure each of its strips.
+//! Lays out a space–time diagram, in which each node is a horizontal line and each message an arrow. It turns the
+//! diagram's contents into shapes, for both the web page and printed figures.
 //!
-//! Markers get their space first, then clocks, headings and labels. Whatever finds no free space is folded, or left out and
-//! reported, so nothing covers anything else.
+//! Markers are placed first, then clocks, headings and labels. Nothing may overlap, so an item that does not fit is
+//! either *folded* (summarised in a bracket at the bottom), or omitted and reported to the caller.
 
 mod arrows;
 mod axis;
@@ -27,32 +27,32 @@ use consensus_stage::text::Font;
 use space::Space;
 use std::collections::BTreeSet;
 
-/// Where a diagram is drawn, and in which manner.
+/// The geometry and the options of a layout. Lengths are in pixels.
 pub(crate) struct Frame<'a> {
     pub trace: &'a Trace,
     pub axis: Axis<'a>,
-    /// The ends of the nodes' lines, and the space above and below them that labels may use.
+    /// The bounds of the nodes' lines, including the space for labels above and below them.
     pub area: Rect,
-    /// The space for headings above the area.
+    /// The height that is available for headings above `area`.
     pub header: f64,
-    /// The height of each node's line, by its number.
+    /// The y coordinate of each node's line.
     pub rows: &'a [f64],
     /// The distance between two lines.
     pub lane: f64,
     pub font: Font,
-    /// The position of the end of the run as far as it is known. It may lie outside the area.
+    /// The x coordinate up to which the run has been simulated. It may lie outside `area`.
     pub end: f64,
-    /// The longest arrow. A message that takes longer is drawn as two short arrows.
+    /// The maximum width of an arrow. A message that takes longer is drawn as two short arrows.
     pub longest: f64,
-    /// The most arrows that a label may partly hide. The label of an outcome may hide twice as many.
+    /// The maximum number of arrows that a label may overlap. The label of an outcome may overlap twice as many.
     pub most_hidden: usize,
-    /// Whether labels that lack a clear place at their line are folded into brackets. A figure makes space instead.
+    /// Whether labels that do not fit next to their lines are folded. A printed figure spreads its events out instead.
     pub folds: bool,
-    /// The position of the line of the present, if there is one. No label crosses it.
+    /// The x coordinate of the vertical line at the current playback time, if any. No label crosses that line.
     pub present: Option<f64>,
-    /// Whether the times without a leader and the times in which nodes are down get labels.
+    /// Whether outages and periods without a leader are labelled.
     pub worded: bool,
-    /// Whether the time of a leader is a block, and events have no labels.
+    /// Whether the diagram is zoomed out, so that leaderships are drawn as blocks and events have no labels.
     pub far: bool,
 }
 
@@ -75,26 +75,26 @@ impl Frame<'_> {
     }
 
     /// Returns whether an area lies between the left and the right edge.
-    fn spans(&self, area: Rect) -> bool {
+    fn fits_horizontally(&self, area: Rect) -> bool {
         self.shows(area.x) && self.shows(area.right())
     }
 }
 
-/// A label that has no space, that hides a part of an arrow, or that stands away from its line.
+/// A badly placed label: it is omitted, overlaps an arrow, or is detached from its node's line.
 #[derive(Clone, Copy, Debug)]
 pub(crate) struct Cramped {
     pub event: u32,
     /// The width of its narrowest form.
     pub width: f64,
-    /// The number of arrows that it hides, and one more if it stands away; `None` if it is left out.
+    /// The number of arrows that the label overlaps, plus one if it is detached. `None` if it is omitted.
     pub flaws: Option<usize>,
 }
 
-/// A diagram that is laid out.
+/// The finished drawing, with a report of what did not fit.
 #[derive(Default)]
 pub(crate) struct Layout {
     pub drawing: Drawing,
-    /// The markers in it.
+    /// The symbols that the legend must explain.
     pub markers: BTreeSet<Marker>,
     pub cramped: Vec<Cramped>,
     /// The number of markers and headings that have no space.
@@ -103,59 +103,71 @@ pub(crate) struct Layout {
     pub folded_votes: usize,
 }
 
-/// The layout while it is made. Its layers are painted in this order.
-struct Draft<'a> {
+/// A layout in progress. The layers `back`, `arrows`, `ends` and `front` are painted in that order.
+struct LayoutBuilder<'a> {
     frame: &'a Frame<'a>,
     content: &'a Content,
     space: Space,
     back: Drawing,
     arrows: Drawing,
+    /// Arrowheads and the other symbols at the ends of arrows.
     ends: Drawing,
     front: Drawing,
-    /// The labels of the messages that were sent earlier.
+    /// The labels for the arrivals of messages whose departures are too far away to be connected.
     arrivals: Vec<Label>,
-    /// The times without a leader.
+    /// The shaded areas of the periods without a leader.
     shaded: Vec<Rect>,
-    /// The labels so far, each with its event.
-    labelled: Vec<(Point, Rect)>,
+    /// The event location and the bounding box of each label that has been placed.
+    placed_labels: Vec<(Point, Rect)>,
     layout: Layout,
 }
 
 /// Lays out the part of `content` that lies within `frame`. `labels` are those of [`Label::all`].
 pub(crate) fn lay_out(content: &Content, labels: &[Label], frame: &Frame<'_>) -> Layout {
-    let (space, back, arrows, ends, front, arrivals, shaded, labelled, layout) = Default::default();
-    let mut draft = Draft { frame, content, space, back, arrows, ends, front, arrivals, shaded, labelled, layout };
-    draft.causality();
-    draft.lanes();
-    draft.marks();
-    draft.messages();
-    draft.present();
-    draft.stamps();
-    draft.headings();
+    let mut builder = LayoutBuilder {
+        frame,
+        content,
+        space: Space::default(),
+        back: Drawing::default(),
+        arrows: Drawing::default(),
+        ends: Drawing::default(),
+        front: Drawing::default(),
+        arrivals: Vec::new(),
+        shaded: Vec::new(),
+        placed_labels: Vec::new(),
+        layout: Layout::default(),
+    };
+    builder.draw_causal_bands();
+    builder.draw_lanes();
+    builder.draw_marks();
+    builder.draw_messages();
+    builder.draw_playhead();
+    builder.draw_clocks();
+    builder.draw_headings();
     if !frame.far {
-        draft.labels(labels);
+        builder.draw_labels(labels);
     }
     if frame.worded {
-        draft.span_words();
+        builder.draw_span_labels();
     }
-    draft.ticks();
-    let Draft { back, arrows, ends, front, mut layout, .. } = draft;
+    builder.draw_axis();
+    let LayoutBuilder { back, arrows, ends, front, mut layout, .. } = builder;
     for layer in [back, arrows, ends, front] {
         layout.drawing.append(layer);
     }
     layout
 }
 
-impl Draft<'_> {
-    /// Draws a marker if its space is free. Returns whether it was.
-    fn marker(&mut self, marker: Marker, at: Point) -> bool {
+impl LayoutBuilder<'_> {
+    /// Draws a marker unless it would overlap something. Returns whether it was drawn.
+    fn try_draw_marker(&mut self, marker: Marker, at: Point) -> bool {
         let area = marker.area(at);
-        let free = self.space.take(area);
-        if free {
+        let is_free = self.space.take(area);
+        if is_free {
             marker.draw(&mut self.front, at);
             self.front.marks.push(area);
             self.layout.markers.insert(marker);
         }
-        free
+        is_free
     }
 }

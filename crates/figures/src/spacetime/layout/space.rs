@@ -1,4 +1,4 @@
-//! What is taken in a diagram.
+//! Tracks the occupied parts of a diagram during layout, so that labels and markers can be placed without collisions.
 
 use consensus_stage::geometry::{Point, Rect};
 
@@ -16,31 +16,36 @@ impl Space {
         !self.taken.iter().any(|other| other.meets(area))
     }
 
-    /// Takes an area if it is free. Returns whether it was.
+    /// Reserves `area` if it is free, and returns whether that succeeded.
     pub fn take(&mut self, area: Rect) -> bool {
-        let free = self.is_free(area);
-        self.taken.extend(free.then_some(area));
-        free
+        if !self.is_free(area) {
+            return false;
+        }
+        self.taken.push(area);
+        true
     }
 
-    /// Returns the part that matters between `left` and `right`.
+    /// Returns only the areas and lines that reach into the x range from `left` to `right`.
     pub fn between(&self, left: f64, right: f64) -> Space {
-        let near = |lines: &[(Point, Point)]| {
+        let in_range = |lines: &[(Point, Point)]| {
             lines.iter().filter(|(a, b)| a.x.min(b.x) < right && a.x.max(b.x) > left).copied().collect()
         };
         let taken = self.taken.iter().filter(|area| area.x < right && area.right() > left).copied().collect();
-        Space { taken, arrows: near(&self.arrows), guides: near(&self.guides) }
+        Space { taken, arrows: in_range(&self.arrows), guides: in_range(&self.guides) }
     }
 }
 
-/// Returns how many of `lines` pass through an area. None of them is level.
+/// Returns how many of `lines` pass through `area`. Horizontal lines are never counted.
 pub fn crossing(lines: &[(Point, Point)], area: Rect) -> usize {
     let crosses = |(from, to): &&(Point, Point)| {
-        let (top, bottom) = (area.y.max(from.y.min(to.y)), area.bottom().min(from.y.max(to.y)));
-        top < bottom && {
-            let [a, b] = [top, bottom].map(|y| from.x + (to.x - from.x) * (y - from.y) / (to.y - from.y));
-            a.min(b) < area.right() && a.max(b) > area.x
+        // Clip the line to the area's vertical range, and then compare the horizontal ranges.
+        let top = area.y.max(from.y.min(to.y));
+        let bottom = area.bottom().min(from.y.max(to.y));
+        if top >= bottom {
+            return false;
         }
+        let [top_x, bottom_x] = [top, bottom].map(|y| from.x + (to.x - from.x) * (y - from.y) / (to.y - from.y));
+        top_x.min(bottom_x) < area.right() && top_x.max(bottom_x) > area.x
     };
     lines.iter().filter(crosses).count()
 }

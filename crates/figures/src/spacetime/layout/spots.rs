@@ -1,104 +1,136 @@
-//! Where each label stands: at its event, and over as few arrows as possible.
+//! Positions the labels of a space–time diagram: close to their events, and over as few arrows as possible.
+//!
+//! Labels are placed greedily, each at the cheapest free candidate (a [`Spot`]). Candidates lie in *tiers*: rows of
+//! text above and below a node's horizontal line. If `Frame::folds` is set, the rules are stricter, and a message label
+//! that does not fit is *folded*, that is, summarised in a bracket at the bottom. Lengths are in pixels.
 
 use super::folds::Folded;
-use super::labels::{AT_ONCE, Label, Rank};
-use super::{Cramped, Draft, space};
+use super::labels::{Label, MAX_LABELS_PER_EVENT, Rank};
+use super::{Cramped, LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::geometry::{Point, Rect, point};
 
 /// The distance between a node's line and the nearest label.
-const CLEAR: f64 = 6.0;
-/// The distance from its event at which a label is clear of the head of an arrow that ends there.
-const BESIDE_HEAD: f64 = 10.0;
-/// The distance from its event at which a label is clear of the line of the present.
-const BESIDE_PRESENT: f64 = 3.75;
-/// The most labels above each other on one side of a line, and the same in a frame that folds.
-const TIERS: u32 = 4;
-const FOLDING_TIERS: u32 = 2;
-/// The most events that are tried for one label.
-const ANCHORS: usize = 4;
-/// The least distance between two labelled events on one line, in a frame that folds. Between closer events, a label could
-/// belong to either. Routine messages come in long series, so they need more.
-const DISTINCT: f64 = 14.0;
-const DISTINCT_ROUTINE: f64 = 32.0;
-/// The distance within which two events stand at one place.
-const SAME_PLACE: f64 = 2.0;
+const LINE_GAP: f64 = 6.0;
+/// The horizontal gap that keeps a label clear of an arrowhead at its event.
+const ARROWHEAD_GAP: f64 = 10.0;
+/// The horizontal gap that keeps a label clear of the vertical line at the current playback time.
+const PLAYHEAD_GAP: f64 = 3.75;
+/// The maximum number of tiers on each side of a node's line.
+const MAX_TIERS: u32 = 4;
+/// The lower maximum that applies when labels can be folded.
+const MAX_FOLDING_TIERS: u32 = 2;
+/// The maximum number of events that are tried for one label.
+const MAX_ANCHORS: usize = 4;
+/// When labels can be folded, the minimum distance between two labelled events of a node. If they were closer, a label
+/// could belong to either.
+const MIN_EVENT_GAP: f64 = 14.0;
+/// The larger minimum for routine messages, which come in long series.
+const MIN_ROUTINE_EVENT_GAP: f64 = 32.0;
+/// Events that are closer together than this count as being at the same point.
+const COINCIDENT_DISTANCE: f64 = 2.0;
 /// The distance by which the edge of a label can miss its event, on either side, and still count as being at it.
-const SLACK: f64 = 4.0;
+const EDGE_TOLERANCE: f64 = 4.0;
 /// The gap between two labels in one line.
-const APART: f64 = 2.5;
-/// What a place costs for each line of the label, or else for leaving out its details.
+const LABEL_GAP: f64 = 2.5;
+/// The cost of each line of text.
 const LINE_COST: f64 = 0.6;
+/// The cost of omitting a label's details.
 const BRIEF_COST: f64 = 6.0;
-/// What it costs for each flaw, for each guide that it hides, for each tier, and for standing beside its event.
+/// The cost of each overlapped arrow, and of being detached from the node's line.
 const FLAW_COST: f64 = 8.0;
+/// The cost of each overlapped guide, that is, the vertical line of a fault or heading.
 const GUIDE_COST: f64 = 0.5;
+/// The cost of each tier between the label and the node's line.
 const TIER_COST: f64 = 1.5;
-const ASIDE_COST: f64 = 3.0;
-/// What it costs for each place that it takes from the other labels of a crowded event. This outweighs all else.
+/// The cost of lying entirely to the left or right of the event.
+const OFFSET_COST: f64 = 3.0;
+/// At an event with many labels, the cost of each slot (one tier, left or right of the event) that a label occupies. It
+/// outweighs all other costs.
 const CROWDING_COST: f64 = 1000.0;
 
-/// A place for a label.
+/// A candidate placement of a label.
 struct Spot<'a> {
+    /// The location of the event.
     at: Point,
     lines: &'a [String],
     area: Rect,
     align: Align,
     /// The line from the event to the label.
-    pole: Rect,
-    /// The numbers of arrows and of other lines that it hides.
-    hides: (usize, usize),
-    /// Whether it stands away from its line, where it can be taken for the label of another event.
-    astray: bool,
+    connector: Rect,
+    hidden_arrows: usize,
+    hidden_guides: usize,
+    /// Whether a gap separates the label from its node's line, so that it could be mistaken for another event's label.
+    is_detached: bool,
     cost: f64,
 }
 
-/// Returns whether a label at an event cannot be taken for that of a neighbouring one. `all` are the labels with their events.
-fn is_distinct(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> bool {
-    let least = match label.rank {
+/// Returns whether a label at `at` is far enough from other labelled events to be attributed correctly. `all` holds
+/// every label with the locations of its events.
+fn is_unambiguous(label: &Label, at: Point, all: &[(&Label, Vec<Point>)]) -> bool {
+    let min_gap = match label.rank {
         Rank::Outcome => return true,
-        Rank::Election => DISTINCT,
-        Rank::Result | Rank::Routine => DISTINCT_ROUTINE,
+        Rank::Election => MIN_EVENT_GAP,
+        Rank::Result | Rank::Routine => MIN_ROUTINE_EVENT_GAP,
     };
     let rivals =
         all.iter().filter(|(other, _)| other.kind.is_some() == label.kind.is_some()).flat_map(|rival| &rival.1);
-    rivals.filter(|other| other.y == at.y).all(|other| !(SAME_PLACE..least).contains(&(other.x - at.x).abs()))
+    rivals
+        .filter(|other| other.y == at.y)
+        .all(|other| !(COINCIDENT_DISTANCE..min_gap).contains(&(other.x - at.x).abs()))
 }
 
-impl Draft<'_> {
-    pub(super) fn labels(&mut self, labels: &[Label]) {
+/// Returns the alignments and left edges to try for a label of this `width` at `x`: centred, and then on either side
+/// with a growing gap.
+fn horizontal_candidates(x: f64, width: f64) -> impl Iterator<Item = (Align, f64)> {
+    let gaps = [-EDGE_TOLERANCE, EDGE_TOLERANCE / 2.0, PLAYHEAD_GAP, ARROWHEAD_GAP];
+    let beside = gaps.into_iter().flat_map(move |gap| [(Align::Left, x + gap), (Align::Right, x - gap - width)]);
+    std::iter::once((Align::Middle, x - width / 2.0)).chain(beside)
+}
+
+impl LayoutBuilder<'_> {
+    /// Places and draws the labels, and records those that fit badly or not at all.
+    pub(super) fn draw_labels(&mut self, labels: &[Label]) {
         let frame = self.frame;
         let arrivals = std::mem::take(&mut self.arrivals);
-        let at = |label: &Label, (event, node): (u32, NodeId)| {
+        let anchor_point = |label: &Label, (event, node): (u32, NodeId)| {
             let place = frame.place(event);
             point(if label.on_arrival { place.arrives } else { place.acts }, frame.y(node))
         };
-        let shown = |label: &Label| {
-            label.anchors.iter().map(|anchor| at(label, *anchor)).filter(|at| frame.shows(at.x)).collect::<Vec<_>>()
+        let visible_anchors = |label: &Label| {
+            label
+                .anchors
+                .iter()
+                .map(|anchor| anchor_point(label, *anchor))
+                .filter(|at| frame.shows(at.x))
+                .collect::<Vec<_>>()
         };
-        // On paper, a label belongs to the strip of its first event.
-        let here = |label: &&Label| frame.folds || frame.shows(at(label, label.anchors[0]).x);
-        let mut all: Vec<_> = labels.iter().chain(&arrivals).filter(here).map(|label| (label, shown(label))).collect();
+        // A printed figure may be split into several strips. Only the one with a label's first anchor shows the label.
+        let belongs_here = |label: &&Label| frame.folds || frame.shows(anchor_point(label, label.anchors[0]).x);
+        let mut all: Vec<_> =
+            labels.iter().chain(&arrivals).filter(belongs_here).map(|label| (label, visible_anchors(label))).collect();
         all.retain(|(_, anchors)| !anchors.is_empty());
         if frame.folds {
             all.sort_by_key(|(label, _)| label.rank);
-            self.space.taken.push(self.band());
+            self.space.taken.push(self.bracket_band());
         }
         let mut folded = Vec::new();
         for (label, anchors) in &all {
             let event = label.anchors[0].0;
-            let crowded = || all.iter().filter(|(other, _)| other.anchors[0].0 == event).count() > AT_ONCE;
-            let distinct = anchors.iter().take(ANCHORS).filter(|at| !frame.folds || is_distinct(label, **at, &all));
-            let best =
-                distinct.filter_map(|at| self.spot(label, *at, crowded())).min_by(|a, b| a.cost.total_cmp(&b.cost));
-            let flaws = best.as_ref().map(|spot| spot.hides.0 + usize::from(spot.astray));
+            let crowded = || all.iter().filter(|(other, _)| other.anchors[0].0 == event).count() > MAX_LABELS_PER_EVENT;
+            let usable_anchors =
+                anchors.iter().take(MAX_ANCHORS).filter(|at| !frame.folds || is_unambiguous(label, **at, &all));
+            let best = usable_anchors
+                .filter_map(|at| self.best_spot(label, *at, crowded()))
+                .min_by(|a, b| a.cost.total_cmp(&b.cost));
+            let flaws = best.as_ref().map(|spot| spot.hidden_arrows + usize::from(spot.is_detached));
             if flaws != Some(0) {
                 let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
                 self.layout.cramped.push(Cramped { event, width, flaws });
             }
             match (best, label.kind) {
-                (Some(spot), _) => self.label(label, &spot),
+                (Some(spot), _) => self.draw_label(label, &spot),
                 (None, Some(kind)) => {
                     folded.extend(anchors.iter().map(|at| Folded { x: at.x, kind, rank: label.rank }))
                 }
@@ -106,66 +138,85 @@ impl Draft<'_> {
             }
         }
         if frame.folds {
-            self.fold(folded);
+            self.draw_brackets(folded);
         }
     }
 
-    /// Returns the best free place for a label at an event. At a `crowded` one, it leaves as many places as it can to the
-    /// others: it takes one line, on one side of the event.
-    fn spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
-        let (frame, line) = (self.frame, line_height(self.frame.font));
-        let reach = label.width(&label.forms[0], frame.font) + 2.0 * SLACK;
+    /// Returns the cheapest free placement of a label for the event at `at`. If the event is `crowded` with labels, it
+    /// prefers a single line on one side of the event, which leaves the most room for the others.
+    fn best_spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
+        let frame = self.frame;
+        let text_height = line_height(frame.font);
+        let max_hidden_arrows = frame.most_hidden.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 });
+        let reach = label.width(&label.forms[0], frame.font) + 2.0 * EDGE_TOLERANCE;
         let space = self.space.between(at.x - reach, at.x + reach);
         let mut best: Option<Spot<'a>> = None;
         let forms = label.forms.iter().map(|lines| (lines, LINE_COST * lines.len() as f64));
-        let (brief, tiers) = if frame.folds { (label.brief.as_ref(), FOLDING_TIERS) } else { (None, TIERS) };
-        for (lines, own_cost) in forms.chain(brief.map(|lines| (lines, BRIEF_COST))) {
-            let (width, height) = (label.width(lines, frame.font), line * lines.len() as f64);
+        let brief = if frame.folds { label.brief.as_ref() } else { None };
+        let tiers = if frame.folds { MAX_FOLDING_TIERS } else { MAX_TIERS };
+        for (lines, form_cost) in forms.chain(brief.map(|lines| (lines, BRIEF_COST))) {
+            let (width, height) = (label.width(lines, frame.font), text_height * lines.len() as f64);
+            // `side` is -1 above the node's line, and 1 below it.
             for (tier, side) in (0..tiers).flat_map(|tier| [(tier, -1.0), (tier, 1.0)]) {
-                let near = at.y + side * (CLEAR + f64::from(tier) * (line + 0.5));
-                let mut area = Rect::around(point(at.x, near + side * height / 2.0), width, height);
-                let is_covered =
-                    |y: &f64| *y != at.y && (*y - at.y) * side > 0.0 && (*y - near) * side < height + CLEAR / 2.0;
-                if frame.rows.iter().any(is_covered) {
+                let near_edge = at.y + side * (LINE_GAP + f64::from(tier) * (text_height + 0.5));
+                let mut area = Rect::around(point(at.x, near_edge + side * height / 2.0), width, height);
+                let reaches_other_line = |y: &f64| {
+                    *y != at.y && (*y - at.y) * side > 0.0 && (*y - near_edge) * side < height + LINE_GAP / 2.0
+                };
+                if frame.rows.iter().any(reaches_other_line) {
                     continue;
                 }
-                let (top, bottom) = if side < 0.0 { (near, at.y - CLEAR) } else { (at.y + CLEAR, near) };
-                let pole = Rect::from_edges(at.x - 1.0, top, at.x + 1.0, bottom);
-                // A label may join the others of its event, whose pole then carries it.
-                let joint = Rect::around(point(at.x, near), 2.0 * SLACK, SLACK);
-                let stacked = self.labelled.iter().any(|(event, other)| *event == at && other.meets(joint));
-                let pole = if stacked { Rect { height: 0.0, ..pole } } else { pole };
-                let astray = tier > 0 && !stacked;
-                if astray && frame.folds {
+                let (top, bottom) =
+                    if side < 0.0 { (near_edge, at.y - LINE_GAP) } else { (at.y + LINE_GAP, near_edge) };
+                let connector = Rect::from_edges(at.x - 1.0, top, at.x + 1.0, bottom);
+                // A label that is stacked on another label of the same event needs no connector of its own.
+                let joint = Rect::around(point(at.x, near_edge), 2.0 * EDGE_TOLERANCE, EDGE_TOLERANCE);
+                let is_stacked = self.placed_labels.iter().any(|(event, other)| *event == at && other.meets(joint));
+                let connector = if is_stacked { Rect { height: 0.0, ..connector } } else { connector };
+                let is_detached = tier > 0 && !is_stacked;
+                if is_detached && frame.folds {
                     continue;
                 }
-                let sides = |gap: f64| [(Align::Left, at.x + gap), (Align::Right, at.x - gap - width)];
-                let beside = [-SLACK, SLACK / 2.0, BESIDE_PRESENT, BESIDE_HEAD].map(sides);
-                for &(align, left) in [(Align::Middle, at.x - width / 2.0)].iter().chain(beside.as_flattened()) {
+                for (align, left) in horizontal_candidates(at.x, width) {
                     let left = left.min(frame.area.right() - width).max(frame.area.x);
-                    if frame.folds && label.begins && left < at.x - (SLACK + 0.5) {
+                    if frame.folds && label.starts_state && left < at.x - (EDGE_TOLERANCE + 0.5) {
                         continue;
                     }
                     area.x = left;
-                    let free = space.is_free(area.widened(APART)) && (tier == 0 || stacked || space.is_free(pole));
+                    let free =
+                        space.is_free(area.widened(LABEL_GAP)) && (tier == 0 || is_stacked || space.is_free(connector));
                     if !free || !frame.area.widened(0.01).contains(area) {
                         continue;
                     }
-                    let hides =
-                        (space::crossing(&space.arrows, area.widened(1.0)), space::crossing(&space.guides, area));
-                    let aside = (left - at.x).max(at.x - left - width) > SLACK;
-                    if aside && frame.folds && !label.on_arrival
-                        || hides.0 > frame.most_hidden.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 })
-                    {
+                    let hidden_arrows = space::crossing(&space.arrows, area.widened(1.0));
+                    let hidden_guides = space::crossing(&space.guides, area);
+                    let is_offset = (left - at.x).max(at.x - left - width) > EDGE_TOLERANCE;
+                    if (is_offset && frame.folds && !label.on_arrival) || hidden_arrows > max_hidden_arrows {
                         continue;
                     }
-                    let flaws = (hides.0 + usize::from(astray)) as f64;
-                    let cost = FLAW_COST * flaws + GUIDE_COST * hides.1 as f64 + TIER_COST * f64::from(tier) + own_cost;
-                    let cost = cost + if aside { ASIDE_COST } else { 0.0 };
-                    let places = lines.len() * if left < at.x && at.x < left + width { 2 } else { 1 };
-                    let cost = cost + if crowded { CROWDING_COST * places as f64 } else { 0.0 };
+                    let flaws = (hidden_arrows + usize::from(is_detached)) as f64;
+                    let mut cost =
+                        FLAW_COST * flaws + GUIDE_COST * hidden_guides as f64 + TIER_COST * f64::from(tier) + form_cost;
+                    if is_offset {
+                        cost += OFFSET_COST;
+                    }
+                    if crowded {
+                        let straddles_event = left < at.x && at.x < left + width;
+                        let slots = lines.len() * if straddles_event { 2 } else { 1 };
+                        cost += CROWDING_COST * slots as f64;
+                    }
                     if best.as_ref().is_none_or(|best| cost < best.cost) {
-                        best = Some(Spot { at, lines, area, align, pole, hides, astray, cost });
+                        best = Some(Spot {
+                            at,
+                            lines,
+                            area,
+                            align,
+                            connector,
+                            hidden_arrows,
+                            hidden_guides,
+                            is_detached,
+                            cost,
+                        });
                     }
                 }
             }
@@ -173,8 +224,8 @@ impl Draft<'_> {
         best
     }
 
-    /// Hides the lines in an area, but not the background.
-    pub(super) fn clear(&mut self, area: Rect) {
+    /// Paints over the lines in `area` with the background, including any shading.
+    pub(super) fn erase_lines(&mut self, area: Rect) {
         self.front.add(Form::Box(area, 0.0), Style::filled(Ink::Paper));
         for shade in self.shaded.iter().filter(|shade| shade.meets(area)) {
             let (left, right) = (area.x.max(shade.x), area.right().min(shade.right()));
@@ -183,13 +234,14 @@ impl Draft<'_> {
         }
     }
 
-    fn label(&mut self, label: &Label, Spot { at, lines, area, align, pole, hides, .. }: &Spot<'_>) {
+    fn draw_label(&mut self, label: &Label, spot: &Spot<'_>) {
+        let Spot { at, lines, area, align, connector, .. } = spot;
         let font = label.font(self.frame.font);
-        let near = if area.y > at.y { area.y } else { area.bottom() };
-        if (near - at.y).abs() < CLEAR + 1.0 || pole.height > 0.0 {
-            self.back.line(*at, point(at.x, near), Stroke::solid(Ink::Soft, 0.7));
+        let near_edge = if area.y > at.y { area.y } else { area.bottom() };
+        if (near_edge - at.y).abs() < LINE_GAP + 1.0 || connector.height > 0.0 {
+            self.back.line(*at, point(at.x, near_edge), Stroke::solid(Ink::Soft, 0.7));
         }
-        self.labelled.push((*at, *area));
+        self.placed_labels.push((*at, *area));
         for (line, words) in lines.iter().enumerate() {
             let x = match align {
                 Align::Left => area.x,
@@ -197,13 +249,15 @@ impl Draft<'_> {
                 Align::Right => area.right(),
             };
             let text = Text::new(words, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
-            // The page's diagram has faint arrows behind it.
-            if *hides != (0, 0) || self.frame.worded {
-                self.clear(text.area);
+            // The web page's diagram (`worded`) also has faint arrows, which `hidden_arrows` does not count.
+            if spot.hidden_arrows > 0 || spot.hidden_guides > 0 || self.frame.worded {
+                self.erase_lines(text.area);
             }
             self.front.write(text, label.ink);
         }
         self.space.taken.push(*area);
-        self.space.taken.extend((pole.height > 0.0).then_some(*pole));
+        if connector.height > 0.0 {
+            self.space.taken.push(*connector);
+        }
     }
 }
