@@ -1,9 +1,11 @@
-//! A deck on the page: its runs, and the slide that is shown.
+//! A slide deck for lectures: its slides, the current slide, and the text of its controls.
+//!
+//! Most slides play a simulated run. A narrated slide pauses at *stops*, where it shows a text by its author.
 
 mod paper;
 mod title;
 
-/// The labels and sentences of a deck.
+/// The labels and messages of the slide viewer.
 pub mod words {
     pub const LABEL: &str = "Slides";
     pub const LOADING: &str = "Loading the slides …";
@@ -15,33 +17,33 @@ pub mod words {
     pub const NO_SCENARIOS: &str = "the file lists no scenarios; a deck is a collection with the field \"scenarios\"";
     pub const NOT_STORED: &str = "This browser does not have the slides. Open their file under Teach.";
 
-    /// The place in a deck. `slide` counts from 0.
+    /// Formats the slide counter, such as "2 of 9". `slide` is zero-based.
     pub fn place(slide: usize, slides: usize) -> String {
         format!("{} of {slides}", slide + 1)
     }
 
-    /// A deck from the visitor's disk names a file.
+    /// Explains that a deck opened from disk cannot load the file `name` that it refers to.
     pub fn needs_host(name: &str) -> String {
         format!("The browser cannot read {name} from your disk by itself. Put its content into the collection.")
     }
 
-    /// The button that opens a deck.
+    /// Returns the label of the button that opens a deck.
     pub fn open(title: &str) -> String {
         format!("Show the slides: {title}")
     }
 }
 
-/// Where the run of a slide opens.
+/// The point at which a slide's run starts when the slide is opened.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Entry {
     Beginning,
-    /// At its last stop, for a clicker that comes back from the next slide.
+    /// The last stop. Used when the presenter steps back from the next slide.
     End,
-    /// At this link, if the link belongs to the slide: the page was loaded again.
+    /// The point saved in this link, if the link belongs to the slide. Used after a page reload.
     Link(String),
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the web page only. They are not part of the stable API and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use super::Entry;
@@ -53,13 +55,13 @@ pub mod internal {
     pub use super::paper::PrintedSlide;
     pub use super::title::{shows_own_words, under_title};
 
-    /// Returns whether a narrated slide has yet to reach its last stop, or has none.
+    /// Returns whether a narrated slide may still ask a question: its last stop is still ahead, or it has no stops.
     pub fn may_still_ask(player: &Player) -> bool {
         let events = player.session().world().events();
         player.narration().is_some_and(|narration| narration.stops.last().is_none_or(|stop| events < stop.event))
     }
 
-    /// The labels and sentences of a course on paper.
+    /// The labels and messages of a course's printed handout.
     pub mod words {
         pub const PRINT: &str = "Print the handout";
         pub const BROKEN_VARIANT: &str = "This variant skips a rule.";
@@ -70,7 +72,7 @@ pub mod internal {
         pub const WITH_ANSWERS: &str = "Add a page with the answers to the slides";
     }
 
-    /// A slide of either kind.
+    /// A slide with a run, or a plain slide without one.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub enum AnySlide {
         Run(Slide),
@@ -78,7 +80,7 @@ pub mod internal {
     }
 
     impl AnySlide {
-        /// Returns the caption that its author has written.
+        /// Returns the author's caption, if there is one.
         pub fn caption(&self) -> Option<&str> {
             match self {
                 AnySlide::Run(slide) => Some(&slide.narration.as_ref()?.caption),
@@ -86,15 +88,14 @@ pub mod internal {
             }
         }
 
-        /// Returns its caption, or else the title of its scenario. A bare link has no title, because it may lead to
-        /// another run than its scenario describes.
+        /// Returns the caption, or else the scenario's title. A link without a caption has no title, because its run
+        /// may differ from what its scenario's title describes.
         pub fn title(&self) -> Option<&str> {
-            self.caption().or(match self {
-                AnySlide::Run(Slide { run: Run::Scenario(scenario), .. }) if !scenario.title.is_empty() => {
-                    Some(scenario.title.as_str())
-                }
-                _ => None,
-            })
+            if let Some(caption) = self.caption() {
+                return Some(caption);
+            }
+            let AnySlide::Run(Slide { run: Run::Scenario(scenario), .. }) = self else { return None };
+            if scenario.title.is_empty() { None } else { Some(scenario.title.as_str()) }
         }
     }
 
@@ -102,37 +103,37 @@ pub mod internal {
     #[derive(Debug, PartialEq, Eq)]
     pub struct Deck {
         pub title: String,
-        /// At least one slide.
+        /// Never empty.
         pub slides: Vec<AnySlide>,
-        /// The address of the collection. It is empty for a file that the visitor has opened.
+        /// The URL of the collection (the course file) that holds the deck. Empty for a file opened from disk.
         pub source: String,
-        /// The language of its title and its narration, if its collection declares one.
+        /// The language of the title and the narration, if the collection declares one.
         pub language: Option<String>,
     }
 
-    /// The slide that is shown.
+    /// A cursor that points to the current slide of a deck.
     #[derive(Clone, Debug, PartialEq, Eq)]
     pub struct Place {
         pub deck: Rc<Deck>,
-        /// Its number, from 0.
+        /// The index into the deck's slides.
         pub slide: usize,
         pub entry: Entry,
     }
 
     impl Place {
-        /// Returns the slide at this place.
+        /// Returns the current slide.
         pub fn shown(&self) -> &AnySlide {
             &self.deck.slides[self.slide]
         }
 
-        /// Returns the slide at this place, if it has no run.
+        /// Returns the current slide if it has no run.
         pub fn plain(&self) -> Option<&PlainSlide> {
             if let AnySlide::Plain(slide) = self.shown() { Some(slide) } else { None }
         }
 
-        /// Returns the slide that lies `by` places further on, if there is one.
-        pub fn turned(&self, by: isize, entry: Entry) -> Option<Place> {
-            let slide = self.slide.checked_add_signed(by).filter(|slide| *slide < self.deck.slides.len())?;
+        /// Returns the cursor moved by `offset` slides, or `None` if that is outside the deck.
+        pub fn turned(&self, offset: isize, entry: Entry) -> Option<Place> {
+            let slide = self.slide.checked_add_signed(offset).filter(|slide| *slide < self.deck.slides.len())?;
             Some(Place { deck: self.deck.clone(), slide, entry })
         }
     }

@@ -1,5 +1,5 @@
-//! The parts of a collection, and the files that it names. The page, the command line and the npm command share the rules
-//! by which a name is looked for.
+//! Reads a *collection*: a JSON file that lists the lessons, challenges and other items of a course, either inline or
+//! by name. The page, the command line and the npm command all resolve those names with this module.
 
 mod names;
 mod part;

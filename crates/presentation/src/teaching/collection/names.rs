@@ -1,4 +1,7 @@
-//! Finds the files that a collection names: in its own folder first, and then among the shipped ones.
+//! Resolves the file references in a *collection*, the JSON file that lists the items of a course.
+//!
+//! An item is either written inline or referred to by name. A name is looked up in the collection's folder first, and
+//! then among the *shipped* files, which come with the playground.
 
 use super::Part;
 use consensus_engine::learning::deck::Run;
@@ -6,19 +9,19 @@ use consensus_engine::scenario::json;
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-/// Where a named file may be.
+/// A location at which a referenced file may exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub struct Place {
-    /// Whether `path` starts at the playground's site, and not at the folder of the collection.
+    /// Whether `path` is relative to the playground's site. Otherwise it is relative to the collection's folder.
     pub shipped: bool,
     pub path: String,
 }
 
-/// Returns the text at a place, or `None` if there is no file. An error is one sentence.
+/// A callback that reads the file at a location. It returns `None` if the file does not exist.
 pub type Find<'a> = &'a dyn Fn(&Place) -> Result<Option<String>, String>;
 
-/// An item of a collection that stands for a file.
+/// A reference by name from a collection to the file of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Name {
@@ -26,12 +29,12 @@ pub struct Name {
     pub name: String,
 }
 
-/// The file of a name, which has been checked.
+/// The validated file that a [`Name`] refers to.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Found {
     pub place: Place,
-    /// What can stand in the collection in place of the name.
+    /// The JSON that can replace the name in the collection.
     pub item: Value,
 }
 
@@ -40,53 +43,55 @@ impl Name {
         Name { part, name }
     }
 
-    /// Returns the name that an item is. A shipped scenario and a link need no file.
+    /// Returns `item` as a file reference, or `None` if it is an inline item, a shipped scenario or a link.
     pub fn of(part: Part, item: &Value) -> Option<Name> {
         let name = item.as_str().filter(|name| part != Part::Scenario || name.ends_with(".json"))?;
         Some(Name { part, name: name.to_owned() })
     }
 
-    /// Returns the places of its file, in the order in which they are tried.
+    /// Returns the possible locations of the file, in lookup order.
     pub fn places(&self) -> Vec<Place> {
-        let own = |folder: &str| Place { shipped: false, path: format!("{folder}{}.json", self.name) };
-        let shipped = |folder: &str| Place { shipped: true, ..own(folder) };
+        let local = |folder: &str| Place { shipped: false, path: format!("{folder}{}.json", self.name) };
+        let shipped = |folder: &str| Place { shipped: true, ..local(folder) };
         match self.part {
             Part::Scenario => vec![Place { shipped: false, path: self.name.clone() }],
-            Part::Lesson => vec![own(""), shipped("lessons/")],
-            Part::Challenge => vec![own(""), own("../challenges/"), shipped("challenges/")],
-            Part::Practice => vec![own("")],
-            Part::Exercise => vec![own(""), shipped("exercises/")],
-            Part::Deck => vec![own(""), shipped("decks/")],
+            Part::Lesson => vec![local(""), shipped("lessons/")],
+            Part::Challenge => vec![local(""), local("../challenges/"), shipped("challenges/")],
+            Part::Practice => vec![local("")],
+            Part::Exercise => vec![local(""), shipped("exercises/")],
+            Part::Deck => vec![local(""), shipped("decks/")],
         }
     }
 
-    /// Returns its file. One of another kind is passed over: a lesson and a challenge may have the same name.
+    /// Finds and validates the file. Skips files of another kind, because a lesson and a challenge may share a name.
     pub fn find(&self, find: Find<'_>) -> Result<Found, String> {
-        let mut other = None;
+        let mut first_error = None;
         for place in self.places() {
             let Some(text) = find(&place)? else { continue };
-            let read = self.read(&text).map_err(|sentence| format!("{}: {sentence}", place.path));
-            if self.is_meant_by(&text) {
-                return read.map(|item| Found { place, item });
+            let parsed = self.parse_item(&text).map_err(|error| format!("{}: {error}", place.path));
+            if self.has_expected_kind(&text) {
+                return parsed.map(|item| Found { place, item });
             }
-            // Some hosts answer each unknown address with a page.
+            // Some servers answer every unknown URL with an HTML page. Treat that as a missing file.
             if !text.trim_start().starts_with('<') {
-                other = other.or(read.err());
+                first_error = first_error.or(parsed.err());
             }
         }
-        Err(other.unwrap_or_else(|| self.missing()))
+        Err(first_error.unwrap_or_else(|| self.not_found_message()))
     }
 
-    /// Returns whether a text is meant as its file, perhaps with mistakes.
-    fn is_meant_by(&self, text: &str) -> bool {
+    /// Returns whether `text` looks like the right kind of item, even if it is invalid.
+    fn has_expected_kind(&self, text: &str) -> bool {
+        if self.part == Part::Scenario {
+            return true;
+        }
         match json::parse(text.as_bytes()) {
-            _ if self.part == Part::Scenario => true,
             Ok(file) => Part::of(&file) == Some(self.part),
             Err(_) => json::resembles(text),
         }
     }
 
-    fn read(&self, text: &str) -> Result<Value, String> {
+    fn parse_item(&self, text: &str) -> Result<Value, String> {
         if self.part == Part::Scenario {
             return Ok(match Run::from_file(text)? {
                 Run::Scenario(scenario) => scenario.to_value(),
@@ -96,48 +101,58 @@ impl Name {
         let mut file = json::parse(text.as_bytes())?;
         self.part.check(&file)?;
         if let (Part::Deck, Some(fields)) = (self.part, file.as_object_mut()) {
-            // The challenges of a collection that serves as a deck would keep their solutions in a handout.
+            // A whole collection can serve as a deck. Keep only its slides, or its solutions would reach the students.
             fields.retain(|field, _| ["version", "title", "scenarios"].contains(&field.as_str()));
         }
         Ok(file)
     }
 
-    fn missing(&self) -> String {
+    fn not_found_message(&self) -> String {
         let places = self.places();
         let noun = self.part.noun();
-        let shipped = places.iter().any(|place| place.shipped).then(|| format!(", and no such {noun} is shipped"));
-        format!("{} is not in the folder of the collection{}", places[0].path, shipped.unwrap_or_default())
+        let mut message = format!("{} is not in the folder of the collection", places[0].path);
+        if places.iter().any(|place| place.shipped) {
+            message += &format!(", and no such {noun} is shipped");
+        }
+        message
     }
 }
 
-/// Returns the names in a collection, in the order of its file.
+/// Returns all file references in a collection and its inline decks, in file order.
 pub fn names(collection: &Value) -> Vec<Name> {
     let fields = collection.as_object().into_iter().flat_map(|fields| fields.keys());
     let parts = fields.filter_map(|field| Part::ALL.into_iter().find(|part| part.field() == field));
-    let of = |part: Part, item| Name::of(part, item).map_or_else(|| names_in_deck(part, item), |name| vec![name]);
-    parts.flat_map(|part| part.items(collection).into_iter().flat_map(move |item| of(part, item))).collect()
-}
-
-fn names_in_deck(part: Part, item: &Value) -> Vec<Name> {
-    if part == Part::Deck { names(item) } else { Vec::new() }
+    let mut references = Vec::new();
+    for part in parts {
+        for item in part.items(collection) {
+            if let Some(name) = Name::of(part, item) {
+                references.push(name);
+            } else if part == Part::Deck {
+                references.extend(names(item));
+            }
+        }
+    }
+    references
 }
 
 /// What [`gather`] does with the name of a shipped file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Shipped {
+    /// Leaves the name in the collection.
     Keep,
-    /// Replaces it too. An exercise keeps its name, because the workbench trusts a shipped starter by that name.
+    /// Inlines the file. An exercise keeps its name, because the workbench trusts shipped starter code by that name.
     Replace,
 }
 
-/// Replaces the names in a collection by the contents of their files. An error is one sentence.
+/// Replaces the file references in a collection with the contents of the files.
 pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), String> {
     for part in Part::ALL {
         for item in part.items_mut(collection) {
             if let Some(name) = Name::of(part, item) {
                 let found = name.find(find)?;
-                if !found.place.shipped || shipped == Shipped::Replace && part != Part::Exercise {
+                let inlines_shipped = shipped == Shipped::Replace && part != Part::Exercise;
+                if !found.place.shipped || inlines_shipped {
                     *item = found.item;
                 }
             }
@@ -149,21 +164,23 @@ pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Resul
     Ok(())
 }
 
-/// The files that a reader has fetched so far, if it cannot wait for one in the middle of [`gather`].
+/// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`gather`].
 #[derive(Clone, Debug, Default)]
 pub struct Files {
-    known: BTreeMap<Place, Option<String>>,
-    /// Whether a shipped file is taken without a look into the collection's folder.
+    fetched: BTreeMap<Place, Option<String>>,
+    /// Whether to try the shipped files before the collection's folder.
     shipped_first: bool,
 }
 
 impl Files {
-    /// `shipped_first` saves the requests to a folder that is known to hold no file in place of a shipped one.
+    /// Creates an empty cache. Set `shipped_first` to save requests if the collection's folder is known not to override
+    /// any shipped file.
     pub fn new(shipped_first: bool) -> Files {
-        Files { known: BTreeMap::new(), shipped_first }
+        Files { fetched: BTreeMap::new(), shipped_first }
     }
 
-    /// Returns the places to fetch next, which can all be fetched at once. It is empty when all names are settled.
+    /// Returns the locations to fetch next, which can be fetched in parallel. The list is empty when all lookups are
+    /// done.
     pub fn wanted(&self, collection: &Value) -> Vec<Place> {
         let mut wanted: Vec<Place> = names(collection).iter().flat_map(|name| self.wanted_for(name)).collect();
         wanted.sort();
@@ -177,11 +194,14 @@ impl Files {
             places.reverse();
         }
         for place in places {
-            match self.known.get(&place) {
+            match self.fetched.get(&place) {
                 None => return vec![place],
-                Some(Some(text)) if name.is_meant_by(text) => {
-                    let deck = (name.part == Part::Deck).then(|| name.read(text).ok()).flatten();
-                    return deck.map_or_else(Vec::new, |deck| self.wanted(&deck));
+                Some(Some(text)) if name.has_expected_kind(text) => {
+                    // Only a deck can refer to further files.
+                    if name.part != Part::Deck {
+                        return Vec::new();
+                    }
+                    return name.parse_item(text).map(|deck| self.wanted(&deck)).unwrap_or_default();
                 }
                 Some(_) => {}
             }
@@ -189,13 +209,13 @@ impl Files {
         Vec::new()
     }
 
-    /// Notes the text at a place, or that there is no file.
+    /// Stores the result of a fetch. `None` means that the file does not exist.
     pub fn insert(&mut self, place: Place, text: Option<String>) {
-        self.known.insert(place, text);
+        self.fetched.insert(place, text);
     }
 
-    /// Returns the text at a place, if it has been fetched.
+    /// Returns the text of a file, if it has been fetched and exists.
     pub fn get(&self, place: &Place) -> Option<String> {
-        self.known.get(place).cloned().flatten()
+        self.fetched.get(place).cloned().flatten()
     }
 }

@@ -1,4 +1,4 @@
-//! The kinds of item in a collection, and where its file lists them.
+//! Recognises, validates and lists the items of a *collection*, the JSON file that describes a course.
 
 use consensus_engine::learning::internal::DeckFile;
 use consensus_engine::learning::practice::PracticeSet;
@@ -7,7 +7,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_workbench::Exercise;
 use serde_json::Value;
 
-/// A kind of item.
+/// A kind of item in a collection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 #[non_exhaustive]
 pub enum Part {
@@ -26,7 +26,14 @@ impl Part {
 
     /// Returns the field of a collection that lists these items, or their groups.
     pub fn field(self) -> &'static str {
-        ["groups", "scenarios", "challenges", "practice", "exercises", "decks"][self as usize]
+        match self {
+            Part::Lesson => "groups",
+            Part::Scenario => "scenarios",
+            Part::Challenge => "challenges",
+            Part::Practice => "practice",
+            Part::Exercise => "exercises",
+            Part::Deck => "decks",
+        }
     }
 
     /// Returns the field of a group that lists these items, if they come in groups.
@@ -38,14 +45,21 @@ impl Part {
         }
     }
 
-    /// Returns what one item is called.
+    /// Returns the singular noun for this kind, for use in messages.
     pub fn noun(self) -> &'static str {
-        ["lesson", "scenario", "challenge", "practice set", "exercise", "deck"][self as usize]
+        match self {
+            Part::Lesson => "lesson",
+            Part::Scenario => "scenario",
+            Part::Challenge => "challenge",
+            Part::Practice => "practice set",
+            Part::Exercise => "exercise",
+            Part::Deck => "deck",
+        }
     }
 
-    /// Returns the kind of item that the content of a file appears to be.
+    /// Guesses the kind of a file from its top-level fields.
     pub fn of(file: &Value) -> Option<Part> {
-        let markers: [(Part, &[&str]); 6] = [
+        let identifying_fields: [(Part, &[&str]); 6] = [
             (Part::Challenge, &["mission", "goal", "allow"]),
             (Part::Lesson, &["steps", "minutes"]),
             (Part::Exercise, &["starter", "task"]),
@@ -53,13 +67,13 @@ impl Part {
             (Part::Scenario, &["protocol"]),
             (Part::Deck, &["scenarios"]),
         ];
-        markers
+        identifying_fields
             .into_iter()
             .find(|(_, fields)| fields.iter().any(|field| file.get(field).is_some()))
             .map(|(part, _)| part)
     }
 
-    /// Reads the content of a file with the reader of this kind. An error is one sentence.
+    /// Checks that `file` parses as an item of this kind.
     pub fn check(self, file: &Value) -> Result<(), String> {
         let text = file.to_string();
         match self {
@@ -74,7 +88,7 @@ impl Part {
         }
     }
 
-    /// Returns these items of a collection, group after group.
+    /// Returns all items of this kind in a collection, with any groups flattened.
     pub fn items(self, collection: &Value) -> Vec<&Value> {
         let listed = collection[self.field()].as_array().into_iter().flatten();
         match self.field_in_group() {
@@ -83,7 +97,7 @@ impl Part {
         }
     }
 
-    /// Returns the same items as [`Part::items`], to be changed.
+    /// Returns mutable references to the same items as [`Part::items`].
     pub fn items_mut(self, collection: &mut Value) -> Vec<&mut Value> {
         let listed = collection.get_mut(self.field()).and_then(Value::as_array_mut).into_iter().flatten();
         match self.field_in_group() {

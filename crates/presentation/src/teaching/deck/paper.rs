@@ -1,4 +1,7 @@
-//! A slide on paper. It ends with its first question, and the words of its later stops are the answer.
+//! Converts a slide into text and a figure for a printed handout.
+//!
+//! On screen, a slide plays a run and pauses at *stops*, each with a text. The printed slide ends at the first text
+//! that asks a question. The texts of the later stops become the answer, which is printed separately.
 
 use crate::teaching::outline::words;
 use consensus_engine::learning::deck::Run;
@@ -7,53 +10,60 @@ use consensus_engine::scenario::link;
 use consensus_engine::session::Session;
 use consensus_figures::figure::{Figure, Moment, Request};
 
-/// What a handout has of a slide.
+/// The printable content of a slide.
 #[derive(Default)]
 pub struct PrintedSlide {
     pub caption: String,
-    /// The words below the caption and those of the stops, up to the first question.
+    /// The slide's text, followed by the texts of the stops up to and including the first question.
     pub text: String,
     /// The run at the question, or else at the last stop, as SVG. It is empty if the run cannot be opened.
     pub figure: String,
-    /// The words of the stops after the question. `None` if the slide asks nothing.
+    /// The texts of the stops after the question, or `None` if the slide has no question.
     pub answer: Option<String>,
 }
 
 impl PrintedSlide {
-    /// Returns the slide with a figure of the kind and the perspective that `view` names.
+    /// Converts `slide`. `view` selects the kind of figure and its perspective.
     pub fn of(slide: &Slide, view: Request) -> PrintedSlide {
-        let asks = |text: &str| text.contains(['?', '？', '؟']);
-        let (caption, text, stops) = match &slide.narration {
+        let (caption, mut text, stops) = match &slide.narration {
             Some(narration) => (narration.caption.clone(), narration.text.clone(), &narration.stops[..]),
             None => {
-                let (title, about) = words::run(&slide.run);
-                (title, about, &[][..])
+                let (title, description) = words::run(&slide.run);
+                (title, description, &[][..])
             }
         };
-        let answer = (asks(&caption) || asks(&text)).then(String::new);
-        let (mut printed, mut to) = (PrintedSlide { caption, text, figure: String::new(), answer }, None);
+        let mut has_question = is_question(&caption) || is_question(&text);
+        let mut answer = String::new();
+        let mut last_printed_stop = None;
         for stop in stops {
-            if let Some(answer) = &mut printed.answer {
-                append(answer, &stop.text);
+            if has_question {
+                append_with_space(&mut answer, &stop.text);
             } else {
-                append(&mut printed.text, &stop.text);
-                (to, printed.answer) = (Some(Moment::Event(stop.event)), asks(&stop.text).then(String::new));
+                append_with_space(&mut text, &stop.text);
+                last_printed_stop = Some(Moment::Event(stop.event));
+                has_question = is_question(&stop.text);
             }
         }
-        let request = Request { to, title: Some(String::new()), ..view };
-        PrintedSlide { figure: figure(&slide.run, request).unwrap_or_default(), ..printed }
+        let request = Request { to: last_printed_stop, title: Some(String::new()), ..view };
+        let figure = render_svg(&slide.run, request).unwrap_or_default();
+        PrintedSlide { caption, text, figure, answer: has_question.then_some(answer) }
     }
 }
 
-fn append(text: &mut String, more: &str) {
+/// Returns whether `text` contains a Latin, full-width or Arabic question mark.
+fn is_question(text: &str) -> bool {
+    text.contains(['?', '？', '؟'])
+}
+
+fn append_with_space(text: &mut String, more: &str) {
     if !text.is_empty() && !more.is_empty() {
         text.push(' ');
     }
     text.push_str(more);
 }
 
-/// Draws the run at the moment of the request, or else at the beginning of its slide.
-fn figure(run: &Run, request: Request) -> Result<String, String> {
+/// Draws the run up to `request.to`, or by default up to the point at which the slide opens.
+fn render_svg(run: &Run, request: Request) -> Result<String, String> {
     let (session, beginning) = match run {
         Run::Scenario(scenario) => {
             (Session::new(scenario.checked()?)?, Moment::Time(scenario.opens_at_us.unwrap_or(0)))
@@ -65,7 +75,7 @@ fn figure(run: &Run, request: Request) -> Result<String, String> {
         }
     };
     let mut figure = Figure::of(&session, 0, &Request { to: request.to.or(Some(beginning)), ..request })?;
-    // The rule is often the answer to the slide's question.
+    // Do not name the rule that a broken protocol variant skips: it is often the answer to the slide's question.
     figure.names_rule = false;
     Ok(figure.svg())
 }

@@ -1,24 +1,32 @@
-//! A slide keeps its title. What the page says about a moment of its run stands below the title.
+//! Combines a slide's title with the *headline*, the generated description of the current state of its run.
+//!
+//! A headline has a title and a two-part `lead` below it. On a slide, the slide's title stays on top, so the headline's
+//! title moves into the lead.
 
 use consensus_stage::beats::BeatClaim;
 use consensus_stage::headline::Headline;
 use consensus_stage::player::Player;
 
-/// Returns whether the text that the page shows consists of the words of the slide's author.
+/// Returns whether the current text was written by the slide's author, rather than generated.
 pub fn shows_own_words(player: &Player) -> bool {
     player.shows_caption() || player.told().last().is_some_and(|beat| beat.own_words)
 }
 
-/// Returns the headline under the title of a slide. Its own title begins the text, unless the author has words for this
-/// moment. A violated guarantee is always named, but after those words, which may answer a question of the stop before.
+/// Returns `headline` with the slide's `title` in place of its own.
+///
+/// The original title starts the lead, unless the author has written the current text. A title that reports a violation
+/// is always kept, but follows the author's text, which may be the answer to the preceding question.
 pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headline {
     let names_violation = player.told().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
     let text = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
-    let lead = match (shows_own_words(player), names_violation) {
-        _ if headline.title == title => headline.lead.clone(),
-        (false, _) => (headline.title.clone(), text),
-        (true, true) => (String::new(), format!("{text} {}", headline.title)),
-        (true, false) => headline.lead.clone(),
+    let lead = if headline.title == title {
+        headline.lead.clone()
+    } else if !shows_own_words(player) {
+        (headline.title.clone(), text)
+    } else if names_violation {
+        (String::new(), format!("{text} {}", headline.title))
+    } else {
+        headline.lead.clone()
     };
     Headline { title: title.to_owned(), lead, ..headline.clone() }
 }

@@ -1,34 +1,40 @@
-//! The students of a class, from a list of their IDs or from a table.
+//! Reads the student IDs of a class from a plain list or a CSV table, so that each student can get different homework.
 
 use super::{Student, words};
 use consensus_engine::InputError;
 use consensus_engine::learning::class::{Role, Table, id_within};
 use indexmap::IndexMap;
 
-/// A class before it has handed in anything.
+/// A table of students, with one column selected as their IDs.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClassList {
     table: Table,
 }
 
 impl ClassList {
-    /// Reads a file. `id_column` is the heading or the number of the column with the IDs; without it, the column is guessed.
+    /// Parses a class list. `id_column` is the heading or the number of the ID column. If it is `None`, the column is
+    /// guessed.
     pub fn read(bytes: &[u8], id_column: Option<&str>) -> Result<ClassList, InputError> {
         let mut list = ClassList { table: Table::read_class_list(bytes).map_err(InputError::Unreadable)? };
-        // A worksheet begins with "Participant 4710", which no student knows. A column of bare IDs is the better guess.
+        // The first column of a Moodle worksheet has labels such as "Participant 4710", which students never see.
+        // Prefer a column of numbers, logins or e-mail addresses.
         if list.table.rows.iter().any(|row| row.id.contains(' ')) {
-            let is_bare = |text: &str| {
-                !text.contains(' ') && text.contains(|letter: char| letter.is_ascii_digit() || letter == '@')
+            let looks_like_id = |text: &str| {
+                !text.contains(' ') && text.contains(|character: char| character.is_ascii_digit() || character == '@')
             };
-            list.table.find_ids(&|_, text| is_bare(text).then(|| text.to_owned()));
+            list.table.find_ids(&|_, text| looks_like_id(text).then(|| text.to_owned()));
         }
         match id_column {
             Some(name) => list.choose(list.table.column(name)?),
-            None if list.column().is_none() => list.choose(list.table.doubt(Role::Id).first().copied().unwrap_or(0)),
+            None if list.column().is_none() => {
+                let candidates = list.table.doubt(Role::Id);
+                let column = candidates.first().copied().unwrap_or(0);
+                list.choose(column);
+            }
             None => {}
         }
-        if let Some(sentence) = list.spoilt_id() {
-            return Err(InputError::Unreadable(sentence));
+        if let Some(error) = list.corrupted_id_error() {
+            return Err(InputError::Unreadable(error));
         }
         if list.students().is_empty() {
             return Err(InputError::Unreadable(words::NO_STUDENTS.to_owned()));
@@ -40,45 +46,49 @@ impl ClassList {
         &self.table
     }
 
-    /// Returns the first column of the IDs, from 0.
+    /// Returns the index of the ID column, or of the first one if the ID spans several.
     pub fn column(&self) -> Option<usize> {
         self.table.taken(Role::Id).first().copied()
     }
 
-    /// Takes the IDs from another column.
+    /// Selects `column` as the ID column.
     pub fn choose(&mut self, column: usize) {
         self.table.choose(Role::Id, &[column]);
     }
 
     /// Returns each student once, in the order of the file.
     pub fn students(&self) -> Vec<Student> {
-        let rows = self.table.rows.iter().filter(|row| !is_spoilt(&row.id));
-        let all = rows.filter_map(|row| Student::new(id_within(&row.id).unwrap_or(&row.id)).ok());
-        all.map(|student| (student.key().to_owned(), student)).collect::<IndexMap<_, _>>().into_values().collect()
+        let rows = self.table.rows.iter().filter(|row| !is_corrupted(&row.id));
+        let students = rows.filter_map(|row| Student::new(id_within(&row.id).unwrap_or(&row.id)).ok());
+        let by_key: IndexMap<_, _> = students.map(|student| (student.key().to_owned(), student)).collect();
+        by_key.into_values().collect()
     }
 
-    /// Says which IDs were read, so that the lecturer can ask the students for these.
+    /// Describes the IDs that were read, so that the lecturer knows which kind of ID to ask the students for.
     pub fn notice(&self) -> String {
-        if let Some(sentence) = self.spoilt_id() {
-            return format!("{}.", consensus_stage::english::upper(&sentence));
+        if let Some(error) = self.corrupted_id_error() {
+            return format!("{}.", consensus_stage::english::upper(&error));
         }
-        let (students, table) = (self.students(), &self.table);
-        let column = (table.width() > 1).then(|| table.labels(table.taken(Role::Id), "and"));
+        let students = self.students();
+        let table = &self.table;
+        let column = if table.width() > 1 { Some(table.labels(table.taken(Role::Id), "and")) } else { None };
         words::class_list(students.len(), table.rows.len(), column.as_deref(), students.first().map(Student::id))
     }
 
-    /// Names the first ID that a spreadsheet has changed.
-    fn spoilt_id(&self) -> Option<String> {
-        self.table.rows.iter().find(|row| is_spoilt(&row.id)).map(|row| words::spoilt_id(row.line, &row.id))
+    /// Returns an error message about the first ID that a spreadsheet has corrupted, if any.
+    fn corrupted_id_error(&self) -> Option<String> {
+        self.table.rows.iter().find(|row| is_corrupted(&row.id)).map(|row| words::corrupted_id(row.line, &row.id))
     }
 }
 
 /// Returns whether a spreadsheet has written a number or an error in place of an ID: `1.001E+03`, `1001.00`, `#REF!`.
-fn is_spoilt(id: &str) -> bool {
-    let is_number =
-        |text: &str| !text.is_empty() && text.chars().all(|letter| letter.is_ascii_digit() || ".,".contains(letter));
+fn is_corrupted(id: &str) -> bool {
+    let is_number = |text: &str| {
+        !text.is_empty() && text.chars().all(|character| character.is_ascii_digit() || ".,".contains(character))
+    };
     let id = id.to_uppercase();
-    id.split_once("E+").is_some_and(|(digits, exponent)| is_number(digits) && is_number(exponent))
-        || [".00", ",00", ",0"].iter().any(|end| id.strip_suffix(end).is_some_and(is_number))
-        || id.starts_with('#') && (id.ends_with(['!', '?', '#']) || id == "#N/A")
+    let is_scientific = id.split_once("E+").is_some_and(|(digits, exponent)| is_number(digits) && is_number(exponent));
+    let has_decimals = [".00", ",00", ",0"].iter().any(|suffix| id.strip_suffix(suffix).is_some_and(is_number));
+    let is_error_code = id.starts_with('#') && (id.ends_with(['!', '?', '#']) || id == "#N/A");
+    is_scientific || has_decimals || is_error_code
 }

@@ -1,4 +1,7 @@
-//! The file that students get. It has no solution, and nothing that gives one away.
+//! Builds the *handout*: the students' copy of a homework file, without the solutions or anything that reveals them.
+//!
+//! A personal challenge has many *instances*, which differ in the simulation's random seed, and a student's ID selects
+//! one. Finding usable seeds requires the solution, so the handout lists them.
 
 use super::source::challenges;
 use super::{Assignment, Instances, Source, Student, words};
@@ -9,56 +12,64 @@ use serde_json::{Map, Value};
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
-/// A handout. Finding the personal instances can take seconds, so it is made in steps.
+/// A handout under construction. The search for seeds can take seconds, so call [`Handout::advance`] until it is done.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Handout {
     json: Value,
-    parts: Vec<Part>,
-    /// The students of the class list. It is empty without one.
+    entries: Vec<ChallengeEntry>,
+    /// The students on the class list. Empty if there is no list.
     class: Vec<Student>,
 }
 
-/// A challenge of a handout.
+/// One challenge of the handout, and the state of the search for its seeds.
 #[derive(Clone, Debug, PartialEq)]
-struct Part {
+struct ChallengeEntry {
     challenge: Rc<Challenge>,
     instances: Option<Instances>,
-    /// The seeds that have been found so far.
+    /// The seed of each instance searched so far. `None` means that the instance falls back to the author's seed.
     seeds: Vec<Option<u64>>,
-    /// The seeds of the class's students so far.
+    /// The seeds assigned to students so far, in the order of the class list.
     class_seeds: Vec<u64>,
-    /// For each instance that a student of the class has drawn, the last seed that was given out, unless none is left.
-    last_given: BTreeMap<u64, Option<u64>>,
+    /// The seed last assigned to a student, by instance index. `None` means that the instance has run out of seeds.
+    last_assigned: BTreeMap<u64, Option<u64>>,
 }
 
 impl Handout {
-    /// Checks that the solutions meet their challenges, and begins the handout. An error is one sentence.
+    /// Starts building a handout. Fails if a reference solution does not solve its challenge.
     pub fn begin(source: &Source) -> Result<Handout, String> {
-        let mut parts = Vec::new();
+        let mut entries = Vec::new();
         for assignment in &source.assignments {
             let Assignment::Challenge(challenge) = assignment else { continue };
             if !challenge.handout && matches!(challenge.solution, Solution::Steps(_)) {
-                let solved = challenge.solved().map_err(|sentence| format!("{}: {sentence}", challenge.id))?;
+                let solved = challenge.solved().map_err(|error| format!("{}: {error}", challenge.id))?;
                 if let Some(reason) = grade(challenge, &solved).reasons.first() {
                     return Err(words::unsolved(&challenge.id, &reason.sentence));
                 }
             }
             let instances = if challenge.handout { None } else { Instances::of(challenge) };
-            let (seeds, class_seeds, last_given) = Default::default();
-            parts.push(Part { challenge: challenge.clone(), instances, seeds, class_seeds, last_given });
+            entries.push(ChallengeEntry {
+                challenge: challenge.clone(),
+                instances,
+                seeds: Vec::new(),
+                class_seeds: Vec::new(),
+                last_assigned: BTreeMap::new(),
+            });
         }
-        Ok(Handout { json: source.json.clone(), parts, class: Vec::new() })
+        Ok(Handout { json: source.json.clone(), entries, class: Vec::new() })
     }
 
-    /// Gives each of these students a different instance. The instances that have been found stay.
+    /// Sets the students who should each get a different seed. Keeps the instances that have already been found.
     pub fn set_class(&mut self, students: Vec<Student>) {
         self.class = students;
-        self.parts.iter_mut().for_each(|part| (part.class_seeds, part.last_given) = Default::default());
+        for entry in &mut self.entries {
+            entry.class_seeds.clear();
+            entry.last_assigned.clear();
+        }
     }
 
     /// Returns whether students get different runs, so that a class list has an effect.
     pub fn has_instances(&self) -> bool {
-        self.parts.iter().any(|part| part.wanted() > 0)
+        self.entries.iter().any(|entry| entry.seed_count() > 0)
     }
 
     /// Finds the next instance. Returns false if all have been found.
@@ -68,111 +79,134 @@ impl Handout {
 
     /// Finds the next instances, one on each of up to `threads` threads. Returns false if all have been found.
     pub fn advance_on(&mut self, threads: usize) -> bool {
-        for part in self.parts.iter_mut().filter(|part| part.wanted() > 0) {
-            let (found, wanted) = (part.seeds.len() as u64, part.wanted() as u64);
-            match (&part.instances, self.class.get(part.class_seeds.len())) {
-                (Some(instances), _) if found < wanted && threads > 1 => {
-                    part.seeds.extend(instances.seeds_in_parallel(found..wanted.min(found + threads as u64)));
-                }
-                (Some(instances), _) if found < wanted => part.seeds.push(instances.seed(found)),
-                (_, Some(student)) => part.seat(student),
-                _ => continue,
-            }
-            return true;
-        }
-        false
+        self.entries.iter_mut().any(|entry| entry.advance(threads, &self.class))
     }
 
-    /// Returns the number of instances that have been found, and the number of all. Each student of the class counts as one.
+    /// Returns the completed and the total number of steps. A challenge takes one step per instance and per student.
     pub fn progress(&self) -> (usize, usize) {
-        self.parts.iter().filter(|part| part.wanted() > 0).fold((0, 0), |(found, all), part| {
-            (found + part.seeds.len() + part.class_seeds.len(), all + part.wanted() + self.class.len())
-        })
+        let mut completed = 0;
+        let mut total = 0;
+        for entry in self.entries.iter().filter(|entry| entry.seed_count() > 0) {
+            completed += entry.seeds.len() + entry.class_seeds.len();
+            total += entry.seed_count() + self.class.len();
+        }
+        (completed, total)
     }
 
-    /// Returns the text of the file, once all instances have been found. It keeps the `hints` only if asked to.
-    pub fn text(&self, hints: bool) -> String {
+    /// Serializes the handout as JSON. Call this after all instances have been found.
+    pub fn text(&self, keep_hints: bool) -> String {
         let mut file = self.json.clone();
-        for (json, part) in challenges(&mut file).into_iter().zip(&self.parts) {
-            if let (Some(fields), false) = (json.as_object_mut(), part.challenge.handout) {
-                *fields = part.fields(fields, hints, &self.class);
+        for (json, entry) in challenges(&mut file).into_iter().zip(&self.entries) {
+            if !entry.challenge.handout
+                && let Some(fields) = json.as_object_mut()
+            {
+                *fields = entry.handout_fields(fields, keep_hints, &self.class);
             }
         }
         file.as_object().map(json::file).unwrap_or_default()
     }
 
-    /// Returns the sentences that the lecturer should read before handing it out.
+    /// Returns the notices that the lecturer should read before distributing the handout.
     pub fn notices(&self) -> Vec<String> {
         let mut notices: Vec<String> =
-            self.parts.iter().flat_map(|part| part.notices(!self.class.is_empty())).collect();
-        if self.json.get("steps").or(self.json.get("groups")).is_some() {
+            self.entries.iter().flat_map(|entry| entry.notices(!self.class.is_empty())).collect();
+        let has_lessons = self.json.get("steps").is_some() || self.json.get("groups").is_some();
+        if has_lessons {
             notices.push(words::LESSONS_STAY.to_owned());
         }
         notices
     }
 }
 
-impl Part {
+impl ChallengeEntry {
     /// Returns the number of seeds that the handout lists.
-    fn wanted(&self) -> usize {
-        self.instances.as_ref().filter(|all| all.shared().is_none()).map_or(0, |all| all.count() as usize)
+    fn seed_count(&self) -> usize {
+        match &self.instances {
+            Some(instances) if instances.shared().is_none() => instances.count() as usize,
+            _ => 0,
+        }
     }
 
-    /// Returns the fields of the handout, given those of the `full` challenge.
-    fn fields(&self, full: &Map<String, Value>, hints: bool, class: &[Student]) -> Map<String, Value> {
+    /// Finds the next seeds or, once all are found, assigns one to the next student. Returns false if no work is left.
+    fn advance(&mut self, threads: usize, class: &[Student]) -> bool {
+        let Some(instances) = &self.instances else { return false };
+        let total = self.seed_count() as u64;
+        if total == 0 {
+            return false;
+        }
+        let found = self.seeds.len() as u64;
+        if found >= total {
+            let Some(student) = class.get(self.class_seeds.len()) else { return false };
+            self.assign_seed(student);
+        } else if threads > 1 {
+            let batch = found..total.min(found + threads as u64);
+            self.seeds.extend(instances.seeds_in_parallel(batch));
+        } else {
+            self.seeds.push(instances.seed(found));
+        }
+        true
+    }
+
+    /// Returns the challenge's JSON fields for the handout, given the `original` fields from the lecturer's file.
+    fn handout_fields(&self, original: &Map<String, Value>, keep_hints: bool, class: &[Student]) -> Map<String, Value> {
         let mut fields = Map::new();
-        for (name, value) in full {
+        for (name, value) in original {
             let is_hint = matches!(name.as_str(), "hint" | "hints");
-            if !SOLUTION_FIELDS.contains(&name.as_str()) && name != "withhold_solution" && (hints || !is_hint) {
+            let concerns_solution = SOLUTION_FIELDS.contains(&name.as_str()) || name == "withhold_solution";
+            if !concerns_solution && (keep_hints || !is_hint) {
                 fields.insert(name.clone(), value.clone());
             }
         }
-        // The name of a scenario and its texts can tell what goes wrong in it.
-        let own = &self.challenge.scenario;
-        let scenario = Scenario { title: String::new(), watch: String::new(), ..own.clone() };
+        // The scenario's name, title and description could reveal the solution, so inline it without them.
+        let authored = &self.challenge.scenario;
+        let scenario = Scenario { title: String::new(), watch: String::new(), ..authored.clone() };
         fields.insert("scenario".to_owned(), scenario.to_value());
         fields.insert("handout".to_owned(), true.into());
         if !self.seeds.is_empty() {
-            fields.insert("seeds".to_owned(), self.seeds.iter().map(|seed| seed.unwrap_or(own.seed)).collect());
+            fields.insert("seeds".to_owned(), self.seeds.iter().map(|seed| seed.unwrap_or(authored.seed)).collect());
         }
         if let Some(instances) = &self.instances {
-            // The instances are for the IDs of the list, so students must not be asked for an e-mail address instead.
+            // Seeds are assigned to the IDs on the list. Unless those are e-mail addresses, replace the default prompt,
+            // which asks for one.
             if self.challenge.personal.as_ref().is_some_and(|personal| personal.student_id.is_none())
                 && class.first().is_some_and(|student| !student.id().contains('@'))
             {
                 fields.insert("student_id".to_owned(), words::LISTED_ID.into());
             }
-            // The other students need no entry, and the order of the codes tells nothing about the list.
-            let seeds = class.iter().zip(&self.class_seeds);
-            let moved = seeds.filter(|(student, seed)| **seed != self.drawn(instances.number(student)));
-            let moved: BTreeMap<String, u64> = moved.map(|(student, seed)| (instances.code(student), *seed)).collect();
-            if !moved.is_empty() {
-                fields.insert("class_seeds".to_owned(), moved.into_iter().collect());
+            // List only students whose seed differs from their default. Sorting by hash hides the class list's order.
+            let mut overrides: BTreeMap<String, u64> = BTreeMap::new();
+            for (student, &seed) in class.iter().zip(&self.class_seeds) {
+                if seed != self.instance_seed(instances.index_of(student)) {
+                    overrides.insert(instances.hashed_id(student), seed);
+                }
+            }
+            if !overrides.is_empty() {
+                fields.insert("class_seeds".to_owned(), overrides.into_iter().collect());
             }
         }
         fields
     }
 
-    /// Returns the seed of the instance with this number.
-    fn drawn(&self, number: u64) -> u64 {
-        self.seeds[number as usize].unwrap_or(self.challenge.scenario.seed)
+    /// Returns the seed of an instance, falling back to the author's seed.
+    fn instance_seed(&self, index: u64) -> u64 {
+        self.seeds[index as usize].unwrap_or(self.challenge.scenario.seed)
     }
 
-    /// Gives the next student of the class a seed: that of the ID's instance, or a spare one if a classmate has that.
-    fn seat(&mut self, student: &Student) {
+    /// Assigns `student` the seed of their instance, or a spare seed if a classmate already has that one.
+    fn assign_seed(&mut self, student: &Student) {
         let Some(instances) = &self.instances else { return };
-        let number = instances.number(student);
-        let own = match self.last_given.get(&number) {
-            Some(last) => last.and_then(|last| instances.spare(student, last)),
-            None => self.seeds[number as usize],
+        let index = instances.index_of(student);
+        let seed = match self.last_assigned.get(&index) {
+            Some(last) => last.and_then(|last| instances.spare_seed(student, last)),
+            None => self.seeds[index as usize],
         };
-        self.last_given.insert(number, own);
-        self.class_seeds.push(own.unwrap_or(self.drawn(number)));
+        self.last_assigned.insert(index, seed);
+        self.class_seeds.push(seed.unwrap_or(self.instance_seed(index)));
     }
 
     fn notices(&self, has_class: bool) -> Vec<String> {
         let impossible = matches!(self.challenge.solution, Solution::Impossible { .. });
-        let personal = match &self.instances {
+        let summary = match &self.instances {
             None if self.challenge.handout => words::ALREADY_A_HANDOUT.to_owned(),
             None => words::NOT_PERSONAL.to_owned(),
             Some(instances) => match instances.shared() {
@@ -180,9 +214,14 @@ impl Part {
                 None => words::instances(self.seeds.iter().flatten().count(), self.seeds.len(), !impossible),
             },
         };
-        let class = (has_class && self.wanted() > 0)
-            .then(|| words::class_instances(BTreeSet::from_iter(&self.class_seeds).len(), self.class_seeds.len()));
-        let notices = [Some(personal.as_str()), class.as_deref(), impossible.then_some(words::CLAIMS)];
-        notices.into_iter().flatten().map(|notice| format!("“{}” {notice}", self.challenge.title)).collect()
+        let mut notices = vec![summary];
+        if has_class && self.seed_count() > 0 {
+            let distinct_seeds = BTreeSet::from_iter(&self.class_seeds).len();
+            notices.push(words::class_instances(distinct_seeds, self.class_seeds.len()));
+        }
+        if impossible {
+            notices.push(words::CLAIMS.to_owned());
+        }
+        notices.iter().map(|notice| format!("“{}” {notice}", self.challenge.title)).collect()
     }
 }

@@ -1,10 +1,12 @@
-//! The personal instances of a challenge.
+//! Gives students different *instances* of a homework challenge: copies that differ in the simulation's random seed.
 //!
-//! An ID selects one of `count` instances. The seed of instance `n` is the first of `n + count`, `n + 2 · count`, … on which
-//! the author's solution works. So a marker can tell whose instance a seed is, even after the solution has been changed.
+//! A hash of the student's ID selects one of `count` instances. The seed of instance `n` is the first of `n + count`,
+//! `n + 2 · count`, … on which the author's solution works. The grader can therefore map a seed back to its instance,
+//! even after the solution has changed.
 //!
-//! With a class list, a student whose instance is taken gets a later seed of the same series. A marker accepts each of those,
-//! so it does not need the list.
+//! With a class list, a student whose instance is already taken gets a later seed of the same series. The grader
+//! accepts those seeds too, so it does not need the list. The students' copy of the challenge (the *handout*) has no
+//! solution, and lists the seeds instead.
 
 use super::{Student, words};
 use consensus_engine::evaluation::run_until;
@@ -16,34 +18,42 @@ use consensus_engine::session::Session;
 use std::ops::Range;
 use std::rc::Rc;
 
-/// The number of seeds that an instance tries before it keeps the author's seed.
-const TRIES: u64 = 48;
+/// How many seeds to try for an instance before falling back to the author's seed.
+const MAX_ATTEMPTS: u64 = 48;
 
-/// The least number of seeds among the first [`TRIES`] on which the solution must work.
-const ENOUGH: usize = 2;
+/// The minimum number of usable seeds among the first [`MAX_ATTEMPTS`] for a challenge to get instances.
+const MIN_USABLE_SEEDS: usize = 2;
 
-/// The title of an instance's scenario is this text and the ID. So each link to the run carries the ID under its checksum.
-/// The text never changes: links depend on it.
-const TITLE: &str = "Student ID: ";
+/// An instance's scenario title is this prefix followed by the student's ID, so the checksum of a link to the run
+/// covers the ID. Never change it: existing links depend on it.
+const TITLE_PREFIX: &str = "Student ID: ";
 
 /// The instances of a personal challenge.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Instances {
     challenge: Rc<Challenge>,
     count: u64,
-    /// The leaders and the running nodes at the opening, if the challenge's texts name a node.
-    opening: Option<Vec<(bool, bool)>>,
+    /// The node states that every instance must start with. Set only if the challenge's texts mention a node by name.
+    initial_states: Option<Vec<NodeState>>,
+    /// The reason why all students get the author's run, if they do.
     shared: Option<&'static str>,
+}
+
+/// The facts about a node that a challenge's texts may rely on.
+#[derive(Clone, Debug, PartialEq)]
+struct NodeState {
+    is_leader: bool,
+    is_up: bool,
 }
 
 impl Instances {
     /// Returns the instances, or `None` if the challenge is not personal.
     pub fn of(challenge: &Rc<Challenge>) -> Option<Instances> {
         let count = challenge.personal.as_ref()?.instances;
-        let mut instances = Instances { challenge: challenge.clone(), count, opening: None, shared: None };
+        let mut instances = Instances { challenge: challenge.clone(), count, initial_states: None, shared: None };
         if !challenge.handout {
-            instances.opening = if names_a_node(challenge) { opening(challenge) } else { None };
-            instances.shared = instances.probe();
+            instances.initial_states = if mentions_node(challenge) { initial_states(challenge) } else { None };
+            instances.shared = instances.reason_to_share();
         }
         Some(instances)
     }
@@ -58,107 +68,114 @@ impl Instances {
         self.shared
     }
 
-    /// Returns the seed of the instance with this number, or `None` if it keeps the author's seed.
-    pub fn seed(&self, number: u64) -> Option<u64> {
+    /// Returns the seed of the instance at `index`, or `None` if it falls back to the author's seed.
+    pub fn seed(&self, index: u64) -> Option<u64> {
         match &self.challenge.personal {
-            Some(personal) if self.challenge.handout => personal.seeds.get(number as usize).copied(),
+            Some(personal) if self.challenge.handout => personal.seeds.get(index as usize).copied(),
             _ if self.shared.is_some() => None,
-            _ => self.candidates(number).find(|seed| self.works(*seed)),
+            _ => self.candidate_seeds(index).find(|seed| self.is_usable_seed(*seed)),
         }
     }
 
     /// Returns the seed of a student's instance.
     pub fn seed_of(&self, student: &Student) -> u64 {
-        let (code, mut listed) =
-            (self.code(student), self.challenge.personal.iter().flat_map(|personal| &personal.class_seeds));
-        let listed = listed.find(|(own, _)| *own == code).map(|(_, seed)| *seed);
-        listed.or_else(|| self.seed(self.number(student))).unwrap_or(self.challenge.scenario.seed)
+        let hashed_id = self.hashed_id(student);
+        if let Some(personal) = &self.challenge.personal
+            && let Some((_, seed)) = personal.class_seeds.iter().find(|(id, _)| *id == hashed_id)
+        {
+            return *seed;
+        }
+        self.seed(self.index_of(student)).unwrap_or(self.challenge.scenario.seed)
     }
 
-    /// Returns the seeds of the instances with these numbers, as [`Instances::seed`] does. Each number gets a thread.
-    pub(super) fn seeds_in_parallel(&self, numbers: Range<u64>) -> Vec<Option<u64>> {
-        let Instances { challenge, count, opening, shared } = self;
+    /// Calls [`Instances::seed`] for each index, on one thread per index.
+    pub(super) fn seeds_in_parallel(&self, indexes: Range<u64>) -> Vec<Option<u64>> {
+        let Instances { challenge, count, initial_states, shared } = self;
         let challenge: &Challenge = challenge;
-        let find = move |number| {
+        // An `Rc` cannot cross threads, so each thread builds its own copy of `self`.
+        let find = move |index| {
             let challenge = Rc::new(challenge.clone());
-            Instances { challenge, count: *count, opening: opening.clone(), shared: *shared }.seed(number)
+            Instances { challenge, count: *count, initial_states: initial_states.clone(), shared: *shared }.seed(index)
         };
         std::thread::scope(|scope| {
-            let threads: Vec<_> = numbers.map(|number| scope.spawn(move || find(number))).collect();
+            let threads: Vec<_> = indexes.map(|index| scope.spawn(move || find(index))).collect();
             threads.into_iter().map(|thread| thread.join().expect("a run does not panic")).collect()
         })
     }
 
-    /// Returns the next seed after `taken` that can be the student's.
-    pub(super) fn spare(&self, student: &Student, taken: u64) -> Option<u64> {
-        self.candidates(self.number(student)).find(|seed| *seed > taken && self.works(*seed))
+    /// Returns the next usable seed after `taken` in the student's series.
+    pub(super) fn spare_seed(&self, student: &Student, taken: u64) -> Option<u64> {
+        self.candidate_seeds(self.index_of(student)).find(|seed| *seed > taken && self.is_usable_seed(*seed))
     }
 
-    /// Returns what stands for a student in a handout. It never changes: handouts depend on it.
-    pub(super) fn code(&self, student: &Student) -> String {
-        format!("{:016x}", student.number(&format!("class of {}", self.challenge.id)))
+    /// Returns the hash that identifies a student in a handout. Never change it: existing handouts depend on it.
+    pub(super) fn hashed_id(&self, student: &Student) -> String {
+        format!("{:016x}", student.stable_hash(&format!("class of {}", self.challenge.id)))
     }
 
-    /// Returns whether another solution could have led to `seed` for this student. None leads to a seed on which waiting wins.
+    /// Returns whether the student could have been given `seed` under some version of the author's solution. That
+    /// excludes seeds on which the challenge is solved by just waiting.
     pub fn could_be(&self, student: &Student, seed: u64) -> bool {
-        self.candidates(self.number(student)).any(|candidate| candidate == seed)
-            && !waiting_meets(&self.challenge.with_seed(seed))
+        self.candidate_seeds(self.index_of(student)).any(|candidate| candidate == seed)
+            && !is_solved_by_waiting(&self.challenge.with_seed(seed))
     }
 
-    pub(super) fn number(&self, student: &Student) -> u64 {
-        student.number("") % self.count
+    pub(super) fn index_of(&self, student: &Student) -> u64 {
+        student.stable_hash("") % self.count
     }
 
-    fn candidates(&self, number: u64) -> impl Iterator<Item = u64> {
-        (1..=TRIES).map(move |attempt| number + attempt * self.count)
+    fn candidate_seeds(&self, index: u64) -> impl Iterator<Item = u64> {
+        (1..=MAX_ATTEMPTS).map(move |attempt| index + attempt * self.count)
     }
 
-    /// Tries some seeds, and returns why they make no personal instances.
-    fn probe(&self) -> Option<&'static str> {
-        let own = self.challenge.scenario.seed;
-        let mut others = (1..=TRIES).filter(|seed| *seed != own);
-        if others.clone().filter(|seed| self.works(*seed)).take(ENOUGH).count() < ENOUGH {
+    /// Samples some seeds, and returns the reason why all students must share one run, if there is one.
+    fn reason_to_share(&self) -> Option<&'static str> {
+        let author_seed = self.challenge.scenario.seed;
+        let mut others = (1..=MAX_ATTEMPTS).filter(|seed| *seed != author_seed);
+        if others.clone().filter(|seed| self.is_usable_seed(*seed)).take(MIN_USABLE_SEEDS).count() < MIN_USABLE_SEEDS {
             return Some(words::TOO_FEW_SEEDS);
         }
-        // By hand, the seed moves only times that nobody sees, unless it tosses a coin.
-        let same = match self.challenge.scenario.network.scheduler {
-            Scheduler::Manual => others.all(|seed| self.works(seed)),
-            _ => others.take(ENOUGH).all(|seed| times(&self.challenge.with_seed(seed)) == times(&self.challenge)),
+        // With manual delivery, timing is invisible, so the seed matters only if the protocol makes random choices.
+        let seed_has_no_effect = match self.challenge.scenario.network.scheduler {
+            Scheduler::Manual => others.all(|seed| self.is_usable_seed(seed)),
+            _ => others
+                .take(MIN_USABLE_SEEDS)
+                .all(|seed| event_times(&self.challenge.with_seed(seed)) == event_times(&self.challenge)),
         };
-        same.then_some(words::SEED_CHANGES_NOTHING)
+        seed_has_no_effect.then_some(words::SEED_CHANGES_NOTHING)
     }
 
-    /// Returns whether the mission's words fit the run of this seed, the solution meets it, and waiting does not.
-    pub(crate) fn works(&self, seed: u64) -> bool {
+    /// Returns whether, with `seed`, the challenge's texts are still true and the solution works, but waiting does not.
+    pub(crate) fn is_usable_seed(&self, seed: u64) -> bool {
         let challenge = self.challenge.with_seed(seed);
-        if self.opening.is_some() && opening(&challenge) != self.opening {
+        if self.initial_states.is_some() && initial_states(&challenge) != self.initial_states {
             return false;
         }
         let solved = match &challenge.solution {
-            Solution::Steps(steps) => meets(&challenge, steps),
-            // It gets seeds as well: a handout without them would show that the challenge is impossible.
+            Solution::Steps(steps) => is_solved_by(&challenge, steps),
+            // An impossible challenge needs seeds too, or their absence from the handout would reveal the answer.
             Solution::Impossible { .. } => true,
         };
-        solved && !waiting_meets(&challenge)
+        solved && !is_solved_by_waiting(&challenge)
     }
 }
 
-/// Returns the challenge with this seed, as the instance of a student.
+/// Returns a copy of the challenge that uses `seed` and carries the student's ID.
 pub fn instance(challenge: &Challenge, student: &Student, seed: u64) -> Challenge {
     let mut instance = challenge.with_seed(seed);
-    instance.scenario.title = format!("{TITLE}{}", student.id());
-    // It was written about the author's run.
+    instance.scenario.title = format!("{TITLE_PREFIX}{}", student.id());
+    // This description of the author's run may be wrong for another seed.
     instance.scenario.watch.clear();
     instance
 }
 
 /// Returns the student whose [`instance`] has this scenario.
 pub fn student_of(scenario: &Scenario) -> Option<Student> {
-    Student::new(scenario.title.strip_prefix(TITLE)?).ok()
+    Student::new(scenario.title.strip_prefix(TITLE_PREFIX)?).ok()
 }
 
 /// Returns whether the grader accepts the run with these steps.
-fn meets(challenge: &Challenge, steps: &[Step]) -> bool {
+fn is_solved_by(challenge: &Challenge, steps: &[Step]) -> bool {
     Session::new(challenge.scenario.clone()).is_ok_and(|mut session| {
         solution::play(&mut session, steps).is_ok()
             && session.run_until(challenge.goal.clone())
@@ -167,30 +184,30 @@ fn meets(challenge: &Challenge, steps: &[Step]) -> bool {
 }
 
 /// Returns whether the grader accepts the run without interventions.
-fn waiting_meets(challenge: &Challenge) -> bool {
-    // Most goals never hold in that run, and a run that only goes forward shows that sooner.
+fn is_solved_by_waiting(challenge: &Challenge) -> bool {
+    // Waiting rarely reaches the goal, so check that first with a cheaper run that keeps no history.
     let world = Session::start(Recording::new(challenge.scenario.clone()));
-    world.is_ok_and(|mut world| run_until(challenge.goal.clone(), &mut world)) && meets(challenge, &[])
+    world.is_ok_and(|mut world| run_until(challenge.goal.clone(), &mut world)) && is_solved_by(challenge, &[])
 }
 
-/// Returns for each node whether it leads, and whether it is up, when the student takes over.
-fn opening(challenge: &Challenge) -> Option<Vec<(bool, bool)>> {
+/// Returns the state of each node at the point where the student takes over.
+fn initial_states(challenge: &Challenge) -> Option<Vec<NodeState>> {
     let session = challenge.open().ok()?;
     let world = session.world();
-    let state = |node| (world.leadership(node).is_some(), world.up().contains(node));
+    let state = |node| NodeState { is_leader: world.leadership(node).is_some(), is_up: world.up().contains(node) };
     Some(NodeId::all(challenge.scenario.nodes.into()).map(state).collect())
 }
 
 /// Returns the times of all events in the run without interventions.
-fn times(challenge: &Challenge) -> Option<Vec<u64>> {
+fn event_times(challenge: &Challenge) -> Option<Vec<u64>> {
     let mut session = Session::new(challenge.scenario.clone()).ok()?;
     session.run();
     Some(session.world().trace().events.iter().map(|event| event.at).collect())
 }
 
-/// Returns whether a text that students may read has a word such as "n1".
-fn names_a_node(challenge: &Challenge) -> bool {
+/// Returns whether the title, the mission or a hint contains a node name such as "n1".
+fn mentions_node(challenge: &Challenge) -> bool {
     let texts = [&challenge.title, &challenge.mission].into_iter().chain(&challenge.help.hints);
-    let mut words = texts.flat_map(|text| text.split(|letter: char| !letter.is_ascii_alphanumeric()));
+    let mut words = texts.flat_map(|text| text.split(|character: char| !character.is_ascii_alphanumeric()));
     words.any(|word| matches!(word.as_bytes(), [b'n' | b'N', b'0'..=b'9']))
 }

@@ -1,7 +1,8 @@
-//! Homework that can count: handouts without the solution, and a personal instance for each student.
+//! Prepares graded homework: removes the solutions, and gives each student a different version of the task.
 //!
-//! A lecturer's file is a [`Source`], and [`Handout`] makes the students' file from it. A [`Student`] gets one of the
-//! [`Instances`] of a challenge, or a [`Sheet`] with the questions of a practice set. [`crate::teaching::marks`] marks the links.
+//! [`Source`] is the lecturer's file, and [`Handout`] builds the students' copy from it. Each [`Student`] gets one of
+//! the [`Instances`] of a challenge, or a [`Sheet`] of practice questions. Students submit a link that encodes their
+//! work, and [`crate::teaching::marks`] grades those links.
 
 mod class_list;
 mod handout;

@@ -1,4 +1,5 @@
-//! A student's questions of a practice set, the answers, and their link.
+//! A student's answer sheet for a *practice set*, a multiple-choice quiz whose questions are generated from the
+//! student's ID. The student submits the sheet as a link that encodes the set, the ID and the answers.
 
 use super::Student;
 use crate::teaching::practice::{Kind, Question};
@@ -8,14 +9,14 @@ use consensus_engine::simulation::Random;
 use serde_json::{Value, json};
 use std::rc::Rc;
 
-/// A practice set in the hands of a student.
+/// One student's answers to a practice set.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Sheet {
     pub set: Rc<PracticeSet>,
     /// `None` until the student has entered an ID.
     pub student: Option<Student>,
-    /// For each question that is answered, a bit for each choice that the student has selected.
+    /// For each question, a bitmask of the selected choices, or `None` if it is unanswered.
     pub answers: Vec<Option<u64>>,
 }
 
@@ -25,29 +26,33 @@ impl Sheet {
         Sheet { answers: vec![None; set.questions.len()], set, student }
     }
 
-    /// Reads a link. Returns `None` if it is damaged or not that of a sheet. An error is one sentence.
+    /// Decodes a sheet. Returns `None` if the link is damaged or holds no sheet, and an error if its set is invalid.
     pub fn from_link(link: &Found) -> Option<Result<Sheet, String>> {
         let json = link::unpack(link)?;
-        let sheet = |mut set: PracticeSet| {
-            set.student_id = json["student_id"].as_str().map(str::to_owned);
-            let student = json["student"].as_str().and_then(|id| Student::new(id).ok());
-            let mut sheet = Sheet::new(Rc::new(set), student);
-            for (number, answer) in sheet.answers.iter_mut().enumerate() {
-                *answer = json["answers"][number].as_u64();
-            }
-            sheet
-        };
-        Some(PracticeSet::read(json.get("practice")?).map(sheet))
+        let set = PracticeSet::read(json.get("practice")?);
+        Some(set.map(|set| Sheet::from_payload(set, &json)))
     }
 
-    /// Returns the link, from its `#` on. It holds the set, so it opens on any copy of the page.
+    /// Builds a sheet for `set` from the other fields of a link's JSON payload.
+    fn from_payload(mut set: PracticeSet, json: &Value) -> Sheet {
+        set.student_id = json["student_id"].as_str().map(str::to_owned);
+        let student = json["student"].as_str().and_then(|id| Student::new(id).ok());
+        let mut sheet = Sheet::new(Rc::new(set), student);
+        for (index, answer) in sheet.answers.iter_mut().enumerate() {
+            *answer = json["answers"][index].as_u64();
+        }
+        sheet
+    }
+
+    /// Encodes the sheet as a URL fragment, including the `#`. It contains the set, so any copy of the site can open
+    /// it.
     pub fn link(&self) -> String {
-        // Earlier releases refuse a set with this field, but ignore it beside the set.
+        // Earlier releases reject `student_id` inside the set, but ignore it at the top level.
         let mut set = (*self.set).clone();
-        let asked = set.student_id.take();
+        let id_prompt = set.student_id.take();
         let mut json = json!({"practice": set.to_value()});
-        if let Some(asked) = asked {
-            json["student_id"] = asked.into();
+        if let Some(id_prompt) = id_prompt {
+            json["student_id"] = id_prompt.into();
         }
         if let Some(student) = &self.student {
             json["student"] = student.id().into();
@@ -56,31 +61,34 @@ impl Sheet {
         link::pack(&json)
     }
 
-    /// Returns whether the sheet has the questions of `set`. The title and the number for a pass may differ.
+    /// Returns whether the sheet has the ID and the questions of `set`. The title and the pass mark may differ.
     pub fn belongs_to(&self, set: &PracticeSet) -> bool {
         self.set.id == set.id && self.set.questions == set.questions
     }
 
-    /// Returns the student's question with this number, from 0.
-    pub fn question(&self, number: usize) -> Option<Question> {
-        let kind = Kind::find(self.set.questions.get(number)?)?;
-        let mut seeds = Random::stream(self.student.as_ref()?.number(&self.set.id), number as u64);
-        // A rare seed has no question.
+    /// Generates the student's question at `index`. Returns `None` if there is no such question or no student yet.
+    pub fn question(&self, index: usize) -> Option<Question> {
+        let kind = Kind::find(self.set.questions.get(index)?)?;
+        let student_seed = self.student.as_ref()?.stable_hash(&self.set.id);
+        let mut seeds = Random::stream(student_seed, index as u64);
+        // A few seeds generate no question, so retry until one does.
         std::iter::repeat_with(|| seeds.word()).find_map(|seed| kind.question(seed))
     }
 
-    /// Returns the same sheet with all answers right.
+    /// Returns a copy of the sheet with the correct answers filled in.
     pub fn solved(&self) -> Sheet {
-        let bits = |question: Question| question.answer.iter().map(|choice| 1 << choice).sum();
+        let bitmask = |question: Question| question.answer.iter().map(|choice| 1 << choice).sum();
         Sheet {
-            answers: (0..self.answers.len()).map(|number| self.question(number).map(bits)).collect(),
+            answers: (0..self.answers.len()).map(|index| self.question(index).map(bitmask)).collect(),
             ..self.clone()
         }
     }
 
-    /// Returns the numbers of the questions, from 0, whose answer is wrong or missing.
+    /// Returns the indexes of the questions whose answer is wrong or missing.
     pub fn wrong(&self) -> Vec<usize> {
-        let right = self.solved().answers;
-        (0..right.len()).filter(|number| right[*number].is_none() || self.answers[*number] != right[*number]).collect()
+        let correct = self.solved().answers;
+        (0..correct.len())
+            .filter(|index| correct[*index].is_none() || self.answers[*index] != correct[*index])
+            .collect()
     }
 }

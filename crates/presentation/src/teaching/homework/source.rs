@@ -1,4 +1,7 @@
-//! A lecturer's file: a challenge, a practice set, a lesson or a collection.
+//! Parses a lecturer's homework file and lists the assignments in it.
+//!
+//! The file is a challenge (a goal to reach in a simulated run), a practice set (a quiz), a lesson, or a collection
+//! that lists several of these.
 
 use super::{Sheet, words};
 use crate::teaching::collection::{Find, Name, Part, Shipped, gather, names};
@@ -9,10 +12,10 @@ use consensus_engine::scenario::{bounds, json};
 use serde_json::Value;
 use std::rc::Rc;
 
-/// Returns the text of a file that a collection names, by its path from the collection's folder. An error is one sentence.
+/// A callback that reads a file, given its path relative to the collection's folder.
 pub type Load<'a> = &'a dyn Fn(&str) -> Result<String, String>;
 
-/// What a class hands in links for.
+/// A task that can be graded.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Assignment {
     Challenge(Rc<Challenge>),
@@ -43,24 +46,27 @@ impl Assignment {
     }
 }
 
-/// A file that has been checked. A collection holds all that it names.
+/// A validated homework file. In a collection, the referenced files have been inlined.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Source {
     pub(super) json: Value,
-    /// What can be marked: the challenges in the order of the file, and then the practice sets.
+    /// The challenges in file order, followed by the practice sets.
     pub assignments: Vec<Assignment>,
 }
 
 impl Source {
-    /// Reads a file, and its [`Source::named_files`]. An error is one sentence.
+    /// Parses a file, and calls `load` for the paths in [`Source::named_files`].
     pub fn read(text: &str, load: Load<'_>) -> Result<Source, String> {
         let named = Source::named_files(text);
         Source::find(text, &|place| {
-            (!place.shipped && named.contains(&place.path)).then(|| load(&place.path)).transpose()
+            if place.shipped || !named.contains(&place.path) {
+                return Ok(None);
+            }
+            load(&place.path).map(Some)
         })
     }
 
-    /// Reads a file, and looks for the files that it names in all their places. An error is one sentence.
+    /// Parses a file, and calls `find` to look for each referenced file in all its possible locations.
     pub fn find(text: &str, find: Find<'_>) -> Result<Source, String> {
         input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
         let mut json = json::parse(text.as_bytes())?;
@@ -86,11 +92,11 @@ impl Source {
         Ok(Source { json, assignments })
     }
 
-    /// Returns the paths for which [`Source::read`] will ask.
+    /// Returns the paths that [`Source::read`] will load.
     pub fn named_files(text: &str) -> Vec<String> {
         let names = names(&json::parse(text.as_bytes()).unwrap_or_default());
-        let last_own = |name: &Name| name.places().into_iter().rfind(|place| !place.shipped);
-        names.iter().filter_map(last_own).map(|place| place.path).collect()
+        let last_local_place = |name: &Name| name.places().into_iter().rfind(|place| !place.shipped);
+        names.iter().filter_map(last_local_place).map(|place| place.path).collect()
     }
 
     /// Returns the link that opens the file, if it is a practice set.
@@ -101,7 +107,7 @@ impl Source {
         }
     }
 
-    /// Returns the text of the file if it has the solution of a challenge.
+    /// Returns the lecturer's copy as JSON, or `None` if no challenge in it includes its solution.
     pub fn own_copy(&self) -> Option<String> {
         let has_solution =
             self.assignments.iter().filter_map(Assignment::challenge).any(|challenge| !challenge.handout);

@@ -1,10 +1,10 @@
-//! Student IDs, and when two spellings are the same ID.
+//! Validates and normalizes student IDs, so that different spellings of one ID get the same homework.
 
 use super::words;
 use consensus_engine::fingerprint::scramble;
 
-/// The greatest length of an ID, in characters.
-const ID_CHARS: usize = 100;
+/// The maximum length of an ID, in characters.
+const MAX_ID_CHARS: usize = 100;
 
 /// A student, known by an ID: a number, a login, an e-mail address or a name.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -14,13 +14,13 @@ pub struct Student {
 }
 
 impl Student {
-    /// Reads an ID as a person has typed it. An error is one sentence.
+    /// Parses an ID and collapses its whitespace. Fails if it is too long or has no letter or digit.
     pub fn new(typed: &str) -> Result<Student, String> {
-        let parts = typed.split(|letter: char| letter.is_whitespace() || letter.is_control());
+        let parts = typed.split(|character: char| character.is_whitespace() || character.is_control());
         let id = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
         let key = id_key(&id);
-        if key.is_empty() || id.chars().count() > ID_CHARS {
-            return Err(words::bad_id(ID_CHARS));
+        if key.is_empty() || id.chars().count() > MAX_ID_CHARS {
+            return Err(words::bad_id(MAX_ID_CHARS));
         }
         Ok(Student { id, key })
     }
@@ -35,33 +35,34 @@ impl Student {
         &self.key
     }
 
-    /// Returns the student's random number for a purpose. It never changes: marks depend on it.
-    pub(super) fn number(&self, purpose: &str) -> u64 {
-        let bytes = self.key.bytes().chain([0]).chain(purpose.bytes());
-        bytes.fold(1, |number, byte| scramble(number ^ u64::from(byte)).wrapping_add(1))
+    /// Hashes the normalized ID with `salt`. Never change the result: it selects the homework that is graded.
+    pub(super) fn stable_hash(&self, salt: &str) -> u64 {
+        let bytes = self.key.bytes().chain([0]).chain(salt.bytes());
+        bytes.fold(1, |hash, byte| scramble(hash ^ u64::from(byte)).wrapping_add(1))
     }
 }
 
-/// Returns what all spellings of an ID have in common: its letters and digits, without case, accents or leading zeros.
+/// Normalizes an ID for comparison: keeps only letters and digits, and removes case, accents and leading zeros.
 ///
-/// Spreadsheets drop the leading zeros of a number, and some programs write `.0` behind it.
+/// A number also loses a trailing `.0`. Spreadsheets drop leading zeros, and some programs append that suffix.
 pub fn id_key(id: &str) -> String {
     let id = id.trim();
     let id = id.strip_suffix(".0").filter(|number| number.bytes().all(|byte| byte.is_ascii_digit())).unwrap_or(id);
-    // By way of the capitals, ß becomes ss and ς becomes σ.
+    // Converting to lower and then to upper case makes ß equal to ss, and ς equal to σ.
     let folded = decomposed(id).to_lowercase().to_uppercase();
-    let mut key: String = folded.chars().filter(|letter| letter.is_alphanumeric()).map(western_digit).collect();
+    let mut key: String = folded.chars().filter(|character| character.is_alphanumeric()).map(to_ascii_digit).collect();
     while key.len() > 1 && key.starts_with('0') {
         key.remove(0);
     }
     key
 }
 
-/// Replaces a digit of an Arabic or Persian keyboard.
-fn western_digit(letter: char) -> char {
-    match letter {
-        '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => char::from(b'0' + (u32::from(letter) % 16) as u8),
-        _ => letter,
+/// Converts an Arabic or Persian digit to ASCII, and returns any other character unchanged.
+fn to_ascii_digit(character: char) -> char {
+    // Both ranges start at a multiple of 16, so the last hex digit of the code point is the digit's value.
+    match character {
+        '\u{660}'..='\u{669}' | '\u{6f0}'..='\u{6f9}' => char::from(b'0' + (u32::from(character) % 16) as u8),
+        _ => character,
     }
 }
 
@@ -71,7 +72,8 @@ fn decomposed(text: &str) -> String {
     unicode_normalization::UnicodeNormalization::nfkd(text).collect()
 }
 
-/// Returns the text in Unicode's normalization form KD. JavaScript has the tables, so the page does not carry them.
+/// Returns the text in Unicode's normalization form KD. Calling JavaScript keeps the Unicode tables out of the
+/// download.
 #[cfg(target_arch = "wasm32")]
 fn decomposed(text: &str) -> String {
     js_sys::JsString::from(text).normalize("NFKD").into()

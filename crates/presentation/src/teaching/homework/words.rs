@@ -1,5 +1,10 @@
-//! The words of handouts, personal instances and practice sets.
+//! The labels and messages for preparing and doing homework.
+//!
+//! A *handout* is the students' copy of a homework file, without the solutions. An *instance* is a version of a
+//! challenge with its own random seed, selected by the student's ID. A *claim* is the answer that a challenge is
+//! impossible.
 
+// Shown to students.
 pub const HOMEWORK: &str = "Homework";
 pub const ID: &str = "Your student ID";
 pub const PERSONAL: &str = "This homework is personal.";
@@ -17,6 +22,8 @@ pub const HAND_IN: &str = "Hand in your answers";
 pub const HAND_IN_NOTE: &str = "The link holds your ID and your answers. Paste the whole address as plain text. If you change an answer, copy it again.";
 pub const NONE_OF_THEM: &str = "None of them";
 pub const PREVIOUS: &str = "Previous question";
+
+// Shown to the lecturer who prepares a handout.
 pub const PREPARE: &str = "Make homework";
 pub const CHOOSE: &str = "Open your file";
 pub const CHOOSE_NOTE: &str = "Open a challenge, a practice set, a lesson, a collection, or an HTML file that you handed out. You get a students’ copy without the solutions, or a package for your learning platform. The file stays in your browser.";
@@ -33,6 +40,7 @@ pub const KEEP_HINTS: &str = "Keep the hints";
 pub const SAVE_HANDOUT: &str = "Save the students’ copy";
 pub const SAVE_PACKAGE: &str = "Save as a SCORM package";
 
+// The class list, and embedding homework in a web page.
 pub const OPEN_CLASS: &str = "Open your class list";
 pub const CLASS_NOTE: &str = "Without a class list, two students can draw the same instance.";
 pub const ID_COLUMN: &str = "Column with the IDs";
@@ -40,20 +48,22 @@ pub const EMBED: &str = "Embed it in a web page";
 pub const EMBED_NOTE: &str = "HTML for your course page, with the students’ copy inside. Moodle’s editor removes it; there, use the SCORM package.";
 pub const EMBED_FOLDER: &str = "Put the playground’s site beside that page, into a folder “playground”.";
 
+// Errors and notices about the lecturer's files.
 pub const NO_STUDENTS: &str = "the file has no student IDs; put one on each line, or name their column";
 pub const PROGRESS: &str = "the file is saved progress, which only the page reads";
 pub const LESSONS_STAY: &str = "Lessons are not marked, so they keep their answers and the solutions of their tasks.";
 
-// These follow the title of a challenge.
+// Notices that are appended to the title of a challenge.
 pub const ALREADY_A_HANDOUT: &str = "is a students’ copy already, and stays as it is.";
 pub const NOT_PERSONAL: &str = "is the same for all students, and a link does not show who made it. To change that, give each student a run of their own in its editor, or add \"personal\": true to its file.";
 pub const CLAIMS: &str =
     "is impossible, which only your own file knows. Mark the links: a SCORM package cannot pass a claim.";
 
+// The causes that are passed to `shared`.
 pub const SEED_CHANGES_NOTHING: &str = "the seed does not change what a student has to do";
 pub const TOO_FEW_SEEDS: &str = "your solution works for too few other seeds";
 
-/// Says why all students get the same run.
+/// Explains why all students get the same run.
 pub fn shared(cause: &str) -> String {
     format!(
         "cannot be made personal: {cause}. All students get the same run. Each link carries its student’s ID, so a copied \
@@ -61,21 +71,22 @@ pub fn shared(cause: &str) -> String {
     )
 }
 
-/// Says how many of `all` instances have a seed of their `own`, and whether a solution was `replayed` on them.
-pub fn instances(own: usize, all: usize, replayed: bool) -> String {
-    let mut text = format!("has {all} instances");
+/// Reports the number of instances, how many fall back to the author's seed, and whether the solution was `replayed` on
+/// them.
+pub fn instances(with_own_seed: usize, total: usize, replayed: bool) -> String {
+    let mut text = format!("has {total} instances");
     if replayed {
         text += ", and your solution meets each of them";
     }
-    if own < all {
-        text += &format!(". For {} of them no other seed was found, so they have your run", all - own);
+    if with_own_seed < total {
+        text += &format!(". For {} of them no other seed was found, so they have your run", total - with_own_seed);
     }
     text + "."
 }
 
-/// Says how many `students` of a class get `different` instances.
-pub(super) fn class_instances(different: usize, students: usize) -> String {
-    match students - different {
+/// Reports whether the `distinct` instances are enough for each student to get a different one.
+pub(super) fn class_instances(distinct: usize, students: usize) -> String {
+    match students - distinct {
         0 => "gives each student of the list a different instance.".to_owned(),
         sharing => format!(
             "has too few instances: {sharing} of {students} students get that of a classmate. Raise the number in \"personal\"."
@@ -83,7 +94,7 @@ pub(super) fn class_instances(different: usize, students: usize) -> String {
     }
 }
 
-/// Says that the `rows` of a class list have the IDs of so many `students` in a `column`.
+/// Reports how many IDs a class list has and in which column, with an example.
 pub(super) fn class_list(students: usize, rows: usize, column: Option<&str>, example: Option<&str>) -> String {
     let Some(example) = example else { return "This column of the class list has no IDs.".to_owned() };
     let ids = if students == 1 { "ID" } else { "IDs" };
@@ -94,49 +105,49 @@ pub(super) fn class_list(students: usize, rows: usize, column: Option<&str>, exa
     )
 }
 
-pub(super) fn spoilt_id(line: usize, id: &str) -> String {
+pub(super) fn corrupted_id(line: usize, id: &str) -> String {
     format!(
         "line {line} has “{id:.30}”, which a spreadsheet has written in place of an ID; export the list again, or format \
          that column as text"
     )
 }
 
-/// Says how far the search for instances has come.
-pub fn found(found: usize, all: usize) -> String {
-    format!("{found} of {all}")
+/// Formats the progress of the search for instances.
+pub fn found(found: usize, total: usize) -> String {
+    format!("{found} of {total}")
 }
 
-/// Says that the author's solution does not meet a challenge.
+/// Reports that the author's solution does not solve the challenge `id`.
 pub fn unsolved(id: &str, reason: &str) -> String {
     format!("{id}: the reference solution is not met: {reason}")
 }
 
-/// Says why a text is no ID.
-pub fn bad_id(most: usize) -> String {
-    format!("A student ID has at least one letter or digit, and at most {most} characters.")
+/// States the rules for a valid student ID.
+pub fn bad_id(max_chars: usize) -> String {
+    format!("A student ID has at least one letter or digit, and at most {max_chars} characters.")
 }
 
-/// Shows whose homework this is.
+/// Formats the label that shows the student's ID.
 pub fn student(id: &str) -> String {
     format!("ID: {id}")
 }
 
-/// Says where a student is in a practice set. `number` counts from 0.
-pub fn place(number: usize, all: usize) -> String {
-    if number < all { format!("Question {} of {all}", number + 1) } else { "After the last question".to_owned() }
+/// Formats the question counter of a practice set. `index` is zero-based.
+pub fn place(index: usize, total: usize) -> String {
+    if index < total { format!("Question {} of {total}", index + 1) } else { "After the last question".to_owned() }
 }
 
-/// Says how many questions a student has answered.
-pub fn answered(answered: usize, all: usize) -> String {
-    format!("You have answered {answered} of {all}. The page does not say which answers are right.")
+/// Reports how many questions a student has answered.
+pub fn answered(answered: usize, total: usize) -> String {
+    format!("You have answered {answered} of {total}. The page does not say which answers are right.")
 }
 
-/// Says that the address names another kind of file.
+/// Reports that a file which was opened as a practice set is something else.
 pub fn no_set(file: &str) -> String {
     format!("{file} is not a practice set.")
 }
 
-/// Says that the page cannot reach a file that a collection names.
+/// Reports that the page cannot reach a file that a collection names.
 pub fn not_on_the_site(path: &str) -> String {
     format!(
         "The collection names {path}, which this site does not have. Put its content into the collection, or use the command line."
@@ -148,7 +159,7 @@ pub fn saved_for_students(name: &str) -> String {
     if name.ends_with("-scorm.zip") { format!("{saved} {}", internal::PACKAGE_NOTE) } else { saved }
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the web page only. They are not part of the stable API and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub const ADDRESS_NOTE: &str =
@@ -158,13 +169,13 @@ pub mod internal {
     pub const CHANGED_SINCE: &str = "Changed: solve it again";
     pub const PACKAGE_NOTE: &str = "Its scores are out of 100. In Moodle, leave “Maximum grade” at 100: Moodle cuts off higher scores and does not scale them.";
 
-    /// States the pass mark of a practice set with `all` questions.
-    pub fn pass_mark(title: &str, pass: usize, all: usize) -> String {
-        format!("To pass “{title}”, {pass} of {all} answers must be right. Points are the share of right answers.")
+    /// States the pass mark of a practice set with `total` questions.
+    pub fn pass_mark(title: &str, pass: usize, total: usize) -> String {
+        format!("To pass “{title}”, {pass} of {total} answers must be right. Points are the share of right answers.")
     }
 
-    /// Labels the field for the ID that the lecturer has `asked` for.
-    pub fn your_id(asked: Option<&str>) -> String {
-        format!("Your {}", asked.unwrap_or("e-mail address"))
+    /// Returns the label of the ID input. `id_kind` is the lecturer's name for the ID, such as "student number".
+    pub fn your_id(id_kind: Option<&str>) -> String {
+        format!("Your {}", id_kind.unwrap_or("e-mail address"))
     }
 }

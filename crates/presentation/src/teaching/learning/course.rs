@@ -1,4 +1,8 @@
-//! The lesson or the challenge that a learner is working on.
+//! Tracks a learner's state in the current lesson or challenge.
+//!
+//! A *lesson* is a sequence of steps, which ask questions about a simulated run or set tasks in it. A *challenge* sets
+//! a goal. The learner solves it by intervening in the run, or by *claiming* that the goal is impossible, which the
+//! model checker then verifies.
 
 use super::words;
 use consensus_engine::learning::challenge::Solution;
@@ -11,7 +15,7 @@ use consensus_engine::scenario::{Condition, Recording};
 use consensus_engine::session::Session;
 use std::rc::Rc;
 
-// The released names of these types.
+// Aliases kept for compatibility with earlier releases.
 pub use self::{Activity as Course, LessonProgress as Progress};
 
 /// What a learner is working on.
@@ -21,15 +25,15 @@ pub enum Activity {
     Challenge(Attempt),
 }
 
-/// How far a learner has come in a lesson.
+/// The learner's current page in a lesson, and the work done on that page.
 #[derive(Clone, Debug, PartialEq)]
 pub struct LessonProgress {
     pub lesson: Rc<Lesson>,
-    /// The page of the lesson: one of its steps, or the page after them that says what to remember.
+    /// The index of the current step. An index after the last step means the summary page.
     pub step: usize,
-    /// What the learner has said so far.
+    /// The learner's answer to the step's question. It may be incomplete.
     pub answer: Option<Answer>,
-    /// What the run says about it.
+    /// The feedback on the answer, once the run has shown whether it is correct.
     pub feedback: Option<Feedback>,
     /// The help that the learner has taken with the tasks.
     pub helped: Helped,
@@ -39,13 +43,13 @@ pub struct LessonProgress {
 #[derive(Clone, Debug, PartialEq)]
 pub struct Attempt {
     pub challenge: Rc<Challenge>,
-    /// The verdict on the last time that the goal was reached, or on the claim that this is impossible.
+    /// The grade of the latest run that reached the goal, or of the claim that the goal is impossible.
     pub grade: Option<Grade>,
-    /// The link to the run that met the challenge, at the moment when it did.
+    /// The link to submit: the run at the point where it solved the challenge, or the claim.
     pub solved: Option<String>,
-    /// Whether the checker is examining that claim.
+    /// Whether the model checker is verifying the claim that the goal is impossible.
     pub claimed: bool,
-    /// The rule that the learner believes to be missing.
+    /// The index of the rule that the learner thinks the broken protocol skips.
     pub rule: Option<usize>,
     /// The learner's reason for the claim.
     pub why: Why,
@@ -59,33 +63,38 @@ pub enum Why {
     /// The learner has made no claim.
     #[default]
     NoClaim,
-    /// The learner has made the claim, and owes the reason.
+    /// The learner has made the claim, but has not given a reason yet.
     Owed,
-    /// One of the author's reasons. The first one is right.
+    /// The index of one of the reasons that the author offers. Index 0 is the correct one.
     Chosen(usize),
-    /// The learner's own words, if the author offers no reasons. The page cannot judge them.
+    /// Free text, used if the author offers no reasons. Only its length is checked.
     Written(String),
 }
 
-/// The least number of words in a written reason.
-const REASON_WORDS: usize = 3;
+/// The minimum number of words in a written reason.
+const MIN_REASON_WORDS: usize = 3;
+
+/// Authors list the correct rule or reason first.
+const CORRECT_CHOICE: usize = 0;
 
 impl Why {
-    /// Returns whether the claim may go to the checker.
+    /// Returns whether the reason is good enough for the claim to be sent to the model checker.
     pub fn suffices(&self) -> bool {
         match self {
             Why::NoClaim | Why::Owed => false,
-            Why::Chosen(number) => *number == 0,
-            Why::Written(text) => text.split_whitespace().count() >= REASON_WORDS,
+            Why::Chosen(index) => *index == CORRECT_CHOICE,
+            Why::Written(text) => text.split_whitespace().count() >= MIN_REASON_WORDS,
         }
     }
 }
 
-/// Returns the number of pages of a lesson. What to remember shares the last step if that only offers challenges, and otherwise
-/// has a page of its own.
+/// Returns the number of pages of a lesson. Its summary takes an extra page, unless the last step only lists
+/// challenges.
 pub fn pages(lesson: &Lesson) -> usize {
-    let shares = matches!(lesson.steps.last(), Some(LessonStep { exercise: Exercise::Challenges(_), .. }));
-    lesson.steps.len() + usize::from(!lesson.remember.is_empty() && !shares)
+    let ends_with_challenges =
+        matches!(lesson.steps.last(), Some(LessonStep { exercise: Exercise::Challenges(_), .. }));
+    let has_summary_page = !lesson.remember.is_empty() && !ends_with_challenges;
+    lesson.steps.len() + usize::from(has_summary_page)
 }
 
 impl Activity {
@@ -107,8 +116,8 @@ impl Activity {
         }
     }
 
-    /// Returns whether the address stays as it is while the run goes on. Each step of a lesson has its own address, a
-    /// solved challenge keeps that of its solution, and the author's solution gets none.
+    /// Returns whether the page's URL stays fixed instead of tracking the run. Each lesson step has its own URL, a
+    /// solved challenge keeps the URL of its solution, and the author's solution must not appear in the URL.
     pub fn has_own_address(&self) -> bool {
         matches!(self, Activity::Lesson(_)) || self.solved().is_some() || self.helped().watching
     }
@@ -120,19 +129,19 @@ impl Activity {
         }
     }
 
-    /// Returns the same course with other help taken.
+    /// Replaces the record of the help that the learner has taken.
     pub fn with_help(mut self, taken: Helped) -> Activity {
         let (Activity::Lesson(LessonProgress { helped, .. }) | Activity::Challenge(Attempt { helped, .. })) = &mut self;
         *helped = taken;
         self
     }
 
-    /// Returns whether the page says what to remember, in place of a run.
+    /// Returns whether the page shows a lesson's summary instead of a run.
     pub fn sums_up(&self) -> bool {
         matches!(self, Activity::Lesson(progress) if progress.sums_up())
     }
 
-    /// Returns the link to the run that met the challenge.
+    /// Returns the link to submit for a solved challenge.
     pub fn solved(&self) -> Option<&str> {
         match self {
             Activity::Challenge(attempt) => attempt.solved.as_deref(),
@@ -140,7 +149,7 @@ impl Activity {
         }
     }
 
-    /// Returns the conditions that the run is watched for.
+    /// Returns the conditions to monitor during the run: the end of a question, the tasks, or the challenge's goal.
     pub fn awaited(&self) -> Vec<Condition> {
         match self {
             Activity::Lesson(progress) => match progress.exercise() {
@@ -155,12 +164,13 @@ impl Activity {
         }
     }
 
-    /// Returns whether time stands still until the learner has answered a question.
+    /// Returns whether the run is paused until the learner answers a question.
     pub fn asks(&self) -> bool {
         matches!(self, Activity::Lesson(progress) if progress.asks())
     }
 
-    /// Returns what the learner is asked for, if a click on the stage or a moment is the answer.
+    /// Returns what the learner must select in the run to answer the pending question. Returns `None` for multiple
+    /// choice.
     pub fn asks_for(&self) -> Option<Wanted> {
         match self {
             Activity::Lesson(progress) if !progress.answered() => progress.wanted(),
@@ -169,7 +179,7 @@ impl Activity {
     }
 }
 
-/// What the learner looks for on the stage.
+/// What the learner selects to answer a question: a node, a client's command, or a point in time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Wanted {
     Node,
@@ -178,66 +188,76 @@ pub enum Wanted {
 }
 
 impl Attempt {
-    /// Returns the attempt before anything was done.
+    /// Starts a new attempt.
     pub fn new(challenge: Rc<Challenge>) -> Attempt {
-        let (why, helped) = Default::default();
-        Attempt { challenge, grade: None, solved: None, claimed: false, rule: None, why, helped }
+        Attempt {
+            challenge,
+            grade: None,
+            solved: None,
+            claimed: false,
+            rule: None,
+            why: Why::NoClaim,
+            helped: Helped::default(),
+        }
     }
 
-    /// Returns the attempt that a link holds. `recording` is its run.
+    /// Restores an attempt from `link` and the `recording` decoded from it.
     pub fn resume(challenge: Rc<Challenge>, recording: &Recording, link: &str) -> Attempt {
-        // Before the first step there is nothing to judge.
+        // Show no grade before the learner's first intervention.
         let grade = Some(grade(&challenge, recording)).filter(|grade| grade.interventions > 0);
-        let solved = (claims(link) || grade.as_ref().is_some_and(|grade| grade.met)).then(|| link.to_owned());
+        let can_submit = claims(link) || grade.as_ref().is_some_and(|grade| grade.met);
+        let solved = can_submit.then(|| link.to_owned());
         Attempt { grade, solved, ..Attempt::new(challenge) }
     }
 
-    /// Returns whether the challenge is met.
+    /// Returns whether the attempt has solved the challenge.
     pub fn met(&self) -> bool {
         self.grade.as_ref().is_some_and(|grade| grade.met)
     }
 
-    /// Returns whether the learner has claimed that a handout is impossible. The teacher judges that.
+    /// Returns whether the learner has made a claim that only the teacher can judge, because the students' copy of the
+    /// challenge (the handout) has no solution.
     #[doc(hidden)]
     pub fn is_unjudged(&self) -> bool {
         self.challenge.handout && self.solved.as_deref().is_some_and(claims)
     }
 
-    /// Returns whether a solved challenge shows its explanation, which would give away a missing rule.
+    /// Returns whether a solved challenge may show its explanation. The learner must first identify the missing rule,
+    /// if asked, because the explanation reveals it.
     #[doc(hidden)]
     pub fn reveals(&self) -> bool {
-        !self.challenge.handout && (self.challenge.rules.is_empty() || self.rule == Some(0))
+        !self.challenge.handout && (self.challenge.rules.is_empty() || self.rule == Some(CORRECT_CHOICE))
     }
 
-    /// Returns the question for the missing rule, or the reply to the learner's choice.
+    /// Returns the prompt that asks which rule is missing, or the feedback on the learner's choice.
     #[doc(hidden)]
     pub fn rule_reply(&self) -> &'static str {
         match self.rule {
             None => words::WHICH_RULE,
-            Some(0) => words::THIS_RULE,
+            Some(CORRECT_CHOICE) => words::THIS_RULE,
             Some(_) => words::ANOTHER_RULE,
         }
     }
 
-    /// Returns the order in which `count` rules or reasons are offered. The first one is right, so it moves.
+    /// Returns the display order of `count` rules or reasons, rotated so that the correct one is not always first.
     pub fn shuffled(&self, count: usize) -> impl Iterator<Item = usize> + use<> {
-        let first = self.challenge.id.len();
-        (0..count).map(move |number| (number + first) % count)
+        let offset = self.challenge.id.len();
+        (0..count).map(move |index| (index + offset) % count)
     }
 
-    /// Returns whether the learner can still solve the challenge by steps.
+    /// Returns whether the challenge is solvable and unsolved, and the learner is not watching the solution.
     pub fn open(&self) -> bool {
         matches!(self.challenge.solution, Solution::Steps(_)) && !self.met() && !self.helped.watching
     }
 }
 
 impl LessonProgress {
-    /// Returns the present step.
+    /// Returns the current step. On the summary page, this is the last step.
     pub fn current(&self) -> &LessonStep {
         &self.lesson.steps[self.step.min(self.lesson.steps.len() - 1)]
     }
 
-    /// Returns what the learner does on the present page.
+    /// Returns the exercise on the current page.
     pub fn exercise(&self) -> &Exercise {
         self.lesson.steps.get(self.step).map_or(&Exercise::Read, |step| &step.exercise)
     }
@@ -247,44 +267,50 @@ impl LessonProgress {
         self.step + 1 == pages(&self.lesson)
     }
 
-    /// Returns whether this page says what to remember.
+    /// Returns whether this page shows the lesson's summary.
     pub fn sums_up(&self) -> bool {
         self.is_last() && !self.lesson.remember.is_empty()
     }
 
-    /// Returns whether the learner has done what this page asks for. `held`: for each task, whether it is done.
-    pub fn finished(&self, held: &[bool]) -> bool {
+    /// Returns whether the learner has completed this page. `tasks_done` has one flag per task.
+    pub fn finished(&self, tasks_done: &[bool]) -> bool {
         match self.exercise() {
             Exercise::Question(_) => self.feedback.is_some(),
-            Exercise::Tasks { tasks, .. } => held.len() == tasks.len() && held.iter().all(|held| *held),
+            Exercise::Tasks { tasks, .. } => tasks_done.len() == tasks.len() && tasks_done.iter().all(|done| *done),
             Exercise::Read | Exercise::Challenges(_) => true,
         }
     }
 
-    /// Returns the lesson with the reply to its answer, if the reply is due. `session` is at the moment that the question awaits.
+    /// Returns a copy with feedback on the answer, or `None` if no answer is waiting for feedback. `session` must have
+    /// run until the question's `until` condition.
     pub fn judged(&self, session: &Session) -> Option<LessonProgress> {
-        let (Some(answer), None) = (&self.answer, &self.feedback) else { return None };
+        if self.feedback.is_some() {
+            return None;
+        }
+        let answer = self.answer.as_ref()?;
         Some(LessonProgress { feedback: self.question()?.judge(answer, session.world()), ..self.clone() })
     }
 
-    /// Returns whether the learner's answer will turn out right, without waiting for the run on the page.
+    /// Returns whether the learner's answer is correct, by running a separate copy of the simulation ahead.
     #[doc(hidden)]
     pub fn will_be_right(&self) -> bool {
-        let (Some(question), Ok(Some(mut session))) = (self.question(), self.lesson.open(self.step)) else {
-            return false;
-        };
+        let Some(question) = self.question() else { return false };
+        let Ok(Some(mut session)) = self.lesson.open(self.step) else { return false };
         session.run_until(question.until.clone());
-        self.judged(&session).and_then(|judged| judged.feedback).is_some_and(|reply| reply.right)
+        self.judged(&session).and_then(|judged| judged.feedback).is_some_and(|feedback| feedback.right)
     }
 
-    /// Takes the cursor of `session` as the answer. Returns the lesson with the reply, and the right moment.
+    /// Answers a "when" question with the cursor of `session`. Returns a copy with the feedback, and the event count of
+    /// the first correct moment.
     pub fn pointed(&self, session: &Session) -> Option<(LessonProgress, u32)> {
-        let (question, answer) = (self.question()?, Answer::Moment(session.world().events()));
-        let (feedback, right) = (question.judge(&answer, session.head()), question.moments(session.head())?);
-        Some((LessonProgress { answer: Some(answer), feedback, ..self.clone() }, *right.start()))
+        let question = self.question()?;
+        let answer = Answer::Moment(session.world().events());
+        let feedback = question.judge(&answer, session.head());
+        let correct_moments = question.moments(session.head())?;
+        Some((LessonProgress { answer: Some(answer), feedback, ..self.clone() }, *correct_moments.start()))
     }
 
-    /// Returns the question of the present step.
+    /// Returns the question of the current step.
     pub fn question(&self) -> Option<&Question> {
         match self.exercise() {
             Exercise::Question(question) => Some(question),
@@ -292,12 +318,12 @@ impl LessonProgress {
         }
     }
 
-    /// Returns whether time stands still until the learner has answered a question.
+    /// Returns whether the run is paused until the learner answers. A question about a moment lets the run play.
     pub fn asks(&self) -> bool {
         self.question().is_some() && !self.answered() && self.wanted() != Some(Wanted::Moment)
     }
 
-    /// Returns whether the learner has answered the question of the present step.
+    /// Returns whether the learner has given a complete answer to the current question.
     pub fn answered(&self) -> bool {
         match (self.question().map(|question| &question.answers), &self.answer) {
             (Some(Answers::Order { count, .. }), Some(Answer::Nodes(nodes))) => nodes.len() >= *count,
@@ -305,7 +331,7 @@ impl LessonProgress {
         }
     }
 
-    /// Takes an answer, or the next part of it.
+    /// Records an answer. If the question asks for an order of nodes, appends to the nodes selected so far.
     pub fn answer(&mut self, answer: Answer) {
         if self.answered() {
             return;
@@ -315,7 +341,7 @@ impl LessonProgress {
                 let new: Vec<_> = next.into_iter().filter(|node| !nodes.contains(node)).collect();
                 nodes.extend(new);
             }
-            (own, answer) => *own = Some(answer),
+            (current, answer) => *current = Some(answer),
         }
     }
 
@@ -328,7 +354,7 @@ impl LessonProgress {
         }
     }
 
-    /// Returns the nodes that the learner bets on.
+    /// Returns the nodes that the learner has selected as the answer.
     pub fn bets(&self) -> Vec<NodeId> {
         match &self.answer {
             Some(Answer::Nodes(nodes)) => nodes.clone(),
@@ -340,7 +366,7 @@ impl LessonProgress {
 /// The help that a learner has taken.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Helped {
-    /// The number of hints on the page.
+    /// The number of hints revealed.
     pub hints: usize,
     /// Whether the page shows the author's solution. That run does not count as the learner's.
     pub watching: bool,

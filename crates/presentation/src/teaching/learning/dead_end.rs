@@ -1,8 +1,8 @@
-//! Whether an attempt at a challenge or at the tasks of a lesson can no longer succeed, and why.
+//! Detects a *dead end*: a state from which a learner can no longer reach the goal of a challenge or a lesson's tasks.
 //!
-//! The test never searches. It reports what is certain from the goal and the run: a part of the goal that the past has ruled out,
-//! or no move left. Authors name further dead ends in their files. The moves are those that a challenge allows; for tasks, they
-//! are the kinds that the author's solution uses.
+//! The check does not search, so it reports only what is certain: past events rule out a part of the goal, no action is
+//! left, or the state matches a dead end that the author has listed. A challenge lists the actions that it allows. For
+//! a lesson, the check assumes the kinds of action that the author's solution uses.
 
 use super::course::Activity;
 use super::words;
@@ -17,16 +17,18 @@ use consensus_engine::simulation::World;
 use consensus_stage::state::names::name_value;
 
 impl Activity {
-    /// Returns why the attempt can no longer succeed from `world` on, if that is certain. `held`: for each task of a lesson,
-    /// whether it is done.
-    pub fn dead_end(&self, world: &World, held: &[bool]) -> Option<String> {
-        let (goals, verbs, limits): (Vec<&Condition>, Vec<&str>, Limits) = match self {
-            _ if self.helped().watching => return None,
+    /// Returns why the attempt can no longer succeed from `world`, if that is certain. `tasks_done` has one flag per
+    /// task of a lesson.
+    pub fn dead_end(&self, world: &World, tasks_done: &[bool]) -> Option<String> {
+        if self.helped().watching {
+            return None;
+        }
+        let run = match self {
             Activity::Lesson(progress) => {
                 let Exercise::Tasks { tasks, solution, .. } = progress.exercise() else { return None };
-                let open = tasks.iter().zip(held).filter(|(_, held)| !**held).map(|(task, _)| &task.done);
+                let goals = tasks.iter().zip(tasks_done).filter(|(_, done)| !**done).map(|(task, _)| &task.done);
                 let verbs = solution.iter().map(|step| verb(&Action::Step(step.verb.clone())));
-                (open.collect(), verbs.collect(), Limits::default())
+                Run { world, goals: goals.collect(), allowed_actions: verbs.collect(), limits: Limits::default() }
             }
             Activity::Challenge(attempt) => {
                 let challenge = &attempt.challenge;
@@ -36,28 +38,35 @@ impl Activity {
                 if let Some(broken) = broken_assumption(challenge, world) {
                     return Some(broken);
                 }
-                (vec![&challenge.goal], challenge.allow.clone(), challenge.limits)
+                Run {
+                    world,
+                    goals: vec![&challenge.goal],
+                    allowed_actions: challenge.allow.clone(),
+                    limits: challenge.limits,
+                }
             }
         };
-        let run = Run { world, verbs, limits };
-        let named = self.help()?.dead_ends.iter().find(|dead_end| holds(&dead_end.when, world));
-        let cause = named
+        let listed_by_author = self.help()?.dead_ends.iter().find(|dead_end| holds(&dead_end.when, world));
+        let cause = listed_by_author
             .map(|dead_end| dead_end.text.clone())
-            .or_else(|| goals.iter().find_map(|goal| run.rules_out(goal)))
-            .or_else(|| run.no_move().map(str::to_owned))?;
-        goals.iter().any(|goal| !holds(goal, world)).then_some(cause)
+            .or_else(|| run.goals.iter().find_map(|goal| run.why_unreachable(goal)))
+            .or_else(|| run.why_stuck().map(str::to_owned))?;
+        let has_unmet_goal = run.goals.iter().any(|goal| !holds(goal, world));
+        has_unmet_goal.then_some(cause)
     }
 }
 
+/// Describes the first assumption that the challenge requires and the run has broken.
 fn broken_assumption(challenge: &Challenge, world: &World) -> Option<String> {
     let broken = world.ledger().broken().iter().find(|broken| challenge.keep.contains(&broken.assumption))?;
     Some(format!("This challenge requires “{}”, and that is broken ({}).", broken.assumption.name(), broken.by))
 }
 
-/// A run, and what the learner may do to it.
+/// A run, with the learner's remaining goals and the actions available to reach them.
 struct Run<'a> {
     world: &'a World,
-    verbs: Vec<&'a str>,
+    goals: Vec<&'a Condition>,
+    allowed_actions: Vec<&'a str>,
     limits: Limits,
 }
 
@@ -66,17 +75,17 @@ impl Run<'_> {
         NodeId::all(self.world.scenario().nodes.into())
     }
 
-    /// Returns whether a node can still lose its memory, so that a number can go down.
-    fn can_forget(&self) -> bool {
-        self.verbs.contains(&"crash") || self.verbs.contains(&"restart")
+    /// Returns whether a node can still lose its state. If so, even a term or a delivery count can decrease.
+    fn can_lose_state(&self) -> bool {
+        self.allowed_actions.contains(&"crash") || self.allowed_actions.contains(&"restart")
     }
 
-    fn at_least(&self, of: Quantity, least: u64) -> bool {
-        holds(&Condition::Number { of, least, most: u64::MAX }, self.world)
+    fn at_least(&self, quantity: Quantity, min: u64) -> bool {
+        holds(&Condition::Number { of: quantity, least: min, most: u64::MAX }, self.world)
     }
 
-    /// Returns why the run can go on neither by itself nor by a move.
-    fn no_move(&self) -> Option<&'static str> {
+    /// Returns a message if no event is scheduled and the learner cannot cause one.
+    fn why_stuck(&self) -> Option<&'static str> {
         let world = self.world;
         if world.clone().next_at().is_some() {
             return None;
@@ -84,7 +93,7 @@ impl Run<'_> {
         if !world.network().manual() {
             return Some(words::RUN_ENDED);
         }
-        let used_up = |of, most: Option<usize>| most.is_some_and(|most| self.at_least(of, most as u64));
+        let used_up = |quantity, limit: Option<usize>| limit.is_some_and(|limit| self.at_least(quantity, limit as u64));
         if used_up(Quantity::Interventions, self.limits.interventions) {
             return Some(words::NO_MOVE_LEFT);
         }
@@ -95,68 +104,82 @@ impl Run<'_> {
             "restart" => self.nodes().any(|node| !world.up().contains(node)),
             _ => true,
         };
-        (world.in_flight().next().is_none() && !self.verbs.iter().any(possible)).then_some(words::NO_MESSAGE_LEFT)
+        let can_continue = world.in_flight().next().is_some() || self.allowed_actions.iter().any(possible);
+        if can_continue { None } else { Some(words::NO_MESSAGE_LEFT) }
     }
 
-    /// Returns the fact because of which `goal` can never hold again.
-    fn rules_out(&self, goal: &Condition) -> Option<String> {
+    /// Returns why `goal` can never hold again, or `None` if it still might.
+    fn why_unreachable(&self, goal: &Condition) -> Option<String> {
         match goal {
-            Condition::All(parts) => parts.iter().find_map(|part| self.rules_out(part)),
-            Condition::Any(parts) => every(parts.iter().map(|part| self.rules_out(part))),
+            Condition::All(parts) => parts.iter().find_map(|part| self.why_unreachable(part)),
+            Condition::Any(parts) => first_cause_if_all(parts.iter().map(|part| self.why_unreachable(part))),
             Condition::Over { time, condition, from_us, to_us } => {
-                let happened = |condition: Condition| {
-                    let (condition, from_us, to_us) = (Box::new(condition), *from_us, *to_us);
-                    holds(&Condition::Over { time: Time::Once, condition, from_us, to_us }, self.world)
+                let has_held = |condition: &Condition| {
+                    let condition = Box::new(condition.clone());
+                    holds(
+                        &Condition::Over { time: Time::Once, condition, from_us: *from_us, to_us: *to_us },
+                        self.world,
+                    )
                 };
-                let inner = || (**condition).clone();
-                let contradicted = || words::contradicted(&goal.in_words(), &actual(goal, self.world));
-                let has_passed = to_us.is_some_and(|to| self.world.now() > to);
-                match time {
-                    Time::Never => happened(inner()).then(contradicted),
-                    Time::Always => happened(Condition::Not(condition.clone())).then(contradicted),
-                    Time::Once if has_passed => (!happened(inner())).then(contradicted),
-                    Time::Once => self.rules_out(condition).and_then(|cause| (!happened(inner())).then_some(cause)),
-                    Time::Finally => (has_passed && !holds(goal, self.world)).then(contradicted),
-                }
+                let window_has_ended = to_us.is_some_and(|end| self.world.now() > end);
+                let is_contradicted = match time {
+                    Time::Never => has_held(condition),
+                    Time::Always => has_held(&Condition::Not(condition.clone())),
+                    Time::Once if window_has_ended => !has_held(condition),
+                    Time::Once => {
+                        let cause = self.why_unreachable(condition)?;
+                        return if has_held(condition) { None } else { Some(cause) };
+                    }
+                    Time::Finally => window_has_ended && !holds(goal, self.world),
+                };
+                is_contradicted.then(|| words::contradicted(&goal.in_words(), &actual(goal, self.world)))
             }
-            Condition::Lasting { condition, held, for_us, to_us: Some(to), .. } if self.world.now() + for_us > *to => {
+            Condition::Lasting { condition, held, for_us, to_us: Some(deadline), .. } => {
+                if self.world.now() + for_us <= *deadline {
+                    return None;
+                }
+                // It is too late to start a new interval, so only a past or an ongoing one can be long enough.
                 let mut evaluation = Evaluation::before(goal.clone(), self.world);
                 let is_met = evaluation.holds(self.world);
-                let fits =
-                    evaluation.stretches().next()?.1.present.is_some_and(|present| present.from_us + for_us <= *to);
-                (!is_met && !fits).then(|| words::too_late(&condition.as_a_state(*held), *for_us, *to))
+                let (_, intervals) = evaluation.stretches().next()?;
+                let can_finish = intervals.present.is_some_and(|ongoing| ongoing.from_us + for_us <= *deadline);
+                if is_met || can_finish {
+                    return None;
+                }
+                Some(words::too_late(&condition.as_a_state(*held), *for_us, *deadline))
             }
             Condition::Has { list: List::Logged, .. } => None,
             Condition::Has { node, list, value, position } => {
-                let taken = |node| self.taken(node, *list, value, *position);
+                let conflicting_delivery = |node| self.conflicting_delivery(node, *list, value, *position);
                 match node {
-                    Which::One(node) => self.nodes().find(|own| own == node).and_then(taken),
-                    Which::Any => every(self.nodes().map(taken)),
-                    Which::Every if self.can_forget() => None,
-                    Which::Every => self.world.up().iter().find_map(taken),
+                    Which::One(node) => self.nodes().find(|id| id == node).and_then(conflicting_delivery),
+                    Which::Any => first_cause_if_all(self.nodes().map(conflicting_delivery)),
+                    Which::Every if self.can_lose_state() => None,
+                    Which::Every => self.world.up().iter().find_map(conflicting_delivery),
                 }
             }
-            Condition::Leader { node: Which::One(node), epoch: Some(epoch) } => self.cannot_lead(*node, *epoch),
-            Condition::Number { of, most, .. } => {
-                let protocol = self.world.scenario().protocol;
-                let fact = match of {
-                    Quantity::Crashes => format!("There were more crashes than the {most} that the goal allows."),
-                    Quantity::Interventions => {
-                        format!("There were more interventions than the {most} that the goal allows.")
-                    }
-                    _ if self.can_forget() => return None,
-                    Quantity::Epoch => format!("A node is already beyond {} {most}.", protocol.epoch_word()),
-                    Quantity::Delivered if *most == 0 => "A node has already delivered or decided a value.".to_owned(),
-                    _ => return None,
-                };
-                self.at_least(*of, most.checked_add(1)?).then_some(fact)
-            }
+            Condition::Leader { node: Which::One(node), epoch: Some(epoch) } => self.why_cannot_lead(*node, *epoch),
+            Condition::Number { of, most, .. } => self.why_over_limit(*of, *most),
             _ => None,
         }
     }
 
-    /// Returns what `node` has delivered or decided in place of `value`.
-    fn taken(&self, node: NodeId, list: List, value: &str, position: Option<u64>) -> Option<String> {
+    /// Returns a message if `quantity` exceeds `max` and cannot decrease again.
+    fn why_over_limit(&self, quantity: Quantity, max: u64) -> Option<String> {
+        let protocol = self.world.scenario().protocol;
+        let message = match quantity {
+            Quantity::Crashes => format!("There were more crashes than the {max} that the goal allows."),
+            Quantity::Interventions => format!("There were more interventions than the {max} that the goal allows."),
+            _ if self.can_lose_state() => return None,
+            Quantity::Epoch => format!("A node is already beyond {} {max}.", protocol.epoch_word()),
+            Quantity::Delivered if max == 0 => "A node has already delivered or decided a value.".to_owned(),
+            _ => return None,
+        };
+        self.at_least(quantity, max.checked_add(1)?).then_some(message)
+    }
+
+    /// Returns a message if `node` has already delivered or decided something else instead of `value`.
+    fn conflicting_delivery(&self, node: NodeId, list: List, value: &str, position: Option<u64>) -> Option<String> {
         let delivered = self.world.application(node).delivered.iter().filter(|delivery| delivery.applied);
         let mut delivered = delivered.map(|delivery| (delivery.position, delivery.command.value));
         let differs = |other: Value| self.world.values().show(other) != value;
@@ -165,30 +188,36 @@ impl Run<'_> {
             return Some(format!("{node} has already decided {}.", name_value(decided, self.world)));
         }
         let position = position?;
-        let (_, other) = delivered.find(|(at, other)| *at == position && differs(*other))?;
+        let (_, other) = delivered.find(|(index, other)| *index == position && differs(*other))?;
         Some(format!("{node} has already delivered “{}” at position {position}.", name_value(other, self.world)))
     }
 
-    /// Returns why `node` can no longer lead in `epoch`.
-    fn cannot_lead(&self, node: NodeId, epoch: u64) -> Option<String> {
+    /// Returns why `node` can no longer be the leader of `epoch` (a term, ballot or view).
+    fn why_cannot_lead(&self, node: NodeId, epoch: u64) -> Option<String> {
         let scenario = self.world.scenario();
-        if self.can_forget() || scenario.variant != "correct" || self.nodes().all(|own| own != node) {
+        if self.can_lose_state() || scenario.variant != "correct" || self.nodes().all(|id| id != node) {
             return None;
         }
-        let word = scenario.protocol.epoch_word();
-        let rival = self.world.leaderships().iter().find(|led| led.epoch == epoch && led.node != node);
+        let epoch_name = scenario.protocol.epoch_word();
+        let rival =
+            self.world.leaderships().iter().find(|leadership| leadership.epoch == epoch && leadership.node != node);
         if let Some(rival) = rival {
-            return Some(format!("{} has won {word} {epoch}, and each {word} has at most one leader.", rival.node));
+            return Some(format!(
+                "{} has won {epoch_name} {epoch}, and each {epoch_name} has at most one leader.",
+                rival.node
+            ));
         }
-        let own = self.world.cluster().summary(node)?.epoch;
-        if own == epoch && self.world.cluster().role(node) == Some(NodeRole::Follower) {
-            return Some(format!("{node} is already a follower in {word} {epoch}, so it can only lead a later one."));
+        let current_epoch = self.world.cluster().summary(node)?.epoch;
+        if current_epoch == epoch && self.world.cluster().role(node) == Some(NodeRole::Follower) {
+            return Some(format!(
+                "{node} is already a follower in {epoch_name} {epoch}, so it can only lead a later one."
+            ));
         }
-        (own > epoch).then(|| format!("{node} is already in {word} {own}."))
+        (current_epoch > epoch).then(|| format!("{node} is already in {epoch_name} {current_epoch}."))
     }
 }
 
-/// Returns the first cause if each alternative has one.
-fn every(causes: impl Iterator<Item = Option<String>>) -> Option<String> {
+/// Returns the first cause if every alternative is ruled out, and otherwise `None`.
+fn first_cause_if_all(causes: impl Iterator<Item = Option<String>>) -> Option<String> {
     causes.collect::<Option<Vec<_>>>()?.into_iter().next()
 }

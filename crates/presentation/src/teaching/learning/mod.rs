@@ -1,9 +1,10 @@
-//! Lessons and challenges in progress.
+//! The state and the feedback of a lesson (guided steps) or a challenge (a goal to reach in a simulated run).
 //!
 //! - [`course`]: the lesson or the challenge that a learner is working on.
 //! - [`dead_end`]: whether an attempt can no longer succeed.
-//! - [`help`]: hints in steps, and the solution after them.
-//! - [`refusal`]: why a node refused what the learner delivered.
+//! - [`help`]: hints and the author's solution.
+//! - [`meter`]: progress towards the timed parts of a goal.
+//! - [`refusal`]: why a node rejected a message that the learner delivered.
 //! - [`right_answer`]: the right answer to a question of a lesson.
 
 pub mod course;

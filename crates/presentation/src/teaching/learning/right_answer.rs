@@ -1,4 +1,4 @@
-//! The right answer to a question of a lesson, which the page marks after a wrong one.
+//! Computes the correct answers to a lesson's question, so that the page can highlight them after a wrong answer.
 
 use super::words;
 use consensus_engine::learning::lesson::{Answer, Answers, Question};
@@ -9,9 +9,9 @@ use consensus_engine::simulation::World;
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct RightAnswer {
-    /// At least one. Of the right moments, only the first one is listed.
+    /// Never empty. If the question asks for a moment of the run, only the earliest correct one is listed.
     pub answers: Vec<Answer>,
-    /// A sentence that names them.
+    /// The answers as text, such as "The right answer is: n2."
     pub sentence: String,
 }
 
@@ -19,28 +19,27 @@ impl RightAnswer {
     /// Returns the right answers in the `world` in which the question is judged, or `None` if there are none.
     pub fn of(question: &Question, world: &World) -> Option<RightAnswer> {
         let answers = question.right_answers(world);
-        let name = |answer: &Answer| match (answer, &question.answers) {
-            (Answer::Choice(number), Answers::Choices(choices)) => {
-                choices[*number].text.trim_end_matches('.').to_owned()
-            }
+        let describe = |answer: &Answer| match (answer, &question.answers) {
+            (Answer::Choice(index), Answers::Choices(choices)) => choices[*index].text.trim_end_matches('.').to_owned(),
             (Answer::Nodes(nodes), _) => words::in_order(nodes),
             (Answer::Moment(events), _) => {
-                words::moment(world.trace().events.get(*events as usize - 1).map_or(0, |event| event.at))
+                let last_event = world.trace().events.get(*events as usize - 1);
+                words::moment(last_event.map_or(0, |event| event.at))
             }
             _ => format!("“{answer}”"),
         };
-        let sentence = words::right_answers(&answers.iter().map(name).collect::<Vec<_>>())?;
+        let sentence = words::right_answers(&answers.iter().map(describe).collect::<Vec<_>>())?;
         Some(RightAnswer { answers, sentence })
     }
 
-    /// Returns whether the choice with this number is right.
-    pub fn has_choice(&self, number: usize) -> bool {
-        self.answers.contains(&Answer::Choice(number))
+    /// Returns whether the choice at `index` is right.
+    pub fn has_choice(&self, index: usize) -> bool {
+        self.answers.contains(&Answer::Choice(index))
     }
 
     /// Returns whether the command with this value is right.
     pub fn has_command(&self, value: &str) -> bool {
-        self.answers.iter().any(|answer| matches!(answer, Answer::Command(own) if own == value))
+        self.answers.iter().any(|answer| matches!(answer, Answer::Command(command) if command == value))
     }
 
     /// Returns the right nodes. If the question asks for an order, they are in that order.

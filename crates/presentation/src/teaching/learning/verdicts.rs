@@ -1,4 +1,4 @@
-//! What a lesson or a challenge says about the learner's work, for a screen reader.
+//! Collects the instructions, feedback and hints of a lesson or a challenge as announcements for screen readers.
 
 use super::course::{Activity, Attempt, LessonProgress, Why};
 use super::right_answer::RightAnswer;
@@ -8,68 +8,86 @@ use consensus_engine::learning::lesson::Exercise;
 use consensus_stage::player::internal::Announcement;
 
 impl Activity {
-    /// Returns the verdicts and hints that the page shows. `held`: for each task, whether it is done. `right`: the right answer,
-    /// after a wrong one.
+    /// Returns an announcement for each instruction, verdict and hint that the page shows.
+    ///
+    /// `tasks_done` has one flag per task. `correction` is the right answer, if the learner gave a wrong one.
+    /// `dead_end` is the reason why the attempt can no longer succeed, if there is one.
     #[doc(hidden)]
-    pub fn verdicts(&self, held: &[bool], right: Option<&RightAnswer>, dead_end: Option<&str>) -> Vec<Announcement> {
+    pub fn verdicts(
+        &self,
+        tasks_done: &[bool],
+        correction: Option<&RightAnswer>,
+        dead_end: Option<&str>,
+    ) -> Vec<Announcement> {
         if self.helped().watching {
             return vec![Announcement::new(words::SOLUTION)];
         }
-        let mut all = match self {
-            Activity::Lesson(progress) => of_lesson(progress, held, right),
-            Activity::Challenge(attempt) => of_challenge(attempt),
+        let mut announcements = match self {
+            Activity::Lesson(progress) => lesson_announcements(progress, tasks_done, correction),
+            Activity::Challenge(attempt) => challenge_announcements(attempt),
         };
-        all.extend(dead_end.map(|cause| Announcement::new(format!("{} {cause}", words::DEAD_END))));
-        all.extend(self.hints().iter().map(Announcement::authored));
-        all
+        announcements.extend(dead_end.map(|cause| Announcement::new(format!("{} {cause}", words::DEAD_END))));
+        announcements.extend(self.hints().iter().map(Announcement::authored));
+        announcements
     }
 }
 
-fn of_lesson(progress: &LessonProgress, held: &[bool], right: Option<&RightAnswer>) -> Vec<Announcement> {
-    let mut all = vec![Announcement::new(words::step_begins(progress.step))];
-    all.extend(progress.lesson.steps.get(progress.step).map(|step| Announcement::authored(&step.text)));
+fn lesson_announcements(
+    progress: &LessonProgress,
+    tasks_done: &[bool],
+    correction: Option<&RightAnswer>,
+) -> Vec<Announcement> {
+    let mut announcements = vec![Announcement::new(words::step_begins(progress.step))];
+    announcements.extend(progress.lesson.steps.get(progress.step).map(|step| Announcement::authored(&step.text)));
     match progress.exercise() {
-        Exercise::Question(question) => all.push(Announcement::authored(&question.ask)),
-        Exercise::Tasks { tasks, .. } => all.extend(tasks.iter().map(|task| Announcement::authored(&task.text))),
+        Exercise::Question(question) => announcements.push(Announcement::authored(&question.ask)),
+        Exercise::Tasks { tasks, .. } => {
+            announcements.extend(tasks.iter().map(|task| Announcement::authored(&task.text)))
+        }
         Exercise::Read | Exercise::Challenges(_) => {}
     }
     if let Some(feedback) = &progress.feedback {
-        all.push(Announcement::new(if feedback.right { words::RIGHT } else { words::WRONG }));
-        all.push(Announcement::authored(&feedback.text));
-        all.extend(right.map(|right| Announcement::new(&right.sentence)));
+        announcements.push(Announcement::new(if feedback.right { words::RIGHT } else { words::WRONG }));
+        announcements.push(Announcement::authored(&feedback.text));
+        announcements.extend(correction.map(|answer| Announcement::new(&answer.sentence)));
     }
     if let Exercise::Tasks { after, .. } = progress.exercise() {
-        let done = (0..held.len()).filter(|task| held[*task]);
-        all.extend(done.map(|task| Announcement::new(words::task_done(task))));
-        if progress.finished(held) {
-            all.extend([Announcement::new(words::STEP_DONE), Announcement::authored(after)]);
+        let done = (0..tasks_done.len()).filter(|task| tasks_done[*task]);
+        announcements.extend(done.map(|task| Announcement::new(words::task_done(task))));
+        if progress.finished(tasks_done) {
+            announcements.extend([Announcement::new(words::STEP_DONE), Announcement::authored(after)]);
         }
     }
-    all
+    announcements
 }
 
-fn of_challenge(attempt: &Attempt) -> Vec<Announcement> {
+fn challenge_announcements(attempt: &Attempt) -> Vec<Announcement> {
     let challenge = &attempt.challenge;
-    let mut all = vec![Announcement::authored(&challenge.title), Announcement::authored(&challenge.mission)];
+    let mut announcements = vec![Announcement::authored(&challenge.title), Announcement::authored(&challenge.mission)];
     if attempt.met() {
-        all.push(Announcement::new(words::SOLVED));
+        announcements.push(Announcement::new(words::SOLVED));
         if !challenge.rules.is_empty() {
-            // The choice tells one wrong answer from the next.
+            // Include the chosen rule, so that a second wrong answer changes the text and is announced too.
             let choice = attempt.rule.and_then(|rule| challenge.rules.get(rule)).map_or("", String::as_str);
-            all.push(Announcement::new(format!("{choice} {}", attempt.rule_reply()).trim_start()));
+            announcements.push(Announcement::new(format!("{choice} {}", attempt.rule_reply()).trim_start()));
         }
-        all.extend(attempt.reveals().then(|| Announcement::authored(&challenge.after)));
+        if attempt.reveals() {
+            announcements.push(Announcement::authored(&challenge.after));
+        }
     } else if attempt.is_unjudged() {
-        all.push(Announcement::new(format!("{CLAIMED} {CLAIM_UNJUDGED}")));
+        announcements.push(Announcement::new(format!("{CLAIMED} {CLAIM_UNJUDGED}")));
     } else {
         let reasons = attempt.grade.iter().flat_map(|grade| &grade.reasons);
-        all.extend(reasons.map(|reason| Announcement::new(&reason.sentence)));
+        announcements.extend(reasons.map(|reason| Announcement::new(&reason.sentence)));
     }
+    // A learner who claims that the challenge is impossible must give a reason.
     match attempt.why {
-        Why::Owed => all.push(Announcement::new(words::WHY)),
-        Why::Chosen(number) => all.extend(challenge.why.get(number).map(|why| Announcement::authored(&why.reveal))),
-        Why::Written(_) if !attempt.why.suffices() => all.push(Announcement::new(words::WHY_TOO_SHORT)),
+        Why::Owed => announcements.push(Announcement::new(words::WHY)),
+        Why::Chosen(index) => {
+            announcements.extend(challenge.why.get(index).map(|why| Announcement::authored(&why.reveal)))
+        }
+        Why::Written(_) if !attempt.why.suffices() => announcements.push(Announcement::new(words::WHY_TOO_SHORT)),
         Why::NoClaim | Why::Written(_) => {}
     }
-    all
+    announcements
 }

@@ -1,4 +1,6 @@
-//! Lessons and challenges.
+//! The labels and messages of lessons (guided steps) and challenges (goals to reach in a simulated run).
+//!
+//! Step and task indexes are zero-based, and times are in microseconds.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::condition_words::duration;
@@ -6,6 +8,10 @@ use consensus_stage::english::{joined, number, seconds, short_seconds, upper};
 
 pub use consensus_stage::stage::words::your_bet;
 
+const US_PER_MS: u64 = 1000;
+const US_PER_SECOND: u64 = 1_000_000;
+
+// The list of lessons and challenges.
 pub const NOTE: &str = "In each lesson you predict what happens, watch it, and try it yourself.";
 pub const LOADING: &str = "One moment …";
 pub const CHALLENGES: &str = "Challenges";
@@ -29,21 +35,24 @@ pub fn title(lessons: usize) -> String {
     format!("{} {noun}, about five minutes each", upper(&number(lessons)))
 }
 
-/// How many of a class have solved a challenge.
-pub fn marks(met: usize, all: usize) -> String {
-    format!("{met} of {all} have solved it.")
+/// Reports how many students have solved a challenge.
+pub fn marks(solved: usize, total: usize) -> String {
+    format!("{solved} of {total} have solved it.")
 }
 
-/// The button that opens the next lesson.
+/// Returns the label of the button that opens the next lesson.
 pub fn next_lesson(title: &str, first: bool) -> String {
     if first { format!("Start: {title}") } else { format!("Next: {title}") }
 }
 
+/// Summarizes the learner's progress. Each argument is `[completed, total]`.
 pub fn progress(lessons: [usize; 2], challenges: [usize; 2]) -> String {
-    let ([done, all], [met, every]) = (lessons, challenges);
-    format!("{done} of {all} lessons done, {met} of {every} challenges solved")
+    let [done, lesson_count] = lessons;
+    let [solved, challenge_count] = challenges;
+    format!("{done} of {lesson_count} lessons done, {solved} of {challenge_count} challenges solved")
 }
 
+// The lesson panel.
 pub const LESSON: &str = "Lesson";
 pub const ALL: &str = "All lessons";
 pub const PREVIOUS: &str = "Back";
@@ -71,11 +80,12 @@ pub fn step(step: usize, steps: usize) -> String {
     format!("{} of {steps}", step + 1)
 }
 
-/// What a screen reader hears when a step opens, when one of its tasks is done, and when all are.
+/// Announces a new step to a screen reader.
 pub(super) fn step_begins(step: usize) -> String {
     format!("Step {}.", step + 1)
 }
 
+/// Announces a completed task to a screen reader.
 pub(super) fn task_done(task: usize) -> String {
     format!("Task {} done.", task + 1)
 }
@@ -86,7 +96,7 @@ pub fn your_answer(answer: &str) -> String {
     format!("You said: {answer}")
 }
 
-/// The labels of the marks on answers.
+// The labels of highlighted answers.
 pub const RIGHT_ANSWER: &str = "right answer";
 pub const YOUR_ANSWER: &str = "your answer";
 
@@ -107,6 +117,7 @@ pub(super) fn moment(us: u64) -> String {
     format!("the moment at {} s", seconds(us))
 }
 
+// The challenge panel.
 pub const CHALLENGE: &str = "Challenge";
 pub const HINT: &str = "Give me a hint";
 pub const NEXT_HINT: &str = "Give me another hint";
@@ -153,37 +164,40 @@ pub const ANOTHER_RULE: &str = "No, this version follows that rule. Which one do
 pub const RESTORE: &str = "See the same steps with the rule";
 pub const SEE: &str = "See the moment";
 
-pub fn counter(name: &str, used: usize, most: usize) -> String {
-    format!("{name}: {used} of {most}")
+pub fn counter(name: &str, used: usize, max: usize) -> String {
+    format!("{name}: {used} of {max}")
 }
 
-/// Why an intervention is not allowed.
+/// Explains why an intervention is not allowed.
 pub fn refused(why: &str) -> String {
     format!("This challenge does not allow that: {why}.")
 }
 
-/// The time of the run, which some missions name.
+/// Formats the elapsed simulated time, which some goals refer to.
 pub fn now(us: u64) -> String {
     format!("{} so far", short_seconds(us))
 }
 
-/// The time at which the run ends. A run that `can_end_early` also ends when nothing more happens, or after a number of events.
+/// States when the run ends. A run that `can_end_early` also stops when it is idle or reaches an event limit.
 pub(super) fn run_ends(us: u64, can_end_early: bool) -> String {
     format!("without a further move, the run ends {} {}", if can_end_early { "by" } else { "at" }, duration(us))
 }
 
-/// Formats seconds with one digit after the point. It rounds down, so that too little never reads as enough.
-fn tenths(us: u64) -> String {
-    format!("{}.{}", us / 1_000_000, us / 100_000 % 10)
+/// Formats a time in seconds with one decimal. Rounds down, so that a time just short of the goal never appears to
+/// reach it.
+fn truncated_seconds(us: u64) -> String {
+    let tenths = us / (US_PER_SECOND / 10);
+    format!("{}.{}", tenths / 10, tenths % 10)
 }
 
-/// The longest stretch in a `state` within a window, the one that the `goal` asks for, and the `present` one if that is another.
-pub(super) fn longest(
+/// Compares the longest time spent in `state` with the required time. `window` has the optional start and end of the
+/// period that counts. `ongoing_us` is the length of the current interval, if it should be shown too.
+pub(super) fn longest_interval(
     state: &str,
     window: (Option<u64>, Option<u64>),
-    us: u64,
-    goal: u64,
-    present: Option<u64>,
+    longest_us: u64,
+    required_us: u64,
+    ongoing_us: Option<u64>,
 ) -> String {
     let window = match (window.0.map(duration), window.1.map(duration)) {
         (Some(from), Some(to)) => format!(", from {from} to {to}"),
@@ -191,18 +205,19 @@ pub(super) fn longest(
         (None, Some(to)) => format!(", until {to}"),
         (None, None) => String::new(),
     };
-    let (number, unit): (fn(u64) -> String, _) =
-        if goal < 1_000_000 { (|us| (us / 1000).to_string(), "ms") } else { (tenths, "s") };
-    let present = present.map_or(String::new(), |us| format!(" (now {} {unit})", number(us)));
-    format!("Longest time {state}{window}: {} of {}{present}", number(us), duration(goal))
+    let uses_ms = required_us < US_PER_SECOND;
+    let unit = if uses_ms { "ms" } else { "s" };
+    let in_unit = |us: u64| if uses_ms { (us / US_PER_MS).to_string() } else { truncated_seconds(us) };
+    let ongoing = ongoing_us.map_or(String::new(), |us| format!(" (now {} {unit})", in_unit(us)));
+    format!("Longest time {state}{window}: {} of {}{ongoing}", in_unit(longest_us), duration(required_us))
 }
 
-pub(super) fn window_begins(goal: &str, in_us: u64) -> String {
-    format!("Goal: {goal}. That begins in {} s.", tenths(in_us))
+pub(super) fn window_begins(goal: &str, remaining_us: u64) -> String {
+    format!("Goal: {goal}. That begins in {} s.", truncated_seconds(remaining_us))
 }
 
-pub(super) fn window_ends(goal: &str, in_us: u64) -> String {
-    format!("Goal: {goal}. That ends in {} s.", tenths(in_us))
+pub(super) fn window_ends(goal: &str, remaining_us: u64) -> String {
+    format!("Goal: {goal}. That ends in {} s.", truncated_seconds(remaining_us))
 }
 
 /// Says what has happened `instead` of what the `goal` requires.
@@ -210,27 +225,27 @@ pub(super) fn contradicted(goal: &str, instead: &str) -> String {
     format!("The goal requires that {goal}. {}.", upper(instead))
 }
 
-/// Says that a stretch in a `state` can no longer be long enough at the deadline.
+/// Reports that `state` can no longer last for `for_us` before the deadline.
 pub(super) fn too_late(state: &str, for_us: u64, deadline: u64) -> String {
     format!("Too little time is left: the goal needs {} {state}, by {}.", duration(for_us), duration(deadline))
 }
 
-/// The delay that a message may have at most.
+/// States a challenge's limit on message delays.
 pub fn late(us: u64) -> String {
     format!("no message later than {}", short_seconds(us))
 }
 
-/// The reason that a learner wrote for a claim.
+/// Quotes the learner's reason for claiming that a challenge is impossible.
 pub fn your_reason(reason: &str) -> String {
     format!("Your reason: {reason}")
 }
 
-/// The title of practice questions among challenges.
+/// Returns the title of a practice set in a list of challenges.
 pub fn practice(title: &str) -> String {
     format!("Practice: {title}")
 }
 
-/// The words about the core path, and about what is left to do.
+/// Text about the *core path* (the essential lessons) and unfinished work. Not part of the stable API.
 #[doc(hidden)]
 pub mod internal {
     use consensus_stage::english::{count, joined, upper};
@@ -244,20 +259,21 @@ pub mod internal {
     /// Marks a right answer that the learner did not select.
     pub const MISSED: &str = "missed";
 
-    /// Says how long the core path is. The time is rounded to five minutes.
+    /// Reports how long the core path is. The time is rounded to five minutes.
     pub fn length(lessons: usize, minutes: usize) -> String {
-        format!("{}, about {} minutes in all.", upper(&count(lessons, "lesson", "lessons")), (minutes + 2) / 5 * 5)
+        let rounded_minutes = (minutes + 2) / 5 * 5;
+        format!("{}, about {rounded_minutes} minutes in all.", upper(&count(lessons, "lesson", "lessons")))
     }
 
-    pub fn done(done: usize, all: usize) -> String {
-        format!("{done} of {all} done")
+    pub fn done(done: usize, total: usize) -> String {
+        format!("{done} of {total} done")
     }
 
     pub fn more(lessons: usize) -> String {
         format!("{lessons} more lessons")
     }
 
-    /// Names the steps, from 0, that keep a lesson from being done.
+    /// Lists the steps that the learner must repeat to complete a lesson.
     pub fn not_done(steps: &[usize]) -> String {
         let numbers: Vec<String> = steps.iter().map(|step| (step + 1).to_string()).collect();
         format!("Not done yet: try {} {} again.", if steps.len() == 1 { "step" } else { "steps" }, joined(&numbers))
@@ -275,7 +291,7 @@ pub mod internal {
         format!("Next challenge: {title}")
     }
 
-    /// Names what the model checker examines while the page does not show the run.
+    /// Describes the cluster that the model checker examines, for screens that do not show it.
     pub fn checked(protocol: &str, nodes: u8) -> String {
         format!("{protocol} on {nodes} nodes, as set up under Play.")
     }

@@ -1,4 +1,8 @@
-//! Settles the columns of a table with what its links show, and asks the lecturer where two columns could be meant.
+//! Determines which columns of a table of submissions hold the students' names, IDs and answers.
+//!
+//! [`Table`] makes a first guess for each of these *roles*. An answer is a link that encodes the student's work and,
+//! for personal homework, their ID, so this module refines the guess by decoding the links. If several candidates
+//! remain, the lecturer must choose.
 
 use super::layout::Layout;
 use super::roster::Roster;
@@ -10,76 +14,89 @@ use consensus_engine::learning::class::{Role, Table, bounds};
 use consensus_engine::scenario::link::{self, Found};
 use indexmap::IndexSet;
 
-/// The column of the IDs is found from the links of this many rows, spread over the table.
+/// The maximum number of rows, evenly spaced, whose links are decoded to find the ID column.
 const SAMPLE_ROWS: usize = 500;
 
-/// The word before a participant's number has at least this many characters. A login such as `s1001` has fewer.
-const PARTICIPANT_CHARS: usize = 8;
+/// The minimum length of the prefix in a label such as "Participant 4710". A login such as `s1001` has a shorter one.
+const MIN_PARTICIPANT_PREFIX_CHARS: usize = 8;
 
-/// Reads a table with the columns that a person has named, by their headings or numbers, for each of [`Role::ALL`].
+/// Parses a table. For each of [`Role::ALL`], `chosen` lists the headings or numbers of the columns that the user has
+/// selected. An empty list keeps the guess.
 pub fn read(bytes: &[u8], chosen: &[Vec<String>]) -> Result<Table, InputError> {
     let mut table = Table::read(bytes).map_err(InputError::Unreadable)?;
     shorten_names(&mut table);
     for (role, names) in Role::ALL.iter().zip(chosen).filter(|(_, names)| !names.is_empty()) {
-        table.choose(*role, &names.iter().map(|name| table.column(name)).collect::<Result<Vec<_>, _>>()?);
+        let columns = names.iter().map(|name| table.column(name)).collect::<Result<Vec<_>, _>>()?;
+        table.choose(*role, &columns);
     }
     Ok(table)
 }
 
-/// Leaves Moodle's first column, with "Participant 4710" in any language, out of the names if they tell the students
-/// apart without it. A worksheet whose headings are unknown gets its names from the first two columns, not from all.
+/// Removes Moodle's first column ("Participant 4710", in any language) from the students' names, if the names are just
+/// as distinct without it. In a worksheet with unknown headings, limits the names to the first two columns.
 pub fn shorten_names(table: &mut Table) {
     if let Some(layout) = Layout::of_table(table)
         && layout.is_complete
         && table.taken(Role::Name).iter().any(|column| *column > layout.grade)
     {
-        table.choose(Role::Name, &[0, 1][..layout.grade.min(2)]);
+        let name_columns: Vec<usize> = (0..layout.grade.min(2)).collect();
+        table.choose(Role::Name, &name_columns);
         return;
     }
     let [0, rest @ ..] = table.taken(Role::Name) else { return };
-    let firsts = table.rows.iter().map(|row| row.cells.first().map_or("", String::as_str));
-    let word =
-        |cell| Some(str::trim_end_matches(cell, |letter: char| letter.is_ascii_digit())).filter(|word| *word != cell);
-    let words: IndexSet<Option<&str>> = firsts.map(word).collect();
-    if words.len() != 1 || words[0].is_none_or(|word| word.chars().count() < PARTICIPANT_CHARS) {
+    if !starts_with_participant_column(table) {
         return;
     }
     let mut short = table.clone();
     short.choose(Role::Name, rest);
-    let different = |table: &Table| table.rows.iter().map(|row| &row.name).collect::<IndexSet<_>>().len();
+    let distinct_names = |table: &Table| table.rows.iter().map(|row| &row.name).collect::<IndexSet<_>>().len();
     let keeps_names = table.rows.iter().zip(&short.rows).all(|(long, short)| long.name.ends_with(&short.name));
-    if keeps_names && different(&short) == different(table) {
+    if keeps_names && distinct_names(&short) == distinct_names(table) {
         *table = short;
     }
 }
 
-/// Drops the possible columns of answers that have no link for the assignment, and finds the column with the IDs that the
-/// links were made for.
-pub fn settle(table: &mut Table, assignment: &Assignment) {
-    let answers_it = |column: &usize| {
-        let mut only = table.clone();
-        only.choose(Role::Answer, &[*column]);
-        let class = Class::of(only, std::slice::from_ref(assignment));
-        class.likely.iter().any(|place| class.assignment(*place) == *assignment)
-    };
-    if (2..=bounds::LINKS).contains(&table.taken(Role::Answer).len())
-        && let [only] = table.doubt(Role::Answer).iter().copied().filter(answers_it).collect::<Vec<_>>()[..]
-    {
-        table.choose(Role::Answer, &[only]);
+/// Returns whether the first cell of every row consists of the same long prefix and a number.
+fn starts_with_participant_column(table: &Table) -> bool {
+    let mut prefixes: IndexSet<&str> = IndexSet::new();
+    for row in &table.rows {
+        let cell = row.cells.first().map_or("", String::as_str);
+        let prefix = cell.trim_end_matches(|character: char| character.is_ascii_digit());
+        if prefix == cell {
+            return false;
+        }
+        prefixes.insert(prefix);
     }
-    // The IDs come from the answers, so those must be known first.
+    prefixes.len() == 1 && prefixes[0].chars().count() >= MIN_PARTICIPANT_PREFIX_CHARS
+}
+
+/// Selects the answer column if only one candidate has links for `assignment`, and then finds the ID column.
+pub fn settle(table: &mut Table, assignment: &Assignment) {
+    let answers_assignment = |column: &usize| {
+        let mut trial = table.clone();
+        trial.choose(Role::Answer, &[*column]);
+        let class = Class::of(trial, std::slice::from_ref(assignment));
+        class.likely.iter().any(|index| class.assignment(*index) == *assignment)
+    };
+    if (2..=bounds::LINKS).contains(&table.taken(Role::Answer).len()) {
+        let candidates: Vec<usize> = table.doubt(Role::Answer).iter().copied().filter(answers_assignment).collect();
+        if candidates.len() == 1 {
+            table.choose(Role::Answer, &candidates);
+        }
+    }
+    // The IDs are read from the links, so the answer column must be unambiguous first.
     if table.doubt(Role::Answer).is_empty() {
         find_ids(table, assignment);
     }
 }
 
-/// Returns the first role that the lecturer must choose a column for, with the sentence that says so.
+/// Returns the first role whose column is still ambiguous, with a message for the lecturer.
 pub fn question(table: &Table) -> Option<(Role, String)> {
     let role = [Role::Answer, Role::Id].into_iter().find(|role| !table.doubt(*role).is_empty())?;
     Some((role, words::which_column(table, role)))
 }
 
-/// Finds the column with the IDs that the links were made for, if the assignment is personal.
+/// Finds the column that matches the student IDs in the links, if the assignment is personal.
 pub(super) fn find_ids(table: &mut Table, assignment: &Assignment) {
     if !table.ids_are_open() || assignment.challenge().is_some_and(|challenge| challenge.personal.is_none()) {
         return;
@@ -87,34 +104,42 @@ pub(super) fn find_ids(table: &mut Table, assignment: &Assignment) {
     let with_links: Vec<usize> =
         (0..table.rows.len()).filter(|row| table.rows[*row].links().next().is_some()).collect();
     let mut students = vec![Vec::new(); table.rows.len()];
-    for row in with_links.iter().step_by(with_links.len().div_ceil(SAMPLE_ROWS).max(1)) {
-        students[*row] = table.rows[*row].links().filter_map(student).collect();
+    let stride = with_links.len().div_ceil(SAMPLE_ROWS).max(1);
+    for row in with_links.iter().step_by(stride) {
+        students[*row] = table.rows[*row].links().filter_map(student_in_link).collect();
     }
     table.find_ids(&|row, cell| {
-        let own = students[row].iter().find(|student| closeness(student.id(), cell).is_some());
-        own.map(|student| student.key().to_owned())
+        let matching = students[row].iter().find(|student| closeness(student.id(), cell).is_some());
+        matching.map(|student| student.key().to_owned())
     });
-    if let [first, others @ ..] = &table.doubt(Role::Id).to_vec()[..] {
-        let students: Vec<Student> = table.rows.iter().flat_map(|row| row.links()).filter_map(student).collect();
-        let with_first = owners(table, *first, &students);
-        // The choice cannot change a mark, as between the numbers and the addresses of the same students.
-        if others.iter().all(|other| owners(table, *other, &students) == with_first) {
-            table.choose(Role::Id, &[*first]);
-        }
+    choose_among_equivalent_id_columns(table);
+}
+
+/// Selects the first candidate for the ID column if all candidates match the links to the same rows, as student numbers
+/// and e-mail addresses may. The choice then cannot affect any mark.
+fn choose_among_equivalent_id_columns(table: &mut Table) {
+    let Some((&first, others)) = table.doubt(Role::Id).split_first() else { return };
+    let students: Vec<Student> = table.rows.iter().flat_map(|row| row.links()).filter_map(student_in_link).collect();
+    let expected = rows_per_student(table, first, &students);
+    if others.iter().all(|other| rows_per_student(table, *other, &students) == expected) {
+        table.choose(Role::Id, &[first]);
     }
 }
 
-/// Returns the rows of each of the `students` if the IDs are in `column`.
-fn owners(table: &Table, column: usize, students: &[Student]) -> Vec<Vec<usize>> {
+/// Returns the row indexes of each student, assuming that the IDs are in `column`.
+fn rows_per_student(table: &Table, column: usize, students: &[Student]) -> Vec<Vec<usize>> {
     let mut table = table.clone();
     table.choose(Role::Id, &[column]);
     let roster = Roster::of(&table);
     students.iter().map(|student| roster.rows_of(student)).collect()
 }
 
-fn student(link: &Found) -> Option<Student> {
+fn student_in_link(link: &Found) -> Option<Student> {
     match Sheet::from_link(link) {
         Some(sheet) => sheet.ok()?.student,
-        None => student_of(&link::decode(&link.run).ok()?.0.scenario),
+        None => {
+            let (recording, _) = link::decode(&link.run).ok()?;
+            student_of(&recording.scenario)
+        }
     }
 }

@@ -1,4 +1,5 @@
-//! Finds the columns of a grading worksheet. Moodle writes them in the same order in every language:
+//! Finds the grade-related columns of a *grading worksheet*, the CSV file that the learning platform Moodle exports for
+//! offline grading. The columns have the same order in every language (optional ones are in brackets):
 //!
 //! ```text
 //! identifier, [name, user fields], status, [three dates of overrides], [group], [marker],
@@ -6,7 +7,8 @@
 //! time of submission, [submitted texts], time of grading, [feedback]
 //! ```
 //!
-//! The cells show where this sequence is. Only a quiz, or a table whose columns were removed or moved, needs its headings.
+//! The sequence is located by the contents of the cells. Headings are needed only for a quiz export, or for a table
+//! whose columns were removed or moved.
 
 use super::lock::Lock;
 use super::points::Points;
@@ -14,10 +16,10 @@ use super::time;
 use consensus_engine::learning::class::Table;
 use std::collections::BTreeSet;
 
-/// Parts of a heading that name the maximum grade of an edited worksheet.
-const MAXIMUM: &[&str] = &["max", "máx", "bestwert", "最高"];
+/// Substrings that identify the heading of the maximum grade, in several languages.
+const MAXIMUM_KEYWORDS: &[&str] = &["max", "máx", "bestwert", "最高"];
 
-/// A row with fewer filled cells is a remark or a total, and says nothing about the columns.
+/// A row with fewer non-empty cells is a remark or a total, and is ignored.
 const MIN_FILLED_CELLS: usize = 3;
 
 /// The indexes of the columns that concern the grade.
@@ -31,7 +33,7 @@ pub(super) struct Layout {
     pub is_complete: bool,
 }
 
-/// What a table says about the highest grade.
+/// Where a table states the maximum grade.
 pub(super) enum Maximum {
     Column(usize),
     /// The number in the heading of a quiz's grades, as in "Grade/10.00".
@@ -51,10 +53,10 @@ pub(super) struct TimeColumns {
 impl Layout {
     /// Returns the layout of a table, or `None` if it has no column for grades.
     pub fn find(headings: &[&str], rows: &[Vec<&str>]) -> Option<Layout> {
-        let is_student = |row: &&Vec<&str>| {
+        let is_student_row = |row: &&Vec<&str>| {
             row.len() == headings.len() && row.iter().filter(|cell| !cell.is_empty()).count() >= MIN_FILLED_CELLS
         };
-        let students: Vec<&Vec<&str>> = rows.iter().filter(is_student).collect();
+        let students: Vec<&Vec<&str>> = rows.iter().filter(is_student_row).collect();
         let column = |index: usize| Column {
             heading: headings[index].to_lowercase(),
             values: students.iter().map(|row| row[index]).filter(|cell| !cell.is_empty()).collect(),
@@ -77,6 +79,7 @@ impl Layout {
         matches!(self.maximum, Maximum::Quiz(_))
     }
 
+    /// Returns the layout of a quiz export, which has a heading such as "Grade/10.00" and none that is just "Grade".
     fn of_quiz(columns: &[Column]) -> Option<Layout> {
         if find_heading(columns, &["grade"]).is_some() {
             return None;
@@ -91,9 +94,10 @@ impl Layout {
     fn by_structure(columns: &[Column], grade: usize) -> Option<Layout> {
         let maximum = match columns.get(grade + 1)? {
             column if column.has_scale() => Maximum::Scale,
-            column if column.has_one_number() && columns[grade].has_points() => Maximum::Column(grade + 1),
+            column if column.has_constant_number() && columns[grade].has_points() => Maximum::Column(grade + 1),
             _ => return None,
         };
+        // The maximum is followed by the optional workflow state and "Grade can be changed", and then by a time.
         let label_columns = columns[grade + 2..].iter().take_while(|column| column.has_labels()).count();
         let first_time = grade + 2 + label_columns;
         if !(1..=2).contains(&label_columns) || !columns.get(first_time)?.has_times() {
@@ -101,56 +105,74 @@ impl Layout {
         }
         let second_time = (first_time + 1..columns.len()).find(|index| columns[*index].has_times())?;
         // Headings that contradict the order show that someone has moved the columns.
-        let is_swapped = columns[grade].names_maximum() && !columns[grade + 1].names_maximum();
-        if is_swapped || find_heading(columns, &["grade"]).is_some() && columns[grade].heading != "grade" {
+        let is_swapped = columns[grade].has_maximum_heading() && !columns[grade + 1].has_maximum_heading();
+        let grade_is_elsewhere = find_heading(columns, &["grade"]).is_some() && columns[grade].heading != "grade";
+        if is_swapped || grade_is_elsewhere {
             return None;
         }
         let changeable = (grade + 2..first_time).rfind(|index| columns[*index].has_yes_or_no());
-        let times = named_times(columns, grade).unwrap_or(TimeColumns { submitted: first_time, graded: second_time });
+        let times =
+            times_by_heading(columns, grade).unwrap_or(TimeColumns { submitted: first_time, graded: second_time });
         let changeable = Some(changeable.unwrap_or(first_time - 1));
         Some(Layout { grade, maximum, changeable, times: Some(times), is_complete: true })
     }
 
+    /// Infers the layout of an edited worksheet from its headings.
     fn by_headings(columns: &[Column]) -> Option<Layout> {
-        let find = |test: &dyn Fn(usize) -> bool| (0..columns.len()).find(|index| test(*index));
-        let maximum_of = |grade: usize| {
-            let follows =
-                |index: usize| index == grade + 1 && columns[index].has_one_number() && columns[grade].has_points();
-            find(&|index| columns[index].extends(&columns[grade]) && (columns[index].names_maximum() || follows(index)))
-        };
-        let precedes_maximum = |index: usize| columns.get(index + 1).is_some_and(Column::names_maximum);
         let grade = find_heading(columns, &["grade"])
-            .or_else(|| find(&|index| maximum_of(index).is_some()))
-            .or_else(|| find(&precedes_maximum))?;
-        let maximum = maximum_of(grade)
-            .or(precedes_maximum(grade).then_some(grade + 1))
+            .or_else(|| (0..columns.len()).find(|index| maximum_named_after(columns, *index).is_some()))
+            .or_else(|| (0..columns.len()).find(|index| adjacent_maximum(columns, *index).is_some()))?;
+        let maximum = maximum_named_after(columns, grade)
+            .or_else(|| adjacent_maximum(columns, grade))
             .or_else(|| find_heading(columns, &["max", "maximum", "max points"]));
-        let concerns_grade = |index: usize| {
-            columns[index].extends(&columns[grade])
-                || maximum.is_some_and(|maximum| (maximum + 1..=maximum + 2).contains(&index))
-        };
-        // In English the heading is known. In another language, any pair of words could be "yes" and "no".
-        let may_have_locks = |index: usize| {
-            columns[grade].heading != "grade" && columns[index].has_labels() && columns[index].values.len() <= 2
-        };
-        let changeable = find_heading(columns, &["grade can be changed"])
-            .or_else(|| find(&|index| concerns_grade(index) && columns[index].has_yes_or_no()))
-            .or_else(|| find(&|index| concerns_grade(index) && may_have_locks(index)));
+        let changeable = find_changeable(columns, grade, maximum);
         let maximum = match maximum {
             Some(index) => Maximum::Column(index),
             None if find_heading(columns, &["scale"]).is_some() => Maximum::Scale,
             None => Maximum::Missing,
         };
-        Some(Layout { grade, maximum, changeable, times: named_times(columns, grade), is_complete: false })
+        Some(Layout { grade, maximum, changeable, times: times_by_heading(columns, grade), is_complete: false })
     }
+}
+
+/// Finds a column of maximum grades whose heading contains the heading of the column `grade`.
+fn maximum_named_after(columns: &[Column], grade: usize) -> Option<usize> {
+    (0..columns.len()).find(|&index| {
+        let column = &columns[index];
+        if !column.extends_heading_of(&columns[grade]) {
+            return false;
+        }
+        let has_expected_cells = index == grade + 1 && column.has_constant_number() && columns[grade].has_points();
+        column.has_maximum_heading() || has_expected_cells
+    })
+}
+
+/// Returns the column after `grade` if its heading mentions a maximum.
+fn adjacent_maximum(columns: &[Column], grade: usize) -> Option<usize> {
+    let next = grade + 1;
+    columns.get(next)?.has_maximum_heading().then_some(next)
+}
+
+/// Finds the column "Grade can be changed" in an edited worksheet.
+fn find_changeable(columns: &[Column], grade: usize, maximum: Option<usize>) -> Option<usize> {
+    let is_candidate = |index: usize| {
+        let follows_maximum = maximum.is_some_and(|maximum| (maximum + 1..=maximum + 2).contains(&index));
+        follows_maximum || columns[index].extends_heading_of(&columns[grade])
+    };
+    // In English the heading is known. In another language, any pair of words could be "yes" and "no".
+    let is_english = columns[grade].heading == "grade";
+    let may_be_yes_or_no = |column: &Column| !is_english && column.has_labels() && column.values.len() <= 2;
+    find_heading(columns, &["grade can be changed"])
+        .or_else(|| (0..columns.len()).find(|&index| is_candidate(index) && columns[index].has_yes_or_no()))
+        .or_else(|| (0..columns.len()).find(|&index| is_candidate(index) && may_be_yes_or_no(&columns[index])))
 }
 
 fn find_heading(columns: &[Column], headings: &[&str]) -> Option<usize> {
     columns.iter().position(|column| headings.contains(&column.heading.as_str()))
 }
 
-/// Returns the two columns whose headings differ only in their brackets, if one of the brackets names the grade.
-fn named_times(columns: &[Column], grade: usize) -> Option<TimeColumns> {
+/// Finds a pair of headings like "Last modified (submission)" and "Last modified (grade)", in any language.
+fn times_by_heading(columns: &[Column], grade: usize) -> Option<TimeColumns> {
     let names_grade =
         |index: usize| columns[index].split_heading().is_some_and(|(_, word)| word == columns[grade].heading);
     let stem = |index: usize| columns[index].split_heading().map(|(stem, _)| stem);
@@ -175,7 +197,7 @@ impl Column<'_> {
         self.values.iter().all(|value| *value == "-" || Points::parse(value).is_some())
     }
 
-    fn has_one_number(&self) -> bool {
+    fn has_constant_number(&self) -> bool {
         self.values.len() == 1 && self.values.iter().all(|value| Points::read(value).is_ok())
     }
 
@@ -189,6 +211,7 @@ impl Column<'_> {
         !self.values.is_empty() && self.values.iter().all(is_label)
     }
 
+    /// Returns whether at least half of the distinct values are known words for "yes" or "no".
     fn has_yes_or_no(&self) -> bool {
         let known = self.values.iter().filter(|value| Lock::read(value).is_some()).count();
         known > 0 && known * 2 >= self.values.len()
@@ -201,12 +224,13 @@ impl Column<'_> {
         self.values.iter().all(|value| *value == "-" || time::looks_like_time(value))
     }
 
-    fn names_maximum(&self) -> bool {
-        MAXIMUM.iter().any(|word| self.heading.contains(word))
+    fn has_maximum_heading(&self) -> bool {
+        MAXIMUM_KEYWORDS.iter().any(|word| self.heading.contains(word))
     }
 
-    /// Returns whether the heading adds to that of `other`, as "Note maximale" does to "Note".
-    fn extends(&self, other: &Column) -> bool {
+    /// Returns whether the heading contains that of `other` and more, as "Note maximale" contains "Note".
+    fn extends_heading_of(&self, other: &Column) -> bool {
+        // In German, the maximum of "Bewertung" is "Bestwertung".
         let stem = if other.heading == "bewertung" { "wertung" } else { &other.heading };
         self.heading != other.heading && stem.len() > 2 && self.heading.contains(stem)
     }
@@ -217,6 +241,7 @@ impl Column<'_> {
         Some((stem.trim(), bracket.trim_end_matches([')', '）']).trim()))
     }
 
+    /// Returns the "10.00" of a heading such as "Grade/10.00".
     fn quiz_maximum(&self) -> Option<&str> {
         let (word, maximum) = self.heading.split_once('/')?;
         let is_decimal = maximum.contains(['.', ',']) && Points::parse(maximum).is_some();

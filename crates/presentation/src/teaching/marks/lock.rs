@@ -1,4 +1,7 @@
-//! Reads a cell of the column "Grade can be changed". The structure of a worksheet cannot show which word means "yes".
+//! Parses the column "Grade can be changed" of a grading worksheet exported by the learning platform Moodle.
+//!
+//! The cells say "yes" or "no" in the site's language. Nothing else in the file shows which is which, so this module
+//! lists the translations, separated by spaces.
 
 const YES: &str = "yes ja oui sí si sì sim bai da tak ano áno taip jā jah já kyllä igen evet ya có ναι да так כן نعم بله ہاں \
     ใช่ 是 是的 はい 예";
@@ -13,7 +16,7 @@ pub(super) enum Lock {
 }
 
 impl Lock {
-    /// Returns `None` if the cell is no known word for "yes" or "no".
+    /// Parses a cell. Returns `None` if it is not a known word for "yes" or "no".
     pub fn read(can_be_changed: &str) -> Option<Lock> {
         let answer = can_be_changed.trim().to_lowercase();
         if YES.split(' ').any(|word| word == answer) {

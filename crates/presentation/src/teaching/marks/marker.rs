@@ -1,4 +1,7 @@
-//! Marks links against a challenge or a practice set, and checks whose instance each link is.
+//! Grades a single submitted link, and checks that it was made by the student who submitted it.
+//!
+//! A link encodes either a run that should solve a challenge, or a sheet of answers to a practice set. For personal
+//! homework it also carries the student's ID, which determines their *instance*: the random seed of their run.
 
 use super::words;
 use crate::teaching::homework::{Assignment, Instances, Sheet, Student, instance, student_of};
@@ -7,7 +10,7 @@ use consensus_engine::learning::practice::PracticeSet;
 use consensus_engine::learning::{Challenge, Grade, Reason};
 use consensus_engine::scenario::link::{self, Found};
 
-/// Returns the grade of the claim that the challenge is impossible, which can take a search.
+/// A callback that grades the claim that the challenge is impossible. It may run the model checker.
 pub type JudgeClaim<'a> = &'a mut dyn FnMut() -> Result<Grade, String>;
 
 /// Marks the answers to one assignment.
@@ -22,54 +25,63 @@ impl Marker {
         Marker { assignment: assignment.clone(), instances: assignment.challenge().and_then(Instances::of) }
     }
 
-    /// Marks a link, or without one the claim that the challenge is impossible. `is_own` says whether an ID is that of
-    /// the student who handed it in. Also returns whether the link belongs to this student's assignment.
-    pub fn mark(&self, link: Option<&Found>, is_own: &dyn Fn(&Student) -> bool, claim: JudgeClaim<'_>) -> (Mark, bool) {
+    /// Marks `link`, or the claim that the challenge is impossible if `link` is `None`. `is_own` tests whether an ID
+    /// belongs to the submitter.
+    ///
+    /// Returns the mark, and whether the link was made for this assignment and this student.
+    pub fn mark(
+        &self,
+        link: Option<&Found>,
+        is_own: &dyn Fn(&Student) -> bool,
+        judge_claim: JudgeClaim<'_>,
+    ) -> (Mark, bool) {
         let (mut mark, belongs) = match (&self.assignment, link) {
-            (Assignment::Challenge(challenge), Some(link)) => self.mark_run(challenge, link, claim),
-            (Assignment::Challenge(_), None) => (Mark::graded(claim()), true),
+            (Assignment::Challenge(challenge), Some(link)) => self.mark_run(challenge, link, judge_claim),
+            (Assignment::Challenge(_), None) => (Mark::graded(judge_claim()), true),
             (Assignment::Practice(set), Some(link)) => mark_sheet(set, link),
-            (Assignment::Practice(_), None) => (foreign(words::NO_SHEET.to_owned()), false),
+            (Assignment::Practice(_), None) => (foreign_mark(words::NO_SHEET.to_owned()), false),
         };
-        let other = mark.student.as_deref().and_then(|id| Student::new(id).ok()).filter(|student| !is_own(student));
-        let Some(other) = other else { return (mark, belongs) };
-        let right = mark.status == Status::Met;
-        refuse(&mut mark, words::other_id(other.id(), right));
-        if right {
+        let author = mark.student.as_deref().and_then(|id| Student::new(id).ok());
+        let Some(other) = author.filter(|student| !is_own(student)) else { return (mark, belongs) };
+        let is_correct = mark.status == Status::Met;
+        reject(&mut mark, words::other_id(other.id(), is_correct));
+        if is_correct {
             mark.status = Status::OtherId;
         }
-        // A spreadsheet would add up the points of another student.
+        // Move the score out of its usual field, so that a spreadsheet does not credit it to the wrong student.
         mark.other_score = mark.score.take();
         mark.notes.extend(mark.other_score.map(|score| words::score_for(score, other.id())));
         (mark, false)
     }
 
-    fn mark_run(&self, challenge: &Challenge, link: &Found, claim: JudgeClaim<'_>) -> (Mark, bool) {
+    /// Marks a link against a challenge. Also returns whether the link was made for that challenge.
+    fn mark_run(&self, challenge: &Challenge, link: &Found, judge_claim: JudgeClaim<'_>) -> (Mark, bool) {
         let Ok((recording, _)) = link::decode(&link.run) else {
             return match Sheet::from_link(link) {
-                Some(_) => (foreign(words::NO_RUN.to_owned()), false),
-                None => class::mark_link(challenge, link, claim),
+                Some(_) => (foreign_mark(words::NO_RUN.to_owned()), false),
+                None => class::mark_link(challenge, link, judge_claim),
             };
         };
-        let (student, seed) = (student_of(&recording.scenario), recording.scenario.seed);
+        let student = student_of(&recording.scenario);
+        let seed = recording.scenario.seed;
         let Some(instances) = &self.instances else {
-            let (mut mark, belongs) = class::mark_link(challenge, link, claim);
+            let (mut mark, belongs) = class::mark_link(challenge, link, judge_claim);
             mark.notes.extend(student.map(|student| words::not_personal(student.id())));
             return (mark, belongs);
         };
         let Some(student) = student else {
-            let (mut mark, belongs) = class::mark_link(challenge, link, claim);
+            let (mut mark, belongs) = class::mark_link(challenge, link, judge_claim);
             if belongs {
-                refuse(&mut mark, words::WITHOUT_ID.to_owned());
+                reject(&mut mark, words::WITHOUT_ID.to_owned());
                 mark.is_foreign = true;
             }
             return (mark, false);
         };
         let expected = instances.seed_of(&student);
         let accepted = if seed != expected && instances.could_be(&student, seed) { seed } else { expected };
-        let (mut mark, belongs) = class::mark_link(&instance(challenge, &student, accepted), link, claim);
-        // A class list gives such a seed to a student who would share an instance.
-        let is_spare = accepted == seed && seed > expected && instances.works(seed);
+        let (mut mark, belongs) = class::mark_link(&instance(challenge, &student, accepted), link, judge_claim);
+        // Students on a class list who would share an instance get later, spare seeds. Those need no warning.
+        let is_spare = accepted == seed && seed > expected && instances.is_usable_seed(seed);
         if seed != expected && !is_spare {
             mark.notes.push(words::other_seed(seed, expected));
         }
@@ -78,27 +90,23 @@ impl Marker {
     }
 }
 
+/// Marks a link against a practice set. Also returns whether a student made the link for that set.
 fn mark_sheet(set: &PracticeSet, link: &Found) -> (Mark, bool) {
-    let sheet = match Sheet::from_link(link).ok_or_else(|| link::decode(&link.run)) {
-        Ok(Ok(sheet)) => sheet,
-        Ok(Err(sentence)) | Err(Err(sentence)) => return (Mark::ungraded(Status::Unreadable, sentence), false),
-        Err(Ok(_)) => return (foreign(words::NO_SHEET.to_owned()), false),
+    let sheet = match Sheet::from_link(link) {
+        Some(Ok(sheet)) => sheet,
+        Some(Err(error)) => return (Mark::ungraded(Status::Unreadable, error), false),
+        None => {
+            let mark = match link::decode(&link.run) {
+                Ok(_) => foreign_mark(words::NO_SHEET.to_owned()),
+                Err(error) => Mark::ungraded(Status::Unreadable, error),
+            };
+            return (mark, false);
+        }
     };
     let (mut mark, belongs) = match &sheet.student {
-        _ if !sheet.belongs_to(set) => (foreign(words::other_set(&set.title)), false),
-        None => (foreign(words::WITHOUT_ID.to_owned()), false),
-        Some(student) => {
-            let (wrong, of) = (sheet.wrong(), set.questions.len());
-            let score = Score { right: of - wrong.len(), of };
-            let mut mark = Mark::graded(Ok(Grade { met: true, reasons: Vec::new(), interventions: 0 }));
-            if score.right < set.pass {
-                refuse(&mut mark, words::too_few(set.pass, &wrong));
-            } else if !wrong.is_empty() {
-                mark.notes.push(words::wrong_answers(&wrong));
-            }
-            (mark.score, mark.student) = (Some(score), Some(student.id().to_owned()));
-            (mark, true)
-        }
+        _ if !sheet.belongs_to(set) => (foreign_mark(words::other_set(&set.title)), false),
+        None => (foreign_mark(words::WITHOUT_ID.to_owned()), false),
+        Some(student) => (score_sheet(set, &sheet, student), true),
     };
     if sheet.set.id == set.id && !sheet.belongs_to(set) {
         mark.flag(Flag::Changed, words::SET_CHANGED);
@@ -107,16 +115,32 @@ fn mark_sheet(set: &PracticeSet, link: &Found) -> (Mark, bool) {
     (mark, belongs)
 }
 
-/// Returns the mark of an answer that was made for other homework.
-fn foreign(sentence: String) -> Mark {
+/// Counts the correct answers on a sheet, and compares them with the set's pass mark.
+fn score_sheet(set: &PracticeSet, sheet: &Sheet, student: &Student) -> Mark {
+    let wrong = sheet.wrong();
+    let total = set.questions.len();
+    let score = Score { right: total - wrong.len(), of: total };
+    let mut mark = Mark::graded(Ok(Grade { met: true, reasons: Vec::new(), interventions: 0 }));
+    if score.right < set.pass {
+        reject(&mut mark, words::too_few(set.pass, &wrong));
+    } else if !wrong.is_empty() {
+        mark.notes.push(words::wrong_answers(&wrong));
+    }
+    mark.score = Some(score);
+    mark.student = Some(student.id().to_owned());
+    mark
+}
+
+/// Returns the failing mark for an answer that was made for different homework.
+fn foreign_mark(sentence: String) -> Mark {
     let mut mark =
         Mark::graded(Ok(Grade { met: false, reasons: vec![Reason { sentence, event: None }], interventions: 0 }));
     mark.is_foreign = true;
     mark
 }
 
-/// Turns a mark into a wrong one, with `sentence` as its first reason.
-fn refuse(mark: &mut Mark, sentence: String) {
+/// Changes a graded mark to a fail, with `sentence` as its first reason.
+fn reject(mark: &mut Mark, sentence: String) {
     if let Ok(grade) = &mut mark.grade {
         grade.met = false;
         grade.reasons.insert(0, Reason { sentence, event: None });

@@ -1,4 +1,5 @@
-//! Marks the programs that a class has handed in for an exercise.
+//! Grades a programming exercise: tests each student's protocol implementation, and formats the results as a terminal
+//! table, CSV or JSON.
 
 use super::{report, terminal};
 use consensus_engine::InputError;
@@ -7,34 +8,40 @@ use consensus_workbench::submission::Submission;
 use consensus_workbench::{Exercise, Trial, TrialOptions, Verdict};
 use serde_json::{Value, json};
 
-/// A longer name does not widen the column of the names.
-const NAME_CHARS: usize = 40;
+/// The maximum width of the name column. Longer names overflow it.
+const MAX_NAME_WIDTH: usize = 40;
 
 /// The mark of a student's programs.
 #[derive(Clone, Debug)]
 pub struct ProgramMark {
     name: String,
     status: Status,
-    /// The failure, or what a pass has tried.
+    /// Why the program failed or, if it passed, what was tested.
     reason: String,
     notes: Vec<String>,
     verdict: Option<Verdict>,
 }
 
 impl ProgramMark {
-    /// Of several programs, the first one that gets furthest counts.
-    fn of(exercise: &Exercise, Submission { name, codes, error, .. }: &Submission) -> Result<ProgramMark, InputError> {
+    /// Tests every program in a submission. The one that reaches the latest test stage counts, and the first wins a
+    /// tie.
+    fn of(exercise: &Exercise, submission: &Submission) -> Result<ProgramMark, InputError> {
+        let Submission { name, codes, error, .. } = submission;
         let mut verdicts = Vec::new();
         for code in codes {
             let trial = Trial::new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
-            let mut trial = trial.map_err(|sentence| InputError::Refused(format!("{name}: {sentence}")))?;
+            let mut trial = trial.map_err(|message| InputError::Refused(format!("{name}: {message}")))?;
             verdicts.extend(trial.advance(u64::MAX).cloned());
         }
         let stage = |verdict: &Verdict| verdict.failure.as_ref().map_or(u8::MAX, |failure| failure.stage as u8);
         let verdict = verdicts.into_iter().rev().max_by_key(stage);
-        let mut notes =
-            Vec::from_iter((codes.len() > 1).then(|| format!("the best of {} programs counts", codes.len())));
-        notes.extend(verdict.as_ref().and(error.clone()));
+        let mut notes = Vec::new();
+        if codes.len() > 1 {
+            notes.push(format!("the best of {} programs counts", codes.len()));
+        }
+        if verdict.is_some() {
+            notes.extend(error.clone());
+        }
         let (status, reason) = match &verdict {
             None => (Status::Unreadable, error.clone().unwrap_or_default()),
             Some(verdict) => (if verdict.passed() { Status::Met } else { Status::NotMet }, verdict.sentence.clone()),
@@ -42,20 +49,25 @@ impl ProgramMark {
         Ok(ProgramMark { name: name.clone(), status, reason, notes, verdict })
     }
 
+    /// Joins the reason for a failure, if any, and the notes.
     fn remarks(&self) -> String {
-        let first = (!self.verdict.as_ref().is_some_and(Verdict::passed)).then_some(self.reason.as_str());
-        first.into_iter().chain(self.notes.iter().map(String::as_str)).collect::<Vec<_>>().join("; ")
+        let mut remarks = self.notes.clone();
+        if self.status != Status::Met {
+            remarks.insert(0, self.reason.clone());
+        }
+        remarks.join("; ")
     }
 }
 
-/// Marks all submissions. That takes minutes, so `print` gets the table piece by piece, with the number of marks so far.
+/// Marks all submissions. This can take minutes, so it passes each line of the result table to `print` as soon as it is
+/// ready, along with the number of submissions marked so far.
 pub fn mark(
     exercise: &Exercise,
     submissions: &[Submission],
     print: &dyn Fn(String, usize),
 ) -> Result<Vec<ProgramMark>, InputError> {
-    let names = terminal::width("name", submissions.iter().map(|submission| submission.name.as_str()));
-    let widths = [names.min(NAME_CHARS), Status::Unreadable.word().len()];
+    let name_width = terminal::width("name", submissions.iter().map(|submission| submission.name.as_str()));
+    let widths = [name_width.min(MAX_NAME_WIDTH), Status::Unreadable.word().len()];
     print(terminal::line(widths, "name", "passed", "reason"), 0);
     let mut marks = Vec::new();
     for submission in submissions {
@@ -63,15 +75,17 @@ pub fn mark(
         print(terminal::line(widths, &mark.name, mark.status.word(), &mark.remarks()), marks.len() + 1);
         marks.push(mark);
     }
-    let [passed, unreadable] =
-        [Status::Met, Status::Unreadable].map(|status| marks.iter().filter(|mark| mark.status == status).count());
+    let count = |status: Status| marks.iter().filter(|mark| mark.status == status).count();
+    let passed = count(Status::Met);
+    let unreadable = count(Status::Unreadable);
     let hint = if passed > 0 { "--json and --csv say what was tried for each pass.\n" } else { "" };
     print(format!("{passed} of {} passed, {unreadable} unreadable\n{hint}", marks.len()), marks.len());
     Ok(marks)
 }
 
-/// Returns the marks as CSV, behind the columns of their `table`, or else behind the names.
+/// Formats the marks as CSV. Each row starts with the columns of the input `table`, or with the name if there is none.
 pub fn to_csv(table: Option<&Table>, marks: &[ProgramMark]) -> String {
+    // An input table already has the names, so skip that column.
     let skipped = usize::from(table.is_some());
     let cells = |ProgramMark { name, status, reason, notes, verdict }: &ProgramMark| {
         let link = verdict.as_ref().and_then(|verdict| verdict.failure.as_ref()?.link.clone()).unwrap_or_default();
@@ -80,15 +94,20 @@ pub fn to_csv(table: Option<&Table>, marks: &[ProgramMark]) -> String {
     class::csv(table, &["Name", "Solved", "Verdict", "Notes", "Failing run"][skipped..], &mut marks.iter().map(cells))
 }
 
-/// Returns an object for each mark, with its row if the submissions are those of a `table`.
+/// Formats the marks as a JSON array. If the submissions came from a `table`, each object includes its row.
 pub fn to_json(table: Option<&Table>, marks: &[ProgramMark]) -> Value {
-    let object = |(place, ProgramMark { name, status, reason, notes, verdict }): (usize, &ProgramMark)| {
+    let to_object = |(index, mark): (usize, &ProgramMark)| {
+        let ProgramMark { name, status, reason, notes, verdict } = mark;
         let passed = *status == Status::Met;
         let mut object =
             json!({"name": name, "status": status.word(), "passed": passed, "reason": reason, "notes": notes});
-        verdict.iter().for_each(|verdict| object["verdict"] = verdict.to_json());
-        table.iter().for_each(|table| report::add_row(&mut object, table, &table.rows[place]));
+        if let Some(verdict) = verdict {
+            object["verdict"] = verdict.to_json();
+        }
+        if let Some(table) = table {
+            report::add_row(&mut object, table, &table.rows[index]);
+        }
         object
     };
-    marks.iter().enumerate().map(object).collect()
+    marks.iter().enumerate().map(to_object).collect()
 }

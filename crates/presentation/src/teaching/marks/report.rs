@@ -1,8 +1,11 @@
-//! Grades as JSON, which the command line prints and the JavaScript interface returns.
+//! Grades homework and reports the results as JSON, for the command line and the JavaScript API.
+//!
+//! A submission is usually a link that encodes the student's work. It can also be a *claim* that the challenge is
+//! impossible, which the model checker verifies. A *personal* assignment differs for each student ID.
 
 use super::marker::Marker;
 use super::marking::Marking;
-use super::spelling::agree;
+use super::spelling::ids_match;
 use super::{Class, columns, words};
 use crate::teaching::homework::{Assignment, Instances, Sheet, Source, Student, instance};
 use consensus_engine::InputError;
@@ -13,36 +16,39 @@ use consensus_engine::learning::grade::{Grade, grade, grade_claim};
 use consensus_engine::scenario::{Recording, link};
 use serde_json::{Value, json};
 
-/// Returns the assignment of a file: the one with this `id`, the only one, or the one that most links of `table` answer.
-/// An error is one sentence.
+/// Selects an assignment from `source`: the one with this `id`, the only one, or the one that most links in `table`
+/// answer.
 pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, String> {
-    let all = &source.assignments;
-    let chosen = match (id, &all[..], table) {
+    let assignments = &source.assignments;
+    let chosen = match (id, &assignments[..], table) {
         (_, [], _) => return Err(words::NOTHING_TO_MARK.to_owned()),
-        (Some(id), ..) => all.iter().find(|assignment| assignment.id() == id).cloned(),
+        (Some(id), ..) => assignments.iter().find(|assignment| assignment.id() == id).cloned(),
         (None, [only], _) => Some(only.clone()),
         (None, _, Some(table)) => {
-            let class = Class::of(table.clone(), all);
-            let chosen = (class.likely.len() == 1).then(|| class.assignment(class.likely[0]));
-            chosen.filter(|chosen| all.contains(chosen))
+            let class = Class::of(table.clone(), assignments);
+            match class.likely[..] {
+                [index] => Some(class.assignment(index)).filter(|likely| assignments.contains(likely)),
+                _ => None,
+            }
         }
         (None, _, None) => None,
     };
-    chosen.ok_or_else(|| words::choose_among(&all.iter().map(Assignment::id).collect::<Vec<_>>()))
+    chosen.ok_or_else(|| words::choose_among(&assignments.iter().map(Assignment::id).collect::<Vec<_>>()))
 }
 
-/// Chooses the assignment as [`choose`] does, and settles the columns of the table for it.
+/// Selects the assignment as [`choose`] does, and then determines the table's answer and ID columns for it.
 pub fn settle(source: &Source, id: Option<&str>, table: &mut Table) -> Result<Assignment, InputError> {
     let assignment = choose(source, id, Some(table)).map_err(InputError::Refused)?;
     columns::settle(table, &assignment);
-    table
-        .notices
-        .extend((source.assignments.len() > 1).then(|| format!("the challenge {} is marked", assignment.id())));
+    if source.assignments.len() > 1 {
+        table.notices.push(format!("the challenge {} is marked", assignment.id()));
+    }
     Ok(assignment)
 }
 
 /// Returns the link of the reference solution, for the instance of `student` if the assignment is personal.
 pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<String, InputError> {
+    // This error is returned only if the assignment turns out to be personal.
     let student =
         student.ok_or(InputError::Refused("each student has another solution; name one with --student ID".to_owned()));
     let challenge = match assignment {
@@ -54,35 +60,41 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
     }
     let solved = match Instances::of(challenge) {
         Some(instances) if !challenge.handout => {
-            student.map(|own| instance(challenge, &own, instances.seed_of(&own)).solved())?
+            let student = student?;
+            instance(challenge, &student, instances.seed_of(&student)).solved()
         }
         _ => challenge.solved(),
     };
     solved.and_then(|solved| link::encode(&solved)).map_err(InputError::Refused)
 }
 
-/// Grades one submission: a text with a link, a scenario, or the word [`CLAIM`]. Without a `student`, a personal link
-/// counts for the ID that it carries. An error is one sentence.
+/// Grades one submission: a text with a link, a scenario file, or the word [`CLAIM`]. If `student` is `None`, accepts
+/// whichever ID the link carries.
 pub fn grade_one(
     assignment: &Assignment,
     text: &str,
     student: Option<&Student>,
     threads: usize,
 ) -> Result<Value, String> {
-    let found = if link::in_file(text) { link::best(text) } else { None };
-    let mut searched = None;
+    let submitted_link = if link::in_file(text) { link::best(text) } else { None };
+    let mut search_summary = None;
     let mark = match assignment {
-        Assignment::Challenge(challenge) if found.is_none() && !text.trim().eq_ignore_ascii_case(CLAIM) => {
-            Mark::graded(Ok(grade(challenge, &Recording::from_file(text.as_bytes())?.0)))
+        Assignment::Challenge(challenge) if submitted_link.is_none() && !text.trim().eq_ignore_ascii_case(CLAIM) => {
+            let (recording, _) = Recording::from_file(text.as_bytes())?;
+            Mark::graded(Ok(grade(challenge, &recording)))
         }
         _ => {
-            let is_own = |named: &Student| student.is_none_or(|student| agree(student.id(), named.id()));
-            Marker::new(assignment).mark(found.as_ref(), &is_own, &mut || examine(assignment, threads, &mut searched)).0
+            let is_own = |named: &Student| student.is_none_or(|student| ids_match(student.id(), named.id()));
+            let mut judge_claim = || check_claim(assignment, threads, &mut search_summary);
+            let (mark, _) = Marker::new(assignment).mark(submitted_link.as_ref(), &is_own, &mut judge_claim);
+            mark
         }
     };
-    mark.grade.as_ref().map_err(Clone::clone)?;
+    if let Err(error) = &mark.grade {
+        return Err(error.clone());
+    }
     let mut report = grade_json(&mark);
-    if let Some(sentence) = searched {
+    if let Some(sentence) = search_summary {
         report["searched"] = sentence.into();
     }
     if !mark.notes.is_empty() {
@@ -91,11 +103,14 @@ pub fn grade_one(
     Ok(report)
 }
 
-/// Marks all rows, and calls `advanced` after each. All claims have the same grade, so the checker searches at most once.
-pub fn mark_table(assignment: &Assignment, table: &Table, threads: usize, advanced: &dyn Fn()) -> Vec<Mark> {
-    let (mut marking, mut claim) = (Marking::new(assignment, table), None);
-    while marking.advance(table, &mut || claim.get_or_insert_with(|| examine(assignment, threads, &mut None)).clone()) {
-        advanced();
+/// Marks all rows, and calls `on_progress` after each. All claims have the same grade, so the checker searches at most
+/// once.
+pub fn mark_table(assignment: &Assignment, table: &Table, threads: usize, on_progress: &dyn Fn()) -> Vec<Mark> {
+    let mut marking = Marking::new(assignment, table);
+    let mut claim_grade = None;
+    let mut judge_claim = || claim_grade.get_or_insert_with(|| check_claim(assignment, threads, &mut None)).clone();
+    while marking.advance(table, &mut judge_claim) {
+        on_progress();
     }
     marking.marks().to_vec()
 }
@@ -123,22 +138,22 @@ pub(super) fn add_row(object: &mut Value, table: &Table, row: &Row) {
     object["cells"] = cells.map(|(column, text)| json!({"column": column, "text": text})).collect();
 }
 
-/// Returns the numbers of the columns that are taken for each role, from 1.
+/// Returns the one-based numbers of the columns used for the ID, the name and the answer.
 pub fn columns_json(table: &Table) -> Value {
     let numbers = |role| table.taken(role).iter().map(|column| column + 1).collect::<Vec<_>>();
     json!({"id": numbers(Role::Id), "name": numbers(Role::Name), "answer": numbers(Role::Answer)})
 }
 
-/// Judges the claim that the assignment is impossible. If it is met, `searched` gets the bounds of the search.
-fn examine(assignment: &Assignment, threads: usize, searched: &mut Option<String>) -> Result<Grade, String> {
+/// Grades the claim that the assignment is impossible. If it holds, stores the search's bounds in `search_summary`.
+fn check_claim(assignment: &Assignment, threads: usize, search_summary: &mut Option<String>) -> Result<Grade, String> {
     let Assignment::Challenge(challenge) = assignment else { return Err(words::NO_SHEET.to_owned()) };
     let Some(claim) = Claim::of(challenge)? else { return grade_claim(challenge, threads) };
     let verdict = claim.examine(&challenge.scenario, threads)?;
-    *searched = verdict.met.then(|| verdict.sentence.clone());
+    *search_summary = verdict.met.then(|| verdict.sentence.clone());
     Ok(verdict.into())
 }
 
-/// Returns the grade of a mark. A mark without a grade has the cause as its only reason.
+/// Converts a mark's grade to JSON. A grading error becomes a failing grade with the error as its only reason.
 fn grade_json(mark: &Mark) -> Value {
     let mut object = match &mark.grade {
         Ok(grade) => json!(grade),

@@ -1,38 +1,43 @@
-//! Whether a student has submitted again since being graded. Only that lets a mark replace a grade unasked, so it takes a
-//! proof: the two times of a worksheet, or Moodle's own words. The shape of a status proves nothing, because Moodle also
-//! appends locks, extensions and states of a marking workflow.
+//! Detects from a row of a Moodle grading worksheet whether the student has resubmitted since being graded.
+//!
+//! Only a resubmission lets a new mark replace a grade automatically, so the evidence must be certain: either the two
+//! timestamps or a known phrase in the status. An unknown suffix of the status is not enough, because Moodle also
+//! appends text for locks, extensions and workflow states.
 
 use super::time;
 use std::cmp::Ordering;
 
-/// The ends of a status by which Moodle says so in English.
+/// The status suffixes with which Moodle reports a resubmission in English.
 const RESUBMITTED: &[&str] =
     &["graded - resubmitted", "graded - follow-up submission received", "graded - follow up submission received"];
 
 /// What a row shows about a resubmission.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Resubmission {
-    Proven,
+    /// The submission is newer than the grade.
+    Confirmed,
     /// The submission is older than the grade.
-    Excluded,
+    RuledOut,
     Unknown,
 }
 
 impl Resubmission {
-    /// Reads the times at which the submission and the grade were last modified. `is_stated`: whether the status
-    /// [says](is_stated_in) that the student has resubmitted. Moodle compares seconds, which the times do not show.
-    pub fn of(times: Option<[&str; 2]>, is_stated: bool) -> Resubmission {
+    /// Compares the modification `times` of the submission and the grade, in that order.
+    ///
+    /// Falls back to the status if the times are unreadable or equal. Moodle compares seconds, but exports only
+    /// minutes.
+    pub fn of(times: Option<[&str; 2]>, status_says_resubmitted: bool) -> Resubmission {
         match times.and_then(|[submitted, graded]| time::compare(submitted, graded)) {
-            Some(Ordering::Greater) => Resubmission::Proven,
-            Some(Ordering::Less) => Resubmission::Excluded,
-            _ if is_stated => Resubmission::Proven,
+            Some(Ordering::Greater) => Resubmission::Confirmed,
+            Some(Ordering::Less) => Resubmission::RuledOut,
+            _ if status_says_resubmitted => Resubmission::Confirmed,
             _ => Resubmission::Unknown,
         }
     }
 }
 
-/// Returns whether a status says in known words that the student has resubmitted.
+/// Returns whether `status` contains a known phrase for a resubmission.
 pub(super) fn is_stated_in(status: &str) -> bool {
     let status = status.to_lowercase();
-    RESUBMITTED.iter().any(|words| status.contains(words))
+    RESUBMITTED.iter().any(|phrase| status.contains(phrase))
 }

@@ -1,12 +1,14 @@
-//! Finds the rows to which the ID in a link belongs. The column of the IDs decides. An ID that it lacks can be another
-//! one of a student's own: an e-mail address, a login or a number that only this student has.
+//! Matches the student ID in a submitted link to the rows of a class's table.
+//!
+//! The table's ID column is searched first. If it has no match, the other identifying columns (e-mail address, login,
+//! student number) are searched, and a match there counts if it is unique to one student.
 
 use super::spelling::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
 use indexmap::IndexMap;
 
-/// Of the usual headings for a student, those of an ID have the word "ID" or one of these. Names and groups have none.
+/// Substrings that mark a heading as that of an ID rather than a name or a group. The word "ID" is checked separately.
 const ID_STEMS: &[&str] = &[
     "mail",
     "courriel",
@@ -25,131 +27,145 @@ const ID_STEMS: &[&str] = &[
     "anmelde",
 ];
 
-/// A shorter number can be a form's count of its responses.
-const LEAST_DIGITS: usize = 4;
+/// The minimum length of a numeric ID. A shorter number could be a form's response counter.
+const MIN_ID_DIGITS: usize = 4;
 
-/// The IDs of a table.
+/// An index from student IDs to the rows of a table.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Roster {
-    /// The cell of each row in the column of the IDs.
-    main: Cells,
-    /// The cells of all columns with the students' own IDs.
-    others: Cells,
+    /// The cells of the ID column, one per row.
+    primary: IdIndex,
+    /// The cells of all columns that identify the student.
+    alternative: IdIndex,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Cell {
+struct IdCell {
     row: usize,
     id: String,
     /// Whether any cell of the row has an e-mail address.
-    has_address: bool,
+    row_has_email: bool,
 }
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-struct Cells {
-    all: Vec<Cell>,
-    /// The places of the cells that an ID with this key may name.
+struct IdIndex {
+    cells: Vec<IdCell>,
+    /// Indexes into `cells`, by normalized ID.
     by_key: IndexMap<String, Vec<usize>>,
 }
 
-impl Cells {
-    fn add(&mut self, cell: Cell) {
-        keys(&cell.id).into_iter().for_each(|key| self.by_key.entry(key).or_default().push(self.all.len()));
-        self.all.push(cell);
+impl IdIndex {
+    fn add(&mut self, cell: IdCell) {
+        for key in keys(&cell.id) {
+            self.by_key.entry(key).or_default().push(self.cells.len());
+        }
+        self.cells.push(cell);
     }
 
-    /// Returns the cells that can have the ID of a student, in the order of their rows.
-    fn close_to(&self, student: &Student) -> Vec<(Closeness, &Cell)> {
-        let own = keys(student.id());
-        let mut places: Vec<usize> = own.iter().filter_map(|key| self.by_key.get(key)).flatten().copied().collect();
-        places.sort();
-        places.dedup();
-        let close = |place: usize| {
-            let cell = &self.all[place];
-            // Addresses at two hosts are two students, even if the row's ID is a login.
-            let found =
-                closeness(student.id(), &cell.id).filter(|found| !(cell.has_address && *found == Closeness::Login))?;
-            Some((found, cell))
+    /// Returns the cells that match the student's ID and how closely, in row order.
+    fn find_matches(&self, student: &Student) -> Vec<(Closeness, &IdCell)> {
+        let student_keys = keys(student.id());
+        let mut indexes: Vec<usize> =
+            student_keys.iter().filter_map(|key| self.by_key.get(key)).flatten().copied().collect();
+        indexes.sort();
+        indexes.dedup();
+        let match_cell = |index: usize| {
+            let cell = &self.cells[index];
+            let quality = closeness(student.id(), &cell.id)?;
+            // If the row has its own e-mail address, a matching login is not enough: the domains may differ.
+            if cell.row_has_email && quality == Closeness::Login {
+                return None;
+            }
+            Some((quality, cell))
         };
-        places.into_iter().filter_map(close).collect()
+        indexes.into_iter().filter_map(match_cell).collect()
     }
 }
 
 impl Roster {
     pub fn of(table: &Table) -> Roster {
-        let (mut main, mut others) = (Cells::default(), Cells::default());
-        for (place, (row, ids)) in with_own_ids(table).enumerate() {
-            let has_address = row.cells.iter().any(|cell| cell.contains('@'));
-            let cell = |id: &str| Cell { row: place, id: id.to_owned(), has_address };
-            main.add(cell(&row.id));
-            ids.into_iter().for_each(|id| others.add(cell(id)));
+        let mut primary = IdIndex::default();
+        let mut alternative = IdIndex::default();
+        for (index, (row, ids)) in rows_with_ids(table).enumerate() {
+            let row_has_email = row.cells.iter().any(|cell| cell.contains('@'));
+            let cell = |id: &str| IdCell { row: index, id: id.to_owned(), row_has_email };
+            primary.add(cell(&row.id));
+            for id in ids {
+                alternative.add(cell(id));
+            }
         }
-        Roster { main, others }
+        Roster { primary, alternative }
     }
 
     /// Returns the ID of a row. It can be empty.
     pub fn id(&self, row: usize) -> &str {
-        &self.main.all[row].id
+        &self.primary.cells[row].id
     }
 
-    /// Returns the places of the rows of a student. Of rows with similar IDs, such as `mali` and `m.ali`, those with the
-    /// closest spelling count. If different IDs are equally close, the student has no row.
+    /// Returns the indexes of the student's rows. Among similar IDs, such as `mali` and `m.ali`, the closest spelling
+    /// wins. Returns no rows if different IDs are equally close.
     pub fn rows_of(&self, student: &Student) -> Vec<usize> {
-        let mut close = self.main.close_to(student);
-        let Some(best) = close.iter().map(|(found, _)| *found).max() else { return self.rows_by_other_id(student) };
-        close.retain(|(found, _)| *found == best);
-        let is_one_id = best == Closeness::Equal || close.iter().all(|(_, cell)| same_id(&close[0].1.id, &cell.id));
-        if is_one_id { close.into_iter().map(|(_, cell)| cell.row).collect() } else { Vec::new() }
+        let mut matches = self.primary.find_matches(student);
+        let Some(best) = matches.iter().map(|(quality, _)| *quality).max() else {
+            return self.rows_by_other_id(student);
+        };
+        matches.retain(|(quality, _)| *quality == best);
+        let (_, first) = matches[0];
+        let is_unambiguous = best == Closeness::Equal || matches.iter().all(|(_, cell)| same_id(&first.id, &cell.id));
+        if is_unambiguous { matches.into_iter().map(|(_, cell)| cell.row).collect() } else { Vec::new() }
     }
 
-    /// Returns whether the column of the IDs lacks the ID of a student.
+    /// Returns whether nothing in the ID column matches the student's ID.
     pub fn lacks(&self, student: &Student) -> bool {
-        self.main.close_to(student).is_empty()
+        self.primary.find_matches(student).is_empty()
     }
 
-    /// Returns the rows that have the ID in another column, if they are all of one student.
+    /// Returns the rows that have the ID in another column, provided that they all belong to one student.
     fn rows_by_other_id(&self, student: &Student) -> Vec<usize> {
-        let mut rows: Vec<usize> = self.others.close_to(student).into_iter().map(|(_, cell)| cell.row).collect();
+        let mut rows: Vec<usize> =
+            self.alternative.find_matches(student).into_iter().map(|(_, cell)| cell.row).collect();
         rows.dedup();
         let is_one_student = rows.iter().skip(1).all(|row| same_id(self.id(rows[0]), self.id(*row)));
         if is_one_student { rows } else { Vec::new() }
     }
 }
 
-/// Returns the best status of each student. Rows are attempts of one student if they have the same e-mail address, or
-/// else the same name and IDs. Without an ID they could be namesakes, so each counts by itself. An address under an
-/// unknown heading can be a tutor's, and joins nothing.
-pub fn standings(table: &Table, marks: &[Mark]) -> Vec<Status> {
+/// Returns the status of each student's best attempt.
+///
+/// Rows belong to one student if they have the same e-mail address, or else the same name and IDs. Rows without an ID
+/// are never merged, because two students can share a name. An address under an unknown heading is ignored, because it
+/// could be a tutor's.
+pub fn best_status_per_student(table: &Table, marks: &[Mark]) -> Vec<Status> {
     let mut attempts: IndexMap<String, Vec<usize>> = IndexMap::new();
-    for (place, (row, ids)) in with_own_ids(table).enumerate().take(marks.len()) {
+    for (index, (row, ids)) in rows_with_ids(table).enumerate().take(marks.len()) {
         let key = match ids.iter().find(|id| id.contains('@')) {
             Some(address) => (*address).to_owned(),
-            None if ids.is_empty() => place.to_string(),
+            None if ids.is_empty() => index.to_string(),
             None => format!("{}\n{}", row.name, ids.join("\n")),
         };
-        attempts.entry(key.to_lowercase()).or_default().push(place);
+        attempts.entry(key.to_lowercase()).or_default().push(index);
     }
     let rank = |status: &Status| (*status == Status::Met, *status == Status::OtherId);
-    attempts.values().filter_map(|places| places.iter().map(|place| marks[*place].status).max_by_key(rank)).collect()
+    attempts.values().filter_map(|indexes| indexes.iter().map(|index| marks[*index].status).max_by_key(rank)).collect()
 }
 
-/// Returns each row with the IDs that are its student's own.
-fn with_own_ids(table: &Table) -> impl Iterator<Item = (&Row, Vec<&str>)> {
-    let columns: Vec<usize> = (0..table.columns.len()).filter(|column| has_own_ids(table, *column)).collect();
+/// Pairs each row with all the IDs of its student.
+fn rows_with_ids(table: &Table) -> impl Iterator<Item = (&Row, Vec<&str>)> {
+    let columns: Vec<usize> = (0..table.columns.len()).filter(|column| is_student_id_column(table, *column)).collect();
     table.rows.iter().map(move |row| {
         let cells = columns.iter().filter_map(|column| row.cells.get(*column));
-        (row, cells.map(String::as_str).filter(|text| is_an_id(text)).collect())
+        (row, cells.map(String::as_str).filter(|text| is_plausible_id(text)).collect())
     })
 }
 
-/// Returns whether the heading of one of [`Table::columns`] asks for an ID of the student, and of no other person.
-fn has_own_ids(table: &Table, column: usize) -> bool {
+/// Returns whether a column's heading refers to an ID of the student, rather than of a partner or a tutor.
+fn is_student_id_column(table: &Table, column: usize) -> bool {
     let heading = table.columns[column].replace("ID", " id").to_lowercase();
     let is_for_ids = |word: &str| word == "id" || ID_STEMS.iter().any(|stem| word.contains(stem));
-    table.identifies(column) && heading.split(|letter: char| !letter.is_alphanumeric()).any(is_for_ids)
+    table.identifies(column) && heading.split(|character: char| !character.is_alphanumeric()).any(is_for_ids)
 }
 
-/// Returns whether a text is one that a student would enter. Moodle's "Participant 4710" is not.
-fn is_an_id(text: &str) -> bool {
-    !text.contains(' ') && (text.len() >= LEAST_DIGITS || text.contains(char::is_alphabetic))
+/// Returns whether a student might enter `text` as their ID. This excludes Moodle's "Participant 4710".
+fn is_plausible_id(text: &str) -> bool {
+    !text.contains(' ') && (text.len() >= MIN_ID_DIGITS || text.contains(char::is_alphabetic))
 }

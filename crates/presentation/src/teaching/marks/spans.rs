@@ -1,12 +1,15 @@
-//! Finds where the cells of a CSV file stand in its text, which readers of CSV do not tell.
+//! Finds the byte range of each cell in a CSV file, so that a cell can be replaced without rewriting the rest. CSV
+//! libraries do not report these ranges.
 
 use std::ops::Range;
 
-/// A record that is not empty.
+const BYTE_ORDER_MARK: char = '\u{feff}';
+
+/// The location of one CSV record.
 pub struct Record {
-    /// The line on which it begins, from 1.
+    /// The one-based number of the line on which the record starts.
     pub line: usize,
-    /// The bytes of each cell, with its quotes.
+    /// The byte range of each cell, including its quotes.
     pub cells: Vec<Range<usize>>,
 }
 
@@ -17,31 +20,39 @@ impl Record {
     }
 }
 
-/// Returns the records of a text.
+/// Returns the non-empty records of a CSV text.
 pub fn records(text: &str, separator: u8) -> impl Iterator<Item = Record> {
     let bytes = text.as_bytes();
-    let (mut at, mut line) = (text.len() - text.trim_start_matches('\u{feff}').len(), 1);
-    let next = move || {
+    let mut offset = text.len() - text.trim_start_matches(BYTE_ORDER_MARK).len();
+    let mut line = 1;
+    let next_record = move || {
+        if offset >= bytes.len() {
+            return None;
+        }
         let mut record = Record { line, cells: Vec::new() };
-        let (mut start, mut is_quoted) = (at, false);
-        bytes.get(at)?;
-        while let Some(&byte) = bytes.get(at) {
-            let is_break = matches!(byte, b'\r' | b'\n');
-            let length = if bytes[at..].starts_with(b"\r\n") { 2 } else { 1 };
-            line += usize::from(is_break);
-            // A doubled quote closes the quotes and opens them again.
-            is_quoted ^= byte == b'"' && bytes[start] == b'"';
-            at += length;
-            if !is_quoted && (is_break || byte == separator) {
-                record.cells.push(start..at - length);
-                start = at;
-                if is_break {
+        let mut cell_start = offset;
+        let mut in_quotes = false;
+        while let Some(&byte) = bytes.get(offset) {
+            let is_line_break = matches!(byte, b'\r' | b'\n');
+            let length = if bytes[offset..].starts_with(b"\r\n") { 2 } else { 1 };
+            if is_line_break {
+                line += 1;
+            }
+            // Quotes matter only in a cell that starts with one. An escaped quote ("") toggles the state twice.
+            if byte == b'"' && bytes[cell_start] == b'"' {
+                in_quotes = !in_quotes;
+            }
+            offset += length;
+            if !in_quotes && (is_line_break || byte == separator) {
+                record.cells.push(cell_start..offset - length);
+                cell_start = offset;
+                if is_line_break {
                     return Some(record);
                 }
             }
         }
-        record.cells.push(start..at);
+        record.cells.push(cell_start..offset);
         Some(record)
     };
-    std::iter::from_fn(next).filter(|record| record.cells.iter().any(|cell| !cell.is_empty()))
+    std::iter::from_fn(next_record).filter(|record| record.cells.iter().any(|cell| !cell.is_empty()))
 }

@@ -1,72 +1,77 @@
-//! Compares the ID that a student has entered with the one in a table.
+//! Fuzzy matching of student IDs and names, to compare what a student has typed with the cells of a class's table.
 
 use crate::teaching::homework::id_key;
 use consensus_engine::learning::class::id_within;
 
-/// How well an entered ID agrees with a cell. A later case agrees better.
+/// How closely an entered ID matches a cell, ordered from the weakest match to the strongest.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Closeness {
-    /// The ID is an e-mail address, and the cell has its part before the `@`.
+    /// The student entered `ali@example.org`, and the cell is `ali`.
     Login,
     /// They differ in accents, or one of them leaves out punctuation.
     Similar,
-    /// The ID is the part of the cell's address before the `@`.
+    /// The student entered `ali`, and the cell is `ali@example.org`.
     Address,
     /// They differ at most in case, or they are the same number.
     Equal,
 }
 
-/// Returns the keys under which a text can agree with another.
+/// Returns the normalized lookup keys of `text`. Two texts can match only if they share a key.
 pub fn keys(text: &str) -> Vec<String> {
-    let forms = forms(text).flat_map(|form| [Some(form), login(form)]).flatten();
-    forms.map(id_key).filter(|key| !key.is_empty()).collect()
+    let candidates = id_candidates(text).flat_map(|candidate| [Some(candidate), login(candidate)]).flatten();
+    candidates.map(id_key).filter(|key| !key.is_empty()).collect()
 }
 
-/// Returns how well the `entered` ID agrees with a cell, or `None` if they name different people.
+/// Returns how closely the `entered` ID matches a cell, or `None` if they identify different people.
 pub fn closeness(entered: &str, cell: &str) -> Option<Closeness> {
-    let with_form = |form: &str| {
-        let by_address = || compare(entered, login(form)?).map(|found| found.min(Closeness::Address));
-        let by_login = || compare(login(entered)?, form).map(|_| Closeness::Login);
-        compare(entered, form).or_else(by_address).or_else(by_login)
+    let match_candidate = |candidate: &str| {
+        let by_address = || compare(entered, login(candidate)?).map(|quality| quality.min(Closeness::Address));
+        let by_login = || compare(login(entered)?, candidate).map(|_| Closeness::Login);
+        compare(entered, candidate).or_else(by_address).or_else(by_login)
     };
-    forms(cell).filter_map(with_form).max()
+    id_candidates(cell).filter_map(match_candidate).max()
 }
 
 /// Returns whether two spellings can be the same ID.
-pub fn agree(one: &str, other: &str) -> bool {
-    compare(one, other).is_some()
+pub fn ids_match(left: &str, right: &str) -> bool {
+    compare(left, right).is_some()
 }
 
 /// Returns whether two cells have the same ID for certain: they differ at most in case and accents.
-pub fn same_id(one: &str, other: &str) -> bool {
-    let punctuation = |id: &str| (breaks(id), id.replace(|letter: char| !letter.is_ascii_punctuation(), ""));
-    agree(one, other) && punctuation(one) == punctuation(other)
+pub fn same_id(left: &str, right: &str) -> bool {
+    let punctuation =
+        |id: &str| (separator_offsets(id), id.replace(|character: char| !character.is_ascii_punctuation(), ""));
+    ids_match(left, right) && punctuation(left) == punctuation(right)
 }
 
-/// Returns whether two rows can be named after the same person: "Mira O." and "Okafor, Mira" can.
-pub fn same_name(one: &str, other: &str) -> bool {
+/// Returns whether two names could belong to the same person, as "Mira O." and "Okafor, Mira" could.
+pub fn same_name(left: &str, right: &str) -> bool {
     let words =
         |name: &str| -> Vec<String> { name.split([' ', ',']).map(id_key).filter(|word| !word.is_empty()).collect() };
-    let (one, other) = (words(one), words(other));
-    let shortens = |short: &[String], long: &[String]| {
-        let has =
-            |word: &String| long.iter().any(|own| own == word || word.chars().count() == 1 && own.starts_with(word));
-        short.iter().all(has)
-    };
-    shortens(&one, &other) || shortens(&other, &one)
+    let left = words(left);
+    let right = words(right);
+    abbreviates(&left, &right) || abbreviates(&right, &left)
 }
 
-/// Returns whether the `entered` ID consists of words of a row's `name`, in any order. Numbers and the row's `id` are no
-/// such words.
+/// Returns whether each word of `short` is a word of `full`, or the initial of one.
+fn abbreviates(short: &[String], full: &[String]) -> bool {
+    short.iter().all(|word| {
+        let is_initial = word.chars().count() == 1;
+        full.iter().any(|full_word| full_word == word || (is_initial && full_word.starts_with(word)))
+    })
+}
+
+/// Returns whether the `entered` ID consists of words from a row's `name`, in any order. Ignores words of the name that
+/// contain digits or equal the row's `id`.
 pub fn is_in_name(entered: &str, name: &str, id: &str) -> bool {
-    let is_word = |key: &String| *key != id_key(id) && !key.contains(|letter: char| letter.is_ascii_digit());
-    let own: Vec<String> = name.split([' ', ',']).map(id_key).filter(is_word).collect();
-    let mut words = entered.split([' ', ',', '.', '_']).map(id_key).filter(|word| !word.is_empty());
-    own.concat() == id_key(entered) || words.all(|word| own.contains(&word))
+    let is_word = |key: &String| *key != id_key(id) && !key.contains(|character: char| character.is_ascii_digit());
+    let name_words: Vec<String> = name.split([' ', ',']).map(id_key).filter(is_word).collect();
+    let mut entered_words = entered.split([' ', ',', '.', '_']).map(id_key).filter(|word| !word.is_empty());
+    name_words.concat() == id_key(entered) || entered_words.all(|word| name_words.contains(&word))
 }
 
-/// Returns the cell, and the number or address within it.
-fn forms(cell: &str) -> impl Iterator<Item = &str> {
+/// Returns the whole cell, followed by the number or e-mail address inside it, if any.
+fn id_candidates(cell: &str) -> impl Iterator<Item = &str> {
     [Some(cell), id_within(cell)].into_iter().flatten()
 }
 
@@ -74,29 +79,30 @@ fn login(address: &str) -> Option<&str> {
     address.split_once('@').map(|(login, _)| login)
 }
 
-fn compare(one: &str, other: &str) -> Option<Closeness> {
-    let key = id_key(one);
-    if key.is_empty() || key != id_key(other) {
+fn compare(left: &str, right: &str) -> Option<Closeness> {
+    let key = id_key(left);
+    if key.is_empty() || key != id_key(right) {
         return None;
     }
-    if key.bytes().all(|byte| byte.is_ascii_digit()) || one.to_lowercase() == other.to_lowercase() {
+    if key.bytes().all(|byte| byte.is_ascii_digit()) || left.to_lowercase() == right.to_lowercase() {
         return Some(Closeness::Equal);
     }
-    // A person leaves out a dot, but does not move it: `m.ali` and `ma.li` are two people.
-    let (one, other) = (breaks(one), breaks(other));
-    let within = |few: &[usize], many: &[usize]| few.iter().all(|place| many.contains(place));
-    (within(&one, &other) || within(&other, &one)).then_some(Closeness::Similar)
+    // A student may omit a dot, but would not move it: `m.ali` and `ma.li` are different people.
+    let left = separator_offsets(left);
+    let right = separator_offsets(right);
+    let is_subset = |subset: &[usize], set: &[usize]| subset.iter().all(|offset| set.contains(offset));
+    if is_subset(&left, &right) || is_subset(&right, &left) { Some(Closeness::Similar) } else { None }
 }
 
-/// Returns the places of punctuation and spaces between two letters, as the numbers of characters behind them.
-fn breaks(id: &str) -> Vec<usize> {
-    let is_break = |letter: char| letter.is_whitespace() || letter.is_ascii_punctuation();
-    let between_letters = |at: &usize| {
-        let (before, behind) = id.split_at(*at);
-        !before.trim_end_matches(is_break).ends_with(|letter: char| letter.is_ascii_digit())
+/// Returns where punctuation or a space separates two letters, in characters from the end of the normalized ID.
+fn separator_offsets(id: &str) -> Vec<usize> {
+    let is_separator = |character: char| character.is_whitespace() || character.is_ascii_punctuation();
+    let between_letters = |offset: &usize| {
+        let (before, after) = id.split_at(*offset);
+        !before.trim_end_matches(is_separator).ends_with(|character: char| character.is_ascii_digit())
             && !id_key(before).is_empty()
-            && behind.trim_start_matches(is_break).starts_with(char::is_alphabetic)
+            && after.trim_start_matches(is_separator).starts_with(char::is_alphabetic)
     };
-    let places = id.match_indices(is_break).map(|(at, _)| at).filter(between_letters);
-    places.map(|at| id_key(&id[at..]).chars().count()).collect()
+    let offsets = id.match_indices(is_separator).map(|(offset, _)| offset).filter(between_letters);
+    offsets.map(|offset| id_key(&id[offset..]).chars().count()).collect()
 }

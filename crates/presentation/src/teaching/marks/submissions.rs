@@ -1,33 +1,37 @@
-//! What a table says about each submission besides its answer: whether it was submitted, and when.
+//! Reads the status and the time of each submission from a table exported by a learning platform such as Moodle. Uses
+//! them to flag drafts, late answers, and submissions that lack the link which encodes the student's work.
+//!
+//! A Moodle *status* is a *state* followed by optional notes, as in "Submitted for grading - 4 secs late - Graded".
 
 use super::layout::Layout;
 use super::time::{self, Readings, Time};
-use super::{SAMPLE_LINKS, resubmission, title_in, words};
+use super::{SAMPLE_LINKS, challenge_title, resubmission, words};
 use crate::teaching::homework::Sheet;
 use consensus_engine::InputError;
 use consensus_engine::learning::class::{Flag, Mark, Role, Row, Status, Table, named_challenge};
 use std::collections::BTreeSet;
 
-// These lists are separated by bars.
+// The keywords in these lists are separated by `|`.
 
 /// The headings of the column with the status, in Moodle's usual languages.
-const STATUS: &str =
+const STATUS_HEADINGS: &str =
     "status|state|submission status|statut|état|estado|stato|stav|tila|статус|ステータス|状态|狀態|상태";
-/// Parts of the status of an assignment or a quiz that was not submitted.
-const UNSUBMITTED: &str = "draft|in progress|never submitted|not submitted|overdue|reopened|entwurf|in bearbeitung|\
+/// Substrings of the status of an assignment or a quiz that was not submitted.
+const DRAFT_KEYWORDS: &str = "draft|in progress|never submitted|not submitted|overdue|reopened|entwurf|in bearbeitung|\
     brouillon|en cours|borrador|en curso|bozza|rascunho|kladwerk|черновик|草稿|下書き";
-/// Parts of a heading over the times of submission.
-const SUBMITTED_AT: &str =
+/// Substrings of the heading of the submission times.
+const SUBMISSION_TIME_KEYWORDS: &str =
     "submi|complet|finish|timestamp|accessed|abgabe|beendet|zeitstempel|remis|termin|entrega|finaliz";
-/// Parts of a heading over other times.
-const OTHER_TIME: &str = "grade|start|due|deadline|birth|bewert|begonnen|geburt|note|commenc|calific|comenz|iniz";
+/// Substrings of the headings of other times, such as the due date.
+const OTHER_TIME_KEYWORDS: &str =
+    "grade|start|due|deadline|birth|bewert|begonnen|geburt|note|commenc|calific|comenz|iniz";
 
-/// A submission to an assignment is new, a draft, submitted or reopened.
+/// Moodle has four submission states: new, draft, submitted and reopened.
 const MAX_STATES: usize = 4;
 
-const LAST_MINUTE: u32 = 24 * 60 - 1;
+const LAST_MINUTE_OF_DAY: u32 = 24 * 60 - 1;
 
-/// The submissions of a table.
+/// The status and the time of each submission in a table.
 #[derive(Clone, PartialEq, Eq)]
 pub struct Submissions {
     pub(super) rows: Vec<Submission>,
@@ -44,11 +48,13 @@ pub(super) struct Submission {
     /// Whether the status says that the student has submitted again after being graded.
     pub states_resubmission: bool,
     has_text: bool,
-    /// The status, if it is that of a draft.
+    /// The state, if the submission is a draft.
     draft: Option<String>,
     /// The part of the status that says how late the answer is.
     late: Option<String>,
+    /// The submission time as written in the table.
     time: String,
+    /// The possible interpretations of `time`.
     readings: Readings,
 }
 
@@ -57,44 +63,43 @@ impl Submissions {
     pub fn of(table: &Table) -> Submissions {
         let layout = Layout::of_table(table);
         let worksheet = layout.as_ref().filter(|layout| layout.is_complete);
-        let named_status =
-            table.columns.iter().position(|heading| STATUS.split('|').any(|word| word == heading.to_lowercase()));
+        let named_status = table
+            .columns
+            .iter()
+            .position(|heading| STATUS_HEADINGS.split('|').any(|word| word == heading.to_lowercase()));
         let status_column = named_status.or_else(|| status_by_shape(table, worksheet?));
         let time_column = time_column(table, layout.as_ref());
-        let is_draft = |state: &str| has(state, UNSUBMITTED) || worksheet.is_some() && has_draft_shape(state);
-        let state = |row| parts(cell(row, status_column)).next();
-        // A file leaves no text. In any language, its row has the same status as one with a link.
-        let mut submitted: Vec<&str> = Vec::new();
-        for own in table.rows.iter().filter(|row| row.links().next().is_some()).filter_map(state) {
-            submitted.extend((!submitted.contains(&own)).then_some(own));
-        }
-        let times: Vec<Readings> = table.rows.iter().map(|row| time::read(cell(row, time_column), 0)).collect();
-        // One date such as 13/4/2026 shows the order in all others.
-        let fits = [0, 1].map(|order| times.iter().all(|own| own[order].is_some() || own[1 - order].is_none()));
-        // In a plain list, the cell for the link also has the name.
-        let has_names = table.taken(Role::Answer).iter().any(|column| table.taken(Role::Name).contains(column));
-        let submission = |(row, readings): (_, Readings)| {
+        let is_draft =
+            |state: &str| contains_keyword(state, DRAFT_KEYWORDS) || (worksheet.is_some() && has_draft_shape(state));
+        // An uploaded file leaves no text in the table, but its row has the same state as the rows with a link.
+        let submitted_states = states_of_rows_with_links(table, status_column);
+        // In a plain list, the name and the link share a cell, so text alone does not indicate a submission.
+        let answer_includes_name =
+            table.taken(Role::Answer).iter().any(|column| table.taken(Role::Name).contains(column));
+
+        let mut rows = Vec::new();
+        for (row, readings) in table.rows.iter().zip(parse_times(table, time_column)) {
             let status = cell(row, status_column);
-            let has_text = Row::has_submission(row) && (!has_names || row.links().next().is_some());
+            let state = state_of(row, status_column);
+            let has_text = row.has_submission() && (!answer_includes_name || row.links().next().is_some());
             let has_time = time::looks_like_time(cell(row, time_column));
             let is_submitted = match named_status {
-                Some(_) => state(row).is_some_and(|own| {
-                    let is_saved_draft = is_draft(own) && has_time;
-                    submitted.contains(&own) || own.starts_with("Submitted") || is_saved_draft
+                Some(_) => state.is_some_and(|state| {
+                    let is_saved_draft = is_draft(state) && has_time;
+                    submitted_states.contains(&Some(state)) || state.starts_with("Submitted") || is_saved_draft
                 }),
                 None => has_time,
             };
-            Submission {
+            rows.push(Submission {
                 exists: has_text || is_submitted,
                 states_resubmission: resubmission::is_stated_in(status),
                 has_text,
-                draft: state(row).filter(|state| is_draft(state)).map(str::to_owned),
+                draft: state.filter(|state| is_draft(state)).map(str::to_owned),
                 late: lateness(status).map(str::to_owned),
                 time: cell(row, time_column).to_owned(),
-                readings: [0, 1].map(|order| readings[order].filter(|_| fits[order] || !fits[1 - order])),
-            }
-        };
-        let rows = table.rows.iter().zip(times).map(submission).collect();
+                readings,
+            });
+        }
         let time_column = time_column.map(|column| table.columns[column].clone());
         Submissions { rows, time_column, have_several_tasks: has_several_tasks(table) }
     }
@@ -104,48 +109,52 @@ impl Submissions {
         self.time_column.is_some()
     }
 
-    /// Reads a deadline for these submissions. A date alone means the end of that day.
+    /// Parses a deadline for these submissions. A date without a time means the end of that day.
     pub fn deadline(&self, text: &str) -> Result<Time, InputError> {
+        if !self.have_times() {
+            return Err(InputError::Refused(words::NO_TIMES.to_owned()));
+        }
         let zone = time::zone(text);
         let has_other_zone = |row: &Submission| row.readings != [None; 2] && time::zone(&row.time) != zone;
-        Err(InputError::Refused(match time::read(text, LAST_MINUTE) {
-            _ if !self.have_times() => words::NO_TIMES.to_owned(),
-            _ if !zone.is_empty() && self.rows.iter().any(has_other_zone) => words::other_zone(&zone),
-            [Some(one), Some(other)] if one != other => words::bad_deadline(text),
-            [Some(time), _] | [_, Some(time)] => return Ok(time),
-            [None, None] => words::bad_deadline(text),
-        }))
+        if !zone.is_empty() && self.rows.iter().any(has_other_zone) {
+            return Err(InputError::Refused(words::other_zone(&zone)));
+        }
+        let unambiguous = match time::read(text, LAST_MINUTE_OF_DAY) {
+            [Some(first), Some(second)] if first != second => None,
+            [first, second] => first.or(second),
+        };
+        unambiguous.ok_or_else(|| InputError::Refused(words::bad_deadline(text)))
     }
 
-    /// Flags drafts, late answers, and submissions without a link. A `deadline` takes the place of the platform's own.
+    /// Flags drafts, late answers, and submissions without a link. A `deadline` overrides the platform's own.
     pub fn flag(&self, marks: &mut [Mark], deadline: Option<Time>) {
-        for (own, mark) in self.rows.iter().zip(marks) {
+        for (submission, mark) in self.rows.iter().zip(marks) {
             if mark.status == Status::Missing {
-                if !own.exists {
-                    // Only a platform's table lists the students who have done nothing.
-                    if self.have_times() && own.readings == [None; 2] {
+                if !submission.exists {
+                    // A platform's export also lists students who submitted nothing. Their rows have no time.
+                    if self.have_times() && submission.readings == [None; 2] {
                         mark.grade = Err(words::NO_SUBMISSION.to_owned());
                     }
                     continue;
                 }
                 mark.flags.push(Flag::NoLink);
-                // A link in another column has its note already.
+                // If a link was found in another column, a note already says so.
                 if mark.notes.is_empty() {
-                    mark.notes.push(if own.has_text { words::ONLY_TEXT } else { words::ONLY_A_FILE }.to_owned());
+                    mark.notes.push(if submission.has_text { words::ONLY_TEXT } else { words::ONLY_A_FILE }.to_owned());
                 }
             }
-            if let Some(status) = &own.draft {
+            if let Some(status) = &submission.draft {
                 mark.flag(Flag::Draft, words::not_submitted(status));
             }
-            if let Some(note) = own.late_note(deadline) {
+            if let Some(note) = submission.late_note(deadline) {
                 mark.flag(Flag::Late, note);
             }
         }
     }
 
-    /// Returns what the user of a command should know about the flagged `marks`.
+    /// Returns the notices to print on the command line about deadlines, unmatched IDs and mixed tasks.
     pub fn notices(&self, marks: &[Mark], deadline: Option<Time>) -> Vec<String> {
-        let times = self.time_column.as_ref().map(|column| words::times_taken(column, deadline.is_some()));
+        let times = self.time_column.as_ref().map(|column| words::time_column_notice(column, deadline.is_some()));
         let tasks = self.have_several_tasks.then(|| words::internal::SEVERAL_TASKS.to_owned());
         let unclear = deadline.and_then(|deadline| self.unclear_times(deadline));
         times.into_iter().chain(unclear).chain(words::internal::ids_lacking(marks)).chain(tasks).collect()
@@ -159,12 +168,30 @@ impl Submissions {
     }
 }
 
-/// Returns whether the links of a table name different tasks. A link to a challenge can have its id, its title, or both.
+/// Parses the time in each row. If only one order of day and month fits all rows, as with 13/4/2026, drops the other.
+fn parse_times(table: &Table, column: Option<usize>) -> Vec<Readings> {
+    let mut times: Vec<Readings> = table.rows.iter().map(|row| time::read(cell(row, column), 0)).collect();
+    let needs_day_first = times.iter().any(|readings| matches!(readings, [Some(_), None]));
+    let needs_month_first = times.iter().any(|readings| matches!(readings, [None, Some(_)]));
+    for [day_first, month_first] in &mut times {
+        match (needs_day_first, needs_month_first) {
+            (true, false) => *month_first = None,
+            (false, true) => *day_first = None,
+            _ => {}
+        }
+    }
+    times
+}
+
+/// Returns whether the links of a table name different tasks. A link to a challenge can have its id, its title, or
+/// both.
 fn has_several_tasks(table: &Table) -> bool {
-    let (mut ids, mut titles, mut sets) = (Vec::new(), Vec::new(), Vec::new());
+    let mut ids = Vec::new();
+    let mut titles = Vec::new();
+    let mut sets = Vec::new();
     for link in table.rows.iter().flat_map(Row::links).filter(|link| link.intact).take(SAMPLE_LINKS) {
         ids.extend(named_challenge(link));
-        titles.extend(title_in(link));
+        titles.extend(challenge_title(link));
         sets.extend(Sheet::from_link(link).and_then(Result::ok).map(|sheet| sheet.set.id.clone()));
     }
     let has_both_kinds = !sets.is_empty() && ids.len() + titles.len() > 0;
@@ -181,9 +208,10 @@ impl Submission {
         }
     }
 
-    /// Returns `None` if the time is unreadable or its readings disagree. A date alone can mean any minute of its day.
+    /// Returns whether the submission is late, or `None` if its time is unreadable or could be on either side of the
+    /// deadline. A date without a time can mean any minute of that day.
     fn is_after(&self, deadline: Time) -> Option<bool> {
-        let ranges = self.readings.into_iter().zip(time::read(&self.time, LAST_MINUTE));
+        let ranges = self.readings.into_iter().zip(time::read(&self.time, LAST_MINUTE_OF_DAY));
         let bounds = ranges.filter_map(|(earliest, latest)| Some([earliest?, latest?])).flatten();
         let mut verdicts = bounds.map(|time| time > deadline);
         let first = verdicts.next()?;
@@ -195,47 +223,62 @@ fn cell(row: &Row, column: Option<usize>) -> &str {
     column.and_then(|column| row.cells.get(column)).map_or("", String::as_str)
 }
 
-fn has(text: &str, list: &str) -> bool {
+fn contains_keyword(text: &str, keywords: &str) -> bool {
     let text = text.to_lowercase();
-    list.split('|').any(|part| text.contains(part))
+    keywords.split('|').any(|part| text.contains(part))
 }
 
 /// Splits a status such as "Submitted for grading - 4 secs late - Graded".
-fn parts(status: &str) -> impl Iterator<Item = &str> {
+fn status_parts(status: &str) -> impl Iterator<Item = &str> {
     status.split(" -").map(|part| part.trim_matches([' ', '-'])).filter(|part| !part.is_empty())
 }
 
-/// Returns whether a state ends in brackets. Among Moodle's states, only "Draft (not submitted)" and its translations do.
+/// Returns the first part of a row's status, or `None` if the status is empty.
+fn state_of(row: &Row, status_column: Option<usize>) -> Option<&str> {
+    status_parts(cell(row, status_column)).next()
+}
+
+fn states_of_rows_with_links(table: &Table, status_column: Option<usize>) -> BTreeSet<Option<&str>> {
+    let rows_with_links = table.rows.iter().filter(|row| row.links().next().is_some());
+    rows_with_links.map(|row| state_of(row, status_column)).collect()
+}
+
+/// Returns whether a state ends in brackets. Among Moodle's states, only "Draft (not submitted)" and its translations
+/// do.
 fn has_draft_shape(state: &str) -> bool {
     state.ends_with([')', '）'])
 }
 
-/// Finds the statuses of a worksheet under an unknown heading: a few states before the grade, of which some are drafts or
-/// have notes after a dash. Returns `None` if no row has either.
+/// Finds the status column when its heading is in an unknown language. The column precedes the grade and has only a few
+/// states, which separate students with a link from those who submitted nothing. At least one row must be a draft or
+/// have a note after a dash.
 fn status_by_shape(table: &Table, layout: &Layout) -> Option<usize> {
     let submitted = layout.times.map(|times| times.submitted);
     let has_states = |column: &usize| {
-        let state = |row| parts(cell(row, Some(*column))).next();
-        let with_link: BTreeSet<_> = table.rows.iter().filter(|row| row.links().next().is_some()).map(state).collect();
-        let mut absent = table.rows.iter().filter(|row| cell(row, submitted) == "-").map(state);
-        with_link.len() <= MAX_STATES && !with_link.contains(&None) && absent.all(|state| !with_link.contains(&state))
+        let states = states_of_rows_with_links(table, Some(*column));
+        let mut unsubmitted_rows = table.rows.iter().filter(|row| cell(row, submitted) == "-");
+        states.len() <= MAX_STATES
+            && !states.contains(&None)
+            && unsubmitted_rows.all(|row| !states.contains(&state_of(row, Some(*column))))
     };
     let is_annotated = |status: &str| status.contains(" -") || has_draft_shape(status);
-    let find = |test: &dyn Fn(&str) -> bool| {
-        (0..layout.grade).filter(has_states).find(|column| table.rows.iter().any(|row| test(cell(row, Some(*column)))))
+    let find = |predicate: &dyn Fn(&str) -> bool| {
+        (0..layout.grade)
+            .filter(has_states)
+            .find(|column| table.rows.iter().any(|row| predicate(cell(row, Some(*column)))))
     };
     // Recent versions of Moodle leave a dash at the end of a status, which a name or a group does not have.
     find(&|status| status.trim_end().ends_with(" -")).or_else(|| find(&is_annotated))
 }
 
-/// Returns the part of a status that says "late". In any language, Moodle adds one with a duration. An extension has a time
-/// of day instead.
+/// Returns the part of a status that reports a late submission. In other languages than English, this is the note with
+/// a duration. A note with a time of day reports an extension instead.
 fn lateness(status: &str) -> Option<&str> {
-    let is_duration = |part: &&str| has_number_with_unit(part) && !has_clock(part);
+    let is_duration = |part: &&str| has_number_with_unit(part) && !has_time_of_day(part);
     let says_late = |part: &&str| {
-        part.split([' ', '(', ')']).any(|word| word.eq_ignore_ascii_case("late")) && !has(part, "not late")
+        part.split([' ', '(', ')']).any(|word| word.eq_ignore_ascii_case("late")) && !contains_keyword(part, "not late")
     };
-    parts(status).find(says_late).or_else(|| parts(status).skip(1).find(is_duration))
+    status_parts(status).find(says_late).or_else(|| status_parts(status).skip(1).find(is_duration))
 }
 
 /// Returns whether a word follows a number, as in "4 secs". The name of a group, such as "Lab - 1B", has no such word.
@@ -244,25 +287,27 @@ fn has_number_with_unit(text: &str) -> bool {
     text.split(char::is_numeric).skip(1).any(is_unit)
 }
 
-fn has_clock(text: &str) -> bool {
-    text.as_bytes().windows(3).any(|three| matches!(three, [b'0'..=b'9', b':' | b'.', b'0'..=b'5']))
+fn has_time_of_day(text: &str) -> bool {
+    text.as_bytes().windows(3).any(|window| matches!(window, [b'0'..=b'9', b':' | b'.', b'0'..=b'5']))
 }
 
-/// Returns the place among [`Table::columns`] of the times of submission.
+/// Returns the index in [`Table::columns`] of the submission times.
 fn time_column(table: &Table, layout: Option<&Layout>) -> Option<usize> {
     if let Some(times) = layout.and_then(|layout| layout.times) {
         return Some(times.submitted);
     }
-    let has_times = |column: &usize| {
+    let is_mostly_times = |column: &usize| {
         let cells = table.rows.iter().map(|row| cell(row, Some(*column))).filter(|text| text.len() > 1);
         cells.clone().filter(|text| time::looks_like_time(text)).count() * 2 > cells.count()
     };
-    let columns = (0..table.columns.len()).filter(|column| !has(&table.columns[*column], OTHER_TIME)).filter(has_times);
-    // A quiz has the start of an attempt before its end.
+    let columns = (0..table.columns.len())
+        .filter(|column| !contains_keyword(&table.columns[*column], OTHER_TIME_KEYWORDS))
+        .filter(is_mostly_times);
+    // Without a known heading, use the first column of times. In a quiz, use the second: the first is the start time.
     let candidates = if layout.is_some_and(Layout::is_quiz) { 2 } else { 1 };
     columns
         .clone()
-        .find(|column| has(&table.columns[*column], SUBMITTED_AT))
+        .find(|column| contains_keyword(&table.columns[*column], SUBMISSION_TIME_KEYWORDS))
         .or_else(|| columns.take(candidates).last())
 }
 

@@ -1,9 +1,11 @@
-//! Reads a date and a time of day as learning platforms, forms and spreadsheets write them. Time zones are not converted.
+//! Parses the timestamps of homework submissions, in the many formats and languages that learning platforms, forms and
+//! spreadsheets use. An ambiguous date yields both of its interpretations. Time zones are not converted.
 
 use std::cmp::Ordering;
 
-/// Each month's names and abbreviations as dates have them. Only whole words match: the Finnish "marraskuuta" is November.
-/// "Listopada" appears twice, because it is October in Croatian and November in Polish.
+/// The names and abbreviations of each month, in the forms used in dates. Only whole words match, because a prefix can
+/// mislead: the Finnish "marraskuuta" is November. "Listopada" appears twice: it is October in Croatian and November in
+/// Polish.
 const MONTHS: [&str; 12] = [
     "jan january januar jänner janvier enero gennaio janeiro januari gener ledna stycznia января ocak jän janv \
      ene gen tammikuuta siječnja sausio ιανουαρίου يناير urtarrilaren січня január ianuarie",
@@ -40,12 +42,12 @@ const AT: &[&str] = &["t", "at", "um", "à", "às", "las", "alle", "ore", "om", 
 /// The words that can end a date without a time of day. Any other word might be a time, such as "noon".
 const DATE_ENDINGS: &[&str] = &["", "日", "일", "г", "r"];
 
-/// A minute: the year, the month, the day, and the minute of that day.
+/// A local time with minute precision, stored as `[year, month, day, minutes since midnight]`.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Time([u32; 4]);
 
 impl Time {
-    /// Returns `None` if the calendar has no such day.
+    /// Returns `None` unless the date is valid and between 2000 and 2099. `year` has two or four digits.
     fn new(year: &str, month: u32, day: u32, minute: u32) -> Option<Time> {
         let year = match (year.len(), year.parse::<u32>().ok()?) {
             (2, year) => 2000 + year,
@@ -62,18 +64,18 @@ impl Time {
     }
 }
 
-/// The two meanings of an ambiguous date: for 3/4/2026, with the day first and with the month first. Both are equal if the
-/// date is unambiguous.
+/// The two interpretations of a date such as 3/4/2026: day first, then month first. An invalid interpretation is
+/// `None`. Both are equal if the format is unambiguous.
 pub type Readings = [Option<Time>; 2];
 
-/// Reads a time. A date alone gets the `default` minute of its day.
-pub fn read(text: &str, default: u32) -> Readings {
-    Tokens::of(text).read(Some(default)).unwrap_or_default()
+/// Parses a timestamp. A date without a time of day gets `default_minute`, counted from midnight.
+pub fn read(text: &str, default_minute: u32) -> Readings {
+    Tokens::of(text).read(Some(default_minute)).unwrap_or_default()
 }
 
-/// Returns the time zone as the text writes it, or an empty string.
+/// Returns the time zone as written in `text`, or an empty string if there is none.
 pub fn zone(text: &str) -> String {
-    Tokens::of(text).suffix().1
+    Tokens::of(text).suffix().zone
 }
 
 /// Returns whether a text has the shape of a date, even if its language or calendar is unknown.
@@ -81,17 +83,18 @@ pub fn looks_like_time(text: &str) -> bool {
     let tokens = Tokens::of(text);
     let has_year = tokens.date.iter().any(|number| number.digits.chars().count() == 4);
     let has_shape = has_year && (2..=3).contains(&tokens.date.len()) && !tokens.clock.is_empty();
+    // A text with `#` may be a submitted link, whose digits could resemble a date.
     !text.contains('#') && (has_shape || read(text, 0) != [None; 2])
 }
 
-/// Compares two times of one file to the minute. Returns `None` if that takes a guess: about a word, a missing time of day,
-/// a time zone, or the order of day and month.
-pub fn compare(one: &str, other: &str) -> Option<Ordering> {
-    if zone(one) != zone(other) {
+/// Compares two timestamps from the same file. Returns `None` if the result is uncertain because of an unknown word, a
+/// missing time of day, different time zones, or the order of day and month.
+pub fn compare(left: &str, right: &str) -> Option<Ordering> {
+    if zone(left) != zone(right) {
         return None;
     }
-    let pairs = Tokens::of(one).read(None)?.into_iter().zip(Tokens::of(other).read(None)?);
-    let mut orders = pairs.filter_map(|(one, other)| Some(one?.cmp(&other?)));
+    let pairs = Tokens::of(left).read(None)?.into_iter().zip(Tokens::of(right).read(None)?);
+    let mut orders = pairs.filter_map(|(left, right)| Some(left?.cmp(&right?)));
     let first = orders.next()?;
     orders.all(|order| order == first).then_some(first)
 }
@@ -108,7 +111,14 @@ impl Number<'_> {
     }
 }
 
-/// A text, split at its numbers.
+/// The text after a time of day.
+struct Suffix {
+    /// The lower-case letters of a marker such as "p. m." or "Uhr".
+    marker: String,
+    zone: String,
+}
+
+/// A timestamp, split into the numbers of its date and of its time of day.
 struct Tokens<'a> {
     /// The text before the first number.
     prefix: &'a str,
@@ -128,25 +138,23 @@ impl<'a> Tokens<'a> {
             numbers.push(Number { digits, after });
             rest = tail;
         }
-        // "21.05" and "21 h 05" are times only after a date, which has at least two numbers.
-        let hour = numbers.iter().position(|number| number.after == ":").unwrap_or(match &numbers[..] {
-            [_, _, .., hour, _] if hour.after == "." || hour.after.trim() == "h" => numbers.len() - 2,
-            _ => numbers.len(),
-        });
-        let clock = numbers.split_off(hour);
+        let hour_index = find_hour(&numbers).unwrap_or(numbers.len());
+        let clock = numbers.split_off(hour_index);
         Tokens { prefix, date: numbers, clock }
     }
 
+    /// Interprets the tokens. A date without a time of day is accepted only if there is a `default_minute`.
     fn read(&self, default_minute: Option<u32>) -> Option<Readings> {
         let minute = if !self.clock.is_empty() {
             self.minute_of_day()?
-        } else if DATE_ENDINGS.contains(&words(self.date.last()?.after).concat().as_str()) {
+        } else if DATE_ENDINGS.contains(&lowercase_words(self.date.last()?.after).concat().as_str()) {
             default_minute?
         } else {
             return None;
         };
         let time = |year: &Number, month: u32, day: &Number| Time::new(year.digits, month, day.value()?, minute);
         match &self.date[..] {
+            // With only two numbers, the month must be a word.
             [first, second] => {
                 let (year, day) = if first.digits.len() == 4 { (first, second) } else { (second, first) };
                 // In "27 Dec 18", the last number could be an hour.
@@ -157,7 +165,7 @@ impl<'a> Tokens<'a> {
             }
             [year, month, day] if year.digits.len() == 4 => Some([time(year, month.value()?, day); 2]),
             [day, month, year] if day.after.trim() == "." => Some([time(year, month.value()?, day); 2]),
-            // "27-01-15" could start with the year.
+            // A two-digit year requires slashes, because "27-01-15" could also start with the year.
             [first, second, year] if year.digits.len() == 4 || [first.after, second.after] == ["/"; 2] => {
                 Some([time(year, second.value()?, first), time(year, first.value()?, second)])
             }
@@ -168,15 +176,15 @@ impl<'a> Tokens<'a> {
     fn minute_of_day(&self) -> Option<u32> {
         let hour = self.clock.first()?.value()?;
         let minute = self.clock.get(1).filter(|minute| minute.digits.len() == 2)?.value()?;
-        let before = words(self.date.last()?.after).pop().unwrap_or_default();
-        let (after, _) = self.suffix();
-        let says = |markers: &[&str]| {
-            markers.contains(&after.as_str()) || markers.iter().any(|marker| ends_in(&before, marker))
+        let before = lowercase_words(self.date.last()?.after).pop().unwrap_or_default();
+        let after = self.suffix().marker;
+        let has_marker = |markers: &[&str]| {
+            markers.contains(&after.as_str()) || markers.iter().any(|marker| matches_marker(&before, marker))
         };
-        let hour = match (hour, says(AM), says(PM)) {
+        let hour = match (hour, has_marker(AM), has_marker(PM)) {
             (0..=12, true, false) => hour % 12,
             (0..=12, false, true) => hour % 12 + 12,
-            // An unknown word may be a language's own "pm".
+            // Assume a 24-hour clock only if no adjacent word could mean "pm" in an unknown language.
             (0..=12, false, false) if O_CLOCK.contains(&after.as_str()) && !self.has_unknown_word_before_hour() => hour,
             (13..=23, false, _) => hour,
             _ => return None,
@@ -188,26 +196,39 @@ impl<'a> Tokens<'a> {
         let gap = self.date.last().map_or("", |number| number.after);
         // A word before a comma or in brackets belongs to the date.
         let adjacent = gap.rsplit([',', '،', '，', ')', '）']).next().unwrap_or_default();
-        let Some(word) = words(adjacent).pop() else { return false };
+        let Some(word) = lowercase_words(adjacent).pop() else { return false };
         let is_weekday = ["星期", "週", "周", "曜日", "요일"].iter().any(|part| word.contains(part));
         !is_weekday && !AT.contains(&word.as_str()) && !DATE_ENDINGS.contains(&word.as_str())
     }
 
-    /// Returns what follows the minutes and seconds: the letters of a marker such as "p. m.", and the time zone.
-    fn suffix(&self) -> (String, String) {
+    /// Parses the text that follows the minutes and seconds.
+    fn suffix(&self) -> Suffix {
+        // Skip to the last number of the time of day, and keep everything after its digits.
         let numbers = self.clock.iter().skip(1).skip_while(|number| matches!(number.after, ":" | "."));
         let text: String = numbers.flat_map(|number| [number.digits, number.after]).skip(1).collect();
         let (text, offset) = text.split_at(text.find(['+', '-']).unwrap_or(text.len()));
         let (zone, marker): (Vec<&str>, Vec<&str>) =
             text.split(|character: char| !character.is_alphabetic()).partition(|word| is_zone(word));
-        (marker.concat().to_lowercase(), zone.concat() + offset.trim())
+        Suffix { marker: marker.concat().to_lowercase(), zone: zone.concat() + offset.trim() }
+    }
+}
+
+/// Returns the index of the number that starts the time of day.
+fn find_hour(numbers: &[Number]) -> Option<usize> {
+    if let Some(index) = numbers.iter().position(|number| number.after == ":") {
+        return Some(index);
+    }
+    // "21.05" and "21 h 05" are times only after a date, which has at least two numbers.
+    match numbers {
+        [_, _, .., hour, _] if hour.after == "." || hour.after.trim() == "h" => Some(numbers.len() - 2),
+        _ => None,
     }
 }
 
 /// Returns whether a word is `marker`, or ends with it in a script that has no spaces.
-fn ends_in(word: &str, marker: &str) -> bool {
-    word == marker
-        || word.ends_with(marker) && marker.starts_with(|character| ('\u{4e00}'..='\u{9fff}').contains(&character))
+fn matches_marker(word: &str, marker: &str) -> bool {
+    let is_cjk_ideograph = |character: char| ('\u{4e00}'..='\u{9fff}').contains(&character);
+    word == marker || (word.ends_with(marker) && marker.starts_with(is_cjk_ideograph))
 }
 
 /// Returns whether a word abbreviates a time zone, as "CET" and "MESZ" do.
@@ -216,19 +237,20 @@ fn is_zone(word: &str) -> bool {
     is_acronym && word.ends_with(['T', 'Z']) || ["utc", "gmt", "aoe"].contains(&word.to_lowercase().as_str())
 }
 
-fn words(text: &str) -> Vec<String> {
+fn lowercase_words(text: &str) -> Vec<String> {
     text.split(|character: char| !character.is_alphabetic())
         .filter(|word| !word.is_empty())
         .map(str::to_lowercase)
         .collect()
 }
 
-/// Returns the first and the last month that a date can mean, given the text `before` and `between` its two numbers.
+/// Finds the month name in the text `before` or `between` a date's two numbers. Returns the earliest and the latest
+/// month that it can mean.
 fn named_months(before: &str, between: &str) -> Option<[u32; 2]> {
-    let mut candidates = words(between);
+    let mut candidates = lowercase_words(between);
     // If there is a word between the numbers, a word before them is a weekday, such as the Spanish "mar".
     if candidates.iter().all(|word| matches!(word.as_str(), "st" | "nd" | "rd" | "th")) {
-        candidates = Vec::from_iter(words(before).pop());
+        candidates = Vec::from_iter(lowercase_words(before).pop());
     }
     let is_named = |names: &str| names.split(' ').any(|name| candidates.iter().any(|word| word == name));
     let months: Vec<u32> = (1..).zip(MONTHS).filter(|(_, names)| is_named(names)).map(|(month, _)| month).collect();
@@ -292,7 +314,7 @@ mod tests {
     }
 
     #[test]
-    fn a_text_that_takes_a_guess_is_not_read() {
+    fn uncertain_or_invalid_times_are_rejected() {
         for text in [
             "5 marrask. 2026",
             "mar., 5 ian. 2027",

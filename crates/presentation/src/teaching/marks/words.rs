@@ -1,11 +1,16 @@
-//! The sentences about a class's marks and a learner's saved progress.
+//! The labels and messages for grading a class, and for importing a learner's saved progress.
+//!
+//! Students submit a *link* that encodes their work. A *personal* link also carries their ID. A *mark* is the result of
+//! checking a link, and a *grade* is the number of points in the *worksheet*, the CSV file that the learning platform
+//! Moodle exports and imports. A `names` string is a list of students, formatted by [`names`].
 
-use super::roster::standings;
+use super::roster::best_status_per_student;
 use consensus_engine::learning::class::{Flag, Mark, Role, Score, Status, Table};
 use consensus_engine::scenario::Scenario;
 use consensus_stage::english::{joined, upper};
 use std::fmt::Display;
 
+// The controls of the marking screen.
 pub const TITLE: &str = "Mark a class";
 pub const MOODLE: &str = "In Moodle, let students hand in their link as “Online text”, and switch on “Offline grading worksheet”. Open that worksheet here, or the responses of a quiz. You get the file back with points.";
 pub const CHALLENGE: &str = "Challenge";
@@ -21,6 +26,8 @@ pub const CANCEL: &str = "Cancel";
 pub const SAVE: &str = "Save as a table (CSV)";
 pub const POINTS: &str = "Full points";
 pub const SAVE_WORKSHEET: &str = "Save with points";
+
+// Instructions, notes on individual marks, and errors.
 pub(super) const UPLOAD_WORKSHEET: &str = "upload the saved file to Moodle as it is";
 pub(super) const IMPORT_QUIZ: &str = "a quiz takes no upload, so import the saved file in Moodle under Grades → Import → CSV file, and match the students by e-mail address; each student gets the points of their best attempt";
 pub(super) const SET_CHANGED: &str = "the questions have changed since this link was made";
@@ -44,9 +51,10 @@ pub const NO_RUN: &str = "The link holds the answers to a practice set, and no r
 pub const NO_SHEET: &str = "The submission holds no answers to a practice set.";
 pub const WITHOUT_ID: &str = "The link was made without a student ID.";
 
-/// A note names at most this many other students.
-const NAMES: usize = 3;
+/// The maximum number of students that a message lists by name.
+const MAX_LISTED_NAMES: usize = 3;
 
+/// Formats a number with a singular or plural noun, such as "2 rows".
 fn count(number: usize, noun: &str) -> String {
     format!("{number} {noun}{}", if number == 1 { "" } else { "s" })
 }
@@ -55,12 +63,12 @@ fn quoted(titles: &[&str]) -> String {
     titles.iter().map(|title| format!("“{title}”")).collect::<Vec<_>>().join(" and ")
 }
 
-/// Says that the links fit other challenges as well as the chosen one.
+/// Reports that the links fit other challenges as well as the chosen one.
 pub fn fits_too(titles: &[&str]) -> String {
     format!("The links fit {} equally well. Check that this is the challenge that you set.", quoted(titles))
 }
 
-/// Says that the links fit other challenges better than the chosen one.
+/// Reports that the links fit other challenges better than the chosen one.
 pub fn fits_better(titles: &[&str]) -> String {
     format!("More of the links point to {}.", quoted(titles))
 }
@@ -76,11 +84,11 @@ pub(super) fn missing_task(task: &str) -> String {
 }
 
 /// Describes a challenge of which only the scenario is known.
-pub(super) fn untitled(scenario: &Scenario) -> String {
+pub(super) fn untitled_challenge(scenario: &Scenario) -> String {
     format!("a challenge on {} with {}", scenario.protocol.title, count(scenario.nodes.into(), "node"))
 }
 
-/// Says which columns could be meant for a role.
+/// Lists the candidate columns for an ambiguous role (the ID, the name or the answer).
 pub fn which_column(table: &Table, role: Role) -> String {
     match table.doubt(role) {
         [only] => format!("the only links are in {}, which seems to be your own solution", table.label(*only)),
@@ -88,17 +96,17 @@ pub fn which_column(table: &Table, role: Role) -> String {
     }
 }
 
-/// Names the columns in a list from which the lecturer chooses.
+/// Returns the label of one option in the column selector.
 pub fn column_choice(table: &Table, columns: &[usize]) -> String {
     upper(&table.labels(columns, "and").replace(['“', '”'], ""))
 }
 
-/// Says how far the marking has come.
-pub fn marked(done: usize, all: usize) -> String {
-    format!("{done} of {}", count(all, "row"))
+/// Formats the progress of marking.
+pub fn marked(done: usize, total: usize) -> String {
+    format!("{done} of {}", count(total, "row"))
 }
 
-/// Says how many have solved the challenge, and how many rows have no verdict.
+/// Reports how many have solved the challenge, and how many rows have no verdict.
 pub fn summary(marks: &[Mark]) -> String {
     internal::totals(None, marks, marks.iter().filter(|mark| mark.is_undecided(&[])).count())
 }
@@ -135,7 +143,7 @@ pub(super) fn unclear_times(rows: usize, example: &str) -> String {
     format!("the deadline cannot be checked for {}; in the first, {}", count(rows, "row"), unclear_time(example))
 }
 
-pub(super) fn times_taken(column: &str, has_deadline: bool) -> String {
+pub(super) fn time_column_notice(column: &str, has_deadline: bool) -> String {
     let rest = if has_deadline {
         "are compared with the deadline"
     } else {
@@ -156,55 +164,57 @@ pub fn merged([lessons, challenges]: [usize; 2]) -> String {
     format!("Added {} and {} to your progress.", count(lessons, "lesson"), count(challenges, "challenge"))
 }
 
-/// Asks for the challenge of a collection.
+/// Asks which challenge to mark when the file has several.
 pub fn choose_among(ids: &[&str]) -> String {
     format!("name the challenge to mark; the file has {}", ids.join(", "))
 }
 
-/// Says that the lecturer's own file of a practice set is not open.
-pub fn set_from_links(pass: usize, all: usize) -> String {
-    format!("The links say that {pass} of {all} answers must be right. Check that this is the set that you handed out.")
+/// Warns that the pass mark of a practice set comes from the students' links, not from the lecturer's file.
+pub fn set_from_links(pass: usize, total: usize) -> String {
+    format!(
+        "The links say that {pass} of {total} answers must be right. Check that this is the set that you handed out."
+    )
 }
 
-/// Counts the right answers to a practice set.
+/// Formats the score on a practice set, such as "7 of 10".
 pub fn score(Score { right, of }: Score) -> String {
     format!("{right} of {of}")
 }
 
-/// Counts the right answers in a link of another student.
-pub fn score_for(counted: Score, id: &str) -> String {
-    format!("for the ID “{id}”, {} answers are right", score(counted))
+/// Reports the score of a link that carries another student's ID.
+pub fn score_for(other_score: Score, id: &str) -> String {
+    format!("for the ID “{id}”, {} answers are right", score(other_score))
 }
 
-/// Says why a practice set is not met. The numbers of the `wrong` answers count from 0.
+/// Explains that a score is below the pass mark. `wrong` has the zero-based indexes of the wrong answers.
 pub fn too_few(pass: usize, wrong: &[usize]) -> String {
     format!("A pass takes {}. {}.", count(pass, "right answer"), upper(&wrong_answers(wrong)))
 }
 
-/// Lists the `wrong` answers, whose numbers count from 0.
+/// Lists the questions with the zero-based indexes in `wrong`.
 pub(super) fn wrong_answers(wrong: &[usize]) -> String {
     let numbers: Vec<String> = wrong.iter().map(|number| (number + 1).to_string()).collect();
     let questions = if wrong.len() == 1 { "question" } else { "questions" };
     format!("wrong or unanswered: {questions} {}", joined(&numbers))
 }
 
-/// Says that a link has the answers to other questions.
+/// Reports that a link has the answers to other questions.
 pub fn other_set(title: &str) -> String {
     format!("The answers do not belong to the practice set “{title}”: its id or its questions differ.")
 }
 
-/// Says that a link carries an ID that does not count for its row, and whether it is `right` for that ID.
+/// Reports that a link's ID does not match the student, and whether the answer is `right` for that ID.
 pub fn other_id(id: &str, right: bool) -> String {
     let rest = if right { " For that ID it is right." } else { "" };
     format!("The link was made for the ID “{id}”, which could not be matched to this student.{rest}")
 }
 
-/// Notes a link whose ID stands in its own row, but not in the column of the IDs.
-pub(super) fn own_other_id(id: &str) -> String {
+/// Notes that a link's ID was found in the student's row, but outside the ID column.
+pub(super) fn id_in_other_column(id: &str) -> String {
     format!("the link was made for the ID “{id}”, which is in another column of this student’s row")
 }
 
-/// Says that a link carries the ID of another row.
+/// Reports that a link carries the ID of another row.
 pub fn copied(id: &str, owner: &str) -> String {
     format!("The link was made for the ID “{id}”, which belongs to {owner}.")
 }
@@ -214,7 +224,7 @@ pub fn not_personal(id: &str) -> String {
     format!("the link was made for the ID “{id}”, but your file is not personal")
 }
 
-/// Notes a run whose seed is not the one that the file gives its student.
+/// Notes that a run's random seed differs from the one assigned to the student.
 pub fn other_seed(seed: u64, expected: u64) -> String {
     format!("the run has the seed {seed}, but this ID gets {expected}: your file or the student’s was changed")
 }
@@ -236,7 +246,7 @@ pub fn names(names: &mut dyn Iterator<Item = &str>) -> Option<String> {
         if listed.contains(&name) {
             continue;
         }
-        if listed.len() == NAMES {
+        if listed.len() == MAX_LISTED_NAMES {
             listed.push("others".to_owned());
             break;
         }
@@ -253,9 +263,9 @@ pub(super) fn too_many_points(chosen: impl Display, maximum: impl Display) -> St
     format!("{chosen} points are more than the maximum grade, {maximum}, so Moodle would skip them")
 }
 
-/// Asks for the points. `unread` is what stands in place of the maximum.
-pub(super) fn no_maximum(unread: Option<&str>) -> String {
-    match unread {
+/// Asks the lecturer for the number of points. `unparsed` is the table's maximum grade, if it is not a number.
+pub(super) fn no_maximum(unparsed: Option<&str>) -> String {
+    match unparsed {
         Some(text) => format!("the maximum grade “{text:.30}” is no plain number; give the number of points"),
         None => "the table names no maximum grade; give the number of points".to_owned(),
     }
@@ -265,15 +275,15 @@ pub(super) fn foreign_links(names: &str) -> String {
     format!("links to other homework, or to another version of this one, get 0: {names}")
 }
 
-pub(super) fn ragged(line: usize) -> String {
+pub(super) fn wrong_cell_count(line: usize) -> String {
     format!("line {line} has another number of cells than the heading; download the worksheet again")
 }
 
-pub(super) fn no_number(line: usize) -> String {
+pub(super) fn non_numeric_grade(line: usize) -> String {
     format!("line {line} has a grade that is no number, so the worksheet takes no points")
 }
 
-pub(super) fn left_open(names: &str) -> String {
+pub(super) fn undecided_grades(names: &str) -> String {
     format!("the grade stays empty where you have to decide: {names}")
 }
 
@@ -285,7 +295,7 @@ pub(super) fn grades_kept(names: &str) -> String {
     format!("{names} had a grade already, which differs from the mark and stays; --regrade replaces it")
 }
 
-pub(super) fn grades_protected(names: &str) -> String {
+pub(super) fn grades_locked(names: &str) -> String {
     format!("grades that are locked in Moodle stay as they are: {names}")
 }
 
@@ -295,7 +305,7 @@ pub(super) fn unknown_lock(line: usize) -> String {
     )
 }
 
-pub(super) fn order_unknown(names: &str) -> String {
+pub(super) fn resubmission_unknown(names: &str) -> String {
     format!("the worksheet does not show whether {names} submitted before or after being graded; check that in Moodle")
 }
 
@@ -303,7 +313,7 @@ pub(super) fn grades_replaced(names: &str) -> String {
     format!("the mark of the present answer replaces the earlier grade of {names}")
 }
 
-/// Says why the grades of some students stay empty, and how to fill them in.
+/// Explains why the grades of some students stay empty, and how to fill them in.
 pub(super) fn flagged(flag: Flag, names: &str) -> String {
     let cause = match flag {
         Flag::NoLink => {
@@ -318,13 +328,13 @@ pub(super) fn flagged(flag: Flag, names: &str) -> String {
     format!("{names}: {cause}")
 }
 
-pub(super) fn equal_links(names: &str) -> String {
+pub(super) fn identical_links(names: &str) -> String {
     format!(
         "{names} handed in a link that another student has, too; all get the points, because only a personal link shows who made it"
     )
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the web page only. They are not part of the stable API and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use super::*;
@@ -338,13 +348,15 @@ pub mod internal {
         "the links answer several tasks, but the marks and points are for this one alone; mark each task separately";
     pub const SOME_WITHOUT_POINTS: &str = "answers that you have not decided on are saved without points";
 
-    /// Says how many students have solved the challenge, and that the lecturer has to decide on `undecided` answers.
+    /// Reports how many students have solved the challenge, and that the lecturer has to decide on `undecided` answers.
     /// Without the `table`, each mark counts as a student.
     pub fn totals(table: Option<&Table>, marks: &[Mark], undecided: usize) -> String {
-        let students =
-            table.map_or_else(|| marks.iter().map(|mark| mark.status).collect(), |own| standings(own, marks));
-        let with = |status| students.iter().filter(|own| **own == status).count();
-        let mut text = match (with(Status::Met), with(Status::OtherId)) {
+        let students: Vec<Status> = match table {
+            Some(table) => best_status_per_student(table, marks),
+            None => marks.iter().map(|mark| mark.status).collect(),
+        };
+        let count_with = |wanted| students.iter().filter(|status| **status == wanted).count();
+        let mut text = match (count_with(Status::Met), count_with(Status::OtherId)) {
             (0, right @ 1..) => {
                 format!("{right} of {} have solved it, but their IDs could not be checked.", students.len())
             }
@@ -359,18 +371,19 @@ pub mod internal {
         text
     }
 
-    /// Says why no link can be matched to its student, if that is so.
+    /// Returns a warning if some IDs could not be matched and no student has a pass or a score.
     pub fn ids_lacking(marks: &[Mark]) -> Option<String> {
         let example = marks.iter().find(|mark| mark.flags.contains(&Flag::OtherId))?.student.as_ref()?;
-        marks.iter().all(|mark| mark.status != Status::Met && mark.score.is_none()).then(|| {
-        format!(
+        if marks.iter().any(|mark| mark.status == Status::Met || mark.score.is_some()) {
+            return None;
+        }
+        Some(format!(
             "the table lacks the IDs that the students entered, such as “{example}”; add a column with them, or count \
              these answers unchecked"
-        )
-    })
+        ))
     }
 
-    /// Labels the choice to count all answers with one of [`Flag::ACCEPTABLE`].
+    /// Returns the label of the option that accepts all answers with `flag`, which is one of [`Flag::ACCEPTABLE`].
     pub fn accept(flag: Flag) -> &'static str {
         match flag {
             Flag::Late => "Count late answers",
@@ -379,25 +392,25 @@ pub mod internal {
         }
     }
 
-    /// Labels the choice of the points for a student.
+    /// Returns the label of the control that sets a student's points.
     pub fn points_of(name: &str) -> String {
         format!("Points for {name}")
     }
 
-    /// Stands beside an attempt at a quiz whose own points are not the saved ones.
+    /// The remark on a quiz attempt whose points are overridden by another attempt.
     pub const OTHER_ATTEMPT: &str = "another attempt of this student decides the points";
 
     /// The remark on a grade that is locked, or may be.
     pub const PROTECTED: &str = "the grade stays, because it is locked in Moodle";
 
-    /// Says what becomes of a grade that the worksheet has, if that is not obvious.
+    /// Explains whether the existing grade `given` is kept or replaced. Returns `None` if it is kept and equals
+    /// `earned`.
     pub fn existing_grade<P: Display + PartialEq>(given: P, earned: Option<P>, is_replaced: bool) -> Option<String> {
         match earned {
             None => Some(format!("the existing grade is {given}")),
             Some(_) if is_replaced => Some(format!("this replaces the grade {given}")),
-            Some(earned) => {
-                (earned != given).then(|| format!("the existing grade stays, although this answer earns {earned}"))
-            }
+            Some(earned) if earned == given => None,
+            Some(earned) => Some(format!("the existing grade stays, although this answer earns {earned}")),
         }
     }
 
@@ -407,25 +420,31 @@ pub mod internal {
         [name, solved].into_iter().chain(has_points.then_some("Points")).chain([remarks])
     }
 
-    /// Answers "Is it solved?", with all that qualifies the answer.
+    /// Formats the "Solved" cell of a mark: its status, followed by its score and flags.
     pub fn verdict(mark: &Mark) -> String {
         let has = |flag| mark.flags.contains(&flag);
-        let mut text = match mark.status {
-            _ if has(Flag::NoLink) => "no link",
-            _ if has(Flag::Changed) => "other version",
-            status => status.word(),
+        let status = if has(Flag::NoLink) {
+            "no link"
+        } else if has(Flag::Changed) {
+            "other version"
+        } else {
+            mark.status.word()
+        };
+        let mut text = status.to_owned();
+        if let Some(achieved) = mark.score {
+            text += &format!(", {}", score(achieved));
         }
-        .to_owned();
-        text.extend(mark.score.map(|own| format!(", {}", score(own))));
-        text.extend(
-            [Flag::Draft, Flag::Late].into_iter().filter(|flag| has(*flag)).map(|flag| format!(", {}", flag.name())),
-        );
+        for flag in [Flag::Draft, Flag::Late] {
+            if has(flag) {
+                text += &format!(", {}", flag.name());
+            }
+        }
         text
     }
 
-    /// Names a saved table after the `title` of its task.
+    /// Builds the name of an exported CSV file from the task's `title` and the `kind` of table.
     pub fn file_name(title: &str, kind: &str) -> String {
-        let words = title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty());
+        let words = title.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty());
         format!("{}.csv", words.chain([kind]).collect::<Vec<_>>().join("-").to_lowercase())
     }
 }

@@ -1,8 +1,10 @@
-//! A grading worksheet, as Moodle writes and reads it: the marks go into its column of grades, and no other byte changes.
+//! Writes points into a *grading worksheet*, the CSV file that the learning platform Moodle exports and imports for
+//! offline grading. A *mark* is the result of checking the link that a student submitted, and a *grade* is the number
+//! of points in the file.
 //!
-//! Moodle finds its columns by their headings, skips a grade that is empty or above the maximum, and takes every changed
-//! feedback cell for new feedback. So the file is not written again, but patched. The responses of a quiz are patched in the
-//! same way, for an import into the gradebook.
+//! Moodle identifies columns by their headings, skips grades that are empty or above the maximum, and treats any
+//! changed feedback cell as new feedback. This module therefore replaces only the grade cells and preserves every other
+//! byte. A quiz export is patched in the same way, for import into the gradebook.
 
 pub use super::points::Points;
 
@@ -19,14 +21,14 @@ use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
 
-/// The file of a table with a column of grades.
+/// The text of a worksheet or a quiz export, and the location of each grade in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Worksheet {
     text: String,
     /// For each row of the table, its grade.
     grades: Vec<GradeCell>,
-    /// The first maximum that is no number.
-    unread_maximum: Option<String>,
+    /// The first maximum grade that could not be parsed as a number.
+    unparsed_maximum: Option<String>,
     is_quiz: bool,
 }
 
@@ -35,13 +37,14 @@ struct GradeCell {
     /// The name of the student.
     name: String,
     /// The e-mail address by which the gradebook matches the rows of a quiz. It is empty in a worksheet.
-    address: String,
-    /// The place in the text.
+    email: String,
+    /// The byte range of the cell in the file.
     span: Range<usize>,
+    /// The grade that is already in the file.
     given: Option<Points>,
     maximum: Option<Points>,
     /// Whether the row writes its numbers with a decimal comma.
-    has_comma: bool,
+    uses_decimal_comma: bool,
     /// Whether the student has handed in anything: a link, a text or a file.
     has_submission: bool,
     /// Whether the student has submitted again since the grade was given.
@@ -49,15 +52,15 @@ struct GradeCell {
     is_locked: bool,
 }
 
-/// What the lecturer has decided.
+/// The lecturer's choices for converting marks into grades.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Policy {
-    /// The flags in spite of which an answer counts.
+    /// The flags, such as "late", that do not prevent an answer from earning points.
     pub accepted: Vec<Flag>,
     /// Whether marks replace existing grades that are not locked.
     pub regrade: bool,
-    /// The places of undecided rows, each with whether it gets the points.
+    /// The lecturer's decisions on individual rows: the row's index, and whether to award the points.
     pub decisions: Vec<(usize, bool)>,
 }
 
@@ -72,34 +75,34 @@ impl Policy {
         Ok(policy)
     }
 
-    /// Returns whether the lecturer has given or denied the points of a row.
+    /// Returns whether the lecturer awards the points for `row`, or `None` if there is no decision.
     pub fn decision(&self, row: usize) -> Option<bool> {
-        self.decisions.iter().find(|(own, _)| *own == row).map(|(_, gives)| *gives)
+        self.decisions.iter().find(|(index, _)| *index == row).map(|(_, awards_points)| *awards_points)
     }
 }
 
-/// What becomes of the grade of a row.
+/// The old and the new grade of a row.
 #[derive(Clone, Copy, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Outcome {
-    /// The grade that the file has.
+    /// The grade that is already in the file.
     pub given: Option<Points>,
     /// The points that the answer earns, unless the lecturer has yet to decide.
     pub earned: Option<Points>,
-    /// The grade of this row by itself.
+    /// The new grade of this row, ignoring the student's other quiz attempts.
     pub own: Option<Points>,
     /// The grade that is saved: the row's own, or in a quiz that of the student's best attempt.
     pub saved: Option<Points>,
-    /// Whether the row is for the lecturer to decide, even if that has been done.
+    /// Whether the row needs the lecturer's decision. It remains true after the decision is made.
     pub is_open: bool,
     /// Whether the grade stays under every policy, because it is locked.
     pub is_protected: bool,
 }
 
-/// For some of the [`Worksheet::open_rows`], whether the lecturer gives the points.
+/// Maps indexes from [`Worksheet::open_rows`] to whether the lecturer awards the points.
 pub type Decisions = BTreeMap<usize, bool>;
 
-/// A worksheet with points.
+/// A worksheet with the grades filled in.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Filled {
@@ -122,7 +125,7 @@ pub enum WorksheetError {
     BadGrade(usize),
     /// The assignment is graded on a scale, not in points.
     Scale,
-    /// The cell under "Grade can be changed" in this line of the file is no known word for "yes" or "no".
+    /// The cell under "Grade can be changed" in this line of the file is not a known word for "yes" or "no".
     UnknownLock(usize),
 }
 
@@ -131,8 +134,8 @@ impl From<WorksheetError> for InputError {
         InputError::Refused(match error {
             WorksheetError::NotUtf8 => words::NOT_UTF_8.to_owned(),
             WorksheetError::NoGrades => words::NO_GRADES.to_owned(),
-            WorksheetError::RaggedRow(line) => words::ragged(line),
-            WorksheetError::BadGrade(line) => words::no_number(line),
+            WorksheetError::RaggedRow(line) => words::wrong_cell_count(line),
+            WorksheetError::BadGrade(line) => words::non_numeric_grade(line),
             WorksheetError::Scale => words::SCALE.to_owned(),
             WorksheetError::UnknownLock(line) => words::unknown_lock(line),
         })
@@ -140,7 +143,7 @@ impl From<WorksheetError> for InputError {
 }
 
 impl Worksheet {
-    /// Finds the grades in the `file` from which `table` was read. An error is one sentence.
+    /// Locates the grades in the `file` from which `table` was parsed.
     pub fn read(file: &[u8], table: &Table) -> Result<Worksheet, InputError> {
         Ok(Worksheet::parse(file, table)?)
     }
@@ -150,24 +153,17 @@ impl Worksheet {
         let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
         let text = text.ok_or(WorksheetError::NotUtf8)?;
         let records: Vec<Record> = spans::records(text, table.separator()).collect();
-        // Titles can stand above the heading.
-        let above = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
-        let record_at =
-            |line: usize| records.binary_search_by_key(&line, |record| record.line).ok().map(|index| &records[index]);
-        let cells = |record: &Record| (0..record.cells.len()).map(|index| record.cell(text, index)).collect::<Vec<_>>();
-        let rows: Vec<Vec<&str>> = table.rows.iter().filter_map(|row| record_at(row.line)).map(cells).collect();
-        let found =
-            records[..above].iter().rev().find_map(|record| Some((record, Layout::find(&cells(record), &rows)?)));
-        let (heading, layout) = found.ok_or(WorksheetError::NoGrades)?;
+        let (heading, layout) = find_heading_row(text, &records, table).ok_or(WorksheetError::NoGrades)?;
         let Layout { grade, changeable, times, .. } = layout;
         let is_quiz = layout.is_quiz();
+        // Never overwrite a column of names, IDs or answers that was mistaken for the grades.
         if !layout.is_complete && Role::ALL.iter().any(|role| table.taken(*role).contains(&grade)) {
             return Err(WorksheetError::NoGrades);
         }
         let mut grades = Vec::new();
-        let mut unread_maximum = None;
+        let mut unparsed_maximum = None;
         for (row, submission) in table.rows.iter().zip(Submissions::of(table).rows) {
-            let record = record_at(row.line).filter(|record| record.cells.len() == heading.cells.len());
+            let record = record_at_line(&records, row.line).filter(|record| record.cells.len() == heading.cells.len());
             let record = record.ok_or(WorksheetError::RaggedRow(row.line))?;
             let given = record.cell(text, grade);
             let maximum = match &layout.maximum {
@@ -176,15 +172,15 @@ impl Worksheet {
                 Maximum::Scale => return Err(WorksheetError::Scale),
                 Maximum::Missing => "",
             };
-            // A quiz says "Not yet graded" in the language of its site.
+            // In a quiz, text is allowed: the cell can say "Not yet graded" in the site's language.
             if !is_quiz && !matches!(given, "" | "-") && Points::parse(given).is_none() {
                 return Err(WorksheetError::BadGrade(row.line));
             }
             if !matches!(maximum, "" | "-") && Points::parse(maximum).is_none() {
-                unread_maximum.get_or_insert_with(|| maximum.to_owned());
+                unparsed_maximum.get_or_insert_with(|| maximum.to_owned());
             }
-            let is_address = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
-            let address = (0..record.cells.len()).map(|at| record.cell(text, at)).find(is_address);
+            let is_email = |cell: &&str| cell.contains('@') && !cell.contains([' ', '/']);
+            let email = (0..record.cells.len()).map(|column| record.cell(text, column)).find(is_email);
             let times = times.map(|times| [times.submitted, times.graded].map(|column| record.cell(text, column)));
             let lock = match changeable.map(|column| record.cell(text, column)) {
                 None | Some("") => Lock::Unlocked,
@@ -192,74 +188,81 @@ impl Worksheet {
             };
             grades.push(GradeCell {
                 name: row.name.clone(),
-                address: if is_quiz { address.unwrap_or_default().to_lowercase() } else { String::new() },
+                email: if is_quiz { email.unwrap_or_default().to_lowercase() } else { String::new() },
                 span: record.cells[grade].clone(),
                 given: Points::parse(given),
                 maximum: Points::parse(maximum),
-                has_comma: has_decimal_comma(maximum),
+                uses_decimal_comma: has_decimal_comma(maximum),
                 has_submission: submission.exists,
                 resubmission: Resubmission::of(times, submission.states_resubmission),
                 is_locked: lock == Lock::Locked,
             });
         }
-        Ok(Worksheet { text: text.to_owned(), grades, unread_maximum, is_quiz })
+        Ok(Worksheet { text: text.to_owned(), grades, unparsed_maximum, is_quiz })
     }
 
-    /// Says how the saved file gets into Moodle.
+    /// Returns the instructions for importing the saved file into Moodle.
     pub fn next_step(&self) -> &'static str {
         if self.is_quiz { words::IMPORT_QUIZ } else { words::UPLOAD_WORKSHEET }
     }
 
-    /// Returns the highest grade that each row accepts, if the file names one.
+    /// Returns the lowest maximum grade of all rows, or `None` if there is none or one is unreadable.
     pub fn maximum(&self) -> Option<Points> {
-        if self.unread_maximum.is_some() { None } else { self.grades.iter().filter_map(|cell| cell.maximum).min() }
+        if self.unparsed_maximum.is_some() { None } else { self.grades.iter().filter_map(|cell| cell.maximum).min() }
     }
 
     /// Returns the points for a right answer: those that the lecturer has `chosen`, or else the maximum.
     pub fn points(&self, chosen: Option<Points>) -> Result<Points, InputError> {
-        match (chosen, self.maximum()) {
-            (Some(chosen), Some(maximum)) if chosen > maximum => Err(words::too_many_points(chosen, maximum)),
-            (chosen, maximum) => chosen.or(maximum).ok_or_else(|| words::no_maximum(self.unread_maximum.as_deref())),
+        let maximum = self.maximum();
+        if let (Some(chosen), Some(maximum)) = (chosen, maximum)
+            && chosen > maximum
+        {
+            return Err(InputError::Refused(words::too_many_points(chosen, maximum)));
         }
-        .map_err(InputError::Refused)
+        chosen.or(maximum).ok_or_else(|| InputError::Refused(words::no_maximum(self.unparsed_maximum.as_deref())))
     }
 
-    /// Returns the places of the rows whose mark leaves the decision to the lecturer, and which have no grade for it.
+    /// Returns the indexes of the rows that need the lecturer's decision under the default policy.
     pub fn open_rows(&self, marks: &[Mark]) -> Vec<usize> {
         let rows = 0..self.grades.len().min(marks.len());
         rows.filter(|row| self.outcome(*row, &marks[*row], Points::ZERO, &Policy::default()).is_open).collect()
     }
 
-    /// Returns what becomes of the grade of each row. All attempts of a student at a quiz get that of the best one, because the
-    /// gradebook keeps only one of them. An undecided attempt counts for more than one without points, but erases no grade.
+    /// Computes the new grade of each row.
+    ///
+    /// All quiz attempts of a student get the grade of the best one, because the gradebook keeps only one of them. An
+    /// undecided attempt ranks just above zero points, but never erases an existing grade.
     pub fn outcomes(&self, marks: &[Mark], points: Points, policy: &Policy) -> Vec<Outcome> {
         let rows = marks.iter().take(self.grades.len()).enumerate();
         let mut outcomes: Vec<Outcome> = rows.map(|(row, mark)| self.outcome(row, mark, points, policy)).collect();
         let mut best: IndexMap<&str, Option<Points>> = IndexMap::new();
-        for (cell, outcome) in self.grades.iter().zip(&outcomes).filter(|(cell, _)| !cell.address.is_empty()) {
-            let best = best.entry(&cell.address).or_insert(outcome.own);
+        for (cell, outcome) in self.grades.iter().zip(&outcomes).filter(|(cell, _)| !cell.email.is_empty()) {
+            let best = best.entry(&cell.email).or_insert(outcome.own);
             *best = std::cmp::max_by_key(*best, outcome.own, |grade| (grade.unwrap_or(Points::ZERO), grade.is_none()));
         }
         for (cell, outcome) in self.grades.iter().zip(&mut outcomes) {
-            outcome.saved = best.get(cell.address.as_str()).copied().unwrap_or(outcome.own).or(outcome.given);
+            outcome.saved = best.get(cell.email.as_str()).copied().unwrap_or(outcome.own).or(outcome.given);
         }
         outcomes
     }
 
-    /// Returns what becomes of a row by itself. A grade that is there stays, unless a resubmission earns more or the lecturer
-    /// wants it replaced. A locked grade always stays, even if it is empty.
+    /// Computes the new grade of one row. An existing grade is kept, unless a resubmission earns more or the lecturer
+    /// wants it replaced. A locked grade is always kept, even if it is empty.
     fn outcome(&self, row: usize, mark: &Mark, points: Points, policy: &Policy) -> Outcome {
         let GradeCell { given, has_submission, resubmission, is_locked: is_protected, .. } = self.grades[row];
-        let is_resubmitted = resubmission == Resubmission::Proven;
-        let is_undecided = mark.is_undecided(&policy.accepted) || mark.status == Status::Missing && has_submission;
+        let is_resubmitted = resubmission == Resubmission::Confirmed;
+        let lacks_link = mark.status == Status::Missing && has_submission;
+        let is_undecided = mark.is_undecided(&policy.accepted) || lacks_link;
         let is_open = is_undecided && !is_protected && (given.is_none() || is_resubmitted || policy.regrade);
-        let worth = points.earned_by(mark);
-        let earned = match policy.decision(row).filter(|_| is_open) {
-            Some(true) if worth == Points::ZERO => Some(points),
-            Some(gives) => Some(if gives { worth } else { Points::ZERO }),
-            None => (!is_undecided).then_some(worth),
+        let marked_points = points.earned_by(mark);
+        let decision = if is_open { policy.decision(row) } else { None };
+        let earned = match decision {
+            Some(true) if marked_points == Points::ZERO => Some(points),
+            Some(false) => Some(Points::ZERO),
+            None if is_undecided => None,
+            Some(true) | None => Some(marked_points),
         };
-        let replaces = is_open || policy.regrade && has_submission || is_resubmitted && earned > given;
+        let replaces = is_open || (policy.regrade && has_submission) || (is_resubmitted && earned > given);
         let own = if is_protected {
             given
         } else if replaces {
@@ -270,71 +273,85 @@ impl Worksheet {
         Outcome { given, earned, own, saved: own, is_open, is_protected }
     }
 
-    /// Returns the file with the share of `points` that each of the `marks` earns. Refuses the marks that [`check_links`]
-    /// refuses.
+    /// Fills in the share of `points` that each mark earns. Fails if [`check_links`] rejects the marks.
     pub fn fill(&self, marks: &[Mark], points: Points) -> Result<Filled, InputError> {
         self.fill_by(marks, points, &Policy::default())
     }
 
-    /// Does the same as [`Worksheet::fill`] under a policy.
+    /// Works like [`Worksheet::fill`], but applies `policy`.
     pub fn fill_by(&self, marks: &[Mark], points: Points, policy: &Policy) -> Result<Filled, InputError> {
-        check_links(marks).map(|()| self.filled(marks, points, policy))
+        check_links(marks)?;
+        Ok(self.patch_grades(marks, points, policy))
     }
 
-    /// Fills in marks that [`check_links`] has accepted, and the lecturer's `decisions`.
+    /// Fills in the grades, applying the lecturer's `decisions`. The caller must run [`check_links`] first.
     pub fn fill_decided(&self, marks: &[Mark], points: Points, decisions: &Decisions) -> Filled {
-        let decisions = decisions.iter().map(|(row, gives)| (*row, *gives)).collect();
-        self.filled(marks, points, &Policy { decisions, ..Policy::default() })
+        let decisions = decisions.iter().map(|(row, awards_points)| (*row, *awards_points)).collect();
+        self.patch_grades(marks, points, &Policy { decisions, ..Policy::default() })
     }
 
-    fn filled(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
+    fn patch_grades(&self, marks: &[Mark], points: Points, policy: &Policy) -> Filled {
         let outcomes = self.outcomes(marks, points, policy);
-        let (mut text, mut copied) = (String::new(), 0);
+        let mut text = String::new();
+        let mut copied_up_to = 0;
         for (cell, &Outcome { saved, .. }) in self.grades.iter().zip(&outcomes) {
-            // The gradebook refuses a file with words in place of a grade.
-            if saved != cell.given || self.is_quiz && cell.given.is_none() {
-                text += &self.text[copied..cell.span.start];
+            // The gradebook rejects a file with text such as "Not yet graded" in place of a grade.
+            let may_contain_text = self.is_quiz && cell.given.is_none();
+            if saved != cell.given || may_contain_text {
+                text += &self.text[copied_up_to..cell.span.start];
                 let number = saved.map(|saved| saved.to_string()).unwrap_or_default();
-                text += &if cell.has_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
-                copied = cell.span.end;
+                text += &if cell.uses_decimal_comma { format!("\"{}\"", number.replace('.', ",")) } else { number };
+                copied_up_to = cell.span.end;
             }
         }
-        Filled { text: text + &self.text[copied..], notices: self.notices(marks, &outcomes, policy) }
+        Filled { text: text + &self.text[copied_up_to..], notices: self.notices(marks, &outcomes, policy) }
     }
 
     fn notices(&self, marks: &[Mark], outcomes: &[Outcome], policy: &Policy) -> Vec<String> {
         let mut notices = Vec::new();
-        let mut about = |test: &dyn Fn(&Mark, &Outcome) -> bool, notice: &dyn Fn(&str) -> String| {
-            let rows = (0..outcomes.len()).filter(|row| test(&marks[*row], &outcomes[*row]));
-            notices
-                .extend(words::names(&mut rows.map(|row| self.grades[row].name.as_str())).map(|names| notice(&names)));
+        // Adds a message that lists the students whose rows satisfy `predicate`, if there are any.
+        let mut add_notice = |predicate: &dyn Fn(&Mark, &Outcome) -> bool, message: &dyn Fn(&str) -> String| {
+            let rows = (0..outcomes.len()).filter(|row| predicate(&marks[*row], &outcomes[*row]));
+            let mut students = rows.map(|row| self.grades[row].name.as_str());
+            if let Some(names) = words::names(&mut students) {
+                notices.push(message(&names));
+            }
         };
-        let waits = |outcome: &Outcome| outcome.is_open && outcome.earned.is_none();
-        let is_new = |outcome: &Outcome| !outcome.is_open && !outcome.is_protected && outcome.given.is_none();
-        about(&|_, outcome| waits(outcome), &words::left_open);
+        let awaits_decision = |outcome: &Outcome| outcome.is_open && outcome.earned.is_none();
+        let is_newly_graded = |outcome: &Outcome| !outcome.is_open && !outcome.is_protected && outcome.given.is_none();
+        add_notice(&|_, outcome| awaits_decision(outcome), &words::undecided_grades);
         for flag in Flag::ALL.iter().filter(|flag| !policy.accepted.contains(flag)) {
-            about(&|mark, outcome| waits(outcome) && mark.flags.contains(flag), &|names| words::flagged(*flag, names));
+            add_notice(&|mark, outcome| awaits_decision(outcome) && mark.flags.contains(flag), &|names| {
+                words::flagged(*flag, names)
+            });
         }
-        about(&|mark, outcome| is_new(outcome) && mark.status == Status::Missing, &words::nothing_handed_in);
-        about(&|mark, outcome| is_new(outcome) && mark.is_foreign, &words::foreign_links);
-        about(&|_, outcome| outcome.is_protected, &words::grades_protected);
-        about(
+        add_notice(
+            &|mark, outcome| is_newly_graded(outcome) && mark.status == Status::Missing,
+            &words::nothing_handed_in,
+        );
+        add_notice(&|mark, outcome| is_newly_graded(outcome) && mark.is_foreign, &words::foreign_links);
+        add_notice(&|_, outcome| outcome.is_protected, &words::grades_locked);
+        add_notice(
             &|_, outcome| !outcome.is_protected && outcome.earned.is_some() && outcome.earned != outcome.own,
             &words::grades_kept,
         );
-        about(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
-        let mut unsure = self.grades.iter().zip(outcomes).filter_map(|(cell, outcome)| {
+        add_notice(&|_, outcome| outcome.given.is_some() && outcome.given != outcome.saved, &words::grades_replaced);
+        let mut possibly_resubmitted = self.grades.iter().zip(outcomes).filter_map(|(cell, outcome)| {
             let is_unknown = cell.resubmission == Resubmission::Unknown && !self.is_quiz && !outcome.is_protected;
             (is_unknown && outcome.earned > outcome.own).then_some(cell.name.as_str())
         });
-        notices.extend(words::names(&mut unsure).map(|names| words::order_unknown(&names)));
-        notices.extend(words::names(&mut self.with_equal_links(marks)).map(|names| words::equal_links(&names)));
-        notices.extend(self.is_quiz.then(|| words::IMPORT_QUIZ.to_owned()));
+        notices.extend(words::names(&mut possibly_resubmitted).map(|names| words::resubmission_unknown(&names)));
+        notices
+            .extend(words::names(&mut self.students_sharing_a_link(marks)).map(|names| words::identical_links(&names)));
+        if self.is_quiz {
+            notices.push(words::IMPORT_QUIZ.to_owned());
+        }
         notices
     }
 
-    /// Returns the students who earn points with the same link. It has no ID, so it does not show who made it. All right claims are equal.
-    fn with_equal_links(&self, marks: &[Mark]) -> impl Iterator<Item = &str> {
+    /// Returns the students who passed with identical links that carry no ID, so the author is unknown. Ignores claims
+    /// that the challenge is impossible, because all correct claims are identical.
+    fn students_sharing_a_link(&self, marks: &[Mark]) -> impl Iterator<Item = &str> {
         let mut by_link: IndexMap<&str, Vec<&str>> = IndexMap::new();
         for (cell, mark) in self.grades.iter().zip(marks) {
             if let (Status::Met, None, Some(link)) = (mark.status, &mark.student, &mark.link)
@@ -348,10 +365,29 @@ impl Worksheet {
     }
 }
 
-/// Refuses marks whose links were all made for other homework: the lecturer has taken the wrong file.
+/// Returns the record that starts on `line`.
+fn record_at_line(records: &[Record], line: usize) -> Option<&Record> {
+    let index = records.binary_search_by_key(&line, |record| record.line).ok()?;
+    Some(&records[index])
+}
+
+/// Finds the heading row and its layout. Searches upwards from the first student, because titles can precede the
+/// headings.
+fn find_heading_row<'a>(text: &str, records: &'a [Record], table: &Table) -> Option<(&'a Record, Layout)> {
+    let cells = |record: &Record| (0..record.cells.len()).map(|index| record.cell(text, index)).collect::<Vec<_>>();
+    let rows: Vec<Vec<&str>> =
+        table.rows.iter().filter_map(|row| record_at_line(records, row.line)).map(cells).collect();
+    let first_student = records.partition_point(|record| table.rows.first().is_none_or(|row| record.line < row.line));
+    records[..first_student].iter().rev().find_map(|record| {
+        let layout = Layout::find(&cells(record), &rows)?;
+        Some((record, layout))
+    })
+}
+
+/// Fails if all links were made for different homework, which means that the lecturer has opened the wrong file.
 pub fn check_links(marks: &[Mark]) -> Result<(), InputError> {
-    let one_belongs = marks.iter().any(|mark| mark.link.is_some() && !mark.is_foreign);
-    if !one_belongs && marks.iter().any(|mark| mark.is_foreign) {
+    let any_link_belongs = marks.iter().any(|mark| mark.link.is_some() && !mark.is_foreign);
+    if !any_link_belongs && marks.iter().any(|mark| mark.is_foreign) {
         return Err(InputError::Refused(words::NO_LINK_BELONGS.to_owned()));
     }
     Ok(())
