@@ -1,4 +1,8 @@
-//! What components can do: change the root's state, and act upon the run.
+//! [`Actions`], the handle through which components change the page's state and the simulated run.
+//!
+//! This file has the basics: callbacks, dialogs, notices and interventions such as crashing a node. Each submodule adds
+//! the methods of one feature. The *stage* is the picture of the nodes, the *headline* is the text above it, and the
+//! *cursor* is the event of the run that is being shown.
 
 mod challenge;
 mod changes;
@@ -16,7 +20,7 @@ mod position;
 mod practice;
 mod steps;
 
-pub use drafts::stored_making;
+pub use drafts::stored_authoring_state;
 pub use learning::use_activity;
 
 use crate::dom;
@@ -41,14 +45,14 @@ use std::cell::RefCell;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The delay that *Slow down* adds to each message of a node, µs.
+/// The delay that *Slow down* adds to each message of a node, in microseconds.
 pub const SLOW_US: u64 = 200_000;
 const NO_EFFECT: &str = "That has no effect at this moment.";
 
-/// The actions of the page. The root provides them to all components.
+/// A cheaply cloned handle to the page's state and run. The root component provides it as a Yew context.
 #[derive(Clone)]
 pub struct Actions {
-    /// The run.
+    /// Controls the simulated run.
     pub playback: Playback,
     state: Rc<RefCell<Rc<State>>>,
     root: UseForceUpdateHandle,
@@ -67,46 +71,48 @@ pub fn use_actions() -> Actions {
 }
 
 impl Actions {
-    /// Joins the run with the state. `root` renders the page.
+    /// Creates the handle, and subscribes `state` to the views that `playback` publishes. `root` re-renders the page.
     pub fn new(playback: Playback, state: State, root: UseForceUpdateHandle) -> Actions {
         let state = Rc::new(RefCell::new(Rc::new(state)));
-        let (shown, render) = (state.clone(), root.clone());
+        let shared_state = state.clone();
+        let renderer = root.clone();
         playback.subscribe(Callback::from(move |view: Rc<View>| {
-            if Rc::make_mut(&mut shown.borrow_mut()).show(&view) {
-                render.force_update();
+            let has_changed = Rc::make_mut(&mut shared_state.borrow_mut()).show(&view);
+            if has_changed {
+                renderer.force_update();
             }
         }));
         Actions { playback, state, root }
     }
 
-    /// Returns whether the visitor has changed the run, by a step or by a lie.
+    /// Returns whether the user has changed the run, by intervening or by changing its Byzantine nodes.
     pub fn can_undo(&self, state: &State) -> bool {
         state.view.clock.changes > 0 || self.playback.query(|player| player.is_revised())
     }
 
-    /// Returns the state as it is now.
+    /// Returns a snapshot of the current state.
     pub fn state(&self) -> Rc<State> {
         self.state.borrow().clone()
     }
 
-    /// Changes the state, and renders the page. `change` must not use these actions.
+    /// Changes the state and re-renders the page. `change` must not use this handle, because the state is borrowed.
     pub fn update(&self, change: impl FnOnce(&mut State)) {
         change(Rc::make_mut(&mut self.state.borrow_mut()));
         self.root.force_update();
     }
 
-    /// Returns what a button does on a click.
+    /// Creates a click callback that calls `click`.
     pub fn on(&self, click: fn(&Actions)) -> Callback<MouseEvent> {
         self.on_with(click, |actions, click| click(actions))
     }
 
-    /// Returns what a control does with its event or its value.
+    /// Creates a callback that passes its event or value to `act`.
     pub fn handler<E: 'static>(&self, act: fn(&Actions, E)) -> Callback<E> {
         let actions = self.clone();
         Callback::from(move |event| act(&actions, event))
     }
 
-    /// Returns what a control does on an event, with a copy of `value`.
+    /// Creates a callback that ignores its event and passes a clone of `value` to `act`.
     pub fn on_with<T: Clone + 'static, E>(&self, value: T, act: fn(&Actions, T)) -> Callback<E> {
         let actions = self.clone();
         Callback::from(move |_| act(&actions, value.clone()))
@@ -114,7 +120,10 @@ impl Actions {
 
     /// Opens a dialog or a menu.
     pub fn open(&self, overlay: Overlay) {
-        self.update(|state| (state.overlay, state.tool) = (Some(overlay), None));
+        self.update(|state| {
+            state.overlay = Some(overlay);
+            state.tool = None;
+        });
     }
 
     /// Closes the dialog or menu that is open.
@@ -122,85 +131,96 @@ impl Actions {
         self.update(|state| state.overlay = None);
     }
 
-    /// Opens the dialog with the link to the screen. The run rests meanwhile.
+    /// Pauses the run and opens the *Share* dialog.
     pub fn share(&self) {
         let playing = self.playback.playing();
         self.playback.pause();
         self.open(Overlay::Share(playing));
     }
 
-    /// Opens something beside the stage, or closes it.
+    /// Opens the details panel beside the stage, or closes it for `None`.
     pub fn details(&self, details: Option<Details>) {
         self.update(|state| {
-            (state.layout.details, state.overlay) = (details, None);
-            // Whoever closes the details may want to see the node that the tool is for.
+            state.layout.details = details;
+            state.overlay = None;
+            // Closing keeps the tool selected: the user may be uncovering the node to use it on.
             if details.is_some() {
                 state.tool = None;
             }
         });
     }
 
-    /// Changes the view of the run, within the present entry of the browser's history.
+    /// Switches to another view of the run without adding a history entry.
     fn set_pane(&self, pane: Pane) {
         self.update(|state| {
-            (state.layout.pane, state.layout.explained, state.overlay, state.tool) = (pane, None, None, None);
+            state.layout.pane = pane;
+            state.layout.explained = None;
+            state.overlay = None;
+            state.tool = None;
             state.layout.clocks = None;
-            state.layout.fault.take_if(|_| !matches!(pane, Pane::Compare(_)));
-            // What lies beside the stage speaks of the nodes.
+            if !matches!(pane, Pane::Compare(_)) {
+                state.layout.fault = None;
+            }
+            // The details panel describes nodes, which only these two panes show.
             if !matches!(pane, Pane::Stage | Pane::Diagram) {
                 state.layout.details = None;
             }
         });
     }
 
-    /// Shows the knowledge of one node, or everything.
+    /// Shows only what `node` knows, or the whole cluster for `None`.
     pub fn see_as(&self, node: Option<NodeId>) {
-        self.update(|state| (state.layout.perspective, state.layout.details) = (node, None));
+        self.update(|state| {
+            state.layout.perspective = node;
+            state.layout.details = None;
+        });
     }
 
-    /// Selects an action for the next node that is clicked, or none.
+    /// Selects the tool to apply to the next clicked node, or deselects it for `None`.
     pub fn select(&self, tool: Option<Tool>) {
         self.update(|state| state.tool = tool);
     }
 
-    /// Shows a sentence about the last action, or removes it.
+    /// Shows a notice about the last action, or clears it for `None`.
     pub fn notice(&self, notice: Option<Notice>) {
         self.update(|state| state.notice = notice);
     }
 
     /// Shows the result of an action.
-    pub fn notify(&self, sentence: String) {
-        self.notice(Some(Notice::Done(sentence)));
+    pub fn notify(&self, message: String) {
+        self.notice(Some(Notice::Done(message)));
     }
 
     /// Shows the reason why an action was not possible.
-    pub fn refuse(&self, sentence: String) {
-        self.notice(Some(Notice::Refused(sentence)));
+    pub fn refuse(&self, message: String) {
+        self.notice(Some(Notice::Refused(message)));
     }
 
     /// Shows the reason if an action has failed.
     pub fn report(&self, outcome: Result<(), String>) {
-        outcome.unwrap_or_else(|sentence| self.refuse(sentence));
+        if let Err(message) = outcome {
+            self.refuse(message);
+        }
     }
 
-    /// Plays the run, unless the visitor prefers reduced motion.
+    /// Plays the run, unless the user prefers reduced motion.
     pub fn play(&self) {
         if !dom::reduced_motion() {
             self.playback.play();
         }
     }
 
-    /// Executes a script verb at the cursor, and shows whether it had an effect.
+    /// Executes one step of the scenario script language at the cursor. Shows a notice if it has no effect.
     pub fn perform(&self, verb: Verb) {
         self.intervene(scenario::Action::Step(verb));
     }
 
-    /// Executes an intervention at the cursor, and shows whether it had an effect.
+    /// Executes an intervention at the cursor. Shows a notice if it has no effect.
     pub fn intervene(&self, action: scenario::Action) {
         self.intervene_together(&[action]);
     }
 
-    /// Executes interventions at the cursor as one change, and shows whether they had an effect.
+    /// Executes interventions at the cursor as one undo step. Shows a notice if they are forbidden or have no effect.
     pub fn intervene_together(&self, actions: &[scenario::Action]) {
         let has_effect = match self.playback.change(|player| act_together(player, actions)) {
             Outcome::Changed => true,
@@ -209,30 +229,35 @@ impl Actions {
                 return self.refuse(consensus_presentation::learning::words::refused(&reason));
             }
         };
-        self.notify_of(has_effect);
+        if !has_effect {
+            return self.report_no_effect();
+        }
+        self.advance_to_pending_message();
+        self.notice(None);
         if let [scenario::Action::DropMessage { id }] = actions
-            && has_effect
             && self.playback.read(|session, _| arrival::is_retransmitted(session.world(), *id))
         {
             self.notify(arrival::RETRANSMISSION_NOTICE.to_owned());
         }
     }
 
-    /// Says why an action had no effect. What it has done can be seen on the stage. Where a person delivers the messages, time
-    /// goes on until the next one waits: a node that has got a message may have to write to its disk first.
-    fn notify_of(&self, done: bool) {
-        if done && self.playback.read(|session, _| session.world().network().manual()) {
+    /// Runs until the next message is pending, if the user delivers messages manually. A node may have to finish a disk
+    /// write before it replies.
+    fn advance_to_pending_message(&self) {
+        if self.playback.read(|session, _| session.world().network().manual()) {
             if dom::reduced_motion() { self.playback.change(Player::rest) } else { self.playback.play() }
         }
-        let why = || {
-            if self.playback.read(|session, _| accepts_actions(session.world())) { NO_EFFECT } else { labels::ENDED }
-        };
-        self.notice((!done).then(|| Notice::Refused(why().to_owned())));
     }
 
-    /// Does what the headline suggests.
-    pub fn follow(&self, what: &Try) {
-        match what {
+    fn report_no_effect(&self) {
+        let has_ended = !self.playback.read(|session, _| accepts_actions(session.world()));
+        let reason = if has_ended { labels::ENDED } else { NO_EFFECT };
+        self.refuse(reason.to_owned());
+    }
+
+    /// Carries out the action that the headline suggests.
+    pub fn follow(&self, suggestion: &Try) {
+        match suggestion {
             Try::Act(actions) => self.intervene_together(actions),
             Try::ActAt(event, actions) => {
                 if self.playback.read(|session, _| session.world().events()) > *event {
@@ -264,7 +289,7 @@ impl Actions {
             }
             Try::Explain(event) => self.explain(*event),
         }
-        if matches!(what, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..)) {
+        if matches!(suggestion, Try::Act(_) | Try::ActAt(..) | Try::BreakRule(..)) {
             self.play();
         }
     }
@@ -273,12 +298,15 @@ impl Actions {
     pub fn explain(&self, event: u32) {
         self.playback.pause();
         self.show(Pane::Diagram);
-        self.update(|state| (state.layout.explained, state.layout.details) = (Some(event), None));
+        self.update(|state| {
+            state.layout.explained = Some(event);
+            state.layout.details = None;
+        });
     }
 
-    /// Explains in the space–time diagram how the command at a position was confirmed.
-    pub fn explain_command(&self, position: u64) {
-        let event = self.playback.read(|session, _| spacetime::confirmed_at(session, position));
+    /// Explains in the space–time diagram how the command at a log index was confirmed.
+    pub fn explain_command(&self, index: u64) {
+        let event = self.playback.read(|session, _| spacetime::confirmed_at(session, index));
         if let Some(event) = event {
             self.explain(event);
         }
@@ -287,10 +315,12 @@ impl Actions {
     /// Goes to an event, and continues from there with another variant of the protocol.
     fn break_rule(&self, variant: &'static str, event: u32) {
         let mut recording = self.playback.read(|session, _| session.recording());
-        (recording.scenario.variant, recording.cursor) = (variant, Some(event.into()));
-        // It was written about the other variant.
+        recording.scenario.variant = variant;
+        recording.cursor = Some(event.into());
+        // The hint on what to watch for describes the previous variant.
         recording.scenario.watch.clear();
-        self.report(self.playback.change(|player| player.open(recording)).map(|()| self.show_run()));
+        let opened = self.playback.change(|player| player.open(recording));
+        self.report(opened.map(|()| self.show_run()));
     }
 
     /// Uses the selected tool on a node.
@@ -300,7 +330,7 @@ impl Actions {
             Tool::Bet => return self.answer(Answer::Nodes(vec![node])),
             Tool::Crash => Verb::Crash { node },
             Tool::Pause => Verb::Pause { node },
-            // Each time by more.
+            // Each use adds to the node's delay.
             Tool::Slow => {
                 let slow_ms = self.playback.view().cluster.nodes[node.index()].slow_ms;
                 Verb::Slow { node, by_us: slow_ms * 1000 + SLOW_US }
@@ -311,28 +341,35 @@ impl Actions {
         self.play();
     }
 
-    /// Sends a typed command to `node`, or else to the usual node. Returns false, and says why, if the text is refused.
+    /// Sends a typed command to `node`, or to the default node. Shows the error and returns `false` if it is rejected.
     pub fn send(&self, typed: &str, node: Option<NodeId>) -> bool {
         let proposal = self.playback.read(|session, _| command::input::proposal(session.world(), typed, node));
-        let Ok(verb) = proposal.map_err(|sentence| self.refuse(sentence)) else { return false };
-        self.perform(verb);
-        self.play();
-        true
+        match proposal {
+            Ok(verb) => {
+                self.perform(verb);
+                self.play();
+                true
+            }
+            Err(message) => {
+                self.refuse(message);
+                false
+            }
+        }
     }
 
-    /// Starts a run. If that is not possible, the present run stays, and the error is one sentence.
+    /// Starts a run of `scenario`. On error, the current run is kept.
     pub fn start(&self, scenario: Scenario) -> Result<(), String> {
         self.start_with(|player| player.start(&scenario))
     }
 
-    /// Lets `start` give the player another run, and shows and plays that run.
+    /// Calls `start` to load a new run into the player, then shows and plays that run.
     fn start_with(&self, start: impl FnOnce(&mut Player) -> Result<(), String>) -> Result<(), String> {
         self.visit(|| self.playback.change(start).map(|()| self.show_run()))?;
         self.play();
         Ok(())
     }
 
-    /// Starts a run, or shows beside the title why that is not possible.
+    /// Starts a run of `scenario`, and shows any error as a notice.
     pub fn try_start(&self, scenario: Scenario) {
         self.report(self.start(scenario));
     }

@@ -1,4 +1,7 @@
-//! The address bar: its only reader, its only writer and its only listener.
+//! Reads, writes and watches the page's URL. All access to the address bar goes through this module.
+//!
+//! A URL consists of a [`Route`], which identifies a screen, and a [`Context`]: the query parameters that persist
+//! across navigation. A *collection* is the JSON file that defines a course.
 
 use crate::route::{Context, Destination, Route};
 use consensus_presentation::homework::Student;
@@ -6,59 +9,65 @@ use gloo::events::EventListener;
 use gloo::utils::{document, window};
 use wasm_bindgen::JsValue;
 
-/// Where an address goes in the browser's history.
+/// Whether writing a URL adds a history entry or replaces the current one.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Entry {
     New,
     Same,
 }
 
-/// The collection in the HTML file of a course. `www/scripts/loader/course.mjs` puts it there.
+/// The path of the collection inside a course exported as one HTML file. Must match `www/scripts/loader/course.mjs`.
 pub const PACKED_COURSE: &str = "lessons/course.json";
 
 thread_local! {
-    static CONTEXT: Context = Route::parse(&text()).1;
+    static CONTEXT: Context = Route::parse(&query_and_fragment()).1;
     static COURSE: Option<String> = parameter("lessons").or_else(|| packed_course()?.get_attribute("data-file"));
 }
 
-/// Returns the element with the collection, in Base64, if the page is the HTML file of a course or part of a SCORM package.
+/// Returns the `<script>` element with the Base64-encoded collection, if the page is an exported HTML file or part of a
+/// SCORM package.
 pub fn packed_course() -> Option<web_sys::Element> {
     let selector = "head > script:is([data-file='lessons/course.json'], [data-file='lessons/collection.json'])";
     document().query_selector(selector).ok()?
 }
 
-fn text() -> String {
+fn query_and_fragment() -> String {
     let location = window().location();
     location.search().unwrap_or_default() + &location.hash().unwrap_or_default()
 }
 
-/// Returns the route in the address bar. A frame has no front page.
+/// Returns the route in the address bar. A lecturer's course defaults to its front page, except in an iframe.
 pub fn read() -> Route {
-    if course().is_some() && !embedded() { Route::parse_in_course(&text()) } else { Route::parse(&text()).0 }
+    if course().is_some() && !embedded() {
+        Route::parse_in_course(&query_and_fragment())
+    } else {
+        Route::parse(&query_and_fragment()).0
+    }
 }
 
-fn print(route: &Route, context: &Context) -> String {
+fn format_route(route: &Route, context: &Context) -> String {
     if course().is_some() { route.print_in_course(context) } else { route.print(context) }
 }
 
-/// Returns whether this frame belongs to an element, which keeps the reader's place for it.
+/// Returns whether this page is the iframe of a `<consensus-playground>` element, which saves the reader's progress.
 pub fn in_element() -> bool {
     window().name().is_ok_and(|name| name == "consensus-playground")
 }
 
-/// Returns whether the address names a step of a lesson.
-pub fn names_step() -> bool {
-    text().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))
+/// Returns whether the URL explicitly asks for a lesson step.
+pub fn has_step_parameter() -> bool {
+    query_and_fragment().split(['?', '&', ';']).any(|part| part.starts_with("step=") || part.starts_with("part="))
 }
 
-/// Puts a route into the address bar. A frame may refuse that, and the page works all the same.
+/// Writes a route to the address bar. Errors are ignored: an iframe may forbid this, and the page works without it.
 pub fn write(route: &Route, entry: Entry) {
     write_with_progress(route, entry, None);
 }
 
-/// Does the same as [`write`], and stores `progress` as the state of the history's entry. A reload keeps it, and a link does not.
+/// Writes a route and stores `progress` as the history entry's state, which survives a reload but is not in the URL.
 pub fn write_with_progress(route: &Route, entry: Entry, progress: Option<&str>) {
-    // The address of a frame and the back button belong to its host. A SCORM package reads a student's answers from there.
+    // An iframe leaves its URL and the history to the host page. Practice sets are the exception, because a SCORM
+    // package reads the student's answers from the URL.
     if embedded() && !matches!(route.destination, Destination::Set(_)) {
         return;
     }
@@ -71,32 +80,32 @@ pub fn write_with_progress(route: &Route, entry: Entry, progress: Option<&str>) 
     crate::results::announce_address();
 }
 
-/// Returns the progress that is [stored](write_with_progress) with the present entry of the history.
+/// Returns the progress that is [stored](write_with_progress) with the current entry of the history.
 pub fn progress() -> Option<String> {
     window().history().ok()?.state().ok()?.as_string()
 }
 
-/// Opens a route in a new tab, on the whole page.
+/// Opens a route in a new tab, as the full page rather than the embedded view.
 pub fn open_tab(route: &Route) {
     let _ = window().open_with_url_and_target_and_features(&public(route), "_blank", "noopener");
 }
 
-/// Calls `follow` when the visitor goes back or forward, or enters another link.
-pub fn listen(follow: impl Fn(Route) + 'static) -> EventListener {
-    EventListener::new(&window(), "popstate", move |_| follow(read()))
+/// Calls `on_navigate` when the user goes back or forward, or enters a URL with another fragment.
+pub fn listen(on_navigate: impl Fn(Route) + 'static) -> EventListener {
+    EventListener::new(&window(), "popstate", move |_| on_navigate(read()))
 }
 
-/// Returns the value of a parameter that stays wherever the visitor goes.
+/// Returns the value of a persistent query parameter.
 pub fn parameter(name: &str) -> Option<String> {
     CONTEXT.with(|context| context.get(name))
 }
 
-/// Returns the address of the lecturer's collection that the page's address names, or that its HTML file holds.
+/// Returns the URL of the lecturer's collection, from the `lessons` parameter or from the exported HTML file.
 pub fn course() -> Option<String> {
     COURSE.with(Clone::clone)
 }
 
-/// Returns the student whom the address names. A learning platform knows the ID, so the page does not ask.
+/// Returns the student ID in the URL. A learning platform passes it so that the page need not ask.
 pub fn student() -> Option<Student> {
     Student::new(&parameter("student")?).ok()
 }
@@ -106,49 +115,52 @@ pub fn embedded() -> bool {
     parameter("view").as_deref() == Some("embed")
 }
 
-/// Returns the parameters that stay and pass a test.
-pub fn context(keeps: impl Fn(&str, &str) -> bool) -> Context {
-    CONTEXT.with(|context| context.only(keeps))
+/// Returns the persistent query parameters whose name and value satisfy `predicate`.
+pub fn context(predicate: impl Fn(&str, &str) -> bool) -> Context {
+    CONTEXT.with(|context| context.only(predicate))
 }
 
 /// Returns the address of a route, relative to this page.
 pub fn href(route: &Route) -> String {
-    format!("./{}{}", file_name(), CONTEXT.with(|context| print(route, context)))
+    format!("./{}{}", file_name(), CONTEXT.with(|context| format_route(route, context)))
 }
 
-/// Returns the address of a route for other people. It leads to the whole page, and names a student only with that
-/// student's homework.
+/// Returns an absolute URL for sharing a route. It opens the full page, and includes the student ID only for homework.
 pub fn public(route: &Route) -> String {
-    let personal = matches!(route.destination, Destination::Challenge(_) | Destination::Set(_));
-    let context = context(|name, value| (name, value) != ("view", "embed") && (name != "student" || personal));
-    public_page() + &print(route, &context)
+    let is_homework = matches!(route.destination, Destination::Challenge(_) | Destination::Set(_));
+    let context = context(|name, value| (name, value) != ("view", "embed") && (name != "student" || is_homework));
+    public_page() + &format_route(route, &context)
 }
 
-/// Returns the address of the page, without parameters. A file on a disk gives that of the site from which it was saved, if
-/// it knows one.
+/// Returns the page's URL without query or fragment. For a local file, returns the URL of the site that it was exported
+/// from, if known.
 pub fn public_page() -> String {
-    let home = if on_disk() { document().query_selector("meta[name=playground-home]").ok().flatten() } else { None };
-    home.and_then(|home| home.get_attribute("content")).unwrap_or_else(|| {
-        window().location().href().unwrap_or_default().split(['?', '#']).next().unwrap_or_default().to_owned()
-    })
+    if on_disk()
+        && let Ok(Some(meta)) = document().query_selector("meta[name=playground-home]")
+        && let Some(home) = meta.get_attribute("content")
+    {
+        return home;
+    }
+    let url = window().location().href().unwrap_or_default();
+    url.split(['?', '#']).next().unwrap_or_default().to_owned()
 }
 
-/// Returns whether the page is part of a site, and not the single file.
+/// Returns whether the page is part of a multi-file site rather than the single-file build.
 pub fn is_hosted() -> bool {
     matches!(document().query_selector("script#boot[src]"), Ok(Some(_)))
 }
 
-/// Returns the address of a page of the manual, if this page has the manual beside it.
+/// Returns the URL of a page of the manual, or `None` in the single-file build, which has no manual.
 pub fn manual(page: &str) -> Option<String> {
     is_hosted().then(|| format!("manual/{}", if page.is_empty() { "index.html" } else { page }))
 }
 
-/// Returns whether the page was opened from a disk.
+/// Returns whether the page was opened from a local file.
 pub fn on_disk() -> bool {
     window().location().protocol().is_ok_and(|protocol| protocol == "file:")
 }
 
-/// Returns the last part of the page's path, which is empty where the address names a folder.
+/// Returns the last segment of the URL's path, which is empty if the path ends in `/`.
 pub fn file_name() -> String {
     window().location().pathname().unwrap_or_default().rsplit('/').next().unwrap_or_default().to_owned()
 }

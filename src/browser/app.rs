@@ -1,4 +1,7 @@
-//! The root component: it holds the state and lays out the page.
+//! The root component: holds the state, lays out the page, and keeps the URL, title and theme in sync with the state.
+//!
+//! The *stage* is the picture of the nodes, the *headline* is the text above it, and a *beat* is one narrated step of a
+//! run. An *activity* is a lesson or a challenge, and the *workbench* is the editor for JavaScript protocols.
 
 use crate::actions::{Actions, use_activity};
 use crate::components::{
@@ -25,10 +28,10 @@ use gloo::utils::{document, window};
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// How the page opens.
+/// The start-up options of [`App`].
 #[derive(Clone, PartialEq, Properties)]
 pub struct AppProps {
-    /// Shows the headline, the stage and the clock only, for a frame in another page.
+    /// Shows only the headline, the nodes and the playback controls, for use in an iframe.
     #[prop_or_default]
     pub embed: bool,
     /// Plays the run from the beginning.
@@ -48,19 +51,19 @@ pub fn start() {
     });
 }
 
-/// Loads the parts of the program that the first screen needs.
+/// Loads the parts of the split WebAssembly module that the first screen needs.
 async fn load_first_parts() {
     Part::for_route(&address::read()).load().await;
-    // The header shows the title of a lecturer's course, and the editor's bar while an item is being made.
+    // The header needs more code to show a lecturer's course title or the authoring toolbar.
     if crate::courses::is_own() {
         Part::Lessons.load().await;
     }
-    if !address::embedded() && crate::actions::stored_making().is_some() {
+    if !address::embedded() && crate::actions::stored_authoring_state().is_some() {
         Part::Rest.load().await;
     }
 }
 
-/// Loads the later parts of the program in the background, once the first screen has its files. An embed leaves out the tools.
+/// Loads the remaining WebAssembly in the background once the first screen has loaded. An embed omits the tools.
 #[hook]
 fn use_later_parts(screen: &Screen, embed: bool) {
     let part = if embed { Part::Embeds } else { Part::Rest };
@@ -71,13 +74,16 @@ fn use_later_parts(screen: &Screen, embed: bool) {
     });
 }
 
-/// The page.
+/// Renders the whole playground, starting on the screen that the URL selects.
 #[component]
 pub fn App(properties: &AppProps) -> Html {
     let root = use_force_update();
-    let actions = (*use_memo((), |()| open_address(root, properties.autoplay))).clone();
-    let (state, page) = (actions.state(), use_node_ref());
-    let (view, embed, layout) = (&state.view, properties.embed, state.layout);
+    let actions = (*use_memo((), |()| initialise(root, properties.autoplay))).clone();
+    let state = actions.state();
+    let page = use_node_ref();
+    let view = &state.view;
+    let embed = properties.embed;
+    let layout = state.layout;
 
     use_later_parts(&state.screen, embed);
     use_address(&actions, &state);
@@ -92,19 +98,26 @@ pub fn App(properties: &AppProps) -> Html {
     headline::use_notice(&actions, &state.notice);
     keys::use_keys(&actions, embed);
     focus::use_focus(&page, &state, &notes);
-    let runs = state.has_run() && !layout.pane.compares();
-    lookahead::use_lookahead(&actions, runs && state.lookahead.is_some(), (view.clock.event, view.hash.clone()));
+    let shows_single_run = state.has_run() && !layout.pane.compares();
+    lookahead::use_lookahead(
+        &actions,
+        shows_single_run && state.lookahead.is_some(),
+        (view.clock.event, view.hash.clone()),
+    );
     use_effect_with((layout.details, layout.perspective, state.visit), {
         let playback = actions.playback.clone();
         move |&(details, perspective, _)| {
-            playback.set_options(|options| (options.details, options.perspective) = (details, perspective));
+            playback.set_options(|options| {
+                options.details = details;
+                options.perspective = perspective;
+            });
         }
     });
 
     let class = classes!(
         "page",
         embed.then_some("embed"),
-        is_benched(&state).then_some("benched"),
+        shows_workbench(&state).then_some("benched"),
         state.lecture.then_some("lecture"),
         (state.activity().and_then(Activity::asks_for) == Some(Wanted::Moment)).then_some("searched"),
         layout.details.map(|_| "with-details"),
@@ -120,12 +133,14 @@ pub fn App(properties: &AppProps) -> Html {
                 if let Screen::Slide(place) = &state.screen {
                     { deck::line(&actions, place) }
                 }
-                <main>{ pages::screen(&actions, &state).unwrap_or_else(|| run_screen(&actions, &state, embed, notes)) }</main>
+                <main>
+                    { pages::screen(&actions, &state).unwrap_or_else(|| run_screen(&actions, &state, embed, notes)) }
+                </main>
                 if let Some(opened) = layout.details {
                     <details::Details ..details::DetailsProps::new(opened, view, lookahead) />
                 }
-                // While a lesson asks, time stands still.
-                if runs && !state.activity().is_some_and(Activity::asks) {
+                // Hide the playback controls while a lesson waits for an answer.
+                if shows_single_run && !state.activity().is_some_and(Activity::asks) {
                     { clock::bar(&actions, &state, embed) }
                 }
                 { announcements }
@@ -136,9 +151,10 @@ pub fn App(properties: &AppProps) -> Html {
     }
 }
 
-/// Returns the actions of a page that shows what its address names.
-fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
-    let (playback, route) = (Playback::new(), address::read());
+/// Creates the initial state, opens the screen in the URL, and returns the handle to both.
+fn initialise(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
+    let playback = Playback::new();
+    let route = address::read();
     let state = State {
         view: Rc::new(playback.view()),
         scenario: Rc::new(playback.scenario()),
@@ -160,7 +176,7 @@ fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
         practice_verdict: None,
         own_attempt: None,
         hints: None,
-        making: crate::actions::stored_making(),
+        making: crate::actions::stored_authoring_state(),
         bench: Bench::Closed,
         workbench: None,
     };
@@ -172,17 +188,42 @@ fn open_address(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
     actions
 }
 
-fn is_benched(state: &State) -> bool {
+fn shows_workbench(state: &State) -> bool {
     state.bench != Bench::Closed && state.layout.pane == Pane::Stage
 }
 
-/// Returns a screen with a run.
-fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes) -> Html {
-    let (view, pane, activity, benched) = (&state.view, state.layout.pane, state.activity(), is_benched(state));
+/// Renders the stage with the markings of the open lesson or challenge.
+fn stage_pane(actions: &Actions, state: &State) -> Html {
+    let view = &state.view;
     let problem = state.scenario.protocol.problem;
-    // The steps of a scenario deliver its messages.
+    let work = actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective));
+    let faces = actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs));
+    let wanted_answer = state.activity().and_then(Activity::asks_for);
+    let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool };
+    let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
+    html! {
+        <stage::Stage {work} {faces} {problem} {tool}
+            evidence={stage::evidence(actions, state)}
+            commands={actions.playback.query(Player::commands)}
+            cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
+            details={state.layout.details}
+            bets={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
+            asks_for_command={wanted_answer == Some(Wanted::Command)}
+            solved={matches!(state.activity(), Some(Activity::Challenge(attempt)) if attempt.met())}
+            right={state.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
+            broken={if shows_violation { view.broken.clone() } else { None }} />
+    }
+}
+
+/// Renders a screen that shows a run: the headline or the activity's text, followed by the selected pane.
+fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes) -> Html {
+    let view = &state.view;
+    let pane = state.layout.pane;
+    let activity = state.activity();
+    let in_workbench = shows_workbench(state);
+    let problem = state.scenario.protocol.problem;
+    // With manual delivery, the user delivers the messages unless the scenario's script does.
     let by_hand = view.cluster.manual && view.cluster.sends && !view.cluster.scripted;
-    let wanted = activity.and_then(Activity::asks_for);
     let commands = actions.playback.query(Player::commands);
     let field = match problem {
         _ if embed || view.headline.broken.is_some() => html! {},
@@ -194,27 +235,18 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
         Pane::Compare(kind) => return compare::screen(actions, kind, state.layout.fault),
         Pane::Costs => return compare::costs(actions),
         Pane::Diagram => html! {
-            <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks} cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
+            <spacetime::SpacetimeDiagram explained={state.layout.explained} clocks={state.layout.clocks}
+                cluster={view.cluster.clone()} logs={view.logs.clone()} {problem}
                 notice={state.notice.clone()} broken={view.broken.clone()}
                 branch={actions.playback.read(|session, _| session.branch())} />
         },
         Pane::Clients => {
             html! { <clients::Clients event={view.clock.event} now={view.story.now} notice={state.notice.clone()} /> }
         }
-        Pane::Stage => html! {
-            <stage::Stage work={actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective))}
-                faces={actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs))}
-                evidence={stage::evidence(actions, state)}
-                commands={commands.clone()} cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()} {problem}
-                tool={if wanted == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool }} details={state.layout.details}
-                bets={state.lesson().map(LessonProgress::bets).unwrap_or_default()} asks_for_command={wanted == Some(Wanted::Command)}
-                solved={matches!(state.activity(), Some(Activity::Challenge(attempt)) if attempt.met())}
-                right={state.right_answer.as_ref().map(|right| right.nodes()).unwrap_or_default()}
-                broken={if problem == Problem::Replication || benched && problem == Problem::Consensus { view.broken.clone() } else { None }} />
-        },
+        Pane::Stage => stage_pane(actions, state),
     };
-    let head = match activity {
-        _ if benched => html! {},
+    let header = match activity {
+        _ if in_workbench => html! {},
         _ if pane != Pane::Stage => beats::line(actions),
         Some(activity) => html! {
             <>
@@ -232,10 +264,10 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
         None => html! {
             <>
                 { beats::trail(actions) }
-                <headline::Headline headline={deck::headline(actions, state)} notice={state.notice.clone()} tool={state.tool}
-                    controls={headline::controls(actions, state)}
-                    changed={actions.can_undo(state) || state.making.is_some()} {embed} rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand}
-                    {field} />
+                <headline::Headline headline={deck::headline(actions, state)} notice={state.notice.clone()}
+                    tool={state.tool} controls={headline::controls(actions, state)}
+                    changed={actions.can_undo(state) || state.making.is_some()} {embed}
+                    rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} {field} />
                 { lookahead::line(&state.lookahead) }
                 { broken_rule(actions, state) }
             </>
@@ -247,9 +279,9 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
                 <run::RunSentence scenario={state.scenario.clone()} overlay={state.overlay.clone()}
                     clock={view.clock.clone()} everything={state.layout.perspective.is_none()} />
             }
-            { head }
-            { if benched { workbench::screen(actions, state, main, by_hand) } else { main } }
-            if pane == Pane::Stage && activity.is_none() && !benched {
+            { header }
+            { if in_workbench { workbench::screen(actions, state, main, by_hand) } else { main } }
+            if pane == Pane::Stage && activity.is_none() && !in_workbench {
                 { command::cost(actions, &commands, embed) }
             }
             if state.has_run() && pane == Pane::Stage {
@@ -259,30 +291,32 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
     }
 }
 
-/// Changes that follow each other within this time reach the address bar together, this long after the last one, ms.
-const REST_MS: u32 = 150;
+/// Changes less than this far apart are written to the URL together, this long after the last one.
+const URL_DEBOUNCE_MS: u32 = 150;
 
-/// Follows the address, and keeps the run in it whenever the run rests, the visitor changes it, or the visitor leaves.
+/// Navigates when the URL changes, and saves the run in the URL when it is paused or changed, or the user leaves.
 #[hook]
 fn use_address(actions: &Actions, state: &State) {
-    let (actions, clock) = (actions.clone(), &state.view.clock);
-    let opened = use_mut_ref(|| false);
+    let actions = actions.clone();
+    let clock = &state.view.clock;
+    let has_rendered = use_mut_ref(|| false);
     let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
-    let rests =
+    let paused_at =
         (!clock.playing).then(|| (clock.event, clock.now, actions.playback.query(|player| player.told().len())));
     let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
-    let work = state.activity().map(|activity| (state.visit, activity.helped(), answer));
-    use_effect_with((rests, clock.changes, state.layout, work), {
+    let progress = state.activity().map(|activity| (state.visit, activity.helped(), answer));
+    use_effect_with((paused_at, clock.changes, state.layout, progress), {
         let actions = actions.clone();
-        move |&(rests, changes, layout, ref work)| {
-            let rearranged = layout != address::read().layout;
-            // The opening run needs no link, and the run of a link has its own.
-            let changed = opened.replace(true) && (rests.is_some() || changes > 0 || rearranged || work.is_some());
+        move |&(paused_at, changes, layout, ref progress)| {
+            let layout_changed = layout != address::read().layout;
+            // On the first render, the URL already describes the run.
+            let is_first_render = !has_rendered.replace(true);
+            let needs_saving = paused_at.is_some() || changes > 0 || layout_changed || progress.is_some();
             let mut timer = None;
-            if changed {
-                // While the visitor drags the present along the run, a change of the address would cost as much as a frame.
-                if dom::now() - changed_at.replace(dom::now()) < f64::from(REST_MS) {
-                    timer = Some(Timeout::new(REST_MS, move || actions.remember()));
+            if needs_saving && !is_first_render {
+                // Debounce while the user drags the timeline: writing the URL costs as much as rendering a frame.
+                if dom::now() - changed_at.replace(dom::now()) < f64::from(URL_DEBOUNCE_MS) {
+                    timer = Some(Timeout::new(URL_DEBOUNCE_MS, move || actions.remember()));
                 } else {
                     actions.remember();
                 }
@@ -291,41 +325,43 @@ fn use_address(actions: &Actions, state: &State) {
         }
     });
     use_effect_with((), move |()| {
-        let follower = actions.clone();
-        let follow = address::listen(move |route| follower.arrive(route));
-        let leave = EventListener::new(&window(), "pagehide", move |_| actions.remember());
-        move || drop((follow, leave))
+        let navigator = actions.clone();
+        let on_navigate = address::listen(move |route| navigator.arrive(route));
+        let on_leave = EventListener::new(&window(), "pagehide", move |_| actions.remember());
+        move || drop((on_navigate, on_leave))
     });
 }
 
-/// Names the screen in the title of the tab, and so in the browser's history.
+/// Sets the document title, which also labels the history entry, to the name of the screen.
 #[hook]
 fn use_title(state: &State) {
-    let site = use_memo((), |()| document().title());
-    let site = state.course_title().unwrap_or(&site).to_owned();
+    let site_title = use_memo((), |()| document().title());
+    let site_title = state.course_title().unwrap_or(&site_title).to_owned();
     use_effect_with((state.visit, state.layout.pane, state.course_title().map(str::to_owned)), {
-        let own = match &state.screen {
+        let screen_title = match &state.screen {
             Screen::Page(Page::Lessons) if state.course_title().is_some() => None,
             Screen::Slide(place) => Some(place.deck.title.clone()),
-            Screen::Activity(Activity::Lesson(progress)) => Some(format!("{} – {site}", progress.lesson.title)),
-            Screen::Activity(Activity::Challenge(attempt)) => Some(format!("{} – {site}", attempt.challenge.title)),
-            _ => places::feature_of(state).map(|feature| format!("{} – {site}", feature.title)),
+            Screen::Activity(Activity::Lesson(progress)) => Some(format!("{} – {site_title}", progress.lesson.title)),
+            Screen::Activity(Activity::Challenge(attempt)) => {
+                Some(format!("{} – {site_title}", attempt.challenge.title))
+            }
+            _ => places::feature_of(state).map(|feature| format!("{} – {site_title}", feature.title)),
         };
-        move |_| document().set_title(own.as_ref().unwrap_or(&site))
+        move |_| document().set_title(screen_title.as_ref().unwrap_or(&site_title))
     });
 }
 
-const THEME: &str = "theme";
+const THEME_KEY: &str = "theme";
 
 fn stored_theme() -> Theme {
-    match storage::read(THEME).as_deref() {
+    match storage::read(THEME_KEY).as_deref() {
         Some("light") => Theme::Light,
         Some("dark") => Theme::Dark,
         _ => Theme::System,
     }
 }
 
-/// Applies the colour scheme. Canvases read their colours from the style sheet, hence they are painted again.
+/// Applies and saves the colour scheme, and repaints the canvases, which cache colours from the style sheet.
 #[hook]
 fn use_theme(theme: Theme, playback: &Playback) {
     let playback = playback.clone();
@@ -336,18 +372,19 @@ fn use_theme(theme: Theme, playback: &Playback) {
             Theme::Dark => Some("dark"),
         };
         dom::set_root_attribute("data-theme", name);
-        // The scheme of a frame is that of its host, and not the visitor's choice for the whole page.
-        if !address::embedded() && storage::read(THEME).as_deref().unwrap_or_default() != name.unwrap_or_default() {
-            storage::write(THEME, name.unwrap_or_default());
+        // An iframe gets its scheme from the host page, which must not overwrite the user's saved choice.
+        if !address::embedded() && storage::read(THEME_KEY).as_deref().unwrap_or_default() != name.unwrap_or_default() {
+            storage::write(THEME_KEY, name.unwrap_or_default());
         }
         playback.reload_colours();
-        let list = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
-        let listener = list.map(|list| EventListener::new(&list, "change", move |_| playback.reload_colours()));
+        let media_query = window().match_media("(prefers-color-scheme: dark)").ok().flatten();
+        let listener = media_query
+            .map(|media_query| EventListener::new(&media_query, "change", move |_| playback.reload_colours()));
         move || drop(listener)
     });
 }
 
-/// Says whether the run has reached the event up to which it was to be played.
+/// Shows a notice when a "run until" request reaches or misses its goal.
 #[hook]
 fn use_goal_notice(actions: &Actions, run_until: Option<RunUntil>, problem: Problem) {
     let actions = actions.clone();
@@ -358,8 +395,8 @@ fn use_goal_notice(actions: &Actions, run_until: Option<RunUntil>, problem: Prob
     });
 }
 
-/// Returns the rule that a broken variant omits, and its source. The rule often answers the question of a slide, so a
-/// narrated slide names it only at its last stop, or once a guarantee is violated.
+/// Renders the rule that a deliberately broken protocol variant omits, and its source. The rule often gives away the
+/// answer to a slide's question, so a narrated slide hides it until its last stop or until a guarantee is violated.
 fn broken_rule(actions: &Actions, state: &State) -> Html {
     let scenario = &state.scenario;
     let Some(variant) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
@@ -377,7 +414,7 @@ fn broken_rule(actions: &Actions, state: &State) -> Html {
     }
 }
 
-/// Returns the dialog that is open.
+/// Renders the open dialog.
 fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
     let view = &state.view;
     match overlay {
@@ -398,7 +435,7 @@ fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
             state.workbench.iter().map(|bench| workbench::templates::dialog(actions, bench)).collect()
         }
         Overlay::More => more::more(actions, state),
-        // The screen of positions has their contents.
+        // These overlays are rendered by the components that open them.
         Overlay::PositionFigure | Overlay::PositionQuestion => html! {},
         Overlay::Protocols | Overlay::Nodes | Overlay::Models | Overlay::Story => html! {},
     }

@@ -1,8 +1,8 @@
-//! The checker for the page: searches that run in a worker, or in slices on the page if no worker can start.
+//! Runs the model checker in a web worker, or in short time slices on the main thread if no worker can start.
 //!
-//! The worker runs the same program as the page, which hands it over: a browser would compile it once more. Both sides
-//! exchange [`Command`]s and [`Reply`]s as bytes. A protocol in JavaScript is always searched on the page, which has
-//! the interpreter, the consent of the visitor, and the results of earlier calls.
+//! The page sends its compiled WebAssembly module to the worker, so that the browser does not compile it twice. The two
+//! then exchange `Command` and `Reply` messages as bytes. A protocol written in JavaScript is always checked on the
+//! main thread, which has the interpreter, the user's consent to run the code, and the cached results of earlier calls.
 
 pub(crate) mod position;
 mod search;
@@ -25,19 +25,20 @@ use wasm_bindgen::prelude::*;
 use web_sys::{DedicatedWorkerGlobalScope, MessageEvent, Worker};
 use yew::Callback;
 
-// The released name of this type.
+// Earlier releases exported the type under this name.
 pub use self::SearchProgress as Progress;
 
-/// A question to the checker. `source` is a scenario file or a link; a link is examined at its cursor.
+/// A question for the checker, with its input.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Job {
-    /// The run or the history in question.
+    /// A scenario file, a link to a run, or a client history. A link is examined at the event that it points to.
     pub source: String,
-    /// The question.
+    /// What to find out about `source`.
     pub question: Question,
 }
 
 impl Job {
+    /// Returns whether the source contains a protocol written in JavaScript.
     fn has_program(&self) -> bool {
         self.question != Question::History && program::peek(&self.source).is_some()
     }
@@ -63,7 +64,7 @@ pub enum Question {
 /// What a search has found.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub enum Finding {
-    /// How far the search for a violation has come.
+    /// The progress of the search for a violation.
     Progress(SearchProgress),
     /// The answer to [`Question::Check`]: the JSON text that `consensus check --json` prints.
     Check(String),
@@ -75,14 +76,14 @@ pub enum Finding {
     Rounds(Rounds),
     /// The answer to [`Question::Claim`].
     Claim(ClaimVerdict),
-    /// How far the search for a linearization has come, and whether it is known that there is none.
+    /// The progress of the search for a linearization, and whether it is already known that none exists.
     Linearizing { progress: linearizable::Progress, refuted: bool },
     /// The answer to [`Question::History`].
     History(JudgedHistory),
 }
 
-/// How far a search for a violation has come. Random walks count their steps as `generated`, and the walks that are left as
-/// `waiting`, which is 0 only while a failing walk is shortened.
+/// The progress of a search for a violation. For random walks, `generated` counts steps and `waiting` counts the
+/// remaining walks; it is 0 only while a failing walk is being shrunk.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct SearchProgress {
     /// Number of generated states.
@@ -112,7 +113,7 @@ pub struct Valence {
     pub reached: Vec<String>,
 }
 
-/// In how many rounds runs decided.
+/// A histogram of the number of rounds that runs needed to decide.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Rounds {
     /// Number of seeds so far.
@@ -123,39 +124,40 @@ pub struct Rounds {
     pub decided: Vec<[u32; 2]>,
 }
 
-/// A report of a search. An error is one sentence.
+/// An intermediate or final result of a search.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 pub struct Update {
-    /// What the search has found so far.
+    /// What the search has found so far, or an error message.
     pub finding: Result<Finding, String>,
     /// Whether this is the last update.
     pub complete: bool,
 }
 
-/// What the page asks of the worker.
+/// A message from the page to the worker.
 #[derive(Serialize, Deserialize)]
 enum Command {
-    /// Ends the present search and starts another one; its updates carry this number.
+    /// Replaces the current search with a new one, whose updates carry this id.
     Start(u32, Job),
     Pause,
     Resume,
-    /// Answers a position with the full effort. The worker hears no other command meanwhile.
+    /// Runs the full search for a position (a cluster state typed by the user). Blocks the worker until it is done.
     Answer(Position),
 }
 
-/// What the worker tells the page.
+/// A message from the worker to the page.
 #[derive(Serialize, Deserialize)]
 enum Reply {
-    /// The worker listens. A browser may drop what is sent to it earlier.
+    /// The worker is listening. The browser may drop commands sent before this.
     Ready,
     Update(u32, Update),
     Answer(Box<Answer>),
 }
 
-/// The longest time without an answer from a worker that starts, ms; then the search runs on the page.
-const WORKER_START_MS: u32 = 15_000;
-/// The length of a slice, ms: on the page it leaves time for frames, in the worker it lets commands in.
+/// How long to wait for the worker to start before falling back to the main thread.
+const WORKER_START_TIMEOUT_MS: u32 = 15_000;
+/// The length of a time slice on the main thread, short enough to keep rendering frames.
 const PAGE_SLICE_MS: f64 = 10.0;
+/// The length of a time slice in the worker, which handles commands between slices.
 const WORKER_SLICE_MS: f64 = 100.0;
 
 /// Runs one search at a time. Dropping it ends the search.
@@ -164,12 +166,12 @@ pub struct Checker(Rc<RefCell<Inner>>);
 struct Inner {
     on_update: Callback<Update>,
     backend: Backend,
-    /// The present search.
+    /// The current search.
     job: Option<Job>,
-    /// The present search, if it runs on the page.
+    /// The current search, if it runs on the page.
     slices: Option<Slices>,
-    /// The number of the last search. Updates of earlier ones are ignored.
-    number: u32,
+    /// The id of the latest search. Updates from earlier ones are ignored.
+    search_id: u32,
     paused: bool,
 }
 
@@ -183,37 +185,45 @@ enum Backend {
 impl Checker {
     /// Starts a worker, if the browser allows it.
     pub fn new(on_update: Callback<Update>) -> Checker {
-        let inner = Inner { on_update, backend: Backend::Page, job: None, slices: None, number: 0, paused: false };
+        let inner = Inner { on_update, backend: Backend::Page, job: None, slices: None, search_id: 0, paused: false };
         let checker = Checker(Rc::new(RefCell::new(inner)));
-        let (hearing, failing) = (Rc::downgrade(&checker.0), Rc::downgrade(&checker.0));
+        let reply_target = Rc::downgrade(&checker.0);
         let on_reply = move |_: &Worker, reply| {
-            if let Some(inner) = hearing.upgrade() {
-                hear(&inner, reply);
+            if let Some(inner) = reply_target.upgrade() {
+                handle_reply(&inner, reply);
             }
         };
-        if let Some(worker) = WorkerHandle::start(on_reply, move || failing.upgrade().iter().for_each(fail)) {
+        let error_target = Rc::downgrade(&checker.0);
+        let on_error = move || {
+            if let Some(inner) = error_target.upgrade() {
+                handle_worker_error(&inner);
+            }
+        };
+        if let Some(worker) = WorkerHandle::start(on_reply, on_error) {
             let inner = checker.0.clone();
-            let timeout = Timeout::new(WORKER_START_MS, move || without_worker(&inner));
+            let timeout = Timeout::new(WORKER_START_TIMEOUT_MS, move || fall_back_to_page(&inner));
             checker.0.borrow_mut().backend = Backend::Starting(worker, timeout);
         }
         checker
     }
 
-    /// Ends the present search and starts another one.
+    /// Ends the current search and starts another one.
     pub fn start(&self, job: Job) {
         let mut inner = self.0.borrow_mut();
-        (inner.job, inner.slices, inner.paused) = (Some(job), None, false);
-        inner.number += 1;
+        inner.job = Some(job);
+        inner.slices = None;
+        inner.paused = false;
+        inner.search_id += 1;
         inner.run_job();
     }
 
-    /// Ends the present search.
+    /// Ends the current search.
     pub fn stop(&self) {
         self.set_paused(true);
         self.0.borrow_mut().job = None;
     }
 
-    /// Pauses the search, or lets it go on.
+    /// Pauses or resumes the search.
     pub fn set_paused(&self, paused: bool) {
         let mut inner = self.0.borrow_mut();
         inner.paused = paused;
@@ -227,7 +237,7 @@ impl Checker {
 
 impl Drop for Checker {
     fn drop(&mut self) {
-        // Timers and listeners keep `Inner` alive: what they hold ends here.
+        // Timers and listeners hold references to `Inner`, so drop them explicitly to break the cycle.
         let backend = std::mem::replace(&mut self.0.borrow_mut().backend, Backend::Page);
         let slices = self.0.borrow_mut().slices.take();
         drop((backend, slices));
@@ -235,14 +245,17 @@ impl Drop for Checker {
 }
 
 impl Inner {
-    /// Gives the present job to the worker or runs it here. A worker that starts gets it when it is ready.
+    /// Runs the current job in the worker or on the main thread. A worker that is still starting gets it once ready.
     fn run_job(&mut self) {
-        let (Some(job), None) = (self.job.clone(), &self.slices) else { return };
+        if self.slices.is_some() {
+            return;
+        }
+        let Some(job) = self.job.clone() else { return };
         let has_program = job.has_program();
         match &self.backend {
             Backend::Starting(..) if !has_program => {}
             Backend::Worker(worker) if !has_program => {
-                worker.send(&Command::Start(self.number, job));
+                worker.send(&Command::Start(self.search_id, job));
                 if self.paused {
                     worker.send(&Command::Pause);
                 }
@@ -258,31 +271,31 @@ impl Inner {
     }
 }
 
-/// Runs the search on the page from now on.
-fn without_worker(inner: &Rc<RefCell<Inner>>) {
+/// Gives up on the worker, and runs searches on the main thread from now on.
+fn fall_back_to_page(inner: &Rc<RefCell<Inner>>) {
     let mut inner = inner.borrow_mut();
     inner.backend = Backend::Page;
     inner.run_job();
 }
 
-/// A worker that ends when it is dropped.
+/// A web worker that is terminated on drop.
 struct WorkerHandle {
     worker: Worker,
     _listeners: [EventListener; 2],
 }
 
 impl WorkerHandle {
-    /// Returns `None` if the browser refuses: a sandboxed frame has no workers.
+    /// Starts a worker. Returns `None` if the browser forbids it, as in a sandboxed iframe.
     fn start(on_reply: impl Fn(&Worker, Reply) + 'static, on_error: impl Fn() + 'static) -> Option<WorkerHandle> {
         let worker = crate::files::worker()?;
-        let own = worker.clone();
+        let sender = worker.clone();
         let message = EventListener::new(&worker, "message", move |event| {
             let Some(event) = event.dyn_ref::<MessageEvent>() else { return };
             if event.data().is_null() {
-                // `worker.js` asks for the program.
-                let _ = own.post_message(&crate::parts::compiled());
-            } else if let Some(reply) = read(&event.data()) {
-                on_reply(&own, reply);
+                // `worker.js` sends `null` to request the compiled WebAssembly module.
+                let _ = sender.post_message(&crate::parts::compiled());
+            } else if let Some(reply) = decode(&event.data()) {
+                on_reply(&sender, reply);
             }
         });
         let error = EventListener::new(&worker, "error", move |event| {
@@ -293,7 +306,7 @@ impl WorkerHandle {
     }
 
     fn send(&self, command: &Command) {
-        let _ = self.worker.post_message(&write(command));
+        let _ = self.worker.post_message(&encode(command));
     }
 }
 
@@ -303,16 +316,16 @@ impl Drop for WorkerHandle {
     }
 }
 
-/// Reacts to an error in the worker.
-fn fail(inner: &Rc<RefCell<Inner>>) {
+/// Falls back to the main thread if the worker failed to start, and otherwise reports a crash.
+fn handle_worker_error(inner: &Rc<RefCell<Inner>>) {
     if matches!(inner.borrow().backend, Backend::Starting(..)) {
-        return without_worker(inner);
+        return fall_back_to_page(inner);
     }
     let on_update = inner.borrow().on_update.clone();
     on_update.emit(Update { finding: Err("The checker has crashed.".to_owned()), complete: true });
 }
 
-fn hear(inner: &Rc<RefCell<Inner>>, reply: Reply) {
+fn handle_reply(inner: &Rc<RefCell<Inner>>, reply: Reply) {
     let mut borrowed = inner.borrow_mut();
     match reply {
         Reply::Ready => {
@@ -323,7 +336,7 @@ fn hear(inner: &Rc<RefCell<Inner>>, reply: Reply) {
             borrowed.run_job();
         }
         // An earlier search may have sent updates before it ended.
-        Reply::Update(number, update) if number == borrowed.number && borrowed.job.is_some() => {
+        Reply::Update(search_id, update) if search_id == borrowed.search_id && borrowed.job.is_some() => {
             let on_update = borrowed.on_update.clone();
             drop(borrowed);
             on_update.emit(update);
@@ -332,38 +345,38 @@ fn hear(inner: &Rc<RefCell<Inner>>, reply: Reply) {
     }
 }
 
-/// Runs the searches of a page. The program calls it when a worker has loaded it.
+/// Handles the page's commands. This is the entry point inside the worker.
 pub fn serve(scope: DedicatedWorkerGlobalScope) {
     let mut search = None::<Slices>;
     let page = scope.clone();
     EventListener::new(&scope, "message", move |event| {
-        let command = event.dyn_ref::<MessageEvent>().and_then(|event| read(&event.data()));
+        let command = event.dyn_ref::<MessageEvent>().and_then(|event| decode(&event.data()));
         match (command, &search) {
-            (Some(Command::Start(number, job)), _) => {
+            (Some(Command::Start(search_id, job)), _) => {
                 let page = page.clone();
-                let on_update = Callback::from(move |update| reply(&page, &Reply::Update(number, update)));
+                let on_update = Callback::from(move |update| send_reply(&page, &Reply::Update(search_id, update)));
                 search = Some(Slices::start(job, WORKER_SLICE_MS, on_update));
             }
             (Some(Command::Pause), Some(search)) => search.set_paused(true),
             (Some(Command::Resume), Some(search)) => search.set_paused(false),
             (Some(Command::Answer(position)), _) => {
-                reply(&page, &Reply::Answer(Box::new(answer(&position, Effort::Full))));
+                send_reply(&page, &Reply::Answer(Box::new(answer(&position, Effort::Full))));
             }
             _ => {}
         }
     })
     .forget();
-    reply(&scope, &Reply::Ready);
+    send_reply(&scope, &Reply::Ready);
 }
 
-fn reply(scope: &DedicatedWorkerGlobalScope, reply: &Reply) {
-    let _ = scope.post_message(&write(reply));
+fn send_reply(scope: &DedicatedWorkerGlobalScope, reply: &Reply) {
+    let _ = scope.post_message(&encode(reply));
 }
 
-fn write(message: &impl Serialize) -> JsValue {
+fn encode(message: &impl Serialize) -> JsValue {
     postcard::to_allocvec(message).map_or(JsValue::UNDEFINED, |bytes| Uint8Array::from(&bytes[..]).into())
 }
 
-fn read<T: for<'a> Deserialize<'a>>(message: &JsValue) -> Option<T> {
+fn decode<T: for<'a> Deserialize<'a>>(message: &JsValue) -> Option<T> {
     postcard::from_bytes(&message.dyn_ref::<Uint8Array>()?.to_vec()).ok()
 }

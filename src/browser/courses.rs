@@ -1,4 +1,7 @@
-//! The course that the page shows: the shipped one, or a lecturer's.
+//! Loads the course that the page shows: the *shipped* one that comes with the playground, or a lecturer's own.
+//!
+//! A course is defined by a *collection*, a JSON file that lists lessons, challenges, practice sets, programming
+//! exercises and slide decks, either inline or by file name. Errors are messages for the user.
 
 mod fetching;
 mod items;
@@ -6,8 +9,10 @@ mod kept;
 pub mod store;
 
 pub use fetching::fetch;
-pub use items::{as_edited, find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson};
-pub use kept::{Opened, keep_course, keep_file, keep_sheet, kept_course, kept_file, kept_sheet};
+pub use items::{
+    find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
+};
+pub use kept::{Opened, keep_course, kept_course, kept_sheet, store_file, store_sheet, stored_file};
 
 use crate::route::{Destination, Route};
 use crate::workbench::catalogue::{CATALOGUE, Listed};
@@ -31,43 +36,43 @@ use std::rc::Rc;
 /// The collection that comes with the playground.
 pub const SHIPPED: &str = "lessons/collection.json";
 
-/// The folder of the ready plans.
+/// The folder of the built-in lecture plans.
 const PLANS: &str = "courses/";
 
-/// What an address puts before the number of a deck, or the id of an exercise, that the course holds.
+/// The prefix that marks a deck number or an exercise id in a URL as belonging to the current course.
 pub const IN_COURSE: &str = "course:";
 
-/// The contents of a collection.
+/// A collection with all its items loaded.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Course {
     pub title: String,
-    /// The language of the lecturer's own texts, if it declares one.
+    /// The language of the lecturer's own texts, if the collection declares one.
     pub language: Option<String>,
-    /// The ids of the items that it takes from the playground. These are in English.
+    /// The ids of the shipped items that the course includes. These are always in English.
     shipped: Vec<String>,
-    /// Why the host's file could not be loaded, if this is the copy from an earlier visit.
+    /// The load error, if the server's file failed to load and this is a cached copy.
     pub fault: Option<String>,
     /// The title of each group, and its lessons.
     pub lessons: Vec<(String, Vec<Rc<Lesson>>)>,
     /// The title of each group, and its challenges.
     pub challenges: Vec<(String, Vec<Rc<Challenge>>)>,
-    /// The shipped challenges that its lessons offer, but that it does not list.
+    /// The shipped challenges that the lessons link to, but that the course does not list.
     offered: Vec<Rc<Challenge>>,
-    /// Its deck, if it lists scenarios.
+    /// The deck formed by the collection's top-level scenarios, if any.
     pub scenarios: Option<Rc<Deck>>,
     pub practice: Vec<Rc<PracticeSet>>,
     pub exercises: Vec<ListedExercise>,
     pub decks: Vec<Rc<Deck>>,
 }
 
-/// An exercise of a course.
+/// A programming exercise of a course.
 #[derive(Clone, Debug, PartialEq)]
 pub struct ListedExercise {
-    /// Its name in the workbench.
+    /// The key that identifies the exercise in the workbench (the code editor).
     pub key: String,
     pub title: String,
     pub summary: String,
-    /// The content of its file, unless it is shipped.
+    /// The exercise's JSON, or `None` for a shipped exercise.
     file: Option<String>,
 }
 
@@ -77,42 +82,51 @@ impl Course {
         self.lessons.iter().flat_map(|(_, lessons)| lessons)
     }
 
-    /// Returns the challenges that it lists, in their order.
+    /// Returns the challenges that the course lists, in order.
     pub fn listed_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
         self.challenges.iter().flat_map(|(_, challenges)| challenges)
     }
 
-    /// Returns the challenges that it lists, and those that only its lessons offer.
+    /// Returns the listed challenges, followed by those that only lessons link to.
     pub fn all_challenges(&self) -> impl Iterator<Item = &Rc<Challenge>> {
         self.listed_challenges().chain(&self.offered)
     }
 
     /// Returns the language of the lesson, the challenge or the practice set with this id, if it is the lecturer's own.
     pub fn language_of(&self, id: &str) -> Option<String> {
-        let is_listed = self.all_lessons().any(|own| own.id == id)
-            || self.listed_challenges().any(|own| own.id == id)
-            || self.practice.iter().any(|own| own.id == id);
-        self.language.clone().filter(|_| is_listed && !self.shipped.iter().any(|name| name == id))
+        let is_listed = self.all_lessons().any(|lesson| lesson.id == id)
+            || self.listed_challenges().any(|challenge| challenge.id == id)
+            || self.practice.iter().any(|set| set.id == id);
+        let is_shipped = self.shipped.iter().any(|name| name == id);
+        if is_listed && !is_shipped { self.language.clone() } else { None }
     }
 
     /// Returns the language of an exercise, if it is the lecturer's own.
     pub fn language_of_exercise(&self, exercise: &ListedExercise) -> Option<String> {
-        self.language.clone().filter(|_| exercise.file.is_some())
+        if exercise.file.is_some() { self.language.clone() } else { None }
     }
 
-    /// Returns the route of its only item, where the learner has left it, or `None` if it has several.
+    /// Returns the route that resumes the course's only item, or `None` unless there is exactly one item.
     pub fn only_task(&self) -> Option<Route> {
         let decks = || self.scenarios.iter().chain(&self.decks);
         let others = self.practice.len() + self.exercises.len() + decks().count();
         if self.all_lessons().count() + self.listed_challenges().count() + others != 1 {
             return None;
         }
-        let lesson = |own: &Rc<Lesson>| Destination::Lesson(own.id.clone(), learner::record().stop(own).unwrap_or(0));
-        let destination = (self.all_lessons().next().map(lesson))
-            .or(self.listed_challenges().next().map(|own| Destination::Challenge(own.id.clone())))
-            .or(self.exercises.first().map(|own| Destination::Workbench(own.key.clone())))
-            .or(decks().next().map(|own| Destination::Deck(own.source.clone(), 0)));
-        destination.map(Route::from).or(self.practice.first().map(sheet_route))
+        if let Some(lesson) = self.all_lessons().next() {
+            let step = learner::record().stop(lesson).unwrap_or(0);
+            return Some(Destination::Lesson(lesson.id.clone(), step).into());
+        }
+        if let Some(challenge) = self.listed_challenges().next() {
+            return Some(Destination::Challenge(challenge.id.clone()).into());
+        }
+        if let Some(exercise) = self.exercises.first() {
+            return Some(Destination::Workbench(exercise.key.clone()).into());
+        }
+        if let Some(deck) = decks().next() {
+            return Some(Destination::Deck(deck.source.clone(), 0).into());
+        }
+        self.practice.first().map(sheet_route)
     }
 }
 
@@ -122,6 +136,7 @@ pub fn sheet_route(set: &Rc<PracticeSet>) -> Route {
 }
 
 impl ListedExercise {
+    /// Reads a collection entry, which is either the id of a shipped exercise or an inline exercise.
     fn of(item: &Value) -> Option<ListedExercise> {
         if let Some(id) = item.as_str() {
             let Listed { title, summary, .. } = CATALOGUE.exercises.iter().find(|listed| listed.id == id)?;
@@ -147,20 +162,26 @@ pub fn site_address() -> String {
     address::course().unwrap_or_else(|| SHIPPED.to_owned())
 }
 
-/// Returns the address of the ready plan with this name.
+/// Returns the URL of the built-in lecture plan with this name.
 pub fn plan(name: &str) -> String {
     format!("{PLANS}{}.json", escape(name))
 }
 
+/// Returns `address` up to and including its last `/`, or an empty string if it has none.
+fn directory(address: &str) -> &str {
+    &address[..address.rfind('/').map_or(0, |slash| slash + 1)]
+}
+
+/// Returns the folder against which the file names in the collection at `address` are resolved.
 fn folder_of(address: &str) -> Folder<'_> {
     match address {
         "" | SHIPPED | address::PACKED_COURSE => Folder::Shipped,
         _ if address.starts_with(PLANS) && address::parameter("lessons").as_deref() != Some(address) => Folder::Shipped,
-        _ => Folder::Own(&address[..address.rfind('/').map_or(0, |slash| slash + 1)]),
+        _ => Folder::Own(directory(address)),
     }
 }
 
-/// Loads the course of this tab, or of the address, or else the shipped one. An error is one sentence.
+/// Loads the course opened in this tab, or else the one in the URL, or else the shipped one.
 pub async fn load() -> Result<Course, String> {
     if let Some(opened) = kept_course() {
         return read(&opened.text, "").await;
@@ -170,25 +191,27 @@ pub async fn load() -> Result<Course, String> {
         None if is_own() => load_from(&site_address()).await?,
         None => load_shipped().await?,
     };
-    items::note_on_site(&course);
-    yew::platform::spawn_local(store_workbench(course.exercises.clone()));
+    items::register_site_items(&course);
+    yew::platform::spawn_local(prefetch_workbench(course.exercises.clone()));
     Ok(course)
 }
 
-/// Loads the shipped course with two requests, for its lists. It lacks what the host's owner has edited in a lesson or a
-/// challenge, which [`find_lesson`] and [`find_challenge`] do have.
+/// Loads the shipped course for listing its items, using the copies bundled at build time to need only two requests.
+/// Unlike [`find_lesson`] and [`find_challenge`], it misses any edits that the site's owner has made to the files.
 pub async fn load_shipped() -> Result<Course, String> {
-    let course = read_in(Folder::Copies, &fetch(SHIPPED).await?, SHIPPED).await;
-    course.map_err(|sentence| format!("{SHIPPED}: {sentence}"))
+    let course = read_with_folder(Folder::Copies, &fetch(SHIPPED).await?, SHIPPED).await;
+    course.map_err(|message| format!("{SHIPPED}: {message}"))
 }
 
-/// Loads a lecturer's collection from the host, and keeps a copy. That copy stands in if a later version cannot be loaded.
+/// Loads a lecturer's collection from the server and caches it. Falls back to the cached copy if loading fails.
 async fn load_hosted(address: String) -> Result<Course, String> {
     let name = store::name("course");
     match load_from(&address).await {
         Ok(course) => {
             yew::platform::spawn_local(async move {
-                whole_file(&address).await.iter().for_each(|text| storage::write(&name, text));
+                if let Ok(text) = fetch_inlined(&address).await {
+                    storage::write(&name, &text);
+                }
             });
             Ok(course)
         }
@@ -199,39 +222,41 @@ async fn load_hosted(address: String) -> Result<Course, String> {
     }
 }
 
-/// Loads the collection at `address`. An error is one sentence.
+/// Loads the collection at `address`.
 pub async fn load_from(address: &str) -> Result<Course, String> {
-    read(&fetch(address).await?, address).await.map_err(|sentence| format!("{address}: {sentence}"))
+    read(&fetch(address).await?, address).await.map_err(|message| format!("{address}: {message}"))
 }
 
-/// Returns the text of the collection at `address`, with the lecturer's own files in it. An error is one sentence.
-pub async fn whole_file(address: &str) -> Result<String, String> {
+/// Returns the JSON of the collection at `address`, with the lecturer's own files inlined.
+pub async fn fetch_inlined(address: &str) -> Result<String, String> {
     let mut file = json::parse(fetch(address).await?.as_bytes())?;
     gather(&mut file, folder_of(address), Shipped::Keep).await?;
     Ok(file.to_string())
 }
 
-/// Reads a file from the visitor's disk for handing it out, with the site's files that it names. An error is one sentence.
+/// Reads a local file that is to be handed out to students, and fetches the shipped files that it refers to.
 pub async fn source(text: &str) -> Result<Source, String> {
-    let found = Fetched::for_names(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
+    let found = Fetched::for_collection(&json::parse(text.as_bytes())?, Folder::Shipped).await?;
     found.read(|find| Source::find(text, find))
 }
 
-/// Reads a collection, and loads the files that it names. `source` is its address, and empty if it has none.
+/// Parses a collection and loads the files that it refers to. `source` is its URL, or empty for a local file.
 pub async fn read(text: &str, source: &str) -> Result<Course, String> {
-    read_in(folder_of(source), text, source).await
+    read_with_folder(folder_of(source), text, source).await
 }
 
-async fn read_in(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, String> {
+async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Result<Course, String> {
     let title = Collection::from_json(text)?.title;
     let mut file = json::parse(text.as_bytes())?;
-    let (language, mut decks) = (language_in(&file), Vec::new());
+    let language = declared_language(&file);
+    let mut decks = Vec::new();
     let scenarios = read_deck(text, source).await?;
-    let scenarios = scenarios.map(|deck| if source.is_empty() { in_course(deck, 0, &language) } else { deck });
+    let scenarios = scenarios.map(|deck| if source.is_empty() { attach_to_course(deck, 0, &language) } else { deck });
+    // The scenarios are already loaded, so do not fetch their files again.
     file[Part::Scenario.field()] = Value::Null;
     let shipped = gather(&mut file, folder, Shipped::Replace).await?;
     for (number, deck) in (1..).zip(Part::Deck.items(&file)) {
-        decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| in_course(deck, number, &language)));
+        decks.extend(read_deck(&deck.to_string(), "").await?.map(|deck| attach_to_course(deck, number, &language)));
     }
     let set = |item| PracticeSet::read(item).map(Rc::new);
     let mut course = Course {
@@ -239,8 +264,8 @@ async fn read_in(folder: Folder<'_>, text: &str, source: &str) -> Result<Course,
         language,
         shipped,
         fault: None,
-        lessons: groups(&file, Part::Lesson, Lesson::from_json)?,
-        challenges: groups(&file, Part::Challenge, Challenge::from_json)?,
+        lessons: parse_groups(&file, Part::Lesson, Lesson::from_json)?,
+        challenges: parse_groups(&file, Part::Challenge, Challenge::from_json)?,
         offered: Vec::new(),
         scenarios,
         practice: Part::Practice.items(&file).into_iter().map(set).collect::<Result<_, _>>()?,
@@ -248,28 +273,28 @@ async fn read_in(folder: Folder<'_>, text: &str, source: &str) -> Result<Course,
         decks,
     };
     if source != SHIPPED {
-        course.offered = offered(&course).await;
+        course.offered = load_linked_challenges(&course).await;
     }
     Ok(course)
 }
 
-fn language_in(collection: &Value) -> Option<String> {
+fn declared_language(collection: &Value) -> Option<String> {
     collection["language"].as_str().map(str::to_owned)
 }
 
 /// Gives a deck its address in the course, and the `language` of the course unless it declares its own.
-fn in_course(mut deck: Rc<Deck>, number: usize, language: &Option<String>) -> Rc<Deck> {
-    let own = Rc::get_mut(&mut deck).expect("a deck that has just been read");
-    own.source = format!("{IN_COURSE}{number}");
-    own.language = own.language.take().or(language.clone());
+fn attach_to_course(mut deck: Rc<Deck>, number: usize, language: &Option<String>) -> Rc<Deck> {
+    let unshared = Rc::get_mut(&mut deck).expect("a deck that has just been read");
+    unshared.source = format!("{IN_COURSE}{number}");
+    unshared.language = unshared.language.take().or(language.clone());
     deck
 }
 
 /// The title of a group, and its lessons or challenges.
 type Group<T> = (String, Vec<Rc<T>>);
 
-/// Reads the groups of a collection that holds all its files.
-fn groups<T>(file: &Value, part: Part, parse: fn(&str) -> Result<T, String>) -> Result<Vec<Group<T>>, String> {
+/// Parses the groups of lessons or challenges in a collection whose files are all inlined.
+fn parse_groups<T>(file: &Value, part: Part, parse: fn(&str) -> Result<T, String>) -> Result<Vec<Group<T>>, String> {
     let group = |group: &Value| {
         let items = group[part.field_in_group().unwrap_or_default()].as_array().into_iter().flatten();
         let items = items.map(|item| parse(&item.to_string()).map(Rc::new)).collect::<Result<_, _>>()?;
@@ -278,12 +303,12 @@ fn groups<T>(file: &Value, part: Part, parse: fn(&str) -> Result<T, String>) -> 
     file[part.field()].as_array().into_iter().flatten().map(group).collect()
 }
 
-/// Loads the shipped challenges that the lessons of a course offer, and that the course does not list.
-async fn offered(course: &Course) -> Vec<Rc<Challenge>> {
+/// Loads the shipped challenges that the lessons link to but the course does not list. Skips any that fail to load.
+async fn load_linked_challenges(course: &Course) -> Vec<Rc<Challenge>> {
     let mut ids = std::collections::BTreeSet::new();
     for step in course.all_lessons().flat_map(|lesson| &lesson.steps) {
         if let Exercise::Challenges(offered) = &step.exercise {
-            ids.extend(offered.iter().filter(|id| course.listed_challenges().all(|own| own.id != **id)));
+            ids.extend(offered.iter().filter(|id| course.listed_challenges().all(|listed| listed.id != **id)));
         }
     }
     let requests: Vec<_> = ids.into_iter().map(|id| files::file(&format!("challenges/{id}.json"))).collect();
@@ -294,22 +319,22 @@ async fn offered(course: &Course) -> Vec<Rc<Challenge>> {
     challenges
 }
 
-/// Has the browser store what the exercises of a course need, so that they work offline after one visit.
-async fn store_workbench(exercises: Vec<ListedExercise>) {
+/// Prefetches the editor and the interpreter if the course has exercises, so that they work offline after one visit.
+async fn prefetch_workbench(exercises: Vec<ListedExercise>) {
     if !exercises.is_empty() && address::is_hosted() && !address::embedded() {
         for name in ["editor.js", "interpreter.js", "interpreter.wasm"] {
-            fetching::store(name).await;
+            fetching::prefetch(name).await;
         }
     }
 }
 
-/// Returns the file of the course's own exercise with this key. An error is one sentence.
+/// Returns the file of the course's own exercise with this key.
 pub async fn exercise(key: &str) -> Result<String, String> {
     let found = load().await?.exercises.into_iter().find(|exercise| exercise.key == key);
     found.and_then(|exercise| exercise.file).ok_or_else(|| crate::workbench::words::no_exercise(key))
 }
 
-/// Loads a deck of the course, or that of the collection at `address`. An error is one sentence.
+/// Loads a deck of the course, or that of the collection at `address`.
 pub async fn load_deck(address: &str) -> Result<Rc<Deck>, String> {
     if address.starts_with(IN_COURSE) {
         let Course { scenarios, decks, .. } = load().await?;
@@ -317,11 +342,11 @@ pub async fn load_deck(address: &str) -> Result<Rc<Deck>, String> {
         return found.ok_or_else(|| outline::words::NO_DECK.to_owned());
     }
     let text = fetch(address).await?;
-    whole_deck(&text, address).await.map_err(|sentence| format!("{address}: {sentence}"))
+    read_as_single_deck(&text, address).await.map_err(|message| format!("{address}: {message}"))
 }
 
-/// Reads the scenarios of a collection as a deck. Without scenarios, its decks follow each other as one.
-async fn whole_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
+/// Reads the scenarios of a collection as a deck. If it has none, concatenates its decks instead.
+async fn read_as_single_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
     if let Some(deck) = read_deck(text, address).await? {
         return Ok(deck);
     }
@@ -333,11 +358,11 @@ async fn whole_deck(text: &str, address: &str) -> Result<Rc<Deck>, String> {
     Ok(Rc::new(Deck { title, slides, source: address.to_owned(), language }))
 }
 
-/// Reads the deck of a collection, and loads the files that it names. `source` is the address of the collection, and empty
-/// for a file that the visitor has opened.
+/// Reads the top-level scenarios of a collection as a deck, loading the files that they refer to. `source` is the
+/// collection's URL, or empty for a local file.
 pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>>, String> {
     let Some(DeckFile { title, entries }) = DeckFile::from_json(collection)? else { return Ok(None) };
-    let folder = &source[..source.rfind('/').map_or(0, |slash| slash + 1)];
+    let folder = directory(source);
     let mut slides = Vec::new();
     for entry in entries {
         slides.push(match entry {
@@ -346,10 +371,10 @@ pub async fn read_deck(collection: &str, source: &str) -> Result<Option<Rc<Deck>
             DeckEntry::File(name) if source.is_empty() => return Err(deck::words::needs_host(&name)),
             DeckEntry::File(name) => {
                 let text = fetching::text(&name, files::file(&format!("{folder}{}", escape(&name)))).await?;
-                AnySlide::Run(Slide::of(Run::from_file(&text).map_err(|sentence| format!("{name}: {sentence}"))?))
+                AnySlide::Run(Slide::of(Run::from_file(&text).map_err(|message| format!("{name}: {message}"))?))
             }
         });
     }
-    let language = language_in(&json::parse(collection.as_bytes())?);
+    let language = declared_language(&json::parse(collection.as_bytes())?);
     Ok(Some(Rc::new(Deck { title, slides, source: source.to_owned(), language })))
 }

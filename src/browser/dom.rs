@@ -1,4 +1,4 @@
-//! Access to the browser that `gloo` does not cover.
+//! Helpers and hooks for browser APIs that `gloo` does not cover: focus, scrolling, form values, sizes and scheduling.
 
 use gloo::timers::callback::Timeout;
 use gloo::utils::{document, document_element, window};
@@ -17,7 +17,7 @@ pub fn media_matches(query: &str) -> bool {
     window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
 }
 
-/// Returns whether the visitor prefers reduced motion.
+/// Returns whether the user prefers reduced motion.
 pub fn reduced_motion() -> bool {
     media_matches("(prefers-reduced-motion: reduce)")
 }
@@ -31,17 +31,17 @@ pub fn set_root_attribute(name: &str, value: Option<&str>) {
     };
 }
 
-/// Returns a random seed of at most five digits, which a person can dictate.
+/// Returns a random seed of at most five digits, short enough to read aloud.
 pub fn random_seed() -> u64 {
     getrandom::u64().unwrap_or(1) % 100_000
 }
 
-/// Shows the page from its beginning.
+/// Scrolls the window to its top left corner.
 pub fn scroll_to_top() {
     window().scroll_to_with_x_and_y(0.0, 0.0);
 }
 
-/// Returns whether the page may move the focus by itself. A frame must not take it from its host, which would scroll there.
+/// Returns whether the page may move the focus. An iframe must not steal it, because the host page would scroll to it.
 pub fn may_take_focus() -> bool {
     !crate::address::embedded() || document().has_focus().unwrap_or(false)
 }
@@ -53,19 +53,21 @@ pub fn find<T: JsCast>(selector: &str) -> Option<T> {
 
 /// Moves the focus to an element, if there is one.
 pub fn focus(element: Option<HtmlElement>) {
-    let _ = element.map(|element| element.focus());
+    if let Some(element) = element {
+        let _ = element.focus();
+    }
 }
 
-/// Ignores the second click of a double click: it was meant for the button that was in this place before.
-pub fn unless_repeated(act: impl Fn()) -> impl Fn(MouseEvent) {
+/// Wraps a click handler to ignore the second click of a double click, since the first may have replaced the button.
+pub fn unless_repeated(handler: impl Fn()) -> impl Fn(MouseEvent) {
     move |event| {
         if event.detail() < 2 {
-            act();
+            handler();
         }
     }
 }
 
-/// Returns the value of the field, the text area or the menu that has sent an event.
+/// Returns the value of the `<input>`, `<textarea>` or `<select>` that fired an event.
 pub fn value(event: &Event) -> String {
     js_sys::Reflect::get(&event.target().into(), &"value".into())
         .ok()
@@ -73,52 +75,52 @@ pub fn value(event: &Event) -> String {
         .unwrap_or_default()
 }
 
-/// Returns whether the box that has sent an event is ticked.
+/// Returns whether the checkbox that fired an event is checked.
 pub fn checked(event: &Event) -> bool {
     event.target_unchecked_into::<HtmlInputElement>().checked()
 }
 
-/// Returns the place of the chosen option in the menu that has sent an event.
+/// Returns the selected index of the `<select>` that fired an event.
 pub fn chosen(event: &Event) -> usize {
     event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize
 }
 
-/// Returns the listener that sets a state to what `read` finds in each event.
+/// Creates a callback that sets `state` to the value that `read` extracts from each event.
 pub fn bind<T: 'static, E: AsRef<Event>>(state: &UseStateHandle<T>, read: fn(&Event) -> T) -> Callback<E> {
     let state = state.setter();
     Callback::from(move |event: E| state.set(read(event.as_ref())))
 }
 
-/// Sets a style property of an element. The content-security policy refuses `style` attributes in markup.
+/// Sets a style property of an element. The content security policy forbids `style` attributes in markup.
 pub fn set_style(element: &Element, property: &str, value: &str) {
     if let Some(element) = element.dyn_ref::<HtmlElement>() {
         let _ = element.style().set_property(property, value);
     }
 }
 
-/// Returns a length that the style sheet gives to an element, px, and 0 if it is none.
+/// Returns the computed value of a CSS length in pixels, or 0 if it is not a number.
 pub fn pixels(element: &Element, property: &str) -> f64 {
     let style = window().get_computed_style(element).ok().flatten();
-    let length =
-        js_sys::parse_float(&style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default());
+    let text = style.and_then(|style| style.get_property_value(property).ok()).unwrap_or_default();
+    let length = js_sys::parse_float(&text);
     if length.is_nan() { 0.0 } else { length }
 }
 
-/// Returns the size of an element's font, px.
+/// Returns an element's font size in pixels.
 pub fn font_size(element: &Element) -> f64 {
     pixels(element, "font-size")
 }
 
-/// Lets the page work before a long task goes on. A timer would be slowed down in a tab that is out of sight.
+/// Yields to the event loop. Uses a message channel because timers are throttled in background tabs.
 pub async fn next_turn() {
     let channel = web_sys::MessageChannel::new().expect("a channel");
-    let message = js_sys::Promise::new(&mut |arrived, _| channel.port1().set_onmessage(Some(&arrived)));
+    let message = js_sys::Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
     let _ = channel.port2().post_message(&JsValue::NULL);
     let _ = wasm_bindgen_futures::JsFuture::from(message).await;
     channel.port1().close();
 }
 
-/// Scrolls an element into view once it is rendered. `at_top`: it goes to the top even if it is in view already.
+/// Scrolls an element into view in the next frame. With `at_top`, aligns it to the top even if it is already visible.
 pub fn reveal(selector: String, at_top: bool) {
     let scroll = Closure::once_into_js(move || {
         if let Some(element) = find::<Element>(&selector) {
@@ -130,17 +132,18 @@ pub fn reveal(selector: String, at_top: bool) {
     let _ = window().request_animation_frame(scroll.unchecked_ref());
 }
 
-/// The greatest number of frames for which [`point_at`] waits for its element.
-const POINTING_FRAMES: u32 = 120;
+/// A new screen is rendered in the first frame and its run in the second, so [`point_at`] starts trying in the third.
+const FIRST_FOCUS_FRAME: u32 = 3;
+/// The frame after which [`point_at`] gives up. A busy machine may need many frames.
+const LAST_FOCUS_FRAME: u32 = 120;
 
-/// Gives the focus to an element of a screen that is about to open, which also brings it into view.
+/// Focuses an element of a screen that is about to open, which also scrolls it into view.
 pub fn point_at(selector: String) {
     yew::platform::spawn_local(async move {
-        for waited in 1..=POINTING_FRAMES {
-            let frame = js_sys::Promise::new(&mut |drawn, _| _ = window().request_animation_frame(&drawn));
+        for frame_number in 1..=LAST_FOCUS_FRAME {
+            let frame = js_sys::Promise::new(&mut |resolve, _| _ = window().request_animation_frame(&resolve));
             let _ = wasm_bindgen_futures::JsFuture::from(frame).await;
-            // The screen is rendered in the first frame, and what it shows of the run in the second. A busy machine needs more.
-            if waited >= 3 {
+            if frame_number >= FIRST_FOCUS_FRAME {
                 focus(find(&selector));
                 if find::<HtmlElement>(&format!("{selector}:focus")).is_some() {
                     break;
@@ -150,20 +153,21 @@ pub fn point_at(selector: String) {
     });
 }
 
-/// Calls `advance` between frames until it returns false, each time for `slice_ms`. `publish` follows after each time.
+/// Calls `advance` until it returns `false`, in time slices of `slice_ms`. Calls `publish` after each slice.
 #[hook]
 pub fn use_slices(slice_ms: f64, advance: impl Fn() -> bool + 'static, publish: impl FnOnce() + 'static) {
-    let turn = use_state(|| 0);
-    use_effect_with(*turn, move |now| {
-        let next = now + 1;
+    let slice_index = use_state(|| 0);
+    use_effect_with(*slice_index, move |index| {
+        let next = index + 1;
         let timer = Timeout::new(0, move || {
-            let (started, mut more) = (self::now(), true);
-            while more && self::now() - started < slice_ms {
-                more = advance();
+            let started = now();
+            let mut has_more = true;
+            while has_more && now() - started < slice_ms {
+                has_more = advance();
             }
             publish();
-            if more {
-                turn.set(next);
+            if has_more {
+                slice_index.set(next);
             }
         });
         move || drop(timer)
@@ -174,21 +178,29 @@ pub fn use_slices(slice_ms: f64, advance: impl Fn() -> bool + 'static, publish: 
 #[hook]
 pub fn use_size(node: &NodeRef) -> (f64, f64) {
     let size = use_state_eq(|| (0.0, 0.0));
-    let (set, node) = (size.setter(), node.clone());
+    let size_setter = size.setter();
+    let node = node.clone();
     use_effect_with((), move |()| {
-        on_resize(&node, move |element| set.set((element.client_width().into(), element.client_height().into())))
+        on_resize(&node, move |element| {
+            size_setter.set((element.client_width().into(), element.client_height().into()))
+        })
     });
     *size
 }
 
-/// Calls `report` whenever the size of an element changes. Returns the function that ends this.
-pub fn on_resize<R: Fn(&Element) + 'static>(node: &NodeRef, report: R) -> impl FnOnce() + use<R> {
-    let (element, own) = (node.cast::<Element>(), node.clone());
-    let report = Closure::<dyn FnMut()>::new(move || own.cast().iter().for_each(&report));
-    let observer = ResizeObserver::new(report.as_ref().unchecked_ref()).ok();
-    observer.iter().zip(&element).for_each(|(observer, element)| observer.observe(element));
+/// Calls `callback` whenever an element is resized. Returns a cleanup function that stops observing.
+pub fn on_resize<R: Fn(&Element) + 'static>(node: &NodeRef, callback: R) -> impl FnOnce() + use<R> {
+    let element = node.cast::<Element>();
+    let observed = node.clone();
+    let callback = Closure::<dyn FnMut()>::new(move || observed.cast().iter().for_each(&callback));
+    let observer = ResizeObserver::new(callback.as_ref().unchecked_ref()).ok();
+    if let (Some(observer), Some(element)) = (&observer, &element) {
+        observer.observe(element);
+    }
     move || {
-        observer.iter().for_each(ResizeObserver::disconnect);
-        drop(report);
+        if let Some(observer) = &observer {
+            observer.disconnect();
+        }
+        drop(callback);
     }
 }

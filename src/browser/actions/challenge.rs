@@ -1,4 +1,7 @@
-//! What a lecturer does to make a challenge, to try it and to hand it out.
+//! Actions with which a lecturer creates a challenge from a run, tries it and hands it out.
+//!
+//! A *challenge* asks students to steer a run to a goal, starting at the *takeover* event. A *draft* is the lecturer's
+//! editable copy, stored in the browser.
 
 use super::Actions;
 use crate::courses;
@@ -12,47 +15,56 @@ use consensus_presentation::authoring::{Draft, Kind};
 use consensus_presentation::homework::{Assignment, Source, Student};
 use std::rc::Rc;
 
-/// Returns the challenges among the drafts. One that was handed out comes as its students have it.
-pub(super) fn drafted() -> impl Iterator<Item = Rc<Challenge>> {
+/// Returns the challenges among the drafts. For a draft that was handed out, returns the version that students got.
+pub(super) fn drafted_challenges() -> impl Iterator<Item = Rc<Challenge>> {
     let drafts = drafts::all().into_iter().filter(|(_, draft)| draft.kind == Kind::Challenge);
-    drafts.filter_map(|(key, draft)| read(&drafts::handed_out(key).unwrap_or(draft)).map(Rc::new))
+    drafts.filter_map(|(key, draft)| {
+        let version = drafts::handed_out(key).unwrap_or(draft);
+        parse_challenge(&version).map(Rc::new)
+    })
 }
 
-fn read(draft: &Draft) -> Option<Challenge> {
+fn parse_challenge(draft: &Draft) -> Option<Challenge> {
     Challenge::from_json(&draft.file.to_string()).ok()
 }
 
 impl Actions {
-    /// Marks the present moment as the one at which students take over, or removes the mark.
+    /// Marks the current event as the takeover, or removes the mark if it is already there.
     pub fn mark_takeover(&self) {
         let now = self.playback.read(|session, _| session.world().events());
-        let takeover = self.takeover().is_none_or(|marked| marked != now).then_some((self.state().visit, now));
+        let takeover = if self.takeover() == Some(now) { None } else { Some((self.state().visit, now)) };
         self.set_making(Some(Making { takeover, ..self.state().making.unwrap_or_default() }));
     }
 
-    /// Returns the number of events after which students take over, if that is marked in the present run.
+    /// Returns the number of events after which students take over, if that is marked in the current run.
     pub fn takeover(&self) -> Option<u32> {
         let (visit, event) = self.state().making?.takeover?;
-        (visit == self.state().visit && event <= self.playback.read(|session, _| session.head().events()))
-            .then_some(event)
+        if visit != self.state().visit {
+            // The mark was set in an earlier run.
+            return None;
+        }
+        let event_count = self.playback.read(|session, _| session.head().events());
+        (event <= event_count).then_some(event)
     }
 
-    /// Makes a challenge from the present run, or gives the run to the challenge `key`.
+    /// Puts the current run into the draft `key`, or into a new challenge if there is no such draft, and opens the
+    /// editor.
     pub fn make_challenge(&self, key: Option<Key>) {
         self.playback.pause();
         let run = self
             .playback
             .read(|session, _| Recording { cursor: Some(session.head().events().into()), ..session.recording() });
-        let Some((key, mut draft)) = key.and_then(|key| Some((key, drafts::read(key)?))) else {
-            return self.report(
-                challenge::from_run(&run, self.takeover(), super::drafts::tag()).map(|draft| self.open_draft(draft)),
-            );
+        let existing = key.and_then(|key| Some((key, drafts::read(key)?)));
+        let Some((key, mut draft)) = existing else {
+            let new_draft = challenge::from_run(&run, self.takeover(), super::drafts::random_id_suffix());
+            return self.report(new_draft.map(|draft| self.open_draft(draft)));
         };
-        self.report(challenge::set_run(&mut draft, &run, self.takeover()).map(|()| {
-            self.edit_draft(key, None, |own| *own = draft);
-            self.set_making(Some(Making::default()));
-            self.go(Page::Draft(key.to_string()));
-        }));
+        if let Err(message) = challenge::set_run(&mut draft, &run, self.takeover()) {
+            return self.refuse(message);
+        }
+        self.edit_draft(key, None, |stored| *stored = draft);
+        self.set_making(Some(Making::default()));
+        self.go(Page::Draft(key.to_string()));
     }
 
     /// Opens the run of a challenge in the playground, at the moment at which students take over.
@@ -64,18 +76,20 @@ impl Actions {
         Ok(())
     }
 
-    /// Notes that students now get the drafts that a file holds.
+    /// Marks each draft whose challenge is in `file` as handed out.
     pub fn note_handouts(&self, file: &Source) {
-        let is_given = |own: Challenge| file.assignments.contains(&Assignment::Challenge(own.into()));
-        for (key, draft) in drafts::all().into_iter().filter(|(_, draft)| read(draft).is_some_and(is_given)) {
-            drafts::hand_out(key, &draft);
+        for (key, draft) in drafts::all() {
+            let Some(challenge) = parse_challenge(&draft) else { continue };
+            if file.assignments.contains(&Assignment::Challenge(challenge.into())) {
+                drafts::hand_out(key, &draft);
+            }
         }
     }
 
     /// Opens a draft as a student would get it.
     pub fn try_challenge(&self, draft: &Draft) -> Result<(), String> {
         let text = draft.text()?;
-        courses::keep_file(&text);
+        courses::store_file(&text);
         self.begin_as(Rc::new(Challenge::from_json(&text)?), Student::new(words::TRIAL_ID)?);
         Ok(())
     }

@@ -1,4 +1,4 @@
-//! Undoing the visitor's changes, and starting a run without them.
+//! Actions that undo the user's changes to a run, or restart it with or without the injected faults.
 
 use super::Actions;
 use consensus_engine::scenario::Scenario;
@@ -8,10 +8,10 @@ use consensus_presentation::player::Player;
 use std::rc::Rc;
 
 impl Actions {
-    /// Takes back the last change.
+    /// Undoes the last change to the run.
     pub fn undo(&self) {
         self.playback.change(Player::undo);
-        // Undoing a revision returns to another scenario.
+        // Some changes, such as making a node Byzantine, replace the scenario, so undoing them does too.
         let scenario = Rc::new(self.playback.scenario());
         self.update(|state| {
             state.scenario = scenario;
@@ -25,11 +25,12 @@ impl Actions {
         self.report(self.start_with(changes::start_again));
     }
 
-    /// Starts the run that `change` makes of the present one, without faults.
+    /// Applies `change` to the current scenario and starts the result without faults. Shows a notice if the user's
+    /// faults cannot be replayed in the new run.
     pub fn start_changed(&self, change: impl FnOnce(&Scenario) -> Scenario) {
         let had_changes = self.playback.query(changes::can_start_again);
         match self.start_with(|player| changes::start_changed(player, change)) {
-            Err(sentence) => self.refuse(sentence),
+            Err(message) => self.refuse(message),
             Ok(()) if had_changes && !self.playback.query(changes::can_replay_faults) => {
                 self.notify(labels::WITHOUT_FAULTS.to_owned());
             }
@@ -41,7 +42,7 @@ impl Actions {
     pub fn replay_faults(&self) {
         match self.start_with(changes::replay_faults) {
             Ok(()) => self.notify(labels::FAULTS_STAY.to_owned()),
-            Err(sentence) => self.refuse(sentence),
+            Err(message) => self.refuse(message),
         }
     }
 }

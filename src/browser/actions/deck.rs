@@ -1,7 +1,10 @@
-//! What a lecturer does with a clicker: go through a run, and through the runs of a deck.
+//! Actions for presenting: stepping through a run and through the slides of a deck, as with a presentation clicker.
+//!
+//! A *beat* is one narrated step of a run. A slide shows either a run or, if it is *plain*, static content. A [`Place`]
+//! identifies a slide and the point at which to enter it.
 
 use super::Actions;
-use super::navigation::Opening;
+use super::navigation::OpenScreen;
 use crate::route::{Pane, Route};
 use crate::state::Screen;
 use crate::{courses, dom, storage};
@@ -13,12 +16,12 @@ use consensus_presentation::labels;
 use consensus_presentation::player::Player;
 use std::rc::Rc;
 
-/// The name under which the browser stores the file of a deck that the visitor has opened.
-const STORED: &str = "deck";
+/// The storage key of the deck that the user last opened from a file.
+const DECK_KEY: &str = "deck";
 
 impl Actions {
-    /// Plays up to the next beat, or else goes to the next slide, or else says that there is none. A slide ends where its beats
-    /// repeat themselves.
+    /// Plays to the next beat, or goes to the next slide after the last beat. Shows a notice if there is neither. A
+    /// slide ends when its beats start to repeat.
     pub fn next_beat(&self) {
         let slide = self.slide();
         let play = if slide.is_some() { Player::play_to_next_stop } else { Player::next_beat };
@@ -29,27 +32,31 @@ impl Actions {
             return self.notice(None);
         }
         match slide {
-            Some(place) => self.turn(self.turned(&place, 1, Entry::Beginning).ok_or(words::LAST)),
+            Some(place) => self.show_slide_or_notify(self.turned(&place, 1, Entry::Beginning), words::LAST),
             None => self.notify(self.explain_last_beat()),
         }
     }
 
     /// Returns why the run has no further beat. If it is stalled, the headline explains that from now on.
     fn explain_last_beat(&self) -> String {
-        if let Some(sentence) = self.playback.change(Player::closing_sentence) {
-            return sentence.to_owned();
+        if let Some(message) = self.playback.change(Player::closing_sentence) {
+            return message.to_owned();
         }
         let Some(stall) = self.playback.change(Player::show_stall) else { return labels::NO_STOP_NEAR.to_owned() };
-        let (state, outlook) = (self.state(), if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR });
+        let state = self.state();
+        let outlook = if stall.stuck { labels::STALLED } else { labels::NO_STOP_NEAR };
         let has_headline = state.activity().is_none() && state.layout.pane == Pane::Stage;
         if has_headline { outlook.to_owned() } else { format!("{} {outlook}", stall.why) }
     }
 
-    /// Goes to the previous beat, or else to the end of the previous slide, or else says that there is none.
+    /// Goes to the previous beat, or to the end of the previous slide. Shows a notice if there is neither.
     pub fn previous_beat(&self) {
-        match self.slide() {
-            _ if !self.shows_plain_slide() && self.playback.change(Player::previous_beat) => self.notice(None),
-            Some(place) => self.turn(self.turned(&place, -1, Entry::End).ok_or(words::FIRST)),
+        let slide = self.slide();
+        if !self.shows_plain_slide() && self.playback.change(Player::previous_beat) {
+            return self.notice(None);
+        }
+        match slide {
+            Some(place) => self.show_slide_or_notify(self.turned(&place, -1, Entry::End), words::FIRST),
             None => self.notify(labels::AT_START.to_owned()),
         }
     }
@@ -65,21 +72,25 @@ impl Actions {
         }
     }
 
-    /// Returns the next slide, or with -1 the previous one. The decks of a course follow each other.
-    pub fn turned(&self, place: &Place, by: isize, entry: Entry) -> Option<Place> {
-        place.turned(by, entry.clone()).or_else(|| {
+    /// Returns the next slide for an `offset` of 1, or the previous one for -1. At either end of a deck, continues in
+    /// the adjacent deck of the course.
+    pub fn turned(&self, place: &Place, offset: isize, entry: Entry) -> Option<Place> {
+        place.turned(offset, entry.clone()).or_else(|| {
             let course = self.state().course.clone()?.ok()?;
-            let own = course.decks.iter().position(|deck| deck.source == place.deck.source)?;
-            let deck = course.decks.get(own.checked_add_signed(by)?)?.clone();
-            Some(Place { slide: if by < 0 { deck.slides.len() - 1 } else { 0 }, deck, entry })
+            let deck_index = course.decks.iter().position(|deck| deck.source == place.deck.source)?;
+            let deck = course.decks.get(deck_index.checked_add_signed(offset)?)?.clone();
+            Some(Place { slide: if offset < 0 { deck.slides.len() - 1 } else { 0 }, deck, entry })
         })
     }
 
-    fn turn(&self, to: Result<Place, &str>) {
-        to.map_or_else(|sentence| self.notify(sentence.to_owned()), |place| self.show_slide(place));
+    fn show_slide_or_notify(&self, place: Option<Place>, message: &str) {
+        match place {
+            Some(place) => self.show_slide(place),
+            None => self.notify(message.to_owned()),
+        }
     }
 
-    /// Shows a slide on the projector.
+    /// Navigates to a slide.
     pub fn show_slide(&self, place: Place) {
         self.report(self.visit(|| self.open_slide(place)));
     }
@@ -89,25 +100,32 @@ impl Actions {
         self.show_slide(Place { deck, slide: 0, entry: Entry::Beginning });
     }
 
-    /// Stores the text of a collection from the visitor's disk, so that its deck survives a reload.
-    pub(super) fn keep_deck(&self, text: &str) {
-        storage::write(STORED, text);
+    /// Stores the text of a deck from a local file, so that the deck survives a reload.
+    pub(super) fn store_deck(&self, text: &str) {
+        storage::write(DECK_KEY, text);
     }
 
-    /// Leaves the deck. Its run stays.
+    /// Leaves the deck, and opens the current slide's run in the playground.
     pub fn leave_deck(&self) {
         self.go(Route { run: self.shown_route().ok().and_then(|route| route.run), ..Route::default() });
     }
 
-    /// Loads a slide. `link` is the moment at which a reload has left it.
-    pub(super) async fn find_slide(&self, source: &str, slide: usize, link: Option<String>) -> Result<Opening, String> {
+    /// Loads the deck at `source`, or the stored one if `source` is empty, and returns a closure that opens `slide`.
+    /// `link` encodes the state of the slide's run before a reload.
+    pub(super) async fn load_slide(
+        &self,
+        source: &str,
+        slide: usize,
+        link: Option<String>,
+    ) -> Result<OpenScreen, String> {
         let deck = if source.is_empty() {
-            let text = storage::read(STORED).ok_or(words::NOT_STORED)?;
+            let text = storage::read(DECK_KEY).ok_or(words::NOT_STORED)?;
             courses::read_deck(&text, "").await?.ok_or(words::NOT_STORED)?
         } else {
             courses::load_deck(source).await?
         };
-        let (slide, entry) = (slide.min(deck.slides.len() - 1), link.map_or(Entry::Beginning, Entry::Link));
+        let slide = slide.min(deck.slides.len() - 1);
+        let entry = link.map_or(Entry::Beginning, Entry::Link);
         let actions = self.clone();
         Ok(Box::new(move || actions.open_slide(Place { deck, slide, entry })))
     }
@@ -116,7 +134,7 @@ impl Actions {
         let screen = Screen::Slide(place.clone());
         self.set_screen(screen.clone());
         let AnySlide::Run(slide) = place.shown() else { return Ok(()) };
-        // A slide that cannot be opened says so, and the clicker goes on to the next one.
+        // Show the error but stay on the slide, so that the lecturer can still advance to the next one.
         self.report(match &slide.run {
             Run::Link(link) => self.open_link(link, screen.clone()),
             Run::Scenario(scenario) => self.playback.change(|player| player.start(scenario)).map(|()| self.show_run()),
@@ -125,7 +143,7 @@ impl Actions {
         self.playback.change(Player::begin_slide);
         match &place.entry {
             Entry::End => self.playback.change(Player::last_stop),
-            Entry::Link(link) if self.is_of_present_scenario(link) => {
+            Entry::Link(link) if self.matches_current_scenario(link) => {
                 let beginning = self.playback.query(Player::beginning);
                 self.open_link(link, screen)?;
                 self.playback.change(|player| player.narrate_slide(slide));
@@ -136,11 +154,11 @@ impl Actions {
         Ok(())
     }
 
-    /// Returns whether a link is a run of the present scenario. The deck may have been edited since the link was made.
-    pub(super) fn is_of_present_scenario(&self, link: &str) -> bool {
-        // A link may leave out parts of a scenario, so links are compared with links.
+    /// Returns whether a link is a run of the current scenario. The deck may have been edited since the link was made.
+    pub(super) fn matches_current_scenario(&self, link: &str) -> bool {
+        // Encoding may omit parts of a scenario, so encode and decode the current one too before comparing.
         let scenario = |link: &str| link::decode(link).ok().map(|(recording, _)| recording.scenario);
-        let present = self.link().ok().and_then(|link| scenario(&link));
-        present.is_some() && present == scenario(link)
+        let current = self.link().ok().and_then(|link| scenario(&link));
+        current.is_some() && current == scenario(link)
     }
 }

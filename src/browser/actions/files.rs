@@ -1,8 +1,11 @@
-//! Opens a visitor's file by what it holds.
+//! Actions that detect the type of a user's file from its content, and open it on the matching screen.
+//!
+//! A *collection* is the JSON file of a course. A *draft* is a lecturer's editable item, stored in the browser, and a
+//! *handout* is the students' copy of it, without solutions.
 
 use super::Actions;
-use super::course::own_assignments;
-use super::homework::{markable, open_for_marking};
+use super::course::drafted_assignments;
+use super::homework::{markable_assignments, open_for_marking};
 use crate::courses::{self, Opened};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
@@ -24,42 +27,68 @@ use consensus_presentation::outline::{self, Outline};
 use consensus_presentation::record::{self, Record};
 use std::rc::Rc;
 
-/// Returns the JSON in a file. That of a saved page or folder is its course, or its item if it was made from one item.
-async fn json_in(bytes: &[u8]) -> Result<Option<String>, String> {
-    let is_page = bytes.get(..14).is_some_and(|start| start.eq_ignore_ascii_case(b"<!doctype html"));
-    if !is_page && !bytes.starts_with(b"PK") {
+const HTML_SIGNATURE: &[u8] = b"<!doctype html";
+const ZIP_SIGNATURE: &[u8] = b"PK";
+
+/// Returns the JSON in a file, or `None` if it has none. For an exported HTML or ZIP file, returns the course inside,
+/// or just the item if the course only wraps a single item.
+async fn extract_json(bytes: &[u8]) -> Result<Option<String>, String> {
+    let is_html = bytes.get(..HTML_SIGNATURE.len()).is_some_and(|start| start.eq_ignore_ascii_case(HTML_SIGNATURE));
+    if !is_html && !bytes.starts_with(ZIP_SIGNATURE) {
         return Ok(input::text(bytes).ok().filter(|text| json::resembles(text)).map(|text| text.into_owned()));
     }
     let Some(text) = single_file::course_in(bytes).await? else {
-        // A zip file can also be a spreadsheet, which the reader of tables explains.
-        return if is_page { Err(outline::words::NO_COURSE.to_owned()) } else { Ok(None) };
+        // A ZIP file may be a spreadsheet, for which a later step has a better error message.
+        return if is_html { Err(outline::words::NO_COURSE.to_owned()) } else { Ok(None) };
     };
-    let all = drafts::all();
-    let (file, course) = (json::parse(text.as_bytes())?, outline::reopen(&text, &all)?);
+    let all_drafts = drafts::all();
+    let file = json::parse(text.as_bytes())?;
+    let course = outline::reopen(&text, &all_drafts)?;
     let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
     Ok(Some(match items[..] {
-        [item] if item["title"] == file["title"] && outline::on_desk(&course, &all).is_none() => item.to_string(),
+        [item] if item["title"] == file["title"] && outline::on_desk(&course, &all_drafts).is_none() => {
+            item.to_string()
+        }
         _ => text,
     }))
 }
 
 /// Returns the draft from which the handout of a challenge was made. The draft may have changed since.
-fn draft_of(handout: &str) -> Option<Key> {
-    let all = drafts::all();
-    let outline = Outline::read(&outline::reopen(handout, &all).ok()?);
+fn source_draft(handout: &str) -> Option<Key> {
+    let all_drafts = drafts::all();
+    let outline = Outline::read(&outline::reopen(handout, &all_drafts).ok()?);
     let entry = outline.entries().next()?;
-    let gave = |key: &Key| drafts::handed_out(*key).is_some_and(|given| given.file["id"] == entry.item["id"]);
-    entry.draft.or_else(|| all.into_iter().map(|(key, _)| key).find(gave))
+    let is_source = |key: &Key| drafts::handed_out(*key).is_some_and(|version| version.file["id"] == entry.item["id"]);
+    entry.draft.or_else(|| all_drafts.into_iter().map(|(key, _)| key).find(is_source))
+}
+
+fn is_handout(assignment: &Assignment) -> bool {
+    assignment.challenge().is_some_and(|challenge| challenge.handout)
+}
+
+/// Returns the assignments that submissions can be marked against, in order of preference: files opened since the page
+/// loaded stay first, and drafts precede the site's challenges and handouts.
+fn marking_candidates(course: &courses::Course) -> Vec<Assignment> {
+    let mut candidates = markable_assignments(&mut course.all_challenges().cloned());
+    let ranks_after_drafts = |assignment: &Assignment| {
+        assignment.challenge().is_some_and(|challenge| challenge.handout || courses::site_has_challenge(challenge))
+    };
+    let index = candidates.iter().position(ranks_after_drafts).unwrap_or(candidates.len());
+    let (handouts, originals): (Vec<_>, Vec<_>) = drafted_assignments().into_iter().partition(is_handout);
+    candidates.splice(index..index, originals);
+    candidates.extend(handouts);
+    candidates.extend(course.practice.iter().cloned().map(Assignment::Practice));
+    candidates
 }
 
 impl Actions {
-    /// Does work that waits for files, and shows the reason if it fails.
-    pub fn spawn(&self, work: impl AsyncFnOnce(&Actions) -> Result<(), String> + 'static) {
+    /// Spawns an asynchronous task, and shows its error as a notice if it fails.
+    pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), String> + 'static) {
         let actions = self.clone();
-        yew::platform::spawn_local(async move { actions.report(work(&actions).await) });
+        yew::platform::spawn_local(async move { actions.report(task(&actions).await) });
     }
 
-    /// Opens a scenario file or a file with a link. If that is not possible, the screen stays, and the error is one sentence.
+    /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
     pub fn open_run_file(&self, text: &str) -> Result<(), String> {
         if link::in_file(text) || program::peek(text).is_some() {
             return self.visit(|| self.open_link(text, Screen::Run));
@@ -67,11 +96,13 @@ impl Actions {
         self.start(Scenario::from_json(text)?)
     }
 
-    /// Opens any file for a lecturer: in its editor if it has one, and under *Marking* for marking. An error is one sentence.
+    /// Opens any file for a lecturer, in its editor if it has one. On the *Marking* page, makes the file's assignments
+    /// available for marking instead.
     pub async fn open_file(&self, bytes: &[u8]) -> Result<(), String> {
-        let Some(text) = json_in(bytes).await? else { return self.open_course_file(bytes).await };
+        let Some(text) = extract_json(bytes).await? else { return self.open_course_file(bytes).await };
         input::check_size(text.len() as u64, bounds::FILE_BYTES)?;
-        let (file, screen) = (json::parse(text.as_bytes())?, self.state().screen.clone());
+        let file = json::parse(text.as_bytes())?;
+        let screen = self.state().screen.clone();
         let part = Part::of(&file);
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
@@ -88,13 +119,19 @@ impl Actions {
             if let Screen::Marks(class) = screen
                 && let Some(table) = &class.file
             {
+                // Mark the open submissions again, now that more assignments are known.
                 return self.open_course_file(table).await;
             }
             self.notify(places::words::open_for_marking(source.title()));
-        } else if let Some(key) = Header::read(&file).handout.then(|| draft_of(&text)).flatten() {
+            return Ok(());
+        }
+        let header = Header::read(&file);
+        if header.handout
+            && let Some(key) = source_draft(&text)
+        {
             self.go(Page::Draft(key.to_string()));
-        } else if Header::read(&file).handout || part == Some(Part::Practice) {
-            self.prepare(&text, None, false).await?;
+        } else if header.handout || part == Some(Part::Practice) {
+            self.open_handout_screen(&text, None, false).await?;
         } else {
             match Draft::from_file(&text)? {
                 draft if draft.kind == Kind::Course => self.edit_course(&text)?,
@@ -104,30 +141,23 @@ impl Actions {
         Ok(())
     }
 
-    /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or the table of a class.
+    /// Marks a table of students' submissions, and shows the marks.
+    async fn open_submissions(&self, bytes: &[u8]) -> Result<(), String> {
+        let table = Table::read(bytes)?;
+        // If the course fails to load, challenges opened from files are enough for marking.
+        let course = courses::with_site_edits(self.course().await.unwrap_or_default()).await;
+        let mut class = Class::of(table, &marking_candidates(&course));
+        class.file = Some(bytes.into());
+        self.visit_screen(Screen::Marks(Rc::new(class)));
+        Ok(())
+    }
+
+    /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
     pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), String> {
         let text = input::text(bytes)?;
         self.notice(None);
         if !json::resembles(&text) {
-            let table = Table::read(bytes)?;
-            // A challenge that was opened from its file is enough for marking.
-            let course = courses::as_edited(self.course().await.unwrap_or_default()).await;
-            let mut offered = markable(&mut course.all_challenges().cloned());
-            // What was opened in this visit stays first, and a draft comes before a handout.
-            let is_later = |assignment: &Assignment| {
-                assignment.challenge().is_some_and(|own| own.handout || courses::site_has_challenge(own))
-            };
-            let at = offered.iter().position(is_later).unwrap_or(offered.len());
-            let (handouts, own): (Vec<_>, Vec<_>) = own_assignments()
-                .into_iter()
-                .partition(|assignment| assignment.challenge().is_some_and(|own| own.handout));
-            offered.splice(at..at, own);
-            offered.extend(handouts);
-            offered.extend(course.practice.iter().cloned().map(Assignment::Practice));
-            let mut class = Class::of(table, &offered);
-            class.file = Some(bytes.into());
-            self.visit_screen(Screen::Marks(Rc::new(class)));
-            return Ok(());
+            return self.open_submissions(bytes).await;
         }
         match self.open_exercise(&text)? {
             Some(Document::Collection(_)) => {
@@ -138,7 +168,7 @@ impl Actions {
                     return self.show_course(opened, Destination::Page(Page::Lessons)).await;
                 }
                 if let Some(deck) = courses::read_deck(&text, "").await? {
-                    self.keep_deck(&text);
+                    self.store_deck(&text);
                     self.open_deck(deck);
                 }
             }
@@ -155,29 +185,37 @@ impl Actions {
         Ok(())
     }
 
-    /// Opens the file that the page around a frame has given. In a frame, no run plays by itself.
+    /// Opens a file that the host page has passed to this iframe. An embedded run starts paused.
     pub fn open_embedded_file(&self, bytes: &[u8]) -> Result<(), String> {
         input::check_size(bytes.len() as u64, bounds::FILE_BYTES)?;
         let text = input::text(bytes)?;
-        // The reader of scenarios also reports what is no JSON at all.
-        let fields = ["protocol", "nodes", "script"];
-        if json::parse(text.as_bytes()).ok().is_none_or(|json| fields.iter().any(|field| json.get(field).is_some())) {
+        let scenario_fields = ["protocol", "nodes", "script"];
+        let is_run = match json::parse(text.as_bytes()) {
+            Ok(file) => scenario_fields.iter().any(|field| file.get(field).is_some()),
+            // The text may be a link. If it is not, the scenario parser reports the syntax error.
+            Err(_) => true,
+        };
+        if is_run {
             return self.open_run_file(&text).map(|()| self.playback.pause());
         }
-        self.open_exercise(&text)?.map_or(Ok(()), |_| Err(labels::host::OTHER_FILE.to_owned()))
+        match self.open_exercise(&text)? {
+            None => Ok(()),
+            Some(_) => Err(labels::host::OTHER_FILE.to_owned()),
+        }
     }
 
-    /// Opens a lesson, a challenge or a practice set. Returns any other document.
+    /// Opens a lesson, a challenge or a practice set and returns `None`. Any other document is returned unopened.
     fn open_exercise(&self, text: &str) -> Result<Option<Document>, String> {
         if json::parse(text.as_bytes()).is_ok_and(|json| PracticeSet::resembles(&json)) {
-            return self.visit(|| self.open_set(text).unwrap_or(Ok(()))).map(|()| None);
+            self.visit(|| self.open_practice_set(text).unwrap_or(Ok(())))?;
+            return Ok(None);
         }
         match Document::from_json(text)? {
             Document::Lesson(lesson) => self.visit(|| self.begin_lesson(Rc::new(*lesson), Some(0)))?,
             Document::Challenge(challenge) => self.visit(|| self.set_challenge(Rc::new(*challenge)))?,
             other => return Ok(Some(other)),
         }
-        courses::keep_file(text);
+        courses::store_file(text);
         Ok(None)
     }
 }

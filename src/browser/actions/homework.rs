@@ -1,8 +1,11 @@
-//! Personal challenges and practice sets in the hands of a student, and the files that a lecturer has opened.
+//! Actions for homework: opening it for a student, and tracking which assignments a lecturer can mark against.
+//!
+//! A *personal* challenge has a different *instance* for each student ID. A [`Sheet`] is a practice set with one
+//! student's answers. A *handout* is the students' copy of a challenge, without the solution.
 
 use super::Actions;
-use super::challenge::drafted;
-use super::navigation::Opening;
+use super::challenge::drafted_challenges;
+use super::navigation::OpenScreen;
 use crate::address::{self, Entry};
 use crate::drafts::Key;
 use crate::state::{Activity, Material, Screen};
@@ -18,24 +21,25 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 thread_local! {
-    /// What has been opened in this visit, the latest first.
+    /// The assignments opened since the page loaded, most recent first.
     static OPENED: RefCell<Vec<Assignment>> = const { RefCell::new(Vec::new()) };
 }
 
-/// Returns what a class can be marked against: what has been opened, then `others`, and handouts last.
-pub(super) fn markable(others: &mut dyn Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
-    let others = drafted()
+/// Returns the assignments that submissions can be marked against, in order of preference: opened files, drafts, then
+/// `others`. Handouts are moved to the end.
+pub(super) fn markable_assignments(others: &mut dyn Iterator<Item = Rc<Challenge>>) -> Vec<Assignment> {
+    let others = drafted_challenges()
         .chain(others)
         .filter(|challenge| student_of(&challenge.scenario).is_none())
         .map(Assignment::Challenge);
     let all = OPENED.with_borrow(Vec::clone).into_iter().chain(others);
-    let (handouts, mut full): (Vec<_>, Vec<_>) =
+    let (handouts, mut originals): (Vec<_>, Vec<_>) =
         all.partition(|assignment| matches!(assignment, Assignment::Challenge(assignment) if assignment.handout));
-    full.extend(handouts);
-    full
+    originals.extend(handouts);
+    originals
 }
 
-fn note_opened(assignment: Assignment) {
+fn record_opened(assignment: Assignment) {
     OPENED.with_borrow_mut(|opened| {
         opened.retain(|earlier| *earlier != assignment);
         opened.insert(0, assignment);
@@ -43,14 +47,15 @@ fn note_opened(assignment: Assignment) {
 }
 
 impl Actions {
-    /// Returns the challenge as `student` plays it. If it is personal and the student is unknown, asks for the ID instead.
+    /// Returns the challenge as `student` plays it. If it is personal and the student is unknown, asks for the ID
+    /// instead.
     pub(super) fn instance_for(&self, challenge: Rc<Challenge>, student: Option<Student>) -> Option<Rc<Challenge>> {
         if student_of(&challenge.scenario).is_some() {
             return Some(challenge);
         }
-        // A draft that is only being tried must not take the place of the version that students have.
-        if drafted().all(|draft| draft.id != challenge.id) {
-            note_opened(Assignment::Challenge(challenge.clone()));
+        // Trying out a draft must not make marking prefer it to the version that students have.
+        if drafted_challenges().all(|draft| draft.id != challenge.id) {
+            record_opened(Assignment::Challenge(challenge.clone()));
         }
         if challenge.personal.is_none() {
             return Some(challenge);
@@ -59,24 +64,29 @@ impl Actions {
             self.set_screen(Screen::Identify(challenge));
             return None;
         };
-        Some(Rc::new(instance(&challenge, &student, Instances::of(&challenge)?.seed_of(&student))))
+        let seed = Instances::of(&challenge)?.seed_of(&student);
+        Some(Rc::new(instance(&challenge, &student, seed)))
     }
 
     /// Opens a student's instance of a personal challenge.
     pub fn begin_as(&self, challenge: Rc<Challenge>, student: Student) {
-        self.instance_for(challenge, Some(student)).into_iter().for_each(|instance| self.open_challenge(instance));
+        if let Some(instance) = self.instance_for(challenge, Some(student)) {
+            self.open_challenge(instance);
+        }
     }
 
-    /// Asks for another ID for the present challenge or practice set. The back button returns to the present work.
+    /// Asks for another ID for the current challenge or practice set. The back button returns to the current work.
     pub fn change_student(&self) {
-        let original = |id: &str| {
-            OPENED.with_borrow(|all| all.iter().filter_map(Assignment::challenge).find(|own| own.id == id).cloned())
+        let find_opened = |id: &str| {
+            OPENED.with_borrow(|all| {
+                all.iter().filter_map(Assignment::challenge).find(|challenge| challenge.id == id).cloned()
+            })
         };
         let screen = match &self.state().screen {
             Screen::Sheet(sheet) => Some(Screen::Sheet(Sheet::new(sheet.set.clone(), None))),
             Screen::Activity(Activity::Challenge(attempt)) => {
                 let id = &attempt.challenge.id;
-                original(id).or_else(|| drafted().find(|draft| draft.id == *id)).map(Screen::Identify)
+                find_opened(id).or_else(|| drafted_challenges().find(|draft| draft.id == *id)).map(Screen::Identify)
             }
             _ => None,
         };
@@ -87,7 +97,8 @@ impl Actions {
         self.remember();
     }
 
-    /// Claims that a handout's challenge is impossible. Only the full file can judge that.
+    /// Records the student's claim that a challenge is impossible, without grading it. A handout has no solution, so
+    /// only the lecturer's copy can grade the claim.
     pub fn claim_unjudged(&self, attempt: &Attempt) {
         self.playback.pause();
         let solved = self.link().ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));
@@ -96,14 +107,15 @@ impl Actions {
         results::announce(&json!({"kind": "claim", "id": attempt.challenge.id, "link": solved}));
     }
 
-    /// Shows other answers of a practice set, and keeps them in the address.
+    /// Shows the updated answers to a practice set, and saves them in the URL and with the course's progress.
     pub fn fill_in(&self, sheet: Sheet) {
-        courses::keep_sheet(&sheet);
+        courses::store_sheet(&sheet);
         self.set_sheet(sheet);
         self.remember();
     }
 
-    /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one yet.
+    /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one
+    /// yet.
     pub fn sheet(&self) -> Option<Sheet> {
         match &self.state().screen {
             Screen::Sheet(sheet) => Some(sheet.clone()),
@@ -116,37 +128,47 @@ impl Actions {
         self.set_screen(Screen::Sheet(sheet));
     }
 
-    /// Opens the file of a practice set. Returns `None` if it is another file.
-    pub(super) fn open_set(&self, text: &str) -> Option<Result<(), String>> {
+    /// Opens the file of a practice set. Returns `None` if `text` is not such a file.
+    pub(super) fn open_practice_set(&self, text: &str) -> Option<Result<(), String>> {
         let json = json::parse(text.as_bytes()).ok().filter(PracticeSet::resembles)?;
         Some(PracticeSet::read(&json).map(Rc::new).map(|set| {
-            note_opened(Assignment::Practice(set.clone()));
+            record_opened(Assignment::Practice(set.clone()));
             self.set_sheet(Sheet::new(set, None));
         }))
     }
 
-    /// Opens the link of a practice set. Returns `None` if it is another link.
+    /// Opens a link to a practice set. Returns `None` if `text` is not such a link.
     pub(super) fn open_sheet(&self, text: &str) -> Option<Result<(), String>> {
-        Some(link::best(text).as_ref().and_then(Sheet::from_link)?.map(|sheet| self.set_sheet(sheet)))
+        let parsed = link::best(text).as_ref().and_then(Sheet::from_link)?;
+        Some(parsed.map(|sheet| self.set_sheet(sheet)))
     }
 
-    /// Loads the file of a practice set.
-    pub(super) async fn find_set(&self, file: &str) -> Result<Opening, String> {
-        let (actions, text, other) = (self.clone(), courses::fetch(file).await?, words::no_set(file));
-        Ok(Box::new(move || actions.open_set(&text).unwrap_or(Err(other))))
+    /// Fetches a practice set, and returns a closure that opens it.
+    pub(super) async fn load_practice_set(&self, file: &str) -> Result<OpenScreen, String> {
+        let actions = self.clone();
+        let text = courses::fetch(file).await?;
+        let wrong_file_error = words::no_set(file);
+        Ok(Box::new(move || actions.open_practice_set(&text).unwrap_or(Err(wrong_file_error))))
     }
 
-    /// Shows the forms in which a file can be handed out. An error is one sentence.
-    pub(super) async fn prepare(&self, text: &str, draft: Option<(Key, String)>, hints: bool) -> Result<(), String> {
-        let (file, source) = (json::parse(text.as_bytes())?, open_for_marking(text).await?);
+    /// Opens the screen that exports a file for students. `draft` holds the key of the source draft and the file name
+    /// of the lecturer's copy. `hints` is whether hints are included by default.
+    pub(super) async fn open_handout_screen(
+        &self,
+        text: &str,
+        draft: Option<(Key, String)>,
+        hints: bool,
+    ) -> Result<(), String> {
+        let file = json::parse(text.as_bytes())?;
+        let source = open_for_marking(text).await?;
         self.visit_screen(Screen::Handout(Rc::new(Material { file, source, draft, hints })));
         Ok(())
     }
 }
 
-/// Reads a lecturer's file, and offers its challenges and practice sets for marking. An error is one sentence.
+/// Reads a lecturer's file, and makes its challenges and practice sets available for marking.
 pub(super) async fn open_for_marking(text: &str) -> Result<Source, String> {
     let source = courses::source(text).await?;
-    source.assignments.iter().rev().cloned().for_each(note_opened);
+    source.assignments.iter().rev().cloned().for_each(record_opened);
     Ok(source)
 }

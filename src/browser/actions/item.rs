@@ -1,4 +1,5 @@
-//! A frame stays on its item: what the author of the page around it has chosen.
+//! Actions that keep an embedded playground on its *item*: the run, lesson or other content that the author of the host
+//! page chose for the iframe.
 
 use super::Actions;
 use crate::route::{Destination, Layout, Page};
@@ -8,13 +9,15 @@ use consensus_presentation::player::Player;
 use std::rc::Rc;
 
 impl Actions {
-    /// Makes what the frame shows its item. A list is no item, because it only leads elsewhere.
+    /// Records the current screen as the iframe's item. List pages are not items, because they only link to other
+    /// screens.
     pub fn hold_item(&self) {
         let state = self.state();
         let item = match (&state.screen, state.screen.destination()) {
             (Screen::Run, _) => {
-                let recording =
-                    self.playback.read(|session, shown| Recording { left_at_us: Some(shown), ..session.recording() });
+                let recording = self
+                    .playback
+                    .read(|session, shown_us| Recording { left_at_us: Some(shown_us), ..session.recording() });
                 Some(Item::Run(Rc::new(recording), state.layout))
             }
             (_, Destination::Page(Page::Position { .. })) => Some(Item::Other),
@@ -27,12 +30,12 @@ impl Actions {
         self.update(|state| state.item = item);
     }
 
-    /// Returns whether the page is a frame with an item. Other screens open in a new tab then.
+    /// Returns whether the page is an iframe with an item, in which case other screens open in a new tab.
     pub fn holds_item(&self) -> bool {
         self.state().item.is_some()
     }
 
-    /// Returns whether the frame shows a run that the visitor has changed, or one that has taken the place of its item.
+    /// Returns whether the user has changed the item's run, or has replaced the item with another run.
     pub fn has_left_item(&self) -> bool {
         let state = self.state();
         match (&state.screen, &state.item) {
@@ -42,7 +45,7 @@ impl Actions {
         }
     }
 
-    /// Shows the item of the frame as it opened.
+    /// Resets the iframe to the initial state of its item.
     pub fn return_to_item(&self) {
         match self.state().item.clone() {
             Some(Item::Run(recording, layout)) => self.report(self.reopen_run(&recording, layout)),

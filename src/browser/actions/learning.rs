@@ -1,11 +1,14 @@
-//! What a learner does in lessons and challenges.
+//! Actions for the two kinds of [`Activity`]: opening them, taking answers and hints, and grading the result.
+//!
+//! A *lesson* is a sequence of steps, each with a text, a question or tasks about a run. A *challenge* asks the learner
+//! to steer a run to a goal. The learner's [`Record`] stores what has been passed.
 
 mod bookmark;
 mod versions;
 
 use super::Actions;
-use super::challenge::drafted;
-use super::navigation::Opening;
+use super::challenge::drafted_challenges;
+use super::navigation::OpenScreen;
 use crate::courses::{self, Course};
 use crate::route::{Destination, Page, Route};
 use crate::state::{Activity, LessonProgress, Notice, Screen, State};
@@ -31,43 +34,52 @@ use serde_json::json;
 use std::rc::Rc;
 use yew::prelude::*;
 
-/// The place in [`consensus_presentation::player::SPEEDS`] of the speed for challenges: some take seconds of virtual time.
+/// The playback speed for challenges, as an index into [`consensus_presentation::player::SPEEDS`]. It is fast because
+/// some challenges take seconds of simulated time.
 const CHALLENGE_SPEED: usize = 6;
 
 impl Actions {
-    /// Returns the lessons and challenges, and loads them if they are not there yet. An error is one sentence.
+    /// Returns the page's course, loading it on first use.
     pub async fn course(&self) -> Result<Rc<Course>, String> {
         if let Some(Ok(course)) = &self.state().course {
             return Ok(course.clone());
         }
         let course = courses::load().await.map(Rc::new);
-        // A collection from the visitor's disk may have come first.
-        self.update(|state| state.course = state.course.take().filter(Result::is_ok).or(Some(course.clone())));
+        self.update(|state| {
+            // Keep a course that the user opened from a file while this one was loading.
+            if !matches!(state.course, Some(Ok(_))) {
+                state.course = Some(course.clone());
+            }
+        });
         course
     }
 
-    /// Loads the lesson or the challenge of a route: from the collection, or from the file that was opened in this tab. An
-    /// address that `names_step` of a lesson opens that step.
-    pub(super) async fn find_activity(&self, route: &Route, names_step: bool) -> Result<Opening, String> {
-        let (actions, link) = (self.clone(), route.fragment());
+    /// Loads the lesson or challenge of a route, from the course or from the file opened in this tab, and returns a
+    /// closure that opens it. `has_step_parameter` is whether the URL explicitly asks for a step.
+    pub(super) async fn load_activity(&self, route: &Route, has_step_parameter: bool) -> Result<OpenScreen, String> {
+        let actions = self.clone();
+        let link = route.fragment();
         if let Destination::Lesson(id, step) | Destination::ReleasedStep(id, step) = &route.destination {
             let lesson = self.find_lesson(id).await?;
-            let asked = (names_step || *step > 0).then_some(step + route.destination.added_steps(lesson.steps.len()));
-            return Ok(Box::new(move || actions.begin_lesson(lesson, asked)));
+            let requested_step =
+                (has_step_parameter || *step > 0).then_some(step + route.destination.added_steps(lesson.steps.len()));
+            return Ok(Box::new(move || actions.begin_lesson(lesson, requested_step)));
         }
-        let (course, missing) = self.course_or_empty().await;
+        let (course, not_found_error) = self.course_or_empty().await;
         let challenge = match &route.destination {
-            Destination::Challenge(id) => {
-                courses::find_challenge(&course, id).await?.or_else(|| drafted().find(|own| own.id == *id))
-            }
+            Destination::Challenge(id) => courses::find_challenge(&course, id)
+                .await?
+                .or_else(|| drafted_challenges().find(|draft| draft.id == *id)),
             _ => None,
         };
         Ok(match (challenge, route.run.is_some()) {
             (Some(challenge), true) => Box::new(move || actions.resume_challenge(challenge, &link)),
             (Some(challenge), false) => Box::new(move || actions.set_challenge(challenge)),
-            // The link of a student whose challenge came as a file shows the bare run.
-            (None, true) => Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(missing))),
-            (None, false) => return Err(missing),
+            // The challenge may have been a local file of the link's author. Show the run without it.
+            (None, true) => {
+                Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(not_found_error)))
+            }
+            (None, false) => return Err(not_found_error),
         })
     }
 
@@ -78,8 +90,8 @@ impl Actions {
         {
             return Ok(lesson);
         }
-        let (course, missing) = self.course_or_empty().await;
-        courses::find_lesson(&course, id).await?.ok_or(missing)
+        let (course, not_found_error) = self.course_or_empty().await;
+        courses::find_lesson(&course, id).await?.ok_or(not_found_error)
     }
 
     /// Returns the course, which is empty if it cannot be loaded, and the error message for an item that it lacks.
@@ -90,9 +102,9 @@ impl Actions {
         }
     }
 
-    /// Shows a lesson at the step that is `asked` for, or where the learner has left it.
-    pub(super) fn begin_lesson(&self, lesson: Rc<Lesson>, asked: Option<usize>) -> Result<(), String> {
-        let step = bookmark::opening(&lesson, asked);
+    /// Shows a lesson at the requested step, or where the learner left off.
+    pub(super) fn begin_lesson(&self, lesson: Rc<Lesson>, requested_step: Option<usize>) -> Result<(), String> {
+        let step = bookmark::initial_step(&lesson, requested_step);
         self.set_step(lesson, step)
     }
 
@@ -101,18 +113,20 @@ impl Actions {
         self.report(self.visit(|| self.set_step(lesson, step)));
     }
 
-    /// Shows a step of a lesson, with its run. A run that is to be changed plays.
+    /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
     pub(super) fn set_step(&self, lesson: Rc<Lesson>, step: usize) -> Result<(), String> {
         let activity = Activity::lesson(lesson.clone(), step);
-        let goes_on =
-            self.state().lesson().is_some_and(|before| before.lesson.id == lesson.id && before.step + 1 == step);
-        // The learner's own run goes on after tasks. Whoever comes from elsewhere gets that of the author's solution.
-        let solved = || if goes_on { None } else { (0..step).rev().find_map(|before| lesson.solved(before).ok()) };
-        match lesson.open(step)?.or_else(solved) {
-            Some(session) => self.take(session, activity),
+        let is_next_step =
+            self.state().lesson().is_some_and(|earlier| earlier.lesson.id == lesson.id && earlier.step + 1 == step);
+        // A step without its own run continues the previous one. A learner who jumped here has no such run, and gets
+        // the author's solution to the most recent tasks.
+        let authors_run =
+            || if is_next_step { None } else { (0..step).rev().find_map(|earlier| lesson.solved(earlier).ok()) };
+        match lesson.open(step)?.or_else(authors_run) {
+            Some(session) => self.show_session(session, activity),
             None => {
                 self.set_screen(Screen::Activity(activity.clone()));
-                self.work_on(activity);
+                self.show_activity(activity);
             }
         }
         match lesson.steps.get(step).map(|step| &step.exercise) {
@@ -127,11 +141,11 @@ impl Actions {
         Ok(())
     }
 
-    /// Goes on after a step, and to the list of lessons after the last one.
+    /// Goes to the next step, or to the list of lessons after the last one.
     pub fn next_step(&self, lesson: Rc<Lesson>, step: usize) {
-        // A quick click can come before the effect that notes this.
-        self.note_pass();
-        // A frame shows each step to each reader.
+        // A quick click can arrive before `use_activity` has recorded the pass.
+        self.record_pass();
+        // An embedded lesson ignores saved progress, so that it skips no steps.
         let record = if address::embedded() { Record::default() } else { learner::record() };
         if let Some(next) = next_page(&record, &lesson, step) {
             return self.open_step(lesson, next);
@@ -143,14 +157,14 @@ impl Actions {
         self.go(Page::Lessons);
     }
 
-    /// Notes it in the record if the learner has passed the present page of a lesson.
-    fn note_pass(&self) {
-        if let Some((id, step)) = passed(&self.state()) {
+    /// Records the current lesson step as passed, if the learner has passed it.
+    fn record_pass(&self) {
+        if let Some((id, step)) = passed_step(&self.state()) {
             learner::update(|record| pass(record, &id, &[step]));
         }
     }
 
-    /// Notes and reports that the learner leaves a lesson at its end, whether it is done or not.
+    /// Records and announces that the learner has reached the end of a lesson, even if some steps were not passed.
     pub fn end_lesson(&self, lesson: &Lesson) {
         let done = learner::update(|record| end(record, lesson));
         bookmark::clear(lesson);
@@ -164,23 +178,25 @@ impl Actions {
                 progress.answer(answer);
             }
         });
-        // The learner can leave in many ways before the run has come to the verdict.
-        if let Some(progress) = self.state().lesson().filter(|progress| progress.answered() && progress.will_be_right())
+        // Record a correct answer now, because the learner may leave before the run reaches the verdict.
+        if let Some(progress) = self.state().lesson()
+            && progress.answered()
+            && progress.will_be_right()
         {
             learner::update(|record| pass(record, &progress.lesson.id, &[progress.step]));
         }
     }
 
-    /// Shows how the present lesson or challenge has gone on.
+    /// Replaces the state of the open lesson or challenge. Does nothing on other screens.
     fn set_activity(&self, activity: Activity) {
         self.update(|state| {
-            if let Screen::Activity(present) = &mut state.screen {
-                *present = activity;
+            if let Screen::Activity(current) = &mut state.screen {
+                *current = activity;
             }
         });
     }
 
-    /// Shows how the attempt at the present challenge has gone on.
+    /// Replaces the state of the attempt at the open challenge.
     pub fn attempt(&self, attempt: Attempt) {
         self.set_activity(Activity::Challenge(attempt));
     }
@@ -190,47 +206,50 @@ impl Actions {
         self.report(self.visit(|| self.set_challenge(challenge)));
     }
 
+    /// Shows a challenge at its beginning, without adding a history entry.
     pub(super) fn set_challenge(&self, challenge: Rc<Challenge>) -> Result<(), String> {
         let Some(challenge) = self.instance_for(challenge, address::student()) else { return Ok(()) };
-        self.take(challenge.open()?, Activity::challenge(challenge.clone()));
-        self.obey(&challenge);
+        self.show_session(challenge.open()?, Activity::challenge(challenge.clone()));
+        self.apply_rules(&challenge);
         if versions::is_outdated(&challenge) {
             self.notify(CHANGED.to_owned());
         }
         if challenge.scenario.network.scheduler == Scheduler::Manual {
-            // The first messages come to where they wait.
+            // Play until the first messages are waiting for manual delivery.
             self.playback.play();
         }
         Ok(())
     }
 
-    /// Lets the rules of a challenge hold. Where a person delivers the messages, each one can be followed; other runs go faster.
-    fn obey(&self, challenge: &Rc<Challenge>) {
+    /// Enforces the rules of a challenge, and speeds up playback unless the learner delivers the messages manually.
+    fn apply_rules(&self, challenge: &Rc<Challenge>) {
         self.playback.change(|player| player.obey(challenge.clone()));
         if challenge.scenario.network.scheduler != Scheduler::Manual {
             self.playback.change(|player| player.borrow_speed(CHALLENGE_SPEED));
         }
     }
 
-    /// Opens a challenge with the run of a link. If the link is damaged, the challenge begins again; if the run belongs to
+    /// Opens a challenge with the run of a link. If the link is damaged, the challenge begins again; if the run belongs
+    /// to
     /// another scenario, it opens without the challenge.
     fn resume_challenge(&self, challenge: Rc<Challenge>, link: &str) -> Result<(), String> {
         let recording = match link::decode(link) {
             Ok((recording, _)) => recording,
-            Err(sentence) => return self.set_challenge(challenge).map(|()| self.refuse(sentence)),
+            Err(message) => return self.set_challenge(challenge).map(|()| self.refuse(message)),
         };
         let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return Ok(()) };
         self.open_link(link, Screen::Run)?;
-        if versions::is_for_another(&challenge, link) && !grade(&challenge, &recording).met {
+        if versions::is_for_other_version(&challenge, link) && !grade(&challenge, &recording).met {
             self.notify(CHANGED.to_owned());
         }
         if belongs(&challenge, &recording) {
-            self.obey(&challenge);
+            self.apply_rules(&challenge);
             let mut attempt = Attempt::resume(challenge, &recording, link);
-            // An attempt that is still under way goes on without a verdict.
+            // An attempt that is still in progress gets no verdict yet.
             let clock = self.playback.view().clock;
-            attempt.grade = attempt.grade.filter(|grade| grade.met || clock.over && !clock.by_hand);
-            self.work_on(Activity::Challenge(attempt));
+            let has_ended = clock.over && !clock.by_hand;
+            attempt.grade = attempt.grade.filter(|grade| grade.met || has_ended);
+            self.show_activity(Activity::Challenge(attempt));
         }
         Ok(())
     }
@@ -245,7 +264,7 @@ impl Actions {
         self.report(self.visit(|| self.resume_challenge(challenge, link)));
     }
 
-    /// Begins a challenge or the tasks of a lesson again. The hints stay.
+    /// Restarts a challenge or the tasks of a lesson, keeping the hints already revealed.
     pub fn try_again(&self, activity: &Activity) {
         let fresh = self.reopen(activity);
         self.set_activity(fresh.with_help(Helped { watching: false, ..activity.helped() }));
@@ -273,32 +292,42 @@ impl Actions {
             self.update(|state| state.hints = Some((state.screen.destination(), helped.hints)));
             return self.set_activity(activity.clone().with_help(helped));
         }
+        self.play_solution(activity);
+    }
+
+    /// Restarts an activity and plays the author's solution. Saves the link to the learner's own attempt first.
+    fn play_solution(&self, activity: &Activity) {
+        let helped = activity.helped();
         let solution = match activity.solution() {
             Ok(solution) => solution,
-            Err(sentence) => return self.refuse(sentence),
+            Err(message) => return self.refuse(message),
         };
         let own_attempt = self.shown_route().ok().and_then(|route| route.run);
         self.update(|state| state.own_attempt = own_attempt);
         let watching = self.reopen(activity).with_help(Helped { watching: true, ..helped });
-        self.work_on(watching.clone());
+        self.show_activity(watching.clone());
         self.remember();
         let Some(session) = solution else { return };
         let manual = session.world().network().manual();
-        self.take(session, watching.clone());
+        self.show_session(session, watching.clone());
         if !manual {
             self.playback.change(|player| player.set_pace(&Condition::All(watching.awaited())));
         }
         self.play();
     }
 
-    /// Shows a lesson or a challenge, and lets its run wait for what it needs.
-    pub(super) fn work_on(&self, activity: Activity) {
+    /// Shows a lesson or a challenge, and makes the player watch for the conditions that complete it.
+    pub(super) fn show_activity(&self, activity: Activity) {
         self.playback.change(|player| player.watch(activity.awaited()));
-        let (destination, helped) = (Screen::Activity(activity.clone()).destination(), activity.helped());
+        let destination = Screen::Activity(activity.clone()).destination();
+        let helped = activity.helped();
         self.update(|state| {
-            // Hints outlast a look at another screen.
-            let taken = state.hints.as_ref().filter(|(own, _)| *own == destination).map_or(0, |(_, hints)| *hints);
-            state.screen = Screen::Activity(activity.with_help(Helped { hints: taken.max(helped.hints), ..helped }));
+            // Restore the hints that were revealed before the learner switched to another screen.
+            let revealed = match &state.hints {
+                Some((hinted, count)) if *hinted == destination => *count,
+                _ => 0,
+            };
+            state.screen = Screen::Activity(activity.with_help(Helped { hints: revealed.max(helped.hints), ..helped }));
         });
         self.playback.publish();
     }
@@ -309,25 +338,25 @@ impl Actions {
         // On a phone, the learner has scrolled down to the nodes.
         dom::scroll_to_top();
         if attempt.met() {
-            // What follows needs the space.
+            // Close the details panel to make room for the verdict.
             self.details(None);
             let stamp = Stamp::of(&attempt.challenge);
             attempt.solved = self.link().ok().map(|link| match attempt.challenge.solution {
                 Solution::Impossible { .. } => stamp.claim(&link),
                 Solution::Steps(_) => stamp.solution(&link),
             });
-            versions::note_solved(&attempt.challenge);
+            versions::record_solved(&attempt.challenge);
             learner::solve_challenge(&attempt.challenge, attempt.solved.as_deref());
         }
         self.attempt(attempt.clone());
-        // A SCORM package reads the address when it hears of a result.
+        // Update the URL first: a SCORM package reads it when the result is announced.
         self.remember();
         if attempt.met() {
             results::announce(&json!({"kind": "challenge", "id": attempt.challenge.id, "link": attempt.solved}));
         }
     }
 
-    /// Says whether a challenge can still be won. If not, the run goes back to the last moment at which it could.
+    /// Reports whether a challenge can still be won. If not, rewinds to the last event at which it could.
     pub fn back_to_last_chance(&self, attempt: &Attempt) {
         let (recording, now) = self.playback.read(|session, _| (session.recording(), session.world().events()));
         let Some(event) = rescue::last_chance(&attempt.challenge, &recording) else { return };
@@ -343,39 +372,42 @@ impl Actions {
     pub fn restore_rule(&self) {
         let recording = self.playback.read(|session, _| session.recording());
         let has_too_many_liars = self.playback.read(|session, _| session.world().too_many_liars().is_some());
-        let outside = has_too_many_liars || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
+        let is_outside_model =
+            has_too_many_liars || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
         match Challenge::on_correct_protocol(recording) {
             Ok(mut scenario) => {
                 scenario.title = headline::words::RESTORED.to_owned();
-                let within = headline::words::restored(scenario.protocol.problem);
-                scenario.watch = if outside { headline::words::RESTORED_OUTSIDE } else { within }.to_owned();
+                let usual_hint = headline::words::restored(scenario.protocol.problem);
+                scenario.watch =
+                    if is_outside_model { headline::words::RESTORED_OUTSIDE } else { usual_hint }.to_owned();
                 scenario.opens_at_us.get_or_insert(0);
                 self.try_start(scenario);
             }
-            Err(sentence) => self.refuse(sentence),
+            Err(message) => self.refuse(message),
         }
     }
 
-    /// Takes a command in a list as the answer to a question.
-    pub fn point_at_command(&self, node: NodeId, position: u64) {
+    /// Answers the lesson's question with the command at `index` in the log of `node`.
+    pub fn point_at_command(&self, node: NodeId, index: u64) {
         let value = self.playback.read(|session, _| {
             let world = session.world();
-            Some(world.values().show(world.cluster().log_entry(node, position)?.command.value))
+            Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
         });
         if let Some(value) = value {
             self.answer(Answer::Command(value));
         }
     }
 
-    /// Takes the present moment as the answer to a question, and shows the right one.
+    /// Answers the lesson's question with the current event, and seeks to the correct one.
     pub fn point_at_moment(&self, progress: &LessonProgress) {
         let Some((progress, right)) = self.playback.read(|session, _| progress.pointed(session)) else { return };
         self.playback.seek(right);
-        self.reply(progress, Session::head);
+        self.show_feedback(progress, Session::head);
     }
 
-    /// Shows the reply to an answer, and after a wrong one the right answer. `world` returns the run that has judged it.
-    fn reply(&self, progress: LessonProgress, world: fn(&Session) -> &World) {
+    /// Shows the feedback on an answer, and the correct answer if it was wrong. `world` selects the simulation state
+    /// against which the answer was graded.
+    fn show_feedback(&self, progress: LessonProgress, world: fn(&Session) -> &World) {
         let is_wrong = progress.feedback.as_ref().is_some_and(|reply| !reply.right);
         let question = if is_wrong { progress.question() } else { None };
         let right = self.playback.read(|session, _| RightAnswer::of(question?, world(session)));
@@ -383,14 +415,14 @@ impl Actions {
         self.set_activity(Activity::Lesson(progress));
     }
 
-    /// Judges the answer or the challenge, now that the run has come to what was awaited.
-    fn judge(&self, activity: &Activity) {
+    /// Grades the answer or the challenge, once the run has met the awaited conditions or has ended.
+    fn grade_activity(&self, activity: &Activity) {
         match activity {
             Activity::Lesson(progress) => {
                 let Some(progress) = self.playback.read(|session, _| progress.judged(session)) else { return };
                 // On a phone, the learner may have scrolled down to the answers or to the nodes.
                 dom::scroll_to_top();
-                self.reply(progress, Session::world);
+                self.show_feedback(progress, Session::world);
             }
             Activity::Challenge(attempt) if attempt.open() => {
                 let recording = self.playback.read(|session, _| session.recording());
@@ -402,8 +434,8 @@ impl Actions {
     }
 }
 
-/// Returns the id of the present lesson and its present page, if the learner has passed that page.
-fn passed(state: &State) -> Option<(String, usize)> {
+/// Returns the id of the open lesson and the index of its current step, if the learner has passed that step.
+fn passed_step(state: &State) -> Option<(String, usize)> {
     let progress = state.lesson()?;
     let passes = match progress.exercise() {
         Exercise::Question(_) => progress.feedback.as_ref().is_some_and(|reply| reply.right),
@@ -413,31 +445,38 @@ fn passed(state: &State) -> Option<(String, usize)> {
     passes.then(|| (progress.lesson.id.clone(), progress.step))
 }
 
-/// Lets time run once a question is answered, notes passed steps, and judges the lesson or the challenge when what it awaits has come.
+/// Drives the open activity: resumes the run once a question is answered, records passed steps, and grades the activity
+/// when its conditions are met.
 #[hook]
 pub fn use_activity(actions: &Actions, state: &State) {
     let answered = state.lesson().is_some_and(|progress| progress.answered() && progress.feedback.is_none());
     use_effect_with(answered, {
-        let (playback, activity) = (actions.playback.clone(), state.activity().cloned());
+        let playback = actions.playback.clone();
+        let activity = state.activity().cloned();
         move |answered| {
-            if let (true, Some(activity)) = (*answered, &activity) {
+            if *answered && let Some(activity) = &activity {
                 playback.change(|player| player.watch(activity.awaited()));
                 if dom::reduced_motion() { playback.change(Player::hurry) } else { playback.play() }
             }
         }
     });
-    use_effect_with(passed(state), {
+    use_effect_with(passed_step(state), {
         let actions = actions.clone();
-        move |_| actions.note_pass()
+        move |_| actions.record_pass()
     });
-    // A challenge is judged again after each intervention, and where the run ends.
-    let all = !state.view.held.is_empty() && state.view.held.iter().all(|held| *held);
-    let over = state.view.clock.over && !state.view.clock.by_hand;
-    use_effect_with((all.then_some(state.view.held_after), over), {
-        let (actions, activity) = (actions.clone(), state.activity().cloned());
-        move |(all, over)| {
-            let is_due = |own: &&Activity| all.is_some() || *over && matches!(own, Activity::Challenge(_));
-            activity.iter().filter(is_due).for_each(|activity| actions.judge(activity));
+    // `held_after` counts interventions, so a challenge is graded again after each one, and also when the run ends.
+    let all_conditions_met = !state.view.held.is_empty() && state.view.held.iter().all(|held| *held);
+    let met_after = all_conditions_met.then_some(state.view.held_after);
+    let has_ended = state.view.clock.over && !state.view.clock.by_hand;
+    use_effect_with((met_after, has_ended), {
+        let actions = actions.clone();
+        let activity = state.activity().cloned();
+        move |(met_after, has_ended)| {
+            let Some(activity) = &activity else { return };
+            let challenge_has_ended = *has_ended && matches!(activity, Activity::Challenge(_));
+            if met_after.is_some() || challenge_has_ended {
+                actions.grade_activity(activity);
+            }
         }
     });
 }

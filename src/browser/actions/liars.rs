@@ -1,4 +1,6 @@
-//! Liars in the present run.
+//! Actions that add or change Byzantine nodes ("liars") in the current run.
+//!
+//! A Byzantine node equivocates by running as two twins ("faces"), each of which talks to a part of the cluster.
 
 use super::Actions;
 use consensus_engine::protocol::NodeSet;
@@ -6,22 +8,25 @@ use consensus_engine::scenario::Recording;
 use consensus_presentation::setup::liars;
 
 impl Actions {
-    /// Makes the leader two-faced from now on, and plays.
+    /// Makes the leader Byzantine from the current event on, and plays.
     pub fn make_leader_lie(&self) {
-        self.play_from(self.playback.read(|session, _| liars::with_lying_leader(session)));
+        self.play_revised_run(self.playback.read(|session, _| liars::with_lying_leader(session)));
     }
 
-    /// Goes back to where the liars began, and plays on with these nodes hearing the second face, or without liars.
-    pub fn choose_faces(&self, second: Option<NodeSet>) {
-        self.play_from(Ok(self.playback.read(|session, _| liars::with_audience(session, second))));
+    /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
+    /// `None` makes all nodes honest again.
+    pub fn choose_faces(&self, audience: Option<NodeSet>) {
+        self.play_revised_run(Ok(self.playback.read(|session, _| liars::with_audience(session, audience))));
     }
 
-    fn play_from(&self, recording: Result<Recording, String>) {
+    /// Closes any dialog, replaces the run with `recording` and plays it. Shows any error as a notice.
+    fn play_revised_run(&self, recording: Result<Recording, String>) {
         self.close();
         let opened = recording.and_then(|recording| self.playback.change(|player| player.revise(recording)));
-        self.report(opened.map(|()| {
-            self.show_run();
-            self.play();
-        }));
+        if let Err(message) = opened {
+            return self.refuse(message);
+        }
+        self.show_run();
+        self.play();
     }
 }

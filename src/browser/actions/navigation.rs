@@ -1,4 +1,7 @@
-//! Going from screen to screen: from a route to the state, and back.
+//! Navigation: opens the screen that a [`Route`] (a parsed URL) describes, and keeps the browser's history in sync.
+//!
+//! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
+//! *parked* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
 
 use super::Actions;
 use crate::address::{self, Entry};
@@ -21,7 +24,7 @@ use std::mem::discriminant;
 use std::rc::Rc;
 
 impl Actions {
-    /// Returns the route of what the page shows. An error says why its run has no link.
+    /// Returns the route of the current screen. Fails if its run cannot be encoded as a link.
     pub fn shown_route(&self) -> Result<Route, String> {
         let state = self.state();
         let mut route = Route { destination: state.screen.destination(), run: None, layout: state.layout };
@@ -43,41 +46,45 @@ impl Actions {
         Ok(route)
     }
 
+    /// Returns the route of the current screen, or only its destination if the run cannot be encoded.
     fn route(&self) -> Route {
         self.shown_route().unwrap_or_else(|_| self.state().screen.destination().into())
     }
 
-    /// Returns the link to the run at this moment, with the visitor's perspective.
+    /// Returns the link to the run at this moment, with the user's perspective.
     pub fn link(&self) -> Result<String, String> {
         let layout = Layout { perspective: self.state().layout.perspective, ..Layout::default() };
         Ok(Route { run: Some(self.playback.query(Player::link)?), layout, ..Route::default() }.fragment())
     }
 
-    /// Puts what the page shows into the present entry of the browser's history.
+    /// Saves the current screen and its progress in the current history entry.
     pub fn remember(&self) {
         let progress = if self.has_progress() { self.place().ok() } else { None };
         address::write_with_progress(&self.route(), Entry::Same, progress.as_deref());
     }
 
-    /// Returns whether the screen has state that its address leaves out: the work on a lesson or a challenge, or a beat. A slide
-    /// finds its beat from its address, and the host of a frame keeps the progress there.
+    /// Returns whether the history entry must store state that the URL omits: progress in a lesson, a challenge or a
+    /// narration. A slide restores its narration from the URL, and an iframe's progress is stored by its host page.
     fn has_progress(&self) -> bool {
+        if address::embedded() {
+            return false;
+        }
         match self.state().screen {
-            _ if address::embedded() => false,
             Screen::Activity(_) => self.state().has_run(),
             Screen::Run => self.playback.query(|player| !player.told().is_empty()),
             _ => false,
         }
     }
 
-    /// Returns whether the run is the opening one, untouched.
-    pub fn is_calm(&self) -> bool {
+    /// Returns whether the run is the default one, with no interventions.
+    pub fn is_untouched_default_run(&self) -> bool {
         self.playback.read(|session, _| session.interventions().is_empty() && *session.scenario() == setup::opening())
     }
 
-    /// Goes to an address, as a link does. A frame with an item opens it in a new tab.
+    /// Navigates to a route. An iframe that is tied to one embedded item opens the route in a new tab instead.
     pub fn go(&self, route: impl Into<Route>) {
-        let (route, left) = (route.into(), self.route());
+        let route = route.into();
+        let previous = self.route();
         if self.holds_item() {
             return address::open_tab(&route);
         }
@@ -85,28 +92,28 @@ impl Actions {
             return self.check_in_place();
         }
         self.remember();
-        let stays = left.shares_entry(&route);
-        address::write(&route, if stays { Entry::Same } else { Entry::New });
+        let shares_entry = previous.shares_entry(&route);
+        address::write(&route, if shares_entry { Entry::Same } else { Entry::New });
         self.arrive(route);
-        // The route may have been refused.
+        // A notice may mean that the route was rejected, so make the URL match the screen.
         if self.state().notice.is_some() {
             self.remember();
         }
         dom::scroll_to_top();
     }
 
-    /// Opens the model checker for the playground's own run, over the present screen.
+    /// Opens the model checker for the playground's own run, over the current screen.
     fn check_in_place(&self) {
         let screen = self.state().screen.clone();
         if !matches!(screen, Screen::Run) {
-            self.resume();
+            self.resume_parked_run();
             self.set_screen(screen);
             self.update(|state| state.parked.replaced = false);
         }
         self.open(Overlay::Check);
     }
 
-    /// Shows the run in another view. The back button leads to the view before it.
+    /// Switches to another view of the run. The back button returns to the previous view.
     pub fn show(&self, pane: Pane) {
         let state = self.state();
         let is_new = discriminant(&pane) != discriminant(&state.layout.pane)
@@ -120,15 +127,15 @@ impl Actions {
         }
     }
 
-    /// Opens another screen with `open`, and gives it its place in the browser's history. The back button leads to the
-    /// present screen as the visitor leaves it.
+    /// Calls `open` to switch screens, and updates the history so that the back button returns to the current screen in
+    /// its current state.
     pub fn visit(&self, open: impl FnOnce() -> Result<(), String>) -> Result<(), String> {
-        let left = self.route();
+        let previous = self.route();
         self.remember();
         self.park();
         open()?;
-        let stays = left.shares_entry(&self.route());
-        address::write(&self.route(), if stays { Entry::Same } else { Entry::New });
+        let shares_entry = previous.shares_entry(&self.route());
+        address::write(&self.route(), if shares_entry { Entry::Same } else { Entry::New });
         dom::scroll_to_top();
         Ok(())
     }
@@ -141,11 +148,12 @@ impl Actions {
         });
     }
 
-    /// Notes the playground's own run, so that *Play* leads back to it.
+    /// Saves the playground's run if it is on screen, so that *Play* can return to it.
     fn park(&self) {
         if matches!(self.state().screen, Screen::Run) {
             let recording = Some(Rc::new(self.playback.read(|session, _| session.recording())));
-            let (link, playing) = (self.playback.query(Player::link).ok(), self.playback.playing());
+            let link = self.playback.query(Player::link).ok();
+            let playing = self.playback.playing();
             self.update(|state| state.parked = Parked { recording, link, playing, replaced: false });
         }
     }
@@ -156,22 +164,26 @@ impl Actions {
         !matches!(state.screen, Screen::Run) && state.parked.link.as_deref() == Some(link)
     }
 
-    /// Opens a screen. The run rests until that screen plays it.
+    /// Pauses the run and switches to `screen`, without changing the history.
     pub fn set_screen(&self, screen: Screen) {
         self.playback.pause();
         self.update(|state| state.open(screen));
     }
 
-    /// Shows what the address names. If that is not possible, the page says why.
+    /// Opens a route that is already in the address bar, and shows any error as a notice.
     pub fn arrive(&self, route: Route) {
-        // Another view of the same moment keeps the run's branches and the learner's answers.
-        let (state, shown) = (self.state(), self.route());
+        // If only the pane differs, do not reopen the run: that would lose its branches and the learner's answers.
+        let state = self.state();
+        let shown = self.route();
         if state.has_run()
             && route.layout.pane != shown.layout.pane
             && (&route.destination, &route.run) == (&shown.destination, &shown.run)
         {
-            self.update(|state| (state.layout, state.overlay) = Default::default());
-            return self.arrange(route.layout);
+            self.update(|state| {
+                state.layout = Layout::default();
+                state.overlay = None;
+            });
+            return self.apply_layout(route.layout);
         }
         self.park();
         let visit = self.state().visit;
@@ -179,12 +191,13 @@ impl Actions {
         if let (Ok(()), Some(progress)) = (&opened, address::progress()) {
             self.restore_progress(&progress);
         }
-        // Each screen has one address, and the playground as it opens needs none.
-        if opened.is_ok() && (route != Route::default() || !self.is_calm()) {
+        // Rewrite the URL in its canonical form. The untouched default run keeps the bare URL.
+        if opened.is_ok() && (route != Route::default() || !self.is_untouched_default_run()) {
             self.remember();
         }
+        // Fall back to the playground if the failure left nothing to show.
         if opened.is_err() && self.state().visit == visit && !self.state().has_run() {
-            self.resume();
+            self.resume_parked_run();
         }
         self.report(opened);
     }
@@ -193,19 +206,19 @@ impl Actions {
         match (&route.destination, &route.run) {
             (Destination::Run | Destination::Set(_), Some(link)) => {
                 if self.is_parked(link) {
-                    self.resume();
+                    self.resume_parked_run();
                 } else {
                     self.open_link(&route.fragment(), Screen::Run)?;
                 }
             }
-            (Destination::Run, None) => self.resume(),
+            (Destination::Run, None) => self.resume_parked_run(),
             (Destination::Scenario(name), _) => {
-                self.begin(&library::find(name).ok_or_else(|| words::no_scenario(name))?.scenario()?)?;
+                self.start_in_playground(&library::find(name).ok_or_else(|| words::no_scenario(name))?.scenario()?)?;
             }
             (Destination::Example(id), _) => self.open_example(id)?,
             (Destination::Protocol(id), _) => {
                 let protocol = registry::find(id).ok_or_else(|| words::no_protocol(id))?;
-                self.begin(&setup::first_run(&setup::opening(), protocol))?;
+                self.start_in_playground(&setup::first_run(&setup::opening(), protocol))?;
                 self.playback.change(Player::skip_beginning);
             }
             (Destination::Workbench(key), Some(_)) => {
@@ -220,11 +233,11 @@ impl Actions {
             (Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Challenge(_), _)
             | (Destination::Deck(..) | Destination::Set(_), _) => self.load(route.clone()),
         }
-        self.arrange(route.layout);
+        self.apply_layout(route.layout);
         Ok(())
     }
 
-    /// Opens the run that shows a term of the glossary, or the tool that does.
+    /// Opens the run or the tool that illustrates a glossary term.
     fn open_example(&self, id: &str) -> Result<(), String> {
         let entry = glossary::find(id).ok_or_else(|| words::no_example(id))?;
         let example = entry.example();
@@ -233,10 +246,11 @@ impl Actions {
         }
         let mut scenario = example.scenario.and_then(library::find).ok_or_else(|| words::no_example(id))?.scenario()?;
         if !example.note.is_empty() {
-            (scenario.title, scenario.watch) = (words::example(entry.term), example.note.to_owned());
+            scenario.title = words::example(entry.term);
+            scenario.watch = example.note.to_owned();
         }
         scenario.opens_at_us = example.opens_at_us.or(scenario.opens_at_us);
-        self.begin(&scenario)?;
+        self.start_in_playground(&scenario)?;
         match example.tool {
             Some(Tool::Check) => self.open(Overlay::Check),
             Some(Tool::Compare) => self.set_pane(Pane::Compare(Kind::Protocols)),
@@ -250,14 +264,17 @@ impl Actions {
     /// Opens a route whose files must be loaded first.
     fn load(&self, route: Route) {
         self.set_screen(Screen::Loading(route.clone(), None));
-        let (actions, visit, names_step) = (self.clone(), self.state().visit, address::names_step());
+        let actions = self.clone();
+        let visit = self.state().visit;
+        let has_step_parameter = address::has_step_parameter();
         let progress = address::progress();
         yew::platform::spawn_local(async move {
             let open = match &route.destination {
-                Destination::Deck(source, slide) => actions.find_slide(source, *slide, route.run.clone()).await,
-                Destination::Set(file) => actions.find_set(file).await,
-                _ => actions.find_activity(&route, names_step).await,
+                Destination::Deck(source, slide) => actions.load_slide(source, *slide, route.run.clone()).await,
+                Destination::Set(file) => actions.load_practice_set(file).await,
+                _ => actions.load_activity(&route, has_step_parameter).await,
             };
+            // Drop the result if the user navigated elsewhere while it was loading.
             if actions.state().visit != visit {
                 return;
             }
@@ -266,19 +283,19 @@ impl Actions {
                     if let Some(progress) = progress {
                         actions.restore_progress(&progress);
                     }
-                    actions.arrange(route.layout);
+                    actions.apply_layout(route.layout);
                     if actions.holds_item() {
                         actions.hold_item();
                     }
                 }
-                Err(sentence) => actions.update(|state| state.screen = Screen::Loading(route, Some(sentence))),
+                Err(message) => actions.update(|state| state.screen = Screen::Loading(route, Some(message))),
             }
             actions.remember();
         });
     }
 
     /// Starts a run in the playground.
-    fn begin(&self, scenario: &Scenario) -> Result<(), String> {
+    fn start_in_playground(&self, scenario: &Scenario) -> Result<(), String> {
         self.playback.change(|player| player.start(scenario))?;
         self.show_run_on(Screen::Run);
         if !address::embedded() {
@@ -288,20 +305,23 @@ impl Actions {
         Ok(())
     }
 
-    /// Shows the playground's own run as the visitor has left it.
-    fn resume(&self) {
+    /// Returns to the playground's parked run, or to the default run if that cannot be restored.
+    fn resume_parked_run(&self) {
         let Parked { recording, playing, replaced, .. } = self.state().parked.clone();
-        // A run that is still there keeps its branches.
-        if replaced
-            && recording.is_none_or(|parked| self.playback.change(|player| player.open((*parked).clone())).is_err())
-        {
-            self.playback.change(crate::playback::open_first_run);
+        // Reopening loses the run's branches, so do it only if the player has had another run since.
+        if replaced {
+            let restored =
+                recording.is_some_and(|parked| self.playback.change(|player| player.open((*parked).clone())).is_ok());
+            if !restored {
+                self.playback.change(crate::playback::open_first_run);
+            }
         }
         self.show_run_on(Screen::Run);
         self.playback.change(if playing { Player::play } else { Player::pause });
     }
 
-    /// Opens a link or a scenario file on a screen. A program waits for consent, and a practice set has its own screen.
+    /// Opens a link or a scenario file on `screen`. JavaScript in it waits for the user's consent. Links to practice
+    /// sets and to positions (typed cluster states) open their own screens.
     pub fn open_link(&self, text: &str, screen: Screen) -> Result<(), String> {
         if !consensus_engine::scenario::json::resembles(text)
             && let Some(page) = Page::of_position_link(text)
@@ -321,16 +341,16 @@ impl Actions {
         self.open_allowed(text, screen)
     }
 
-    /// Opens a link or a scenario file that carries no program, or one that the visitor has agreed to run.
+    /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
     pub fn open_allowed(&self, text: &str, screen: Screen) -> Result<(), String> {
         let warning = self.open_recording(text)?;
         self.show_run_on(screen);
         self.notice(warning.map(|warning| Notice::Warning(warning.to_string())));
-        self.arrange(Route::of_link(text).layout);
+        self.apply_layout(Route::of_link(text).layout);
         Ok(())
     }
 
-    /// Gives the run of a link or of a scenario file to the player.
+    /// Loads the run of a link or a scenario file into the player. Returns the link decoder's warning, if any.
     fn open_recording(&self, text: &str) -> Result<Option<link::Notice>, String> {
         if consensus_engine::scenario::json::resembles(text) {
             let scenario = Scenario::from_json(text)?;
@@ -340,84 +360,100 @@ impl Actions {
         self.playback.change(|player| player.open(recording)).map(|()| warning)
     }
 
-    /// Shows the run that the player has just been given, on the present screen if that takes any run.
+    /// Shows the run that was just loaded into the player, staying on the current screen if that can show it.
     pub fn show_run(&self) {
         self.show_run_on(self.state().screen.clone());
     }
 
     /// Shows the run of a session in a lesson or a challenge.
-    pub(super) fn take(&self, session: Session, activity: Activity) {
+    pub(super) fn show_session(&self, session: Session, activity: Activity) {
         self.playback.change(|player| player.take(session));
         self.show_run_on(Screen::Run);
-        self.work_on(activity);
+        self.show_activity(activity);
     }
 
+    /// Shows the player's run. A slide can show any run; otherwise a JavaScript protocol opens in the workbench, and a
+    /// built-in one in the playground.
     pub(super) fn show_run_on(&self, screen: Screen) {
         let scenario = Rc::new(self.playback.scenario());
-        // A frame shows the run of a program alone.
-        let benched = workbench::is_script(scenario.protocol) && !address::embedded();
+        // An iframe shows the run of a JavaScript protocol without the editor.
+        let needs_workbench = workbench::is_script(scenario.protocol) && !address::embedded();
         let screen = match screen {
             Screen::Slide(_) => screen,
-            Screen::Workbench(_) if benched => screen,
-            _ if benched => Screen::Workbench(String::new()),
+            Screen::Workbench(_) if needs_workbench => screen,
+            _ if needs_workbench => Screen::Workbench(String::new()),
             _ => Screen::Run,
         };
-        self.playback.set_options(|options| (options.details, options.perspective) = (None, None));
+        self.playback.set_options(|options| {
+            options.details = None;
+            options.perspective = None;
+        });
         self.update(|state| {
             state.open(screen);
-            state.bench = if benched { Bench::Running } else { Bench::Closed };
+            state.bench = if needs_workbench { Bench::Running } else { Bench::Closed };
             if scenario.protocol.problem == Problem::Broadcast {
                 state.lookahead = None;
             }
-            (state.scenario, state.parked.replaced) = (scenario, true);
+            state.scenario = scenario;
+            state.parked.replaced = true;
         });
         self.playback.publish();
     }
 
-    /// Opens what a layout names, as far as the run has it.
-    fn arrange(&self, asked: Layout) {
+    /// Applies a layout from a URL, ignoring the parts that are invalid for the current run.
+    fn apply_layout(&self, requested: Layout) {
         let state = self.state();
-        if !state.has_run() || asked == Layout::default() {
+        if !state.has_run() || requested == Layout::default() {
             return;
         }
-        let (events, messages) =
+        let (event_count, message_count) =
             self.playback.read(|session, _| (session.world().events(), session.world().trace().messages.len()));
         let exists = |node: &NodeId| node.0 < state.scenario.nodes;
-        let mut layout = Layout { perspective: asked.perspective.filter(exists), ..Layout::default() };
+        let mut layout = Layout { perspective: requested.perspective.filter(exists), ..Layout::default() };
         if address::embedded() {
             return self.update(|state| state.layout = layout);
         }
-        layout.pane = match asked.pane {
+        layout.pane = match requested.pane {
             Pane::Compare(kind) if !Kind::of(&state.scenario).contains(&kind) => {
                 self.refuse(words::NO_COMPARISON.to_owned());
                 Pane::Stage
             }
             pane => pane,
         };
-        layout.fault = asked.fault.filter(|_| matches!(layout.pane, Pane::Compare(_)));
-        layout.explained = asked.explained.filter(|event| *event < events && layout.pane == Pane::Diagram);
-        layout.clocks = if layout.pane == Pane::Diagram { asked.clocks } else { None };
-        layout.details = asked.details.filter(|details| match details {
-            _ if !matches!(layout.pane, Pane::Stage | Pane::Diagram) => false,
-            Details::Node(node) => exists(node),
-            Details::Message(id) => (*id as usize) < messages,
-            Details::Algorithm(node) => node.iter().all(exists) && !workbench::is_script(state.scenario.protocol),
-            _ => true,
-        });
+        if matches!(layout.pane, Pane::Compare(_)) {
+            layout.fault = requested.fault;
+        }
+        if layout.pane == Pane::Diagram {
+            layout.explained = requested.explained.filter(|event| *event < event_count);
+            layout.clocks = requested.clocks;
+        }
+        if matches!(layout.pane, Pane::Stage | Pane::Diagram) {
+            layout.details = requested.details.filter(|details| match details {
+                Details::Node(node) => exists(node),
+                Details::Message(id) => (*id as usize) < message_count,
+                Details::Algorithm(node) => node.iter().all(exists) && !workbench::is_script(state.scenario.protocol),
+                _ => true,
+            });
+        }
         self.update(|state| state.layout = layout);
-        match asked.dialog {
-            Some(Dialog::Share) => self.share(),
-            Some(Dialog::Check) => self.open(Overlay::Check),
-            Some(Dialog::Settings) => self.open(Overlay::Settings),
-            Some(Dialog::Networks) => self.open(Overlay::Models),
-            Some(Dialog::Partition) => self.open(Overlay::Partition),
-            Some(Dialog::Figure) => self.open(Overlay::Figure(figure::Request::default())),
-            Some(Dialog::Keys) => self.open(Overlay::Keys),
-            Some(Dialog::More) => self.open(Overlay::More),
-            None => {}
+        if let Some(dialog) = requested.dialog {
+            self.open_dialog(dialog);
+        }
+    }
+
+    fn open_dialog(&self, dialog: Dialog) {
+        match dialog {
+            Dialog::Share => self.share(),
+            Dialog::Check => self.open(Overlay::Check),
+            Dialog::Settings => self.open(Overlay::Settings),
+            Dialog::Networks => self.open(Overlay::Models),
+            Dialog::Partition => self.open(Overlay::Partition),
+            Dialog::Figure => self.open(Overlay::Figure(figure::Request::default())),
+            Dialog::Keys => self.open(Overlay::Keys),
+            Dialog::More => self.open(Overlay::More),
         }
     }
 }
 
-/// Opens what was loaded for a route. An error is one sentence.
-pub(super) type Opening = Box<dyn FnOnce() -> Result<(), String>>;
+/// A closure that opens a screen whose files have been loaded. The caller drops it if the user has navigated away.
+pub(super) type OpenScreen = Box<dyn FnOnce() -> Result<(), String>>;

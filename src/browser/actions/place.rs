@@ -1,5 +1,7 @@
-//! Where the visitor is, as a text. The browser's history keeps it over a reload. The page around a frame keeps that of the
-//! frame, and may remove the frame meanwhile.
+//! Saves and restores the user's *place*: a JSON snapshot of the screen, the lesson progress and the playback state.
+//!
+//! The browser's history stores the snapshot across a reload. For an embedded playground the host page stores it, so
+//! that it can remove the iframe and recreate it later.
 
 use super::Actions;
 use crate::route::{Context, Destination, Page, Route};
@@ -19,18 +21,20 @@ use std::rc::Rc;
 
 #[derive(Serialize, Deserialize)]
 struct Place {
-    /// The screen, its run and its layout. Unlike the address of a lesson, it always has the run.
+    /// The URL of the screen, with its run and layout. Unlike a lesson's usual URL, it always includes the run.
     address: String,
-    /// The page of the lesson that is open, or that has led to a practice question.
+    /// The lesson step that is open, or from which the current practice question was opened.
     step: Option<usize>,
     answer: Option<StoredAnswer>,
-    /// Whether the answer was right, and the reply to it.
+    /// Whether the answer was correct, and the feedback text.
     feedback: Option<(bool, String)>,
+    /// The number of hints revealed.
     hints: usize,
     /// Whether the run of a lesson is the author's solution.
     watching: bool,
-    /// The place in [`SPEEDS`].
+    /// An index into [`SPEEDS`].
     speed: Option<usize>,
+    /// The current beat (narrated step) of the run.
     beat: Option<BeatBookmark>,
     #[serde(default)]
     playing: bool,
@@ -49,15 +53,16 @@ enum AnswerFields {
 }
 
 impl Actions {
-    /// Returns where the visitor is. An error says why the run has no link.
+    /// Returns a snapshot of the user's place as JSON. Fails if the run cannot be encoded as a link.
     pub fn place(&self) -> Result<String, String> {
-        let (state, mut route) = (self.state(), self.shown_route()?);
+        let state = self.state();
+        let mut route = self.shown_route()?;
         let lesson = state.lesson();
         if lesson.is_some() && state.has_run() {
             route.run = Some(self.playback.query(Player::link)?);
         }
         let helped = state.activity().map(Activity::helped).unwrap_or_default();
-        let place = Place {
+        let snapshot = Place {
             address: route.print(&Context::default()),
             step: match &state.screen {
                 Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
@@ -71,15 +76,16 @@ impl Actions {
             beat: self.playback.query(Player::beat_bookmark),
             playing: self.playback.playing(),
         };
-        serde_json::to_string(&place).map_err(|error| error.to_string())
+        serde_json::to_string(&snapshot).map_err(|error| error.to_string())
     }
 
-    /// Goes back to a [place](Actions::place), and pauses. The frame must have opened the same item again.
+    /// Restores a [snapshot](Actions::place) in an iframe, paused. The iframe must already show the same embedded item.
     pub fn return_to_place(&self, text: &str) -> Result<(), String> {
-        let place: Place = serde_json::from_str(text).map_err(|error| error.to_string())?;
-        let (route, state) = (Route::parse(&place.address).0, self.state());
-        if let (Some(progress), Some(step)) = (state.lesson(), place.step) {
-            self.return_to_step(&progress.lesson, step, &place)?;
+        let snapshot: Place = serde_json::from_str(text).map_err(|error| error.to_string())?;
+        let route = Route::parse(&snapshot.address).0;
+        let state = self.state();
+        if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
+            self.restore_step(&progress.lesson, step, &snapshot)?;
         }
         let challenge = match &state.screen {
             Screen::Identify(challenge) => Some(challenge),
@@ -87,84 +93,91 @@ impl Actions {
         };
         match (&route.destination, &route.run, challenge) {
             (Destination::Practice(kind, Some(seed)), ..) => {
-                Kind::find(kind).into_iter().for_each(|kind| self.open_practice(kind, seed.parse().ok()));
+                if let Some(kind) = Kind::find(kind) {
+                    self.open_practice(kind, seed.parse().ok());
+                }
             }
             (Destination::Page(page @ Page::Position { .. }), ..) => self.set_screen(Screen::Page(page.clone())),
             (Destination::Challenge(_), Some(_), Some(challenge)) => {
-                self.update(|state| state.hints = Some((route.destination.clone(), place.hints)));
+                self.update(|state| state.hints = Some((route.destination.clone(), snapshot.hints)));
                 self.open_solved(challenge.clone(), &route.fragment());
             }
             (Destination::Run | Destination::Lesson(..), Some(run), None) if program::peek(run).is_none() => {
-                self.return_to_run(run)?;
+                self.restore_run(run)?;
             }
             (_, Some(_), _) => self.open_link(&route.fragment(), Screen::Run)?,
             (_, None, _) => {}
         }
         if self.state().has_run() {
             self.update(|state| state.layout = route.layout);
-            self.return_to_playback(&place);
+            self.restore_playback(&snapshot);
         }
         Ok(())
     }
 
-    /// Adds a [place](Actions::place) to the screen that its address has just opened. A place is ignored if it is damaged, or if
-    /// its lesson has another run by now.
+    /// Applies a [snapshot](Actions::place) to the screen that was just opened from its URL. Ignores a snapshot that is
+    /// malformed, or whose lesson step now has a different scenario.
     pub(super) fn restore_progress(&self, text: &str) {
-        let Ok(place) = serde_json::from_str::<Place>(text) else { return };
-        let (route, state) = (Route::parse(&place.address).0, self.state());
+        let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
+        let route = Route::parse(&snapshot.address).0;
+        let state = self.state();
         if !state.has_run() || route.destination != state.screen.destination() {
             return;
         }
         match (state.activity(), &route.run) {
-            (Some(Activity::Lesson(progress)), Some(run)) if self.is_of_present_scenario(run) => {
-                let step = self.return_to_step(&progress.lesson, progress.step, &place);
-                self.report(step.and_then(|()| self.return_to_run(run)));
-                if place.playing {
+            (Some(Activity::Lesson(progress)), Some(run)) if self.matches_current_scenario(run) => {
+                let step = self.restore_step(&progress.lesson, progress.step, &snapshot);
+                self.report(step.and_then(|()| self.restore_run(run)));
+                if snapshot.playing {
                     self.play();
                 }
             }
             (Some(Activity::Lesson(_)), _) => return,
             (Some(challenge), _) => {
-                self.work_on(challenge.clone().with_help(Helped { hints: place.hints, watching: false }));
+                self.show_activity(challenge.clone().with_help(Helped { hints: snapshot.hints, watching: false }));
             }
             (None, _) => {}
         }
-        self.return_to_playback(&place);
+        self.restore_playback(&snapshot);
     }
 
-    fn return_to_playback(&self, place: &Place) {
+    /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
+    fn restore_playback(&self, snapshot: &Place) {
         let select_speed = if self.state().activity().is_some() { Player::borrow_speed } else { Player::set_speed };
         self.playback.change(|player| {
-            if let Some(speed) = place.speed {
+            if let Some(speed) = snapshot.speed {
                 select_speed(player, speed);
             }
-            if let Some(beat) = place.beat {
+            if let Some(beat) = snapshot.beat {
                 player.return_to_beat(beat);
             }
         });
     }
 
-    /// Opens a step of a lesson with the learner's answer and the reply to it.
-    fn return_to_step(&self, lesson: &Rc<Lesson>, step: usize, place: &Place) -> Result<(), String> {
+    /// Opens a lesson step with the saved answer, feedback and hints.
+    fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), String> {
         self.set_step(lesson.clone(), step.min(pages(lesson) - 1))?;
         let Some(opened) = self.state().lesson().cloned() else { return Ok(()) };
         let progress = LessonProgress {
-            answer: place.answer.as_ref().map(|StoredAnswer(answer)| answer.clone()),
-            feedback: place.feedback.clone().map(|(right, text)| Feedback { right, text }),
-            helped: Helped { hints: place.hints, watching: place.watching },
+            answer: snapshot.answer.as_ref().map(|StoredAnswer(answer)| answer.clone()),
+            feedback: snapshot.feedback.clone().map(|(right, text)| Feedback { right, text }),
+            helped: Helped { hints: snapshot.hints, watching: snapshot.watching },
             ..opened
         };
-        if let (Some(question), Some((false, _)), Some(mut session)) =
-            (progress.question(), &place.feedback, lesson.open(progress.step)?)
+        // The correct answer, which is shown after a wrong one, is not saved. Recompute it from the step's run.
+        let was_wrong = matches!(snapshot.feedback, Some((false, _)));
+        if let Some(mut session) = lesson.open(progress.step)?
+            && let Some(question) = progress.question()
+            && was_wrong
         {
             session.run_until(question.until.clone());
             self.update(|state| state.right_answer = RightAnswer::of(question, session.world()));
         }
-        self.work_on(Activity::Lesson(progress));
+        self.show_activity(Activity::Lesson(progress));
         Ok(())
     }
 
-    fn return_to_run(&self, run: &str) -> Result<(), String> {
+    fn restore_run(&self, run: &str) -> Result<(), String> {
         let (recording, _) = link::decode(run)?;
         self.playback.change(|player| player.return_to(recording))?;
         let scenario = Rc::new(self.playback.scenario());

@@ -1,4 +1,4 @@
-//! The ways into the screen of positions, and from there to a run.
+//! Actions for *positions*: cluster states that the user types, such as the logs from an exam question.
 
 use super::Actions;
 use crate::address;
@@ -7,25 +7,31 @@ use consensus_engine::scenario::Scenario;
 use consensus_presentation::player::Player;
 
 impl Actions {
-    /// Opens the screen of positions with a text. The back button leads to the present screen.
+    /// Opens the position editor with `text`. The back button returns to the current screen.
     pub fn edit_position(&self, text: String) {
         self.go(Page::position(text));
     }
 
-    /// Opens a run of a position's answer, given as a scenario file. A frame with an item opens it in a new tab.
-    pub fn open_evidence(&self, scenario: &str, plays: bool) {
-        self.report(Scenario::from_json(scenario).and_then(|scenario| {
-            if self.holds_item() {
-                self.playback.change(|player| player.start(&scenario))?;
-                self.playback.pause();
-                address::open_tab(&Route::of_link(&self.playback.query(Player::link)?));
-            } else {
-                self.start(scenario)?;
-                if !plays {
-                    self.playback.pause();
-                }
-            }
-            Ok(())
-        }));
+    /// Opens a run that demonstrates the answer to a position, and shows any error as a notice. An iframe that is tied
+    /// to one embedded item opens the run in a new tab.
+    pub fn open_evidence(&self, scenario_json: &str, autoplay: bool) {
+        self.report(self.try_open_evidence(scenario_json, autoplay));
+    }
+
+    fn try_open_evidence(&self, scenario_json: &str, autoplay: bool) -> Result<(), String> {
+        let scenario = Scenario::from_json(scenario_json)?;
+        if self.holds_item() {
+            // Load the run only to get its link.
+            self.playback.change(|player| player.start(&scenario))?;
+            self.playback.pause();
+            let link = self.playback.query(Player::link)?;
+            address::open_tab(&Route::of_link(&link));
+            return Ok(());
+        }
+        self.start(scenario)?;
+        if !autoplay {
+            self.playback.pause();
+        }
+        Ok(())
     }
 }

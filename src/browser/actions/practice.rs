@@ -1,4 +1,4 @@
-//! Opening practice questions, and the runs that they are about.
+//! Actions that open practice questions and the runs they ask about. A question is generated from a kind and a seed.
 
 use super::Actions;
 use crate::dom;
@@ -9,7 +9,8 @@ use consensus_presentation::details::Details;
 use consensus_presentation::practice::{Kind, Question, words};
 
 impl Actions {
-    /// Goes to the question of a seed, or to a random one. It leads back to the lesson that has offered it.
+    /// Opens the question for `seed`, or a random one. Remembers the lesson step it was opened from, to link back to
+    /// it.
     pub fn open_practice(&self, kind: &'static Kind, seed: Option<u64>) {
         let state = self.state();
         let lesson = match &state.screen {
@@ -20,7 +21,7 @@ impl Actions {
         self.visit_screen(Screen::Practice(drill));
     }
 
-    /// Opens the question that an address names, or else the list of all kinds. An error is one sentence.
+    /// Opens the question with the kind and seed from a URL. If either is invalid, shows the list of kinds and fails.
     pub(super) fn open_named_practice(&self, id: &str, seed: Option<&str>) -> Result<(), String> {
         self.set_screen(Screen::Page(Page::Practice));
         let kind = Kind::find(id).ok_or_else(|| words::unknown_kind(id))?;
@@ -29,7 +30,7 @@ impl Actions {
         Ok(())
     }
 
-    /// Opens the run of a question right after its moment.
+    /// Opens a question's run just after the event that it asks about, in the view that explains the answer.
     pub fn watch_question(&self, question: &Question) {
         let Some(Ok(link)) = question.run.as_ref().map(link::encode) else { return };
         let layout = match question {

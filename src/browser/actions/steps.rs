@@ -1,4 +1,5 @@
-//! What a lecturer does with the steps of a lesson and the slides of a deck.
+//! Actions with which a lecturer adds, reorders and previews the *parts* of a draft: the steps of a lesson or the
+//! slides of a deck.
 
 use super::Actions;
 use crate::drafts::{self, Key};
@@ -14,47 +15,47 @@ use serde_json::Value;
 use std::rc::Rc;
 
 impl Actions {
-    /// Offers questions about the present moment, or says why a lesson cannot hold this run.
+    /// Opens a dialog with suggested questions about the current event, or shows why a lesson cannot use this run.
     pub fn ask_here(&self) {
         self.playback.pause();
-        match self.playback.read(Offer::at) {
-            Ok(offer) => {
-                if let Some(recording) = offer.realigned.clone() {
-                    self.report(
-                        self.visit(|| self.playback.change(|player| player.open(recording)).map(|()| self.show_run())),
-                    );
-                }
-                self.playback.change(|player| (0..offer.late_by).for_each(|_| player.step()));
-                self.notice(None);
-                self.open(Overlay::Ask(Rc::new(offer)));
-            }
-            Err(sentence) => self.refuse(sentence),
+        let offer = match self.playback.read(Offer::at) {
+            Ok(offer) => offer,
+            Err(message) => return self.refuse(message),
+        };
+        // A lesson file cannot act or stop between events with the same timestamp, so its run may differ slightly from
+        // the lecturer's. Show the run and the event that students will see.
+        if let Some(recording) = offer.realigned.clone() {
+            let open = || self.playback.change(|player| player.open(recording)).map(|()| self.show_run());
+            self.report(self.visit(open));
         }
+        self.playback.change(|player| (0..offer.late_by).for_each(|_| player.step()));
+        self.notice(None);
+        self.open(Overlay::Ask(Rc::new(offer)));
     }
 
-    /// Adds a slide that begins at the present moment.
+    /// Adds a slide that begins at the current moment.
     pub fn add_slide(&self) {
         self.playback.pause();
         let slide = self.playback.read(slide::new);
         self.report(slide.map(|slide| self.add_part(Kind::Slides, drafts::latest(Kind::Slides), slide)));
     }
 
-    /// Adds a step or a slide to a draft, or else to a new one, and opens its words.
+    /// Adds a step or a slide to `draft`, or to a new draft for `None`, and opens the dialog for editing its text.
     pub fn add_part(&self, kind: Kind, draft: Option<Key>, part: Value) {
-        let mut place = 0;
+        let mut index = 0;
         let key = match (draft, kind) {
             (None, Kind::Lesson) => drafts::add(Draft::new(kind, lesson::new(part, dom::random_seed()))),
             (None, _) => drafts::add(Draft::new(kind, slide::deck(part))),
             (Some(key), _) => {
                 let add = if kind == Kind::Lesson { lesson::add } else { slide::add };
-                self.edit_draft(key, None, |draft| place = add(&mut draft.file, part));
+                self.edit_draft(key, None, |draft| index = add(&mut draft.file, part));
                 key
             }
         };
-        self.open(Overlay::Added(key, place));
+        self.open(Overlay::Added(key, index));
     }
 
-    /// Keeps the steps or slides at these places, in this order. An error is one sentence.
+    /// Reorders the steps or slides of a draft. `order` lists their indices; those not listed are removed.
     pub fn arrange_parts(&self, key: Key, order: &[usize]) -> Result<(), String> {
         let Some(Draft { kind, file, .. }) = drafts::read(key) else { return Ok(()) };
         let file = if kind == Kind::Lesson { lesson::arranged(&file, order)? } else { slide::arranged(&file, order) };
@@ -62,23 +63,25 @@ impl Actions {
         Ok(())
     }
 
-    /// Shows a step or a slide as students see it. An error is one sentence.
-    pub async fn show_part(&self, key: Key, place: usize) -> Result<(), String> {
+    /// Previews a step or a slide as students will see it. Fails if the draft is invalid.
+    pub async fn show_part(&self, key: Key, index: usize) -> Result<(), String> {
         let Some(draft) = drafts::read(key) else { return Ok(()) };
-        let mistake = if draft.kind == Kind::Lesson { texts::lesson_mistake } else { texts::deck_mistake };
-        mistake(&draft.file).map_or(Ok(()), Err)?;
+        let find_error = if draft.kind == Kind::Lesson { texts::lesson_mistake } else { texts::deck_mistake };
+        if let Some(message) = find_error(&draft.file) {
+            return Err(message);
+        }
         let text = draft.text()?;
-        // Of several drafts with one name, the way back leads to the latest.
+        // Make this the most recent draft: if several share a name, the link back to the editor picks that one.
         drafts::keep(key);
         if draft.kind == Kind::Lesson {
             let lesson = Rc::new(Lesson::from_json(&text)?);
-            courses::keep_file(&text);
-            self.open_step(lesson, place);
-            // A step can offer challenges of the playground.
+            courses::store_file(&text);
+            self.open_step(lesson, index);
+            // Load the course, because a step may link to its challenges.
             let _ = self.course().await;
         } else if let Some(deck) = courses::read_deck(&text, "").await? {
-            self.keep_deck(&text);
-            self.show_slide(Place { deck, slide: place, entry: Entry::Beginning });
+            self.store_deck(&text);
+            self.show_slide(Place { deck, slide: index, entry: Entry::Beginning });
         }
         Ok(())
     }

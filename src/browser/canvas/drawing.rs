@@ -1,35 +1,37 @@
-//! Paints a display list.
+//! Paints a display list, the shapes that the diagram's layout produces, on a canvas.
 
 use super::{Palette, Surface};
 use consensus_presentation::internal::drawing::{Align, Form, Ink, Shape, Style};
 use std::f64::consts::TAU;
 
-/// The opacity of a faint shape, and of the background of a time without a leader.
-const FAINT: f64 = 0.3;
-const SHADE: f64 = 0.13;
+const FAINT_OPACITY: f64 = 0.3;
+/// The opacity of the background that marks an interval without a leader.
+const SHADE_OPACITY: f64 = 0.13;
+const NORMAL_WEIGHT: u32 = 400;
+const BOLD_WEIGHT: u32 = 650;
 
 /// Paints shapes from back to front.
 pub fn paint(surface: &Surface, palette: &Palette, shapes: &[Shape]) {
     surface.ctx.set_text_baseline("middle");
-    for alike in shapes.chunk_by(|a, b| a.style == b.style) {
-        paint_alike(surface, palette, alike, alike[0].style);
+    for batch in shapes.chunk_by(|a, b| a.style == b.style) {
+        paint_batch(surface, palette, batch, batch[0].style);
     }
 }
 
-/// Paints shapes of one style in one stroke, because strokes are slow.
-fn paint_alike(surface: &Surface, palette: &Palette, shapes: &[Shape], style: Style) {
+/// Paints shapes that share a style as a single path, because each call of `stroke` is slow.
+fn paint_batch(surface: &Surface, palette: &Palette, shapes: &[Shape], style: Style) {
     let ctx = &surface.ctx;
     ctx.set_global_alpha(match style {
-        Style { fill: Some(Ink::Shade), .. } => SHADE,
-        Style { faint: true, .. } => FAINT,
+        Style { fill: Some(Ink::Shade), .. } => SHADE_OPACITY,
+        Style { faint: true, .. } => FAINT_OPACITY,
         _ => 1.0,
     });
     if let Some(ink) = style.fill {
-        ctx.set_fill_style_str(if style.pale { pale(palette, ink) } else { colour(palette, ink) });
+        ctx.set_fill_style_str(if style.pale { pale_colour(palette, ink) } else { colour(palette, ink) });
     }
     ctx.begin_path();
     for shape in shapes {
-        trace(surface, palette, &shape.form);
+        add_to_path(surface, palette, &shape.form);
     }
     if style.fill.is_some() {
         ctx.fill();
@@ -42,8 +44,8 @@ fn paint_alike(surface: &Surface, palette: &Palette, shapes: &[Shape], style: St
     }
 }
 
-/// Adds an outline to the current path. A text or a group is painted at once.
-fn trace(surface: &Surface, palette: &Palette, form: &Form) {
+/// Adds an outline to the current path. Text and groups cannot be part of a path, and are painted immediately.
+fn add_to_path(surface: &Surface, palette: &Palette, form: &Form) {
     let ctx = &surface.ctx;
     match form {
         Form::Line(from, to) => {
@@ -51,8 +53,12 @@ fn trace(surface: &Surface, palette: &Palette, form: &Form) {
             ctx.line_to(to.x, to.y);
         }
         Form::Polygon(corners) => {
-            corners.iter().take(1).for_each(|first| ctx.move_to(first.x, first.y));
-            corners.iter().skip(1).for_each(|corner| ctx.line_to(corner.x, corner.y));
+            if let Some((first, others)) = corners.split_first() {
+                ctx.move_to(first.x, first.y);
+                for corner in others {
+                    ctx.line_to(corner.x, corner.y);
+                }
+            }
             ctx.close_path();
         }
         Form::Path(path) => surface.trace(path),
@@ -62,9 +68,9 @@ fn trace(surface: &Surface, palette: &Palette, form: &Form) {
             paint(surface, palette, shapes);
             ctx.restore();
         }
-        Form::Circle(at, radius) => {
-            ctx.move_to(at.x + radius, at.y);
-            let _ = ctx.arc(at.x, at.y, *radius, 0.0, TAU);
+        Form::Circle(centre, radius) => {
+            ctx.move_to(centre.x + radius, centre.y);
+            let _ = ctx.arc(centre.x, centre.y, *radius, 0.0, TAU);
         }
         Form::Box(area, radius) => {
             if ctx.round_rect_with_f64(area.x, area.y, area.width, area.height, *radius).is_err() {
@@ -72,18 +78,20 @@ fn trace(surface: &Surface, palette: &Palette, form: &Form) {
             }
         }
         Form::Text(text) => {
-            ctx.set_font(&format!("{} {}px {}", if text.bold { 650 } else { 400 }, text.size, palette.font));
+            let weight = if text.bold { BOLD_WEIGHT } else { NORMAL_WEIGHT };
+            ctx.set_font(&format!("{weight} {}px {}", text.size, palette.font));
             ctx.set_text_align(match text.align {
                 Align::Left => "left",
                 Align::Middle => "center",
                 Align::Right => "right",
             });
-            let (at, width) = (text.anchor(), text.area.width);
-            let _ = ctx.fill_text_with_max_width(&text.words, at.x, at.y + 0.5, width);
+            let anchor = text.anchor();
+            let _ = ctx.fill_text_with_max_width(&text.words, anchor.x, anchor.y + 0.5, text.area.width);
         }
     }
 }
 
+/// Returns the CSS colour for an `Ink`, which names a colour by its role.
 fn colour(palette: &Palette, ink: Ink) -> &str {
     match ink {
         Ink::Paper => &palette.paper,
@@ -96,6 +104,9 @@ fn colour(palette: &Palette, ink: Ink) -> &str {
     }
 }
 
-fn pale(palette: &Palette, ink: Ink) -> &str {
-    palette.own(if let Ink::Command(colour) = ink { Some(colour) } else { None }).0
+/// Returns the light fill colour of a command, or the background colour for any other ink.
+fn pale_colour(palette: &Palette, ink: Ink) -> &str {
+    let client_colour = if let Ink::Command(colour) = ink { Some(colour) } else { None };
+    let (fill, _) = palette.own(client_colour);
+    fill
 }

@@ -1,4 +1,4 @@
-//! Painters for what moves in each frame. They work outside the virtual DOM.
+//! Canvas painters for everything that changes in each animation frame. They bypass Yew's virtual DOM.
 
 mod drawing;
 mod flights;
@@ -16,12 +16,12 @@ use consensus_presentation::player::scene;
 use consensus_presentation::stage::traffic::Telling;
 use gloo::utils::{body, document, window};
 
-/// What a canvas paints in one frame: what moves in the run, and the colours for it.
+/// The input for painting one frame: the state of the run, and the colours to use.
 pub struct Scene<'a> {
     pub run: scene::Scene<'a>,
-    /// How the visitor follows the run.
+    /// The playback and narration state.
     pub telling: Telling<'a>,
-    /// Whether a view is published after this frame.
+    /// Whether the Yew components receive an updated view after this frame.
     pub publishes: bool,
     pub palette: &'a Palette,
 }
@@ -36,25 +36,29 @@ impl<'a> std::ops::Deref for Scene<'a> {
 
 /// A painter with a canvas of its own.
 pub trait Paint {
-    /// Paints the scene.
+    /// Repaints the canvas for one frame.
     fn paint(&mut self, scene: &Scene<'_>);
 }
 
 /// The colours of the style sheet. All strings are empty until they are loaded.
 #[derive(Clone, Debug, Default)]
 pub struct Palette {
+    /// The background.
     pub paper: String,
+    /// Normal text.
     pub ink: String,
+    /// Secondary text and lines.
     pub soft: String,
-    /// The way of a message.
+    /// The path of a message.
     pub way: String,
+    /// Vote requests and granted votes.
     pub vote: String,
-    /// Refusals and faults.
+    /// Rejections and faults.
     pub no: String,
-    /// A sign on a mark in one of the two colours above.
+    /// A symbol drawn on top of the `vote` or `no` colour.
     pub on_mark: String,
-    /// The colour of each client, and the darker one of its lines.
-    own: Vec<(String, String)>,
+    /// The fill colour and the darker line colour of each client.
+    clients: Vec<(String, String)>,
     pub font: String,
 }
 
@@ -64,7 +68,8 @@ impl Palette {
         if !self.ink.is_empty() {
             return;
         }
-        // A custom property is text that may depend on the colour scheme. As the colour of an element it is resolved.
+        // Reading a CSS custom property gives unresolved text that may depend on the colour scheme. To resolve it, use
+        // it as the colour of a temporary element.
         let Ok(probe) = document().create_element("i") else { return };
         let _ = body().append_child(&probe);
         let read = |name: &str| {
@@ -72,7 +77,7 @@ impl Palette {
             let style = window().get_computed_style(&probe).ok().flatten();
             style.and_then(|style| style.get_property_value("color").ok()).unwrap_or_default()
         };
-        let font = window().get_computed_style(&body()).ok().flatten();
+        let body_style = window().get_computed_style(&body()).ok().flatten();
         *self = Palette {
             paper: read("paper"),
             ink: read("ink"),
@@ -81,15 +86,15 @@ impl Palette {
             vote: read("vote"),
             no: read("no"),
             on_mark: read("on-mark"),
-            own: (0..COLOURS).map(|i| (read(&format!("own-{i}")), read(&format!("own-{i}-line")))).collect(),
-            font: font.and_then(|style| style.get_property_value("font-family").ok()).unwrap_or_default(),
+            clients: (0..COLOURS).map(|i| (read(&format!("own-{i}")), read(&format!("own-{i}-line")))).collect(),
+            font: body_style.and_then(|style| style.get_property_value("font-family").ok()).unwrap_or_default(),
         };
         probe.remove();
     }
 
-    /// Returns the colour of a client, and that of its lines. A command without a client is grey.
+    /// Returns the fill and line colours for a client's colour index, or neutral colours for `None`.
     pub fn own(&self, colour: Option<u8>) -> (&str, &str) {
-        let own = colour.and_then(|colour| self.own.get(usize::from(colour)));
-        own.map_or((&self.paper, &self.soft), |(fill, line)| (fill, line))
+        let client = colour.and_then(|index| self.clients.get(usize::from(index)));
+        client.map_or((&self.paper, &self.soft), |(fill, line)| (fill, line))
     }
 }

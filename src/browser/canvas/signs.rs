@@ -1,4 +1,5 @@
-//! Paints the signs of moving messages. A message is drawn as what it carries.
+//! Paints the icons of messages in flight. An icon (a *sign*) shows what the message carries, such as a vote or a
+//! command. A [`Mark`] is an icon with its position, and a [`Glyph`] is the kind of icon.
 
 use super::{Palette, Surface};
 use consensus_presentation::geometry::{Point, Rect};
@@ -7,128 +8,170 @@ use consensus_presentation::stage::layout::Mark;
 use consensus_presentation::stage::signs::Glyph;
 
 /// The opacity of a command's colour before the command is committed.
-const TINT: f64 = 0.35;
-/// The opacity of a faint message, and of a heartbeat.
-const FAINT: f64 = 0.5;
-const PLAIN: f64 = 0.85;
+const UNCOMMITTED_OPACITY: f64 = 0.35;
+/// The opacity of a de-emphasised message.
+const FAINT_OPACITY: f64 = 0.5;
+const HEARTBEAT_OPACITY: f64 = 0.85;
 
-/// Returns the colour of the lines of a message with this glyph, and with a command of the colour `own`.
-pub fn colour(palette: &Palette, glyph: Glyph, own: Option<u8>) -> &str {
+// Lengths in pixels.
+const SELECTION_PADDING: f64 = 5.0;
+const SELECTION_RADIUS: f64 = 8.0;
+const SELECTION_LINE_WIDTH: f64 = 3.0;
+const LINE_WIDTH: f64 = 2.0;
+const CORNER_RADIUS: f64 = 3.0;
+const MIN_ARROW_LENGTH: f64 = 7.0;
+const STACK_OFFSET: f64 = 4.0;
+const STACK_INSET: f64 = 3.0;
+const UNCOMMITTED_DASHES: &[f64] = &[3.0, 4.0];
+
+// Sizes relative to half the height of the icon.
+const ARROW_SCALE: f64 = 0.6;
+const SYMBOL_LINE_SCALE: f64 = 0.18;
+const QUESTION_MARK_SCALE: f64 = 1.3;
+const TICK_SCALE: f64 = 0.42;
+const CROSS_SCALE: f64 = 0.36;
+
+/// Returns the line colour of a message. `client_colour` is the colour index of the command that it carries, if any.
+pub fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &str {
     match glyph {
         Glyph::Ask | Glyph::Yes => &palette.vote,
         Glyph::No => &palette.no,
         Glyph::Stored => &palette.soft,
-        _ => palette.own(own).1,
+        _ => palette.own(client_colour).1,
     }
 }
 
-/// Paints all marks, with the arrowheads that stand for messages below the signs.
+/// Paints all marks in three layers: selection outlines, messages drawn as bare arrowheads, and then icons.
 pub fn paint(surface: &Surface, palette: &Palette, marks: &[Mark]) {
     let ctx = &surface.ctx;
     for mark in marks.iter().filter(|mark| mark.selected) {
-        pill(surface, mark.area.grown(5.0), 8.0);
-        ctx.set_line_width(3.0);
+        rounded_rect(surface, mark.area.grown(SELECTION_PADDING), SELECTION_RADIUS);
+        ctx.set_line_width(SELECTION_LINE_WIDTH);
         fill_and_stroke(surface, &palette.paper, &palette.ink);
     }
     // Changing the colour and filling are slow, so all arrowheads of one colour are filled together.
     let mut plain: Vec<&Mark> = marks.iter().filter(|mark| mark.sign.glyph == Glyph::Plain).collect();
     plain.sort_by_key(|mark| (mark.faint, mark.sign.colour));
-    for alike in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
-        let (faint, own) = (alike[0].faint, alike[0].sign.colour);
-        ctx.set_global_alpha(if faint { FAINT } else { own.map_or(PLAIN, |_| 1.0) });
-        ctx.set_fill_style_str(colour(palette, Glyph::Plain, own));
+    for batch in plain.chunk_by(|one, other| (one.faint, one.sign.colour) == (other.faint, other.sign.colour)) {
+        let faint = batch[0].faint;
+        let client_colour = batch[0].sign.colour;
+        ctx.set_global_alpha(match (faint, client_colour) {
+            (true, _) => FAINT_OPACITY,
+            (false, None) => HEARTBEAT_OPACITY,
+            (false, Some(_)) => 1.0,
+        });
+        ctx.set_fill_style_str(colour(palette, Glyph::Plain, client_colour));
         ctx.begin_path();
-        for mark in alike {
-            arrowhead(surface, ahead(mark, mark.area.width / 2.0), mark.direction, mark.area.width);
+        for mark in batch {
+            arrowhead(surface, point_ahead(mark, mark.area.width / 2.0), mark.direction, mark.area.width);
         }
         ctx.fill();
     }
     for mark in marks.iter().filter(|mark| mark.sign.glyph != Glyph::Plain) {
-        ctx.set_global_alpha(if mark.faint { FAINT } else { 1.0 });
-        sign(surface, palette, mark);
+        ctx.set_global_alpha(if mark.faint { FAINT_OPACITY } else { 1.0 });
+        paint_icon(surface, palette, mark);
     }
     ctx.set_global_alpha(1.0);
 }
 
-/// Returns the point at a distance in front of the middle of a mark.
-fn ahead(mark: &Mark, distance: f64) -> Point {
+/// Returns the point `distance` ahead of a mark's centre, in its direction of travel.
+fn point_ahead(mark: &Mark, distance: f64) -> Point {
     let middle = mark.area.middle();
     Point { x: middle.x + mark.direction.x * distance, y: middle.y + mark.direction.y * distance }
 }
 
-fn sign(surface: &Surface, palette: &Palette, mark: &Mark) {
-    let (ctx, area, glyph) = (&surface.ctx, mark.area, mark.sign.glyph);
-    let (at, half, line) = (area.middle(), area.height / 2.0, colour(palette, glyph, mark.sign.colour));
+/// Paints an arrowhead in front of an icon to show its direction of travel.
+fn paint_direction(surface: &Surface, mark: &Mark, colour: &str) {
+    let half_height = mark.area.height / 2.0;
+    let Point { x, y } = mark.direction;
+    let is_round = matches!(mark.sign.glyph, Glyph::Ask | Glyph::Yes | Glyph::Stored) && mark.sign.vote.is_none();
+    let edge_distance =
+        if is_round { half_height } else { (mark.area.width / 2.0 / x.abs()).min(half_height / y.abs()) };
+    let length = (ARROW_SCALE * half_height).max(MIN_ARROW_LENGTH);
+    surface.ctx.begin_path();
+    arrowhead(surface, point_ahead(mark, edge_distance + length), mark.direction, length + 1.0);
+    surface.ctx.set_fill_style_str(colour);
+    surface.ctx.fill();
+}
+
+/// Paints the shape of an icon, and then the text or symbol on it.
+fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
+    let ctx = &surface.ctx;
+    let area = mark.area;
+    let glyph = mark.sign.glyph;
+    let centre = area.middle();
+    let half_height = area.height / 2.0;
+    let line_colour = colour(palette, glyph, mark.sign.colour);
     if mark.pointed {
-        let Point { x, y } = mark.direction;
-        let round = matches!(glyph, Glyph::Ask | Glyph::Yes | Glyph::Stored) && mark.sign.vote.is_none();
-        let edge = if round { half } else { (area.width / 2.0 / x.abs()).min(half / y.abs()) };
-        let length = (0.6 * half).max(7.0);
-        ctx.begin_path();
-        arrowhead(surface, ahead(mark, edge + length), mark.direction, length + 1.0);
-        ctx.set_fill_style_str(line);
-        ctx.fill();
+        paint_direction(surface, mark, line_colour);
     }
-    ctx.set_line_width(2.0);
+    ctx.set_line_width(LINE_WIDTH);
     match glyph {
-        Glyph::Command => return command(surface, palette, mark),
-        Glyph::Commit => pill(surface, area, 3.0),
-        Glyph::No => pill(surface, area.grown(-2.0), 3.0),
-        _ => pill(surface, area.grown(-1.0), half - 1.0),
+        Glyph::Command => return paint_command(surface, palette, mark),
+        Glyph::Commit => rounded_rect(surface, area, CORNER_RADIUS),
+        Glyph::No => rounded_rect(surface, area.grown(-2.0), CORNER_RADIUS),
+        _ => rounded_rect(surface, area.grown(-1.0), half_height - 1.0),
     }
     match glyph {
-        Glyph::Commit => fill_and_stroke(surface, palette.own(mark.sign.colour).0, line),
+        Glyph::Commit => fill_and_stroke(surface, palette.own(mark.sign.colour).0, line_colour),
         Glyph::Stored => fill_and_stroke(surface, &palette.paper, &palette.ink),
-        _ => fill_and_stroke(surface, line, line),
+        _ => fill_and_stroke(surface, line_colour, line_colour),
     }
     if let Some(vote) = &mark.sign.vote {
         let ink = if glyph == Glyph::Stored { &palette.ink } else { &palette.on_mark };
-        return inscribe(surface, palette, vote, at, mark.font, ink);
+        return paint_text(surface, palette, vote, centre, mark.font, ink);
     }
-    ctx.set_line_width((0.18 * half).max(2.0));
+    ctx.set_line_width((SYMBOL_LINE_SCALE * half_height).max(LINE_WIDTH));
     match glyph {
-        Glyph::Ask => inscribe(surface, palette, "?", at, 1.3 * half, &palette.on_mark),
-        Glyph::Yes => stroke(surface, &tick(at, 0.42 * half), &palette.on_mark),
-        Glyph::Stored => stroke(surface, &tick(at, 0.42 * half), &palette.ink),
-        Glyph::No => cross(surface, at, 0.36 * half, &palette.on_mark),
+        Glyph::Ask => paint_text(surface, palette, "?", centre, QUESTION_MARK_SCALE * half_height, &palette.on_mark),
+        Glyph::Yes => stroke(surface, &tick(centre, TICK_SCALE * half_height), &palette.on_mark),
+        Glyph::Stored => stroke(surface, &tick(centre, TICK_SCALE * half_height), &palette.ink),
+        Glyph::No => cross(surface, centre, CROSS_SCALE * half_height, &palette.on_mark),
         _ => {}
     }
 }
 
-/// Paints a command like its cell in a log: pale with a dashed edge until it is committed. Further commands lie behind it.
-fn command(surface: &Surface, palette: &Palette, Mark { area, sign, font, .. }: &Mark) {
-    let (ctx, (fill, line), radius) = (&surface.ctx, palette.own(sign.colour), 0.17 * area.height);
+/// Paints a command like its log entry: pale with a dashed border until it is committed. Several commands are drawn as
+/// a stack.
+fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, .. }: &Mark) {
+    let ctx = &surface.ctx;
+    let (fill, line_colour) = palette.own(sign.colour);
+    let radius = 0.17 * area.height;
     let mut area = area.grown(-1.0);
     if sign.more > 0 {
-        area.height -= 4.0;
-        pill(surface, Rect::new(area.x + 3.0, area.y, area.width - 6.0, area.height), radius);
-        fill_and_stroke(surface, &palette.paper, line);
-        area.y += 4.0;
+        area.height -= STACK_OFFSET;
+        rounded_rect(
+            surface,
+            Rect::new(area.x + STACK_INSET, area.y, area.width - 2.0 * STACK_INSET, area.height),
+            radius,
+        );
+        fill_and_stroke(surface, &palette.paper, line_colour);
+        area.y += STACK_OFFSET;
     }
-    pill(surface, area, radius);
+    rounded_rect(surface, area, radius);
     ctx.set_fill_style_str(&palette.paper);
     ctx.fill();
     let alpha = ctx.global_alpha();
-    ctx.set_global_alpha(if sign.committed { alpha } else { alpha * TINT });
+    ctx.set_global_alpha(if sign.committed { alpha } else { alpha * UNCOMMITTED_OPACITY });
     ctx.set_fill_style_str(fill);
     ctx.fill();
     ctx.set_global_alpha(alpha);
-    ctx.set_stroke_style_str(line);
-    surface.dash(if sign.committed { &[] } else { &[3.0, 4.0] });
+    ctx.set_stroke_style_str(line_colour);
+    surface.dash(if sign.committed { &[] } else { UNCOMMITTED_DASHES });
     ctx.stroke();
     surface.dash(&[]);
-    let at = area.middle();
+    let centre = area.middle();
     if let Some(name) = &sign.name {
-        return inscribe(surface, palette, name, at, *font, &palette.ink);
+        return paint_text(surface, palette, name, centre, *font, &palette.ink);
     }
     ctx.begin_path();
-    surface.trace(&Path::hexagon(at, 1.2 * radius));
+    surface.trace(&Path::hexagon(centre, 1.2 * radius));
     ctx.set_fill_style_str(&palette.ink);
     ctx.fill();
 }
 
-fn pill(surface: &Surface, area: Rect, radius: f64) {
-    surface.pill(area.x, area.y, area.width, area.height, radius);
+fn rounded_rect(surface: &Surface, area: Rect, radius: f64) {
+    surface.rounded_rect(area.x, area.y, area.width, area.height, radius);
 }
 
 fn fill_and_stroke(surface: &Surface, fill: &str, stroke: &str) {
@@ -138,11 +181,11 @@ fn fill_and_stroke(surface: &Surface, fill: &str, stroke: &str) {
     surface.ctx.stroke();
 }
 
-fn inscribe(surface: &Surface, palette: &Palette, text: &str, at: Point, size: f64, colour: &str) {
+fn paint_text(surface: &Surface, palette: &Palette, text: &str, centre: Point, size: f64, colour: &str) {
     surface.ctx.set_font(&format!("650 {size:.1}px {}", palette.font));
     surface.ctx.set_text_align("center");
     surface.ctx.set_fill_style_str(colour);
-    let _ = surface.ctx.fill_text(text, at.x, at.y + 1.0);
+    let _ = surface.ctx.fill_text(text, centre.x, centre.y + 1.0);
 }
 
 /// Adds an arrowhead to the path.
@@ -151,8 +194,9 @@ pub fn arrowhead(surface: &Surface, tip: Point, direction: Point, length: f64) {
     surface.trace(&Path::arrowhead(tip, back, length, 0.9 * length));
 }
 
-pub fn cross(surface: &Surface, at: Point, arm: f64, colour: &str) {
-    stroke(surface, &Path::cross(at, arm), colour);
+/// Paints a cross with the current line width.
+pub fn cross(surface: &Surface, centre: Point, arm: f64, colour: &str) {
+    stroke(surface, &Path::cross(centre, arm), colour);
 }
 
 /// Returns a check mark that reaches `arm` from its middle to each side.

@@ -1,4 +1,6 @@
-//! Paints the diagram to the left of the nodes, in their rows. [`SpacetimeDiagram`] lays it out.
+//! Paints the space–time diagram, in which each node's timeline extends to the left of that node's DOM element.
+//!
+//! [`SpacetimeDiagram`] computes the shapes. This file tracks the scrolling, zoom and selection.
 
 use super::{Paint, Scene, Surface, drawing};
 use consensus_presentation::geometry::Point;
@@ -11,21 +13,22 @@ use web_sys::Element;
 
 pub use consensus_presentation::spacetime::diagram::STEP;
 
-/// The width at first, µs: the last few rounds.
+/// The initial width of the viewport, which covers the last few message rounds.
 pub const OPENING_US: u64 = 600_000;
 
-/// The visible part of the run, and the event that is examined. The painter shares it with the component that has the
-/// buttons. Lengths are in µs, or if each event is one step, in thousandths of a step.
+/// The visible range of the run and the selection, shared between the painter and the diagram's controls.
+///
+/// Offsets and widths are in microseconds, or on the event axis in units of [`STEP`] per event.
 #[derive(Debug)]
 pub struct Viewport {
     /// The width of the visible part.
     pub width: Cell<u64>,
-    /// The left end; none while the diagram follows the present.
+    /// The left edge if it is pinned, or `None` while the diagram scrolls with the run.
     pub fixed: Cell<Option<u64>>,
     pub axis: Cell<Axis>,
-    /// The number of rounds beyond the right edge.
+    /// The number of rounds by which the user has scrolled back.
     pub back: Cell<usize>,
-    /// The left end in the last frame.
+    /// The left edge in the last frame.
     pub from: Cell<u64>,
     /// The position of the pointer.
     pub pointer: Cell<Option<(f64, f64)>>,
@@ -35,14 +38,14 @@ pub struct Viewport {
     pub selected: Cell<Option<u32>>,
     /// If the selected event is a commit: the events by which its node learned of the quorum.
     pub quorum_events: RefCell<Vec<u32>>,
-    /// The event in which the round began that is explained.
+    /// The first event of the round that is being explained.
     pub round: Cell<Option<u32>>,
     /// The logical clocks that are shown.
     pub clocks: Cell<Option<ClockKind>>,
 }
 
 impl Viewport {
-    /// Returns a viewport that follows the present.
+    /// Creates a viewport that scrolls with the run.
     pub fn new(axis: Axis) -> Viewport {
         Viewport {
             width: Cell::new(OPENING_US),
@@ -59,95 +62,121 @@ impl Viewport {
         }
     }
 
-    /// Returns whether each event is one step.
+    /// Returns whether the axis spaces events evenly, regardless of their times.
     pub fn steps(&self) -> bool {
         self.axis.get() == Axis::Events
     }
 
+    /// Returns whether the axis is divided into message rounds.
     pub fn rounds(&self) -> bool {
         self.axis.get() == Axis::Rounds
     }
 
-    /// Moves an event into the middle, unless it is well in sight. `at` is its time, µs.
-    pub fn reveal(&self, event: u32, at: u64) {
-        let (place, width) = (if self.steps() { (u64::from(event) + 1) * STEP } else { at }, self.width.get());
+    /// Centres an event, unless it is already within the middle 80% of the viewport.
+    pub fn reveal(&self, event: u32, time_us: u64) {
+        let offset = if self.steps() { (u64::from(event) + 1) * STEP } else { time_us };
+        let width = self.width.get();
         let from = self.from.get();
-        if !(from + width / 10..=from + width / 10 * 9).contains(&place) {
-            self.fixed.set(Some(place.saturating_sub(width / 2)));
+        if !(from + width / 10..=from + width / 10 * 9).contains(&offset) {
+            self.fixed.set(Some(offset.saturating_sub(width / 2)));
         }
     }
 
-    /// Returns whether so much time is visible that leaders are shown as blocks.
+    /// Returns whether the diagram is zoomed out so far that it shows each leader's time in office as a block.
     pub fn far(&self) -> bool {
         self.axis.get() == Axis::Time && self.width.get() > FAR_US
     }
 }
 
-/// The margins: none on the left, and the room above the rows.
+/// The left margin, in pixels.
 pub const LEFT: f64 = 0.0;
+/// The margin above the first row, in pixels.
 pub const TOP: f64 = 26.0;
 
-/// The painter.
+/// The painter of the space–time diagram.
 pub struct SpaceTime {
     surface: Surface,
     stage: Element,
     viewport: Rc<Viewport>,
     diagram: SpacetimeDiagram,
-    /// The width that [`SpaceTime::fit`] has chosen last, with the time and the width of the canvas at that moment.
-    fitted: (u64, Option<(u64, f64)>),
+    /// The viewport width that [`SpaceTime::auto_zoom`] last chose.
+    auto_width: u64,
+    /// The simulated time and the canvas width for which `auto_width` was computed.
+    auto_width_inputs: Option<(u64, f64)>,
 }
 
 impl SpaceTime {
-    /// Creates a painter for a canvas on a stage whose rows it continues.
+    /// Creates a painter whose rows line up with the node elements inside `stage`.
     pub fn new(surface: Surface, stage: Element, viewport: Rc<Viewport>) -> SpaceTime {
-        SpaceTime { surface, stage, viewport, diagram: SpacetimeDiagram::default(), fitted: (OPENING_US, None) }
+        SpaceTime {
+            surface,
+            stage,
+            viewport,
+            diagram: SpacetimeDiagram::default(),
+            auto_width: OPENING_US,
+            auto_width_inputs: None,
+        }
     }
 
-    /// Returns the height of each node on the stage; `None` until all are there.
-    fn rows(&self, nodes: u8) -> Option<Vec<f64>> {
+    /// Returns the y coordinate of each node's centre within `stage`, or `None` until all nodes are rendered.
+    fn row_centres(&self, nodes: u8) -> Option<Vec<f64>> {
         let top = self.stage.get_bounding_client_rect().y();
         let row = |node: u8| {
-            let place = self.stage.query_selector(&format!("#node-{node}")).ok()??.get_bounding_client_rect();
-            Some(place.y() + place.height() / 2.0 - top)
+            let bounds = self.stage.query_selector(&format!("#node-{node}")).ok()??.get_bounding_client_rect();
+            Some(bounds.y() + bounds.height() / 2.0 - top)
         };
         (0..nodes).map(row).collect()
     }
 
-    /// Narrows the window for a quick election while the run stands still, unless the visitor has chosen what to see.
-    fn fit(&mut self, scene: &Scene<'_>, window: &mut Window) {
-        let is_chosen = window.steps
+    /// Zooms in while paused if an election is too short for its labels to fit, unless the user has chosen the view.
+    fn auto_zoom(&mut self, scene: &Scene<'_>, window: &mut Window) {
+        let is_set_by_user = window.steps
             || window.rounds
             || self.viewport.fixed.get().is_some()
-            || ![OPENING_US, self.fitted.0].contains(&window.width);
-        let moment = Some((scene.shown, window.size.0));
-        if is_chosen || self.fitted.1 == moment || scene.telling.beat.is_some() && scene.telling.progress < 1.0 {
+            || ![OPENING_US, self.auto_width].contains(&window.width);
+        let inputs = Some((scene.shown, window.size.0));
+        let is_narrating = scene.telling.beat.is_some() && scene.telling.progress < 1.0;
+        if is_set_by_user || self.auto_width_inputs == inputs || is_narrating {
             return;
         }
         window.width = OPENING_US;
         if !scene.telling.playing {
             window.width = self.diagram.fitting_width(scene.session, window);
         }
-        self.fitted = (window.width, moment);
+        self.auto_width = window.width;
+        self.auto_width_inputs = inputs;
         self.viewport.width.set(window.width);
     }
 }
 
 impl Paint for SpaceTime {
     fn paint(&mut self, scene: &Scene<'_>) {
-        let (session, viewport) = (scene.session, &self.viewport);
-        let Some(rows) = self.surface.clear().then(|| self.rows(session.scenario().nodes)).flatten() else { return };
-        let mut window = Window::default();
-        (window.width, window.steps, window.shown) = (viewport.width.get(), viewport.steps(), scene.shown);
-        (window.size, window.rows) = ((self.surface.width, self.surface.height), rows);
-        window.pointer = viewport.pointer.get().map(|(x, y)| Point { x, y });
-        (window.perspective, window.selected) = (scene.perspective, viewport.selected.get());
-        (window.quorum, window.round) = (viewport.quorum_events.borrow().clone(), viewport.round.get());
-        (window.beat, window.clocks) = (scene.telling.beat.cloned(), viewport.clocks.get());
-        (window.rounds, window.back) = (viewport.rounds(), viewport.back.get());
-        self.fit(scene, &mut window);
+        let session = scene.session;
         let viewport = &self.viewport;
-        let present = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
-        window.from = viewport.fixed.get().unwrap_or(following(present, window.width));
+        if !self.surface.clear() {
+            return;
+        }
+        let Some(rows) = self.row_centres(session.scenario().nodes) else { return };
+        let mut window = Window::default();
+        // `Window` is non-exhaustive, so its fields are set one by one.
+        window.width = viewport.width.get();
+        window.steps = viewport.steps();
+        window.shown = scene.shown;
+        window.size = (self.surface.width, self.surface.height);
+        window.rows = rows;
+        window.pointer = viewport.pointer.get().map(|(x, y)| Point { x, y });
+        window.perspective = scene.perspective;
+        window.selected = viewport.selected.get();
+        window.quorum = viewport.quorum_events.borrow().clone();
+        window.round = viewport.round.get();
+        window.beat = scene.telling.beat.cloned();
+        window.clocks = viewport.clocks.get();
+        window.rounds = viewport.rounds();
+        window.back = viewport.back.get();
+        self.auto_zoom(scene, &mut window);
+        let viewport = &self.viewport;
+        let now = if window.steps { u64::from(session.world().events()) * STEP } else { scene.shown };
+        window.from = viewport.fixed.get().unwrap_or(following(now, window.width));
         let (diagram, hover) = self.diagram.draw(session, &window);
         viewport.from.set(window.from);
         viewport.back.set(window.back.min(self.diagram.most_back()));

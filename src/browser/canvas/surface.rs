@@ -1,4 +1,4 @@
-//! A canvas that follows the size of its element and the resolution of the device.
+//! A 2D canvas whose bitmap tracks the element's size and the device's pixel ratio, with helpers for building paths.
 
 use consensus_presentation::internal::drawing::{Path, PathCommand};
 use gloo::utils::window;
@@ -6,7 +6,9 @@ use std::f64::consts::TAU;
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-/// A canvas with its context. Coordinates are CSS pixels.
+const MAX_PIXEL_RATIO: f64 = 3.0;
+
+/// A canvas with its drawing context. Coordinates are CSS pixels.
 pub struct Surface {
     canvas: HtmlCanvasElement,
     pub ctx: CanvasRenderingContext2d,
@@ -21,13 +23,13 @@ impl Surface {
         Some(Surface { canvas, ctx, width: 0.0, height: 0.0 })
     }
 
-    /// Clears the canvas; returns false if it has no size.
+    /// Resizes the bitmap to match the element, and clears it. Returns `false` if the element has no area.
     pub fn clear(&mut self) -> bool {
         let (width, height) = (f64::from(self.canvas.client_width()), f64::from(self.canvas.client_height()));
         if width < 1.0 || height < 1.0 {
             return false;
         }
-        let ratio = window().device_pixel_ratio().clamp(1.0, 3.0);
+        let ratio = window().device_pixel_ratio().clamp(1.0, MAX_PIXEL_RATIO);
         let pixels = ((width * ratio).round() as u32, (height * ratio).round() as u32);
         if (self.canvas.width(), self.canvas.height()) != pixels {
             self.canvas.set_width(pixels.0);
@@ -46,7 +48,7 @@ impl Surface {
     }
 
     /// Begins a path with a rounded rectangle.
-    pub fn pill(&self, x: f64, y: f64, width: f64, height: f64, radius: f64) {
+    pub fn rounded_rect(&self, x: f64, y: f64, width: f64, height: f64, radius: f64) {
         self.ctx.begin_path();
         if self.ctx.round_rect_with_f64(x, y, width, height, radius).is_err() {
             self.ctx.rect(x, y, width, height);
@@ -64,7 +66,7 @@ impl Surface {
         }
     }
 
-    /// Sets the lengths of dashes; none for solid lines.
+    /// Sets the dash pattern. An empty slice gives solid lines.
     pub fn dash(&self, lengths: &[f64]) {
         let list = js_sys::Array::new();
         for length in lengths {

@@ -1,28 +1,30 @@
-//! The full search for the answer to a position. It cannot be cut into slices, so it runs only in a worker.
+//! Runs the full search for a *position*: a cluster state that the user types, such as the logs from an exam question.
+//! This search cannot be split into time slices, so it runs only in a web worker.
 
-use super::{Command, Reply, WorkerHandle, write};
+use super::{Command, Reply, WorkerHandle, encode};
 use consensus_position::internal::{Answer, Position};
 use yew::Callback;
 
-/// A search with a worker of its own. Dropping it ends both.
+/// A search in a dedicated worker. Dropping it terminates the worker.
 pub struct FullSearch {
     _worker: Option<WorkerHandle>,
 }
 
 impl FullSearch {
-    /// Starts the search. `done` receives the answer, or `None` if the browser runs no worker.
-    pub fn start(position: Position, done: Callback<Option<Answer>>) -> FullSearch {
-        let (answered, failed) = (done.clone(), done.clone());
+    /// Starts the search. `on_done` receives the answer, or `None` if the worker cannot start or crashes.
+    pub fn start(position: Position, on_done: Callback<Option<Answer>>) -> FullSearch {
+        let on_answer = on_done.clone();
+        let on_failure = on_done.clone();
         let worker = WorkerHandle::start(
             move |worker, reply| match reply {
-                Reply::Ready => _ = worker.post_message(&write(&Command::Answer(position.clone()))),
-                Reply::Answer(answer) => answered.emit(Some(*answer)),
+                Reply::Ready => _ = worker.post_message(&encode(&Command::Answer(position.clone()))),
+                Reply::Answer(answer) => on_answer.emit(Some(*answer)),
                 Reply::Update(..) => {}
             },
-            move || failed.emit(None),
+            move || on_failure.emit(None),
         );
         if worker.is_none() {
-            done.emit(None);
+            on_done.emit(None);
         }
         FullSearch { _worker: worker }
     }

@@ -1,4 +1,4 @@
-//! The searches of the checker, each behind [`Search`].
+//! Adapts each of the model checker's searches to the [`Search`] trait, so that it can run a little at a time.
 
 use super::{Finding, Job, Question, Rounds, SearchProgress, Valence};
 use consensus_engine::checker::answer::answer;
@@ -15,43 +15,43 @@ use consensus_engine::session::Session;
 use consensus_presentation::clients::history_file::{self, JudgedHistory};
 use std::rc::Rc;
 
-/// A search that can be run in slices.
+/// A search that can be run incrementally.
 pub trait Search {
     /// Examines up to `budget` more states; returns whether there is more to do.
     fn run(&mut self, budget: u32) -> bool;
-    /// Returns what is known after `ms` milliseconds of searching.
+    /// Returns the intermediate result, given the time spent so far.
     fn progress(&self, _ms: f64) -> Finding {
         self.answer()
     }
     /// Returns the answer of a search that has ended.
     fn answer(&self) -> Finding;
-    /// Returns whether the progress must be shown before the search goes on.
-    fn has_news(&self) -> bool {
+    /// Returns whether the progress must be reported before the search continues.
+    fn must_report(&self) -> bool {
         false
     }
 }
 
-/// Starts the search for the answer to a question. An error is one sentence.
-pub fn of(job: &Job) -> Result<Box<dyn Search>, String> {
-    let recording = || recording(&job.source);
+/// Creates the search that answers a job's question.
+pub fn for_job(job: &Job) -> Result<Box<dyn Search>, String> {
+    let recording = || parse_recording(&job.source);
     Ok(match &job.question {
         Question::Check { request } => match request::walks(request)? {
             Some(plan) => Box::new(WalkSearch { count: plan.walks, walks: Walks::new(&recording()?.scenario, plan)? }),
-            None => Box::new(Check::new(recording()?, request)?),
+            None => Box::new(ViolationSearch::new(recording()?, request)?),
         },
         Question::Valence { request } => Box::new(ValenceSearch::new(recording()?, request)?),
         Question::Lookahead { request } => Box::new(LookaheadSearch::new(recording()?, request)?),
         Question::Rounds { seeds } => Box::new(RoundsSearch::new(&recording()?.scenario, *seeds)),
         Question::Claim(claim) => Box::new(ClaimSearch::new(recording()?, claim.clone())?),
         Question::History => {
-            Box::new(HistorySearch { judge: history_file::read(&job.source)?, judged: None, announced: false })
+            Box::new(HistorySearch { judge: history_file::read(&job.source)?, judged: None, has_verdict: false })
         }
     })
 }
 
-/// Reads a scenario file, which is an object, or a link: from its `#`, or a whole address that ends in it. A link without
-/// a cursor is examined at its start, as `consensus check` does.
-fn recording(source: &str) -> Result<Recording, String> {
+/// Parses a scenario file or a link, which may be a whole URL or just its fragment. A link without a cursor (a current
+/// event) is examined at its start, as `consensus check` does.
+fn parse_recording(source: &str) -> Result<Recording, String> {
     if link::in_file(source) {
         let (recording, _) = link::carried(source)?;
         return Ok(Recording { cursor: recording.cursor.or(Some(0)), ..recording });
@@ -59,40 +59,46 @@ fn recording(source: &str) -> Result<Recording, String> {
     Ok(Recording { cursor: Some(0), ..Recording::new(Scenario::from_json(source)?) })
 }
 
-/// Returns where a search begins: at the scenario's start, or if more has happened than that nodes started, at the cursor.
+/// Returns the initial state of a search: the scenario's start if the nodes have only booted, or else the current
+/// state.
 fn origin(session: &Session) -> Origin<'_> {
-    let started = u32::from(session.scenario().nodes);
-    if session.world().events() <= started && session.interventions().is_empty() {
+    let boot_events = u32::from(session.scenario().nodes);
+    if session.world().events() <= boot_events && session.interventions().is_empty() {
         return Origin::Start(session.scenario());
     }
     Origin::Run(session.world())
 }
 
+fn rate_per_second(count: u64, ms: f64) -> u64 {
+    (count as f64 / ms.max(1.0) * 1000.0) as u64
+}
+
 /// The search for a violated property.
-struct Check {
+struct ViolationSearch {
     session: Session,
     question: cluster::Question,
     search: checker::Search<ClusterModel>,
 }
 
-impl Check {
-    fn new(recording: Recording, request: &str) -> Result<Check, String> {
+impl ViolationSearch {
+    fn new(recording: Recording, request: &str) -> Result<ViolationSearch, String> {
         let session = Session::open(recording)?;
         let CheckRequest { question, order, bounds } = CheckRequest::from_json(request, session.scenario())?;
         let search = checker::Search::new(ClusterModel::of(origin(&session), &question)?, order, bounds);
-        Ok(Check { session, question, search })
+        Ok(ViolationSearch { session, question, search })
     }
 }
 
-impl Search for Check {
+impl Search for ViolationSearch {
     fn run(&mut self, budget: u32) -> bool {
         self.search.run(budget.into()).ended.is_none()
     }
 
     fn progress(&self, ms: f64) -> Finding {
         let checker::Progress { generated, unique, depth, waiting, bytes, .. } = self.search.progress();
-        let rate = (generated as f64 / ms.max(1.0) * 1000.0) as u64;
-        let (ms, levels) = (ms as u64, self.search.levels().to_vec());
+        let rate = rate_per_second(generated, ms);
+        let ms = ms as u64;
+        let levels = self.search.levels().to_vec();
         Finding::Progress(SearchProgress { generated, distinct: unique, depth, waiting, bytes, rate, ms, levels })
     }
 
@@ -115,7 +121,7 @@ impl Search for WalkSearch {
     fn progress(&self, ms: f64) -> Finding {
         let progress = self.walks.progress();
         let waiting = if progress.shortening { 0 } else { (self.count - progress.walks).max(1) };
-        let rate = (progress.steps as f64 / ms.max(1.0) * 1000.0) as u64;
+        let rate = rate_per_second(progress.steps, ms);
         Finding::Progress(SearchProgress {
             generated: progress.steps,
             waiting,
@@ -130,20 +136,21 @@ impl Search for WalkSearch {
     }
 }
 
-/// The searches for a run that refutes a claim, one after the other.
+/// Tries to refute the claim that a challenge is impossible, by running the claim's searches in order.
 struct ClaimSearch {
     recording: Recording,
     claim: Claim,
-    number: usize,
-    check: Check,
+    search_index: usize,
+    check: ViolationSearch,
     verdict: ClaimVerdict,
 }
 
 impl ClaimSearch {
     fn new(recording: Recording, claim: Claim) -> Result<ClaimSearch, String> {
-        let check = Check::new(recording.clone(), claim.searches.first().map_or("", |search| &search.request))?;
+        let check =
+            ViolationSearch::new(recording.clone(), claim.searches.first().map_or("", |search| &search.request))?;
         let verdict = ClaimVerdict { met: false, sentence: String::new() };
-        Ok(ClaimSearch { recording, claim, number: 0, check, verdict })
+        Ok(ClaimSearch { recording, claim, search_index: 0, check, verdict })
     }
 }
 
@@ -152,13 +159,22 @@ impl Search for ClaimSearch {
         if self.check.run(budget) {
             return true;
         }
-        if let Some(verdict) = self.claim.verdict_after(self.number, self.check.search.progress().ended) {
+        if let Some(verdict) = self.claim.verdict_after(self.search_index, self.check.search.progress().ended) {
             self.verdict = verdict;
             return false;
         }
-        self.number += 1;
-        let next = Check::new(self.recording.clone(), &self.claim.searches[self.number].request);
-        next.map(|check| self.check = check).map_err(|sentence| self.verdict = ClaimVerdict::failed(&sentence)).is_ok()
+        self.search_index += 1;
+        let next = ViolationSearch::new(self.recording.clone(), &self.claim.searches[self.search_index].request);
+        match next {
+            Ok(check) => {
+                self.check = check;
+                true
+            }
+            Err(message) => {
+                self.verdict = ClaimVerdict::failed(&message);
+                false
+            }
+        }
     }
 
     fn progress(&self, ms: f64) -> Finding {
@@ -170,24 +186,24 @@ impl Search for ClaimSearch {
     }
 }
 
-/// The steps of the search for a linearization that take about as long as one state of the checker.
+/// The number of linearizability search steps that take about as long as examining one model checker state.
 const STEPS_PER_STATE: u64 = 100;
 
-/// The search for the verdict on a history, and then for its explanation.
+/// Decides whether a client history is linearizable, and then computes the explanation.
 struct HistorySearch {
     judge: Judge<History>,
-    /// Whether the verdict is known, so that the next slice explains it.
-    announced: bool,
+    /// Whether the verdict is known. If so, the next call of `run` computes the explanation.
+    has_verdict: bool,
     judged: Option<JudgedHistory>,
 }
 
 impl Search for HistorySearch {
     fn run(&mut self, budget: u32) -> bool {
-        if self.announced {
+        if self.has_verdict {
             self.judged = Some(JudgedHistory::with_notes(&self.judge));
             return false;
         }
-        self.announced = !self.judge.run(u64::from(budget) * STEPS_PER_STATE);
+        self.has_verdict = !self.judge.run(u64::from(budget) * STEPS_PER_STATE);
         true
     }
 
@@ -199,15 +215,15 @@ impl Search for HistorySearch {
         self.judged.clone().map_or_else(|| self.progress(0.0), Finding::History)
     }
 
-    fn has_news(&self) -> bool {
-        self.announced
+    fn must_report(&self) -> bool {
+        self.has_verdict
     }
 }
 
-/// The largest number of states that are examined for one valence.
-const VALENCE_STATES: u64 = 200_000;
+/// The maximum number of states that a valence search examines.
+const MAX_VALENCE_STATES: u64 = 200_000;
 
-/// The search for the values that can still be decided.
+/// The search for a state's valence: the values that can still be decided.
 struct ValenceSearch {
     session: Session,
     search: valence::ValenceSearch<Rc<ClusterModel>>,
@@ -220,8 +236,9 @@ impl ValenceSearch {
         let CheckRequest { question, bounds, .. } = CheckRequest::from_json(request, session.scenario())?;
         let model = Rc::new(ClusterModel::of(origin(&session), &question)?);
         let start = model.starts()[0].clone();
-        let (place, states) = (valence::place(&model, &start), bounds.states.min(VALENCE_STATES));
-        let search = valence::ValenceSearch::new(model, &start, place, Vec::new(), states);
+        let slot = valence::place(&model, &start);
+        let max_states = bounds.states.min(MAX_VALENCE_STATES);
+        let search = valence::ValenceSearch::new(model, &start, slot, Vec::new(), max_states);
         Ok(ValenceSearch { session, search, found: None })
     }
 }
@@ -273,17 +290,18 @@ impl RoundsSearch {
 
 impl Search for RoundsSearch {
     fn run(&mut self, _budget: u32) -> bool {
-        self.0.each_mut().map(|rounds| rounds.toss().unwrap_or(false)) == [true; 2]
+        let has_more_seeds = self.0.each_mut().map(|rounds| rounds.toss().unwrap_or(false));
+        has_more_seeds == [true; 2]
     }
 
     fn answer(&self) -> Finding {
         let counts = self.0.each_ref().map(DecisionRounds::counts);
-        let last = counts.iter().map(|(rounds, _)| rounds.len()).max().unwrap_or(0);
+        let round_count = counts.iter().map(|(rounds, _)| rounds.len()).max().unwrap_or(0);
         let in_round = |round: usize| counts.map(|(rounds, _)| rounds.get(round).copied().unwrap_or(0));
         Finding::Rounds(Rounds {
             seeds: self.0[0].done(),
             undecided: counts.map(|(_, undecided)| undecided),
-            decided: (0..last).map(in_round).collect(),
+            decided: (0..round_count).map(in_round).collect(),
         })
     }
 }

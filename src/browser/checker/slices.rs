@@ -1,4 +1,4 @@
-//! Runs a search in slices, between which the browser handles events.
+//! Runs a model checker search in short time slices, so that the browser can handle events in between.
 
 use super::search::{self, Search};
 use super::{Job, Update};
@@ -10,50 +10,54 @@ use wasm_bindgen::JsValue;
 use web_sys::MessageChannel;
 use yew::Callback;
 
-/// States that are examined before the first look at the clock, and the most between two looks. One state of a
-/// protocol in JavaScript can take many calls of the interpreter.
-const FIRST_BUDGET: u32 = 1;
-const LARGEST_BUDGET: u32 = 1 << 20;
+/// The initial budget is small, because one state of a JavaScript protocol can take many interpreter calls.
+const INITIAL_BUDGET: u32 = 1;
+const MAX_BUDGET: u32 = 1 << 20;
+/// The budget adapts so that the number of clock checks per slice stays between these bounds.
+const MIN_CLOCK_CHECKS: f64 = 4.0;
+const MAX_CLOCK_CHECKS: f64 = 16.0;
 
-/// A search in slices. Dropping it ends the search.
-pub struct Slices(Rc<RefCell<Running>>);
+/// A handle to a time-sliced search. Dropping it cancels the search.
+pub struct Slices(Rc<RefCell<SearchState>>);
 
-struct Running {
+struct SearchState {
     job: Job,
-    /// The search; none before the first slice.
+    /// `None` until the first slice creates the search.
     search: Option<Box<dyn Search>>,
     on_update: Callback<Update>,
     slice_ms: f64,
+    /// The number of states to examine between two clock checks.
     budget: u32,
-    /// Time spent so far, ms.
+    /// The total duration of the slices so far.
     spent_ms: f64,
     complete: bool,
-    /// Waits for the next slice; none while the search is paused.
-    next: Option<EventListener>,
+    /// The listener that will run the next slice, or `None` while the search is paused.
+    next_slice: Option<EventListener>,
 }
 
 impl Slices {
     /// Starts a search whose slices take about `slice_ms`. Each slice ends with an update.
     pub fn start(job: Job, slice_ms: f64, on_update: Callback<Update>) -> Slices {
-        let running = Rc::new(RefCell::new(Running {
+        let state = Rc::new(RefCell::new(SearchState {
             job,
             search: None,
             on_update,
             slice_ms,
-            budget: FIRST_BUDGET,
+            budget: INITIAL_BUDGET,
             spent_ms: 0.0,
             complete: false,
-            next: None,
+            next_slice: None,
         }));
-        schedule(&running);
-        Slices(running)
+        schedule(&state);
+        Slices(state)
     }
 
-    /// Pauses the search, or lets it go on.
+    /// Pauses or resumes the search.
     pub fn set_paused(&self, paused: bool) {
-        let (complete, scheduled) = (self.0.borrow().complete, self.0.borrow().next.is_some());
+        let complete = self.0.borrow().complete;
+        let scheduled = self.0.borrow().next_slice.is_some();
         if paused {
-            self.0.borrow_mut().next = None;
+            self.0.borrow_mut().next_slice = None;
         } else if !complete && !scheduled {
             schedule(&self.0);
         }
@@ -62,64 +66,69 @@ impl Slices {
 
 impl Drop for Slices {
     fn drop(&mut self) {
-        self.0.borrow_mut().next = None;
+        self.0.borrow_mut().next_slice = None;
     }
 }
 
-fn schedule(running: &Rc<RefCell<Running>>) {
-    let next = running.clone();
-    running.borrow_mut().next = Some(after_events(move || {
-        let updates = next.borrow_mut().run_slice();
+/// Schedules the next slice, which in turn schedules another until the search is complete.
+fn schedule(state: &Rc<RefCell<SearchState>>) {
+    let shared = state.clone();
+    state.borrow_mut().next_slice = Some(after_events(move || {
+        let updates = shared.borrow_mut().run_slice();
         if updates.iter().all(|update| !update.complete) {
-            schedule(&next);
+            schedule(&shared);
         }
-        let on_update = next.borrow().on_update.clone();
-        updates.into_iter().for_each(|update| on_update.emit(update));
+        let on_update = shared.borrow().on_update.clone();
+        for update in updates {
+            on_update.emit(update);
+        }
     }));
 }
 
-/// Calls `then` after the events that wait now, unless the listener is dropped. A timeout would wait for 4 ms more.
-fn after_events(then: impl FnOnce() + 'static) -> EventListener {
+/// Calls `callback` after the pending events, unless the listener is dropped. Uses a message channel because
+/// `setTimeout` would add a delay of 4 ms.
+fn after_events(callback: impl FnOnce() + 'static) -> EventListener {
     let channel = MessageChannel::new().expect("a channel");
-    let listener = EventListener::once(&channel.port1(), "message", move |_| then());
+    let listener = EventListener::once(&channel.port1(), "message", move |_| callback());
     channel.port1().start();
     let _ = channel.port2().post_message(&JsValue::NULL);
     listener
 }
 
-impl Running {
-    /// Returns the progress, and then the answer of a search that has ended.
+impl SearchState {
+    /// Runs one slice. Returns a progress update, followed by the answer if the search has finished.
     fn run_slice(&mut self) -> Vec<Update> {
         let search = match &mut self.search {
             Some(search) => search,
-            none => match search::of(&self.job) {
-                Ok(search) => none.insert(search),
-                Err(sentence) => {
+            slot => match search::for_job(&self.job) {
+                Ok(search) => slot.insert(search),
+                Err(message) => {
                     self.complete = true;
-                    return vec![Update { finding: Err(sentence), complete: true }];
+                    return vec![Update { finding: Err(message), complete: true }];
                 }
             },
         };
         let start = Date::now();
         let mut elapsed = 0.0;
-        let mut more = true;
-        while more && elapsed < self.slice_ms {
-            more = search.run(self.budget);
-            let before = std::mem::replace(&mut elapsed, Date::now() - start);
-            // Several looks at the clock in each slice, but not thousands.
-            if elapsed - before < self.slice_ms / 16.0 {
-                self.budget = (self.budget * 2).min(LARGEST_BUDGET);
-            } else if elapsed - before > self.slice_ms / 4.0 {
+        let mut has_more = true;
+        while has_more && elapsed < self.slice_ms {
+            has_more = search.run(self.budget);
+            let batch_start = elapsed;
+            elapsed = Date::now() - start;
+            let batch_ms = elapsed - batch_start;
+            if batch_ms < self.slice_ms / MAX_CLOCK_CHECKS {
+                self.budget = (self.budget * 2).min(MAX_BUDGET);
+            } else if batch_ms > self.slice_ms / MIN_CLOCK_CHECKS {
                 self.budget = (self.budget / 2).max(1);
             }
-            if search.has_news() {
+            if search.must_report() {
                 break;
             }
         }
         self.spent_ms += elapsed;
-        self.complete = !more;
+        self.complete = !has_more;
         let mut updates = vec![Update { finding: Ok(search.progress(self.spent_ms)), complete: false }];
-        if !more {
+        if !has_more {
             updates.push(Update { finding: Ok(search.answer()), complete: true });
         }
         updates

@@ -1,4 +1,7 @@
-//! Loads the site's files as texts, and the files that a collection names.
+//! Fetches text files from the site, including those that a *collection* (the JSON file of a course) refers to by name.
+//!
+//! A name can resolve to several locations, each a [`Place`]: beside the collection, or among the files *shipped* with
+//! the playground. Errors are messages for the user.
 
 use crate::files;
 use consensus_engine::input;
@@ -13,99 +16,108 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::Response;
 
-/// The folder in which the names of a collection are looked for.
+const HTTP_CLIENT_ERRORS: std::ops::Range<u16> = 400..500;
+
+/// The folder against which a collection's file names are resolved.
 #[derive(Clone, Copy)]
 pub enum Folder<'a> {
-    /// That of a lecturer's collection on the host, with its last `/`.
+    /// The folder of a lecturer's collection on the server, including the trailing `/`.
     Own(&'a str),
-    /// That of the shipped lessons. It also serves a collection that has no folder of its own.
+    /// The folder of the shipped lessons. Also used for a collection that has no URL.
     Shipped,
-    /// That of the shipped lessons, read from the build's [copies](files::copy).
+    /// Like `Shipped`, but reads the [copies](files::copy) bundled at build time.
     Copies,
 }
 
-/// The answers to the requests for the files that a collection names.
+/// The results of fetching the files that a collection refers to.
 pub struct Fetched {
     files: Files,
-    /// The paths that were out of reach, each with the sentence that says why.
+    /// Each path that could not be fetched, with its error message.
     failures: Vec<(String, String)>,
 }
 
 impl Fetched {
-    /// Looks for all names at the same time, place after place. An error is one sentence.
-    pub async fn for_names(collection: &Value, folder: Folder<'_>) -> Result<Fetched, String> {
+    /// Fetches all files of a collection concurrently. Each round tries the next location of those still missing.
+    pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, String> {
         let request = if matches!(folder, Folder::Copies) { files::copy } else { files::file };
-        let (folder, shipped_first) = if let Folder::Own(own) = folder { (own, false) } else { ("lessons/", true) };
-        let address = |place: &Place| format!("{}{}", if place.shipped { "" } else { folder }, escape(&place.path));
+        let (folder, shipped_first) = if let Folder::Own(path) = folder { (path, false) } else { ("lessons/", true) };
+        let address =
+            |location: &Place| format!("{}{}", if location.shipped { "" } else { folder }, escape(&location.path));
         let mut fetched = Fetched { files: Files::new(shipped_first), failures: Vec::new() };
         while let wanted = fetched.files.wanted(collection)
             && !wanted.is_empty()
         {
-            let requests: Vec<_> = wanted.iter().map(|place| JsFuture::from(request(&address(place)))).collect();
-            for (place, request) in wanted.into_iter().zip(requests) {
+            let requests: Vec<_> = wanted.iter().map(|location| JsFuture::from(request(&address(location)))).collect();
+            for (location, request) in wanted.into_iter().zip(requests) {
                 let text = match request.await.map(Response::unchecked_from_js) {
-                    Ok(response) if (400..500).contains(&response.status()) => {
-                        // The file may lie beside a collection on the visitor's disk.
-                        fetched
-                            .failures
-                            .extend(shipped_first.then(|| (place.path.clone(), not_on_the_site(&place.path))));
+                    Ok(response) if HTTP_CLIENT_ERRORS.contains(&response.status()) => {
+                        // The file may be next to a local collection, where the page cannot read it.
+                        if shipped_first {
+                            fetched.failures.push((location.path.clone(), not_on_the_site(&location.path)));
+                        }
                         None
                     }
-                    Ok(response) => Some(body(&address(&place), response).await?),
-                    // Offline, a file that the host never had cannot be told from one that is out of reach.
+                    Ok(response) => Some(read_body(&address(&location), response).await?),
+                    // Try the other locations: when offline, a file that does not exist also gives a network error.
                     Err(error) => {
-                        fetched.failures.push((place.path.clone(), files::sentence(error)));
+                        fetched.failures.push((location.path.clone(), files::sentence(error)));
                         None
                     }
                 };
-                fetched.files.insert(place, text);
+                fetched.files.insert(location, text);
             }
         }
         Ok(fetched)
     }
 
-    /// Lets `reader` look for these files. If it fails for lack of one that was out of reach, the error says why it was.
+    /// Calls `reader` with a lookup function for the fetched files. If it fails because a file could not be fetched,
+    /// returns the fetch error instead of the reader's.
     pub fn read<T>(&self, reader: impl FnOnce(Find<'_>) -> Result<T, String>) -> Result<T, String> {
-        // The first place without a file since the last one with a file.
-        let missed = RefCell::new(None);
-        let find = |place: &Place| {
-            let text = self.files.get(place);
-            missed.replace_with(|first| first.take().or(Some(place.path.clone())).filter(|_| text.is_none()));
+        // The path of the first failed lookup since the last successful one.
+        let first_miss = RefCell::new(None::<String>);
+        let find = |location: &Place| {
+            let text = self.files.get(location);
+            if text.is_some() {
+                first_miss.replace(None);
+            } else if first_miss.borrow().is_none() {
+                first_miss.replace(Some(location.path.clone()));
+            }
             Ok(text)
         };
-        reader(&find).map_err(|sentence| {
-            let failure = self.failures.iter().find(|(path, _)| missed.borrow().as_ref() == Some(path));
-            failure.map_or(sentence, |(_, cause)| cause.clone())
+        reader(&find).map_err(|message| {
+            let failure = self.failures.iter().find(|(path, _)| first_miss.borrow().as_ref() == Some(path));
+            failure.map_or(message, |(_, cause)| cause.clone())
         })
     }
 }
 
-/// Replaces the names in a collection by the contents of their files, and returns the names of the shipped files. An error is
-/// one sentence.
+/// Replaces the file names in a collection with the files' contents, and returns the names of the shipped files.
 pub async fn gather(file: &mut Value, folder: Folder<'_>, shipped: Shipped) -> Result<Vec<String>, String> {
-    let (fetched, names) = (Fetched::for_names(file, folder).await?, collection::names(file));
+    let fetched = Fetched::for_collection(file, folder).await?;
+    let names = collection::names(file);
     fetched.read(|find| collection::gather(file, shipped, find))?;
     let is_shipped =
-        |name: &Name| name.places().iter().any(|place| place.shipped && fetched.files.get(place).is_some());
+        |name: &Name| name.places().iter().any(|location| location.shipped && fetched.files.get(location).is_some());
     Ok(names.into_iter().filter(is_shipped).map(|name| name.name).collect())
 }
 
-/// Returns a path as an address spells it.
+/// Percent-encodes a path, keeping its slashes.
 pub fn escape(path: &str) -> String {
     String::from(js_sys::encode_uri_component(path)).replace("%2F", "/")
 }
 
-/// Loads the text of a file. An error is one sentence.
+/// Loads the text of a file.
 pub async fn fetch(address: &str) -> Result<String, String> {
     text(address, files::file(address)).await
 }
 
-/// Waits for the answer to a request.
+/// Awaits `request` and returns the response body. `address` is used only in error messages.
 pub async fn text(address: &str, request: Promise) -> Result<String, String> {
-    body(address, JsFuture::from(request).await.map_err(files::sentence)?.unchecked_into()).await
+    let response = JsFuture::from(request).await.map_err(files::sentence)?;
+    read_body(address, response.unchecked_into()).await
 }
 
-async fn body(address: &str, response: Response) -> Result<String, String> {
+async fn read_body(address: &str, response: Response) -> Result<String, String> {
     let failed = || format!("{address} could not be loaded.");
     if !response.ok() {
         return Err(failed());
@@ -114,11 +126,11 @@ async fn body(address: &str, response: Response) -> Result<String, String> {
     let bytes = Uint8Array::new(&buffer);
     let text = input::check_size(bytes.length().into(), bounds::FILE_BYTES)
         .and_then(|()| input::text(&bytes.to_vec()).map(Cow::into_owned));
-    text.map_err(|sentence| format!("{address}: {sentence}"))
+    text.map_err(|message| format!("{address}: {message}"))
 }
 
-/// Loads a file only to have the browser store it for offline use.
-pub async fn store(address: &str) {
+/// Fetches a file and discards it, so that the browser caches it for offline use.
+pub async fn prefetch(address: &str) {
     if let Ok(response) = JsFuture::from(files::file(address)).await
         && let Ok(content) = response.unchecked_into::<Response>().array_buffer()
     {

@@ -1,7 +1,10 @@
-//! Finds the lesson or the challenge that an address names.
+//! Finds a lesson or a challenge by the id in a URL, and tracks which items are on the site and so can be linked to.
+//!
+//! The *shipped* course, which comes with the playground, is listed from copies bundled at build time. The site's owner
+//! may have edited the individual files since, so an item is fetched from its own file when it is opened.
 
 use super::fetching::{escape, fetch};
-use super::{Course, SHIPPED, is_own, kept_file, load_from};
+use super::{Course, SHIPPED, is_own, load_from, stored_file};
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
@@ -10,42 +13,47 @@ use std::collections::BTreeSet;
 use std::rc::Rc;
 
 thread_local! {
-    /// The ids and titles of the site's items that have been loaded. A file that the visitor opens adds none.
+    /// The kind, id and title of each item loaded from the site. Local files are not included.
     static ON_SITE: RefCell<BTreeSet<(Part, String, String)>> = RefCell::default();
 }
 
-fn note(part: Part, id: &str, title: &str) {
+fn register(part: Part, id: &str, title: &str) {
     ON_SITE.with_borrow_mut(|site| site.insert((part, id.to_owned(), title.to_owned())));
 }
 
-/// Notes that addresses can name the items of this course.
-pub(super) fn note_on_site(course: &Course) {
-    course.all_lessons().for_each(|own| note(Part::Lesson, &own.id, &own.title));
-    course.all_challenges().for_each(|own| note(Part::Challenge, &own.id, &own.title));
+/// Records that the items of this course are on the site.
+pub(super) fn register_site_items(course: &Course) {
+    course.all_lessons().for_each(|item| register(Part::Lesson, &item.id, &item.title));
+    course.all_challenges().for_each(|item| register(Part::Challenge, &item.id, &item.title));
 }
 
-/// Returns whether an address can name this lesson: one from the visitor's disk is unknown to another page.
+/// Returns whether this lesson is on the site, so that a link to it works for other people.
 pub fn site_has_lesson(lesson: &Lesson) -> bool {
     ON_SITE.with_borrow(|site| site.contains(&(Part::Lesson, lesson.id.clone(), lesson.title.clone())))
 }
 
-/// Returns whether an address can name this challenge, or the one of which it is a handout or a personal instance.
+/// Returns whether this challenge is on the site. Students' copies and personalised variants of it also match.
 pub fn site_has_challenge(challenge: &Challenge) -> bool {
     ON_SITE.with_borrow(|site| site.contains(&(Part::Challenge, challenge.id.clone(), challenge.title.clone())))
 }
 
-/// Returns whether the page's course may have this item as it was built, and not as the host's owner has edited it.
-fn is_copy(course: &Course, id: &str) -> bool {
+/// Returns whether the course's item may be a build-time copy, without the site owner's edits.
+fn is_bundled_copy(course: &Course, id: &str) -> bool {
     !is_own() && course.shipped.iter().any(|name| name == id)
 }
 
-/// Returns the page's course with all that the host's owner has edited, or `course` itself if the files are out of reach.
-pub async fn as_edited(course: Rc<Course>) -> Rc<Course> {
-    if is_own() { course } else { load_from(SHIPPED).await.inspect(note_on_site).map_or(course, Rc::new) }
+/// Reloads the shipped course with the site owner's edits. Returns `course` if it is a lecturer's or if loading fails.
+pub async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
+    if is_own() {
+        return course;
+    }
+    let Ok(edited) = load_from(SHIPPED).await else { return course };
+    register_site_items(&edited);
+    Rc::new(edited)
 }
 
-/// Loads one lesson without the rest of the course. Returns `None` unless the page shows the shipped course, and that
-/// lists the lesson by its id.
+/// Loads one lesson without the rest of the course. Returns `None` unless the page shows the shipped course and that
+/// course lists `id`.
 pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if is_own() {
         return None;
@@ -54,40 +62,47 @@ pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
     if !Part::Lesson.items(&collection).into_iter().any(|item| item == id) {
         return None;
     }
-    let lesson = shipped("lessons", id, Lesson::from_json).await.ok()??;
-    note(Part::Lesson, &lesson.id, &lesson.title);
+    let lesson = load_shipped_item("lessons", id, Lesson::from_json).await.ok()??;
+    register(Part::Lesson, &lesson.id, &lesson.title);
     Some(lesson)
 }
 
-/// Returns the lesson of the course, or else that of the file that was opened in this tab. An error is one sentence.
+/// Looks for a lesson in the course, then in the file opened in this tab, then among the shipped lessons.
 pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>, String> {
-    let shipped = || shipped("lessons", id, Lesson::from_json);
-    Ok(match (course.all_lessons().find(|own| own.id == id).cloned(), kept_file()) {
-        (Some(listed), _) if is_copy(course, id) => {
-            shipped().await?.inspect(|own| note(Part::Lesson, &own.id, &own.title)).or(Some(listed))
+    let load_file = || load_shipped_item("lessons", id, Lesson::from_json);
+    let listed = course.all_lessons().find(|lesson| lesson.id == id).cloned();
+    Ok(match (listed, stored_file()) {
+        (Some(listed), _) if is_bundled_copy(course, id) => {
+            let edited = load_file().await?;
+            edited.inspect(|item| register(Part::Lesson, &item.id, &item.title)).or(Some(listed))
         }
         (None, Some(Document::Lesson(opened))) if opened.id == id => Some(Rc::new(*opened)),
-        // The playground's own suggestions lead to lessons that a lecturer's course does not list.
-        (None, _) if is_own() => shipped().await.unwrap_or_default(),
+        // The playground may suggest a shipped lesson that the lecturer's course does not list.
+        (None, _) if is_own() => load_file().await.unwrap_or_default(),
         (listed, _) => listed,
     })
 }
 
-/// Returns the challenge of the course, or else that of the file that was opened in this tab. An error is one sentence.
+/// Looks for a challenge in the course, then in the file opened in this tab.
 pub async fn find_challenge(course: &Course, id: &str) -> Result<Option<Rc<Challenge>>, String> {
-    Ok(match (course.all_challenges().find(|own| own.id == id).cloned(), kept_file()) {
-        (Some(listed), _) if is_copy(course, id) => {
-            let edited = shipped("challenges", id, Challenge::from_json).await?;
-            edited.inspect(|own| note(Part::Challenge, &own.id, &own.title)).or(Some(listed))
+    let listed = course.all_challenges().find(|challenge| challenge.id == id).cloned();
+    Ok(match (listed, stored_file()) {
+        (Some(listed), _) if is_bundled_copy(course, id) => {
+            let edited = load_shipped_item("challenges", id, Challenge::from_json).await?;
+            edited.inspect(|item| register(Part::Challenge, &item.id, &item.title)).or(Some(listed))
         }
         (None, Some(Document::Challenge(opened))) if opened.id == id => Some(Rc::new(*opened)),
         (listed, _) => listed,
     })
 }
 
-/// Loads a shipped item from its own file, which the host's owner may have edited. Returns `None` if that is out of reach.
-async fn shipped<T>(folder: &str, id: &str, parse: fn(&str) -> Result<T, String>) -> Result<Option<Rc<T>>, String> {
+/// Loads a shipped item from its own file. Returns `None` if the file cannot be fetched, and an error if it is invalid.
+async fn load_shipped_item<T>(
+    folder: &str,
+    id: &str,
+    parse: fn(&str) -> Result<T, String>,
+) -> Result<Option<Rc<T>>, String> {
     let address = format!("{folder}/{}.json", escape(id));
     let Ok(text) = fetch(&address).await else { return Ok(None) };
-    parse(&text).map(|item| Some(Rc::new(item))).map_err(|sentence| format!("{address}: {sentence}"))
+    parse(&text).map(|item| Some(Rc::new(item))).map_err(|message| format!("{address}: {message}"))
 }

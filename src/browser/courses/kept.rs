@@ -1,4 +1,5 @@
-//! What the browser keeps for a reload and for the back button: opened files, and the answers to practice sets.
+//! Saves opened files and the answers to practice sets in browser storage, so that they survive a reload or the back
+//! button. A [`Sheet`] is a practice set with one student's answers.
 
 use super::store;
 use crate::drafts::Key;
@@ -11,72 +12,82 @@ use serde::{Deserialize, Serialize};
 use std::cell::RefCell;
 use std::rc::Rc;
 
-/// The name under which a tab keeps the lesson or the challenge that was last opened from a file.
-const OPENED: &str = "opened";
+/// The per-tab storage key of the lesson or challenge last opened from a file.
+const OPENED_FILE_KEY: &str = "opened";
 
-/// Keeps the file of a lesson or a challenge. The frames of a tab would share it.
-pub fn keep_file(text: &str) {
+/// Saves the file of a lesson or a challenge. Does nothing in an iframe, because all iframes of a tab share the
+/// storage.
+pub fn store_file(text: &str) {
     if !address::embedded() {
-        storage::write_in_tab(OPENED, text);
+        storage::write_in_tab(OPENED_FILE_KEY, text);
     }
 }
 
-/// Returns the file that [`keep_file`] has kept.
-pub fn kept_file() -> Option<Document> {
-    Document::from_json(&storage::read_in_tab(OPENED)?).ok()
+/// Returns the file last saved by [`store_file`].
+pub fn stored_file() -> Option<Document> {
+    Document::from_json(&storage::read_in_tab(OPENED_FILE_KEY)?).ok()
 }
 
-/// A collection that a tab shows in place of the one that its address names.
+/// A course from a local file or an editor preview, which the tab shows instead of the course in its URL.
 #[derive(Serialize, Deserialize)]
 pub struct Opened {
+    /// The course's JSON.
     pub text: String,
-    /// The draft of which it is the preview. A file has none.
+    /// The draft being previewed, or `None` for a local file.
     pub draft: Option<Key>,
 }
 
 thread_local! {
-    static COURSE: RefCell<Option<Rc<Opened>>> = RefCell::new(stored_course());
+    static COURSE: RefCell<Option<Rc<Opened>>> = RefCell::new(read_course_from_storage());
 }
 
-/// A tab may go on to another course, so the name includes the present one.
-fn course_name() -> String {
+/// Returns the storage key of the opened course. It includes the URL's course, because the tab may navigate to another.
+fn course_key() -> String {
     format!("course {} {}", address::public_page(), address::parameter("lessons").unwrap_or_default())
 }
 
-fn stored_course() -> Option<Rc<Opened>> {
-    let text = if address::embedded() { return None } else { storage::read_in_tab(&course_name())? };
+fn read_course_from_storage() -> Option<Rc<Opened>> {
+    if address::embedded() {
+        return None;
+    }
+    let text = storage::read_in_tab(&course_key())?;
     serde_json::from_str::<Option<Opened>>(&text).ok()?.map(Rc::new)
 }
 
-/// Keeps the collection that this tab shows, or forgets it.
+/// Saves the course opened in this tab, or clears it for `None`.
 pub fn keep_course(course: Option<Opened>) {
-    storage::write_in_tab(&course_name(), &serde_json::to_string(&course).unwrap_or_default());
+    storage::write_in_tab(&course_key(), &serde_json::to_string(&course).unwrap_or_default());
     COURSE.set(course.map(Rc::new));
-    store::change_course();
+    store::refresh_scope();
 }
 
+/// Returns the course last saved by [`keep_course`].
 pub fn kept_course() -> Option<Rc<Opened>> {
     COURSE.with_borrow(Clone::clone)
 }
 
-fn sheet_name(set: &PracticeSet) -> String {
+fn sheet_key(set: &PracticeSet) -> String {
     format!("sheet {}", set.id)
 }
 
-/// Keeps a student's answers, so that the front page of the course leads back to them.
-pub fn keep_sheet(sheet: &Sheet) {
+/// Saves a student's answers, so that the front page of a lecturer's course can link back to them.
+pub fn store_sheet(sheet: &Sheet) {
     if super::is_own() && !address::embedded() {
-        store::write(&sheet_name(&sheet.set), &sheet.link());
+        store::write(&sheet_key(&sheet.set), &sheet.link());
     }
 }
 
-/// Returns the answers that were last given to a set in this browser, or an empty sheet.
+/// Returns the saved answers to a set, or an empty sheet if there are none or the URL names a different student.
 pub fn kept_sheet(set: &Rc<PracticeSet>) -> Sheet {
-    let kept = store::read(&sheet_name(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
-    let named = address::student();
+    let saved = store::read(&sheet_key(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
+    let url_student = address::student();
     let mut sheet = Sheet::new(set.clone(), None);
-    if let Some(kept) = kept.filter(|kept| kept.belongs_to(set) && (named.is_none() || named == kept.student)) {
-        (sheet.student, sheet.answers) = (kept.student, kept.answers);
+    if let Some(saved) = saved
+        && saved.belongs_to(set)
+        && (url_student.is_none() || url_student == saved.student)
+    {
+        sheet.student = saved.student;
+        sheet.answers = saved.answers;
     }
     sheet
 }

@@ -1,4 +1,5 @@
-//! What the browser keeps for a learner, apart for each course. Many courses can share an origin, as all in one Moodle do.
+//! Browser storage for a learner's progress, with separate keys for each course. Many courses can share an origin, and
+//! thus its storage: for example, all courses on one Moodle site.
 
 use super::kept_course;
 use crate::{address, storage};
@@ -10,8 +11,8 @@ thread_local! {
     static SCOPE: RefCell<Option<String>> = RefCell::new(scope());
 }
 
-/// Returns what tells the lecturer's course of this page from others. A file moves with each download and upload, so it is
-/// known by its title.
+/// Returns an identifier for the lecturer's course, or `None` for the built-in course. A hosted course is identified by
+/// its path. A course in a file is identified by its title, because its path changes with each download or upload.
 fn scope() -> Option<String> {
     let bytes = match (kept_course(), address::parameter("lessons")) {
         (Some(opened), _) => opened.text.clone().into_bytes(),
@@ -27,23 +28,26 @@ fn scope() -> Option<String> {
     json::parse(&bytes).ok()?["title"].as_str().map(str::to_owned)
 }
 
-/// Follows the page to another course.
-pub(super) fn change_course() {
+/// Recomputes the scope after the page has switched to another course.
+pub(super) fn refresh_scope() {
     SCOPE.set(scope());
 }
 
-/// Returns the name under which the present course keeps something. The shipped course uses the plain name.
-pub fn name(plain: &str) -> String {
-    SCOPE.with_borrow(|scope| scope.as_ref().map_or(plain.to_owned(), |scope| format!("{plain} in {scope}")))
+/// Returns `key` scoped to the current course. The built-in course uses `key` unchanged.
+pub fn name(key: &str) -> String {
+    SCOPE.with_borrow(|scope| match scope {
+        Some(scope) => format!("{key} in {scope}"),
+        None => key.to_owned(),
+    })
 }
 
-/// Returns what the present course keeps under a name. Until it has written there, that is the value under the plain name,
-/// which earlier releases used for all courses.
-pub fn read(plain: &str) -> Option<String> {
-    storage::read(&name(plain)).or_else(|| storage::read(plain))
+/// Reads the current course's value for `key`. Falls back to the unscoped key, which earlier releases used for all
+/// courses.
+pub fn read(key: &str) -> Option<String> {
+    storage::read(&name(key)).or_else(|| storage::read(key))
 }
 
-/// Keeps a text for the present course.
-pub fn write(plain: &str, text: &str) {
-    storage::write(&name(plain), text);
+/// Writes the current course's value for `key`.
+pub fn write(key: &str, text: &str) {
+    storage::write(&name(key), text);
 }

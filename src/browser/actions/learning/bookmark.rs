@@ -1,8 +1,8 @@
-//! The step at which a lesson opens again.
+//! Remembers the step at which a lesson reopens.
 //!
-//! The page has the step in its address and in the learner's record, and an element keeps the place of its frame. A plain frame
-//! has neither: its address belongs to its host, and course notes can embed several steps of one lesson. So the tab keeps a
-//! bookmark for each step at which such a frame has opened.
+//! The full page saves the step in its URL and in the learner's progress record, and a `<consensus-playground>` element
+//! saves it for its iframe. A plain iframe can use neither: the host page sets its URL, and may embed several steps of
+//! one lesson. It therefore uses a bookmark in the tab's storage, keyed by the lesson and the embedded step.
 
 use crate::courses::store;
 use crate::{address, learner, storage};
@@ -12,39 +12,39 @@ use consensus_presentation::record::internal::enter;
 use std::cell::Cell;
 
 thread_local! {
-    /// The step that the host of this frame has asked for.
-    static ASKED: Cell<usize> = Cell::default();
+    /// The step that the host page requested for this iframe.
+    static EMBEDDED_STEP: Cell<usize> = Cell::default();
 }
 
-fn name(lesson: &Lesson) -> String {
-    store::name(&format!("bookmark:{}:{}", lesson.id, ASKED.get()))
+fn storage_key(lesson: &Lesson) -> String {
+    store::name(&format!("bookmark:{}:{}", lesson.id, EMBEDDED_STEP.get()))
 }
 
-/// Returns the step at which a lesson opens. `asked` is the step that its address names.
-pub fn opening(lesson: &Lesson, asked: Option<usize>) -> usize {
+/// Returns the step at which a lesson opens. `requested` is the step in the URL, if any.
+pub fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
     let step = if address::in_element() {
-        asked
+        requested
     } else if address::embedded() {
-        ASKED.set(asked.unwrap_or(0));
-        storage::read_in_tab(&name(lesson)).and_then(|step| step.parse().ok()).or(asked)
+        EMBEDDED_STEP.set(requested.unwrap_or(0));
+        storage::read_in_tab(&storage_key(lesson)).and_then(|step| step.parse().ok()).or(requested)
     } else {
-        asked.or_else(|| learner::record().stop(lesson))
+        requested.or_else(|| learner::record().stop(lesson))
     };
     step.unwrap_or(0).min(pages(lesson) - 1)
 }
 
-/// Notes that a step is open.
+/// Saves `step` as the one at which the lesson reopens.
 pub fn set(lesson: &Lesson, step: usize) {
     if !address::embedded() {
         learner::update(|record| enter(record, &lesson.id, step));
     } else if !address::in_element() {
-        storage::write_in_tab(&name(lesson), &step.to_string());
+        storage::write_in_tab(&storage_key(lesson), &step.to_string());
     }
 }
 
-/// Lets a plain frame begin a lesson again that the learner has left at its end.
+/// Clears the bookmark of a plain iframe, so that a finished lesson reopens at the embedded step.
 pub fn clear(lesson: &Lesson) {
     if address::embedded() && !address::in_element() {
-        storage::write_in_tab(&name(lesson), "");
+        storage::write_in_tab(&storage_key(lesson), "");
     }
 }
