@@ -1,6 +1,9 @@
-//! Closes an excerpt: it gets the causes of all that it shows, and its last rounds end.
+//! Extends an excerpt (the part of a run that a diagram shows) so that it is causally closed.
+//!
+//! The excerpt gains the earlier messages that caused what it shows, such as the request for each reply. It may also
+//! gain later events, so that its last rounds of messages are complete.
 
-use super::excerpt::{Excerpt, Filter, at_start, not_drawn};
+use super::excerpt::{Excerpt, Filter, describe_initial_state, describe_omitted};
 use super::words;
 use crate::spacetime::columns::{Exchange, Source};
 use crate::spacetime::content::{Mark, MarkKind, Message};
@@ -11,49 +14,58 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{MilestoneKind, World};
 use consensus_stage::beats::Beat;
 
-/// The most events before an excerpt in which causes are searched, and the most after it in which its rounds may end.
-const BEFORE: u32 = 600;
-const AFTER: u32 = 400;
+/// How far before an excerpt its causes are searched.
+const MAX_LOOKBACK_EVENTS: u32 = 600;
+/// How far after an excerpt its last rounds may end.
+const MAX_LOOKAHEAD_EVENTS: u32 = 400;
 
 impl Excerpt {
-    /// Adds the causes. With `reads_on`, the excerpt may also end later.
-    /// Returns a world that has all its events, and its rounds.
+    /// Adds the causes of everything in the excerpt. With `may_extend_end`, also completes its last rounds.
+    ///
+    /// Returns a world whose trace covers the extended excerpt, and the messages to draw.
     pub fn close(
         &mut self,
         session: &Session,
         beats: &[Beat],
         filter: &Filter<'_>,
-        reads_on: bool,
+        may_extend_end: bool,
     ) -> (World, Exchange) {
         let events = self.content.events.clone();
-        let ahead = if reads_on && session.world().monitor().violated().is_none() { AFTER } else { 0 };
-        let mut transcript = Transcript::new(session, events.start.saturating_sub(BEFORE));
-        transcript.read(events.end + ahead);
-        let (world, mut milestones) = (transcript.world(), Milestones::default());
+        let lookahead =
+            if may_extend_end && session.world().monitor().violated().is_none() { MAX_LOOKAHEAD_EVENTS } else { 0 };
+        let mut transcript = Transcript::new(session, events.start.saturating_sub(MAX_LOOKBACK_EVENTS));
+        transcript.read(events.end + lookahead);
+        let world = transcript.world();
+        let mut milestones = Milestones::default();
         milestones.read(world);
-        let read = transcript.events().start..next_turn(world, events.end);
-        let mut source = Source::of(world, &transcript, &milestones, read);
-        let is_own = |mark: &Mark| matches!(mark.kind, MarkKind::Violation | MarkKind::Folded);
-        source.marks.retain(|mark| !is_own(mark));
-        source.marks.extend(self.content.marks.iter().filter(|mark| is_own(mark)).cloned());
+        let search_range = transcript.events().start..next_fault_or_violation(world, events.end);
+        let mut source = Source::of(world, &transcript, &milestones, search_range);
+
+        // The excerpt has already decided where to mark violations and collapsed repetitions.
+        let comes_from_excerpt = |mark: &Mark| matches!(mark.kind, MarkKind::Violation | MarkKind::Folded);
+        source.marks.retain(|mark| !comes_from_excerpt(mark));
+        source.marks.extend(self.content.marks.iter().filter(|mark| comes_from_excerpt(mark)).cloned());
+
+        // Start from the messages that are shown, and from those that triggered a result or a violation.
         let results =
             self.content.marks.iter().filter(|mark| mark.kind.is_result() || mark.kind == MarkKind::Violation);
         let triggers = results.filter_map(|mark| source.trigger(mark.event));
-        let chosen = Vec::from_iter(self.content.messages.iter().map(|message| message.id).chain(triggers));
-        let mut exchange = Exchange::of(&source, &chosen, events, |message| filter.wants_kind(message));
+        let seed_ids = Vec::from_iter(self.content.messages.iter().map(|message| message.id).chain(triggers));
+        let mut exchange = Exchange::of(&source, &seed_ids, events, |message| filter.wants_kind(message));
 
-        let (events, protocol) = (exchange.events.clone(), world.scenario().protocol);
+        let events = exchange.events.clone();
+        let protocol = world.scenario().protocol;
         let (drawn, others): (Vec<_>, Vec<_>) =
-            source.messages.into_iter().partition(|own| exchange.messages.contains(&own.id));
-        let left_out =
+            source.messages.into_iter().partition(|message| exchange.messages.contains(&message.id));
+        let omitted =
             others.iter().filter(|message| events.contains(&message.record.sent) && filter.wants_kind(message));
         let notes = [
-            at_start(&session.at(events.start)),
+            describe_initial_state(&session.at(events.start)),
             filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)),
-            not_drawn(world, &Vec::from_iter(left_out), &drawn, words::ROUTINE),
+            describe_omitted(world, &Vec::from_iter(omitted), &drawn, words::ROUTINE),
         ];
         self.notes = notes.into_iter().flatten().collect();
-        self.take(&transcript, &milestones, source.marks, drawn, &exchange);
+        self.set_content(&transcript, &milestones, source.marks, drawn, &exchange);
         if self.content.marks.iter().any(|mark| mark.kind == MarkKind::Folded) {
             story::fold_spans(&mut self.content, beats);
         }
@@ -64,8 +76,9 @@ impl Excerpt {
         (world.clone(), exchange)
     }
 
-    /// Takes the events and the `drawn` messages of an exchange, and those `marks` and deliveries that belong to them.
-    pub fn take(
+    /// Replaces the content with the events of `exchange`, the `drawn` messages, and the marks that belong to them. A
+    /// mark annotates an event such as a timeout, a fault or a delivery.
+    pub fn set_content(
         &mut self,
         transcript: &Transcript,
         milestones: &Milestones,
@@ -82,16 +95,17 @@ impl Excerpt {
         };
         self.content.marks = marks.into_iter().chain(deliveries).filter(is_drawn).collect();
         self.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
-        let time = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
-        self.times = (self.times.0.min(time(events.start)), self.times.1.max(time(events.end.saturating_sub(1))));
+        let time_of = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
+        self.times = (self.times.0.min(time_of(events.start)), self.times.1.max(time_of(events.end.saturating_sub(1))));
         self.content.spans = milestones.spans(world, events.clone(), self.times.1);
-        (self.content.messages, self.content.events) = (drawn, events);
+        self.content.messages = drawn;
+        self.content.events = events;
     }
 }
 
-/// Returns the first fault or violation from an event on, or else the end of `world`.
-pub fn next_turn(world: &World, first: u32) -> u32 {
-    let later = world.trace().milestones.iter().filter(|mark| mark.event >= first);
-    let mut turns = later.filter(|mark| matches!(mark.kind, MilestoneKind::Fault | MilestoneKind::Violated { .. }));
-    turns.next().map_or(world.events(), |mark| mark.event)
+/// Returns the index of the first fault or violation at or after event `first`, or else the number of events.
+pub fn next_fault_or_violation(world: &World, first: u32) -> u32 {
+    let mut later = world.trace().milestones.iter().filter(|milestone| milestone.event >= first);
+    let next = later.find(|milestone| matches!(milestone.kind, MilestoneKind::Fault | MilestoneKind::Violated { .. }));
+    next.map_or(world.events(), |milestone| milestone.event)
 }

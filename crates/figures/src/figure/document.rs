@@ -1,27 +1,29 @@
-//! A finished figure as plain data, from which a writer makes a file.
+//! A finished figure as plain data, ready to be written as SVG or PDF.
 
 use crate::drawing::Drawing;
 
 /// The size at which a figure is shown.
 #[derive(Clone, Copy)]
 pub enum Size {
-    /// Its own pixels.
+    /// The document's width and height in pixels.
     Pixels,
     /// This width on paper, mm.
     Paper(u64),
-    /// A whole slide of 16:9.
+    /// A full 16:9 slide.
     Slide,
 }
 
-/// A figure with its title, its key and its notes.
+/// A figure that is fully laid out, including its title, legend and notes.
 pub struct Document {
-    /// All that is visible, including the paper.
+    /// Everything that is visible, including the background.
     pub drawing: Drawing,
-    /// The size in pixels.
+    /// The width in pixels.
     pub width: i32,
+    /// The height in pixels.
     pub height: i32,
     pub size: Size,
-    /// The name and the description for screen readers.
+    /// The accessible name, for screen readers.
     pub title: String,
+    /// The figure's content as text, for screen readers.
     pub description: String,
 }

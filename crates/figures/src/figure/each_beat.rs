@@ -1,4 +1,6 @@
-//! A run as a series of slides: one for each beat, with its sentence above the rows.
+//! Turns a run into a series of slides, one for each *beat* (narrated step).
+//!
+//! Each slide shows the beat's narration above the state of the nodes, which is drawn as one row per node.
 
 use super::document::Document;
 use super::rows::steady::{self, Still};
@@ -9,11 +11,11 @@ use consensus_engine::session::Session;
 use consensus_stage::beats::{Beat, Story};
 use std::ops::Range;
 
-/// The most slides of one series.
+/// The maximum number of slides in a series.
 pub const MOST_SLIDES: usize = 100;
 
-/// A slide of 16:9 for each beat of a run. All have one size, and the nodes, the columns, the key and the caption keep
-/// their places.
+/// One 16:9 slide for each beat of a run. All slides share one size and layout, so the nodes, columns, legend and
+/// caption do not move between them.
 ///
 /// ```
 /// use consensus_engine::{scenario::library, session::Session};
@@ -31,9 +33,10 @@ pub struct Slides {
 }
 
 impl Slides {
-    /// Draws the beats of `session`, whose cursor stays where it is. By default they reach from the start of the run to the
-    /// cursor, or to the end of a scenario's point if that is later. `shown` is the time on the page, µs. An error is one
-    /// sentence.
+    /// Draws the beats of `session` without moving its cursor. `shown` is the simulated time on the page, µs.
+    ///
+    /// By default, the slides cover the run from its start to the cursor, or to the end of what the scenario
+    /// demonstrates if that is later. Fails if an option does not apply to slides, or if the range has no beats.
     pub fn of(session: &Session, shown: u64, request: &Request, options: &Options) -> Result<Slides, String> {
         if request.kind == Some(Kind::Spacetime)
             || request.steps.is_some()
@@ -46,11 +49,11 @@ impl Slides {
         if request.perspective.is_some() {
             return Err(words::NODE_HAS_NO_BEATS.to_owned());
         }
-        // Only a diagram has a range.
+        // Resolve the range as for a space–time diagram, the only kind of figure that accepts one.
         let with_range = Request { kind: Some(Kind::Spacetime), ..request.clone() };
         let figure = Figure::with(session, shown, &with_range, &Options { whole_point: true, ..Options::default() })?;
-        let mut story = Story::new(figure.session(), events(&figure));
-        let is_cut = story.get(MOST_SLIDES).is_some();
+        let mut story = Story::new(figure.session(), event_range(&figure));
+        let is_truncated = story.get(MOST_SLIDES).is_some();
         let beats = &story.known()[..story.known().len().min(MOST_SLIDES)];
         let last = beats.last().ok_or(words::NO_BEATS)?;
         let (mut run, _) = replay(session, Moment::Event(0))?;
@@ -61,9 +64,15 @@ impl Slides {
             };
             beats.iter().map(still).collect()
         });
-        let mut advice = Vec::from_iter(is_cut.then(|| words::more_beats(MOST_SLIDES, last.events.end)));
-        advice.extend(series.scrolls.then(|| words::SCROLLS.to_owned()));
-        let drafts = series.row_heights().map(|row| (slides(&figure, &series, beats, row), advice.clone()));
+        let mut advice = Vec::new();
+        if is_truncated {
+            advice.push(words::too_many_beats(MOST_SLIDES, last.events.end));
+        }
+        if series.scrolls {
+            advice.push(words::SCROLLS.to_owned());
+        }
+        let drafts =
+            series.row_heights().map(|row_height| (draw_slides(&figure, &series, beats, row_height), advice.clone()));
         let (documents, advice) = slide::fit(drafts);
         Ok(Slides { documents, advice })
     }
@@ -73,49 +82,52 @@ impl Slides {
         self.documents.iter().map(svg::write).collect()
     }
 
-    /// Returns what the author should know about the slides, as sentences.
+    /// Returns warnings and hints for the author, such as what did not fit.
     pub fn advice(&self) -> &[String] {
         &self.advice
     }
 }
 
-fn events(figure: &Figure<'_>) -> Range<u32> {
+/// Returns the events that the slides cover.
+fn event_range(figure: &Figure<'_>) -> Range<u32> {
     let world = figure.session().world();
     let first = match figure.request.from {
         Some(Moment::Time(at)) => world.trace().events.partition_point(|event| event.at < at) as u32,
         Some(Moment::Event(event)) => event,
         None => 0,
     };
-    first..figure.point().map_or(0, |point| point.end).max(world.events())
+    first..figure.demonstrated_events().map_or(0, |point| point.end).max(world.events())
 }
 
-/// Returns the slides with rows of the height `row`.
-fn slides(figure: &Figure<'_>, series: &steady::Series, beats: &[Beat], row: i32) -> Vec<Slide> {
-    // The key only grows, so that its entries keep their places and reveal nothing early.
-    let mut key: Vec<(Symbol, String)> = Vec::new();
+/// Draws one slide for each beat.
+fn draw_slides(figure: &Figure<'_>, series: &steady::Series, beats: &[Beat], row_height: i32) -> Vec<Slide> {
+    // The legend only grows, so that its entries do not move and reveal nothing early.
+    let mut legend: Vec<(Symbol, String)> = Vec::new();
     let mut slides = Vec::new();
     for (still, beat) in series.stills.iter().zip(beats) {
-        let mut sheet = series.draw(still, row);
+        let mut sheet = series.draw(still, row_height);
         for entry in sheet.key {
-            if !key.iter().any(|known| explain_the_same(known, &entry)) {
-                key.push(entry);
+            if !legend.iter().any(|known| is_same_legend_entry(known, &entry)) {
+                legend.push(entry);
             }
         }
-        sheet.key = key.clone();
-        let (title, sentence) = (beat.title(), beat.sentence_for_diagrams());
+        sheet.key = legend.clone();
+        let title = beat.title();
+        let sentence = beat.sentence_for_diagrams();
         let mut slide = Slide::of(sheet, &still.world, title.trim_end_matches('.'), figure.names_rule);
         let details = sentence.strip_prefix(&title).unwrap_or(&sentence);
         slide.lead = vec![format!("{details} {}", still.remark).trim().to_owned()];
-        slide.caption = words::under_title(figure.title(), &slide.caption);
+        slide.caption = words::caption_with_title(figure.title(), &slide.caption);
         slide.page = words::page(slides.len() + 1, beats.len());
         slides.push(slide);
     }
     slides
 }
 
-/// Returns whether two entries of a key differ only in the example that they give.
-fn explain_the_same(one: &(Symbol, String), other: &(Symbol, String)) -> bool {
-    let without_numbers = |meaning: &str| meaning.replace(|letter: char| letter.is_ascii_digit(), "");
+/// Returns whether two legend entries differ only in their example, such as "written in term 2" and "written in term
+/// 3".
+fn is_same_legend_entry(one: &(Symbol, String), other: &(Symbol, String)) -> bool {
+    let without_numbers = |meaning: &str| meaning.replace(|character: char| character.is_ascii_digit(), "");
     match (&one.0, &other.0) {
         (Symbol::Sign(one), Symbol::Sign(other)) => one == other,
         _ => without_numbers(&one.1) == without_numbers(&other.1),

@@ -1,13 +1,16 @@
-//! Makes the excerpt of one episode. If the episode does not fit on a slide, it loses its least important parts, and each
-//! leaves a mark at its place.
+//! Finds the episodes of a run, and selects what the space–time diagram of one episode shows (its *excerpt*).
+//!
+//! An *episode* is a self-contained part of a run, such as one election or the replication of one command. It consists
+//! of *attempts*, such as candidacies or ballots. If it does not fit on a slide, its least important attempts and
+//! protocol phases are omitted, and a placeholder box marks each omission.
 
-use super::closing::next_turn;
-use super::excerpt::{Excerpt, Filter, Remark, at_start, not_drawn};
+use super::closing::next_fault_or_violation;
+use super::excerpt::{Excerpt, Filter, Remark, describe_initial_state, describe_omitted};
 use super::spacetime::rounds::{self, Density};
 use super::words;
 use crate::spacetime::columns::{Exchange, NoteKind, Source};
 use crate::spacetime::content::{Content, Mark, MarkKind, Message};
-use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as told};
+use crate::spacetime::episodes::{self, Attempt, Episode, Topic, words as episode_text};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, NodeActionKind, Transcript};
 use crate::spacetime::words::WAITS;
@@ -21,25 +24,28 @@ use indexmap::{IndexMap, IndexSet};
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The most events before the moment of the figure in which episodes are searched, and the most after it in which they may end.
-const BEFORE: u32 = 12_000;
-const AFTER: u32 = 600;
-/// The number of events at the beginning of that range in which an episode may have begun earlier.
-const WARM_UP: u32 = 300;
-/// The longest time from a fault to a chosen end at which the diagram is still about that fault, µs.
-const RECENT_US: u64 = 1_500_000;
-/// The most attempts that are drawn, the same for an election without a winner, and the most that are left out and get a mark
-/// each.
-const ATTEMPTS: usize = 6;
-const FUTILE_ATTEMPTS: usize = 2;
-const MARKED: usize = 3;
-/// The density from which an episode loses attempts, and the one from which its main attempt loses phases.
-const CLEAR: Density = Density { strips: 2, messages: 90, detours: 10 };
-const DENSE: Density = Density { strips: 2, messages: 150, detours: 30 };
-/// The same for a script or a violation, in which every part matters.
-const WHOLE: Density = Density { strips: 3, messages: 150, detours: 60 };
-/// The most sentences that explain a drawn step.
-const EXPLAINED: usize = 2;
+/// How far before the cursor episodes are searched.
+const MAX_LOOKBACK_EVENTS: u32 = 12_000;
+/// How far after the cursor an episode may end.
+const MAX_LOOKAHEAD_EVENTS: u32 = 600;
+/// The number of events at the start of the searched range that only give context, because an episode found there may
+/// have begun earlier.
+const WARM_UP_EVENTS: u32 = 300;
+/// A fault at most this long before the requested end is still the subject of the diagram, µs.
+const RECENT_FAULT_US: u64 = 1_500_000;
+/// The maximum number of attempts that are drawn.
+const MAX_ATTEMPTS: usize = 6;
+const MAX_ATTEMPTS_WITHOUT_WINNER: usize = 2;
+/// Up to this many consecutive omitted attempts get a placeholder each. More share one.
+const MAX_PLACEHOLDERS: usize = 3;
+/// Above this density, attempts other than the main one are omitted.
+const MULTI_ATTEMPT_LIMIT: Density = Density { strips: 2, messages: 90, detours: 10 };
+/// Above this density, phases of the main attempt are omitted.
+const SINGLE_ATTEMPT_LIMIT: Density = Density { strips: 2, messages: 150, detours: 30 };
+/// The density limit for a script or a violation, in which every part matters.
+const FULL_DETAIL_LIMIT: Density = Density { strips: 3, messages: 150, detours: 60 };
+/// The maximum number of sentences that explain drawn steps.
+const MAX_EXPLANATIONS: usize = 2;
 
 /// The episodes of a run.
 pub struct Episodes {
@@ -48,7 +54,7 @@ pub struct Episodes {
     /// The events that have been read, up to the first fault after the moment of the figure.
     events: Range<u32>,
     pub all: Vec<Episode>,
-    /// The index of the default one.
+    /// The index of the episode that is shown by default.
     pub default: Option<usize>,
     /// The reason why the run cannot make progress.
     stall: Option<String>,
@@ -59,184 +65,203 @@ pub struct Episodes {
 struct Selection {
     /// The ids of the messages.
     drawn: BTreeSet<u32>,
-    /// The indices of the attempts that are left out, and the ids of the messages of each phase that is.
-    attempts: BTreeSet<usize>,
-    phases: Vec<Vec<u32>>,
+    /// Indices into the episode's attempts.
+    omitted_attempts: BTreeSet<usize>,
+    /// The message ids of each omitted phase.
+    omitted_phases: Vec<Vec<u32>>,
 }
 
 /// A part of an episode that is left out.
 struct Omission {
-    /// The events and nodes at which a box stands for it, with its words.
-    boxes: Vec<(u32, NodeId, String)>,
+    /// The event, node and label of each box that is drawn instead.
+    placeholders: Vec<(u32, NodeId, String)>,
     sentence: String,
 }
 
 impl Episodes {
-    /// Finds the episodes up to the cursor. Unless that end `is_chosen`, the last ones may end after it.
-    pub fn of(session: &Session, is_chosen: bool) -> Episodes {
-        let (present, cursor) = (session.world(), session.world().events());
-        let start = cursor.saturating_sub(BEFORE);
-        let (mut transcript, mut milestones) = (Transcript::new(session, start), Milestones::default());
-        transcript.read(cursor + if is_chosen || present.monitor().violated().is_some() { 0 } else { AFTER });
+    /// Finds the episodes up to the cursor. Without an explicit end, the last ones may continue past the cursor.
+    pub fn of(session: &Session, has_explicit_end: bool) -> Episodes {
+        let present = session.world();
+        let cursor = present.events();
+        let start = cursor.saturating_sub(MAX_LOOKBACK_EVENTS);
+        let mut transcript = Transcript::new(session, start);
+        let mut milestones = Milestones::default();
+        let lookahead =
+            if has_explicit_end || present.monitor().violated().is_some() { 0 } else { MAX_LOOKAHEAD_EVENTS };
+        transcript.read(cursor + lookahead);
         let world = transcript.world();
         milestones.read(world);
-        let events = start..next_turn(world, cursor);
+        let events = start..next_fault_or_violation(world, cursor);
         let source = Source::of(world, &transcript, &milestones, events.clone());
-        let mut all = episodes::list(&source, if start > 0 { start + WARM_UP } else { 0 }..cursor, present);
+        let search_start = if start > 0 { start + WARM_UP_EVENTS } else { 0 };
+        let mut all = episodes::list(&source, search_start..cursor, present);
+
         let stall = session.diagnosis().filter(|diagnosis| diagnosis.stuck).map(|diagnosis| diagnosis.why);
-        let recent = present.trace().events.partition_point(|event| event.at + RECENT_US < present.now()) as u32;
-        let since = if is_chosen { recent.max(start) } else { start };
+        let recent = present.trace().events.partition_point(|event| event.at + RECENT_FAULT_US < present.now()) as u32;
+        let since = if has_explicit_end { recent.max(start) } else { start };
         let is_too_long = |script: &&Episode| {
             let ids: BTreeSet<u32> = script.messages().collect();
             let exchange = Exchange::exactly(&source, script.events.clone(), |message| ids.contains(&message.id));
-            rounds::strips_within(world, exchange, WHOLE).is_none()
+            rounds::strips_within(world, exchange, FULL_DETAIL_LIMIT).is_none()
         };
         let long_script = all.last().filter(|last| all.len() > 1 && last.topic == Topic::Script).filter(is_too_long);
-        let default = episodes::choose(
-            &all[..all.len() - usize::from(long_script.is_some())],
-            world,
-            since,
-            present,
-            stall.is_some(),
-        );
+        let candidates = if long_script.is_some() { &all[..all.len() - 1] } else { &all[..] };
+        let default = episodes::choose(candidates, world, since, present, stall.is_some());
         if let (Some(index), Some((fault, _))) = (default, run::faults(present).next_back()) {
-            // The last faults have no episode of their own, or have caused the stall.
+            // Extend the default episode to the last fault, if that fault starts no episode or has caused the stall.
             let is_last = all.iter().all(|episode| episode.first() < all[index].events.end);
             let episode = &mut all[index];
             if fault >= episode.events.end && (is_last || stall.is_some() && episode.result.is_none()) {
-                (episode.events.end, episode.horizon) = (fault + 1, None);
+                episode.events.end = fault + 1;
+                episode.horizon = None;
             }
         }
         Episodes { transcript, milestones, events, all, default, stall }
     }
 
-    /// Returns a world that has all events of the episodes.
+    /// Returns a world whose trace covers all episodes.
     pub fn world(&self) -> &World {
         self.transcript.world()
     }
 
-    /// Returns the excerpt of the episode with this index, and its rounds.
+    /// Returns the excerpt of the episode at `index`, and the messages to draw.
     pub fn excerpt(&self, session: &Session, index: usize, filter: &Filter<'_>) -> (Excerpt, Exchange) {
-        let (episode, world, bare) = (&self.all[index], self.world(), filter.options.bare);
+        let episode = &self.all[index];
+        let world = self.world();
+        let bare = filter.options.bare;
         let mut source = self.source(episode);
         let marks = std::mem::take(&mut source.marks);
         let content = Content { events: episode.events.clone(), marks, ..Content::default() };
         let mut excerpt = Excerpt { content, times: (u64::MAX, 0), ..Excerpt::default() };
         excerpt.mark_broken_guarantee(session.world());
         source.marks = std::mem::take(&mut excerpt.content.marks);
-        // The author's options do not change the selection, so a bare figure shows the same one as its solution.
+        // The selection ignores the options, so that an exam figure (`bare`) shows the same parts as its solution.
         let selection = self.fit(&source, episode);
         let mut exchange = self.exchange(&source, episode, &selection, |message| filter.wants_kind(message));
         let events = exchange.events.clone();
         excerpt.remarks = self.remarks(&source, episode, &selection, &exchange);
 
         let (drawn, others): (Vec<_>, Vec<_>) =
-            source.messages.into_iter().partition(|own| exchange.messages.contains(&own.id));
-        let others = others.iter().filter(|own| events.contains(&own.record.sent) && filter.wants_kind(own));
-        let repetitions = episode.attempts.iter().flat_map(|own| &own.repetitions).copied();
-        let own: BTreeSet<u32> = repetitions.chain(episode.messages()).collect();
-        let others: Vec<&Message> = others.filter(|message| !own.contains(&message.id)).collect();
+            source.messages.into_iter().partition(|message| exchange.messages.contains(&message.id));
+        let others =
+            others.iter().filter(|message| events.contains(&message.record.sent) && filter.wants_kind(message));
+        let repetitions = episode.attempts.iter().flat_map(|attempt| &attempt.repetitions).copied();
+        let episode_ids: BTreeSet<u32> = repetitions.chain(episode.messages()).collect();
+        let others: Vec<&Message> = others.filter(|message| !episode_ids.contains(&message.id)).collect();
         let notes = [
-            at_start(&session.at(events.start)),
-            self.later(session.world(), events.end, bare),
+            describe_initial_state(&session.at(events.start)),
+            self.describe_later_events(session.world(), events.end, bare),
             filter.kinds.map(|kinds| words::only_kinds(world.scenario().protocol, kinds)),
-            not_drawn(world, &others, &drawn, words::OTHERS),
+            describe_omitted(world, &others, &drawn, words::OUTSIDE_EPISODE),
         ];
         excerpt.notes = notes.into_iter().flatten().collect();
-        excerpt.take(&self.transcript, &self.milestones, source.marks, drawn, &exchange);
+        excerpt.set_content(&self.transcript, &self.milestones, source.marks, drawn, &exchange);
         excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
         if bare {
-            (excerpt.broken, excerpt.remarks) = Default::default();
+            excerpt.broken = None;
+            excerpt.remarks.clear();
             excerpt.conceal_outcome();
             exchange.conceal_outcome();
-            excerpt.advice.push(words::MESSAGES_TELL.to_owned());
+            excerpt.advice.push(words::MESSAGES_MAY_REVEAL_OUTCOME.to_owned());
         }
         let beats = if bare { Vec::new() } else { explanations(session, &exchange) };
-        excerpt.number(world, &beats);
+        excerpt.number_sentences(world, &beats);
         (excerpt, exchange)
     }
 
     /// Returns what happens during an episode, without the requests, replies and deliveries of other commands.
     fn source(&self, episode: &Episode) -> Source<'_> {
-        let start = episode.events.start.saturating_sub(WARM_UP).max(self.events.start);
+        let start = episode.events.start.saturating_sub(WARM_UP_EVENTS).max(self.events.start);
         let end = episode.horizon.unwrap_or(self.events.end);
         let mut source = Source::of(self.world(), &self.transcript, &self.milestones, start..end);
-        let last = episode.messages().chain(episode.announcement.iter().copied()).max();
-        source.messages.retain(|own| Some(own.id) <= last || own.record.sent < episode.events.end + AFTER);
+        let last_id = episode.messages().chain(episode.announcement.iter().copied()).max();
+        source.messages.retain(|message| {
+            Some(message.id) <= last_id || message.record.sent < episode.events.end + MAX_LOOKAHEAD_EVENTS
+        });
         let is_log = run::is_log(source.world);
         source.actions.retain(|action| match action.kind {
             NodeActionKind::Request(command) | NodeActionKind::Reply(command) if is_log => {
                 episode.commands.contains(&command)
             }
-            _ => action.event < episode.events.end + AFTER,
+            _ => action.event < episode.events.end + MAX_LOOKAHEAD_EVENTS,
         });
         if run::problem(source.world) == Problem::Broadcast {
-            let is_foreign = |action: &&NodeAction| match &action.kind {
-                NodeActionKind::Delivery { commands, .. } => !commands.iter().any(|own| episode.commands.contains(own)),
+            let is_unrelated = |action: &&NodeAction| match &action.kind {
+                NodeActionKind::Delivery { commands, .. } => {
+                    !commands.iter().any(|command| episode.commands.contains(command))
+                }
                 _ => false,
             };
-            let foreign: BTreeSet<u32> = source.actions.iter().filter(is_foreign).map(|action| action.event).collect();
-            source.actions.retain(|action| !foreign.contains(&action.event));
+            let unrelated: BTreeSet<u32> =
+                source.actions.iter().filter(is_unrelated).map(|action| action.event).collect();
+            source.actions.retain(|action| !unrelated.contains(&action.event));
         }
         source
     }
 
-    /// Leaves out parts of an episode until it fits: attempts that are far from the main one, the announcement of the new
-    /// leader, and the largest phases.
+    /// Omits parts of an episode until it fits: the attempts furthest from the main one, then the least important
+    /// phases, then the new leader's first messages (its announcement).
     fn fit(&self, source: &Source<'_>, episode: &Episode) -> Selection {
         let drawn = episode.messages().chain(episode.announcement.iter().copied()).collect();
-        let mut selection = Selection { drawn, attempts: BTreeSet::new(), phases: Vec::new() };
+        let mut selection = Selection { drawn, omitted_attempts: BTreeSet::new(), omitted_phases: Vec::new() };
         if episode.topic == Topic::Script {
             return selection;
         }
-        let has_fault = |own: &Attempt| {
-            source.marks.iter().any(|mark| mark.kind.is_fault() && (own.first..own.last).contains(&mark.event))
+        let has_fault = |attempt: &Attempt| {
+            source.marks.iter().any(|mark| mark.kind.is_fault() && (attempt.first..attempt.last).contains(&mark.event))
         };
         let mut others: Vec<usize> = (0..episode.attempts.len()).filter(|index| *index != episode.main).collect();
         others.sort_by_key(|index| (!has_fault(&episode.attempts[*index]), index.abs_diff(episode.main)));
-        let main = &episode.attempts[episode.main].messages;
-        let most = if episode.is_election() && episode.result.is_none() { FUTILE_ATTEMPTS } else { ATTEMPTS };
+        let main_messages = &episode.attempts[episode.main].messages;
+        let max_attempts =
+            if episode.is_election() && episode.result.is_none() { MAX_ATTEMPTS_WITHOUT_WINNER } else { MAX_ATTEMPTS };
         let mut announcement = Some(&episode.announcement).filter(|ids| !ids.is_empty());
         loop {
-            let strips = |own: &Selection| {
-                let exchange = (others.len() < most).then(|| self.exchange(source, episode, own, |_| true))?;
-                let density = if others.is_empty() { DENSE } else { CLEAR };
-                rounds::strips_within(
-                    source.world,
-                    exchange,
-                    if episode.topic == Topic::Violation { WHOLE } else { density },
-                )
+            // Returns the number of strips (lines) into which the diagram wraps, or `None` if it does not fit.
+            let count_strips = |candidate: &Selection| {
+                if others.len() >= max_attempts {
+                    return None;
+                }
+                let exchange = self.exchange(source, episode, candidate, |_| true);
+                let limit = if episode.topic == Topic::Violation {
+                    FULL_DETAIL_LIMIT
+                } else if others.is_empty() {
+                    SINGLE_ATTEMPT_LIMIT
+                } else {
+                    MULTI_ATTEMPT_LIMIT
+                };
+                rounds::strips_within(source.world, exchange, limit)
             };
-            let fitting = strips(&selection);
-            // The first entry of a new leader is not worth another strip, and its rivals matter more.
-            let is_entry = |id: &u32| source.message(*id).is_some_and(|own| own.part == Part::Command);
+            let strips = count_strips(&selection);
+            // A new leader's first entry is not worth another strip, and matters less than the competing candidates.
+            let is_entry = |id: &u32| source.message(*id).is_some_and(|message| message.part == Part::Command);
             if let Some(ids) = announcement.filter(|ids| is_entry(&ids[0])) {
-                let mut without = selection.clone();
-                without.drawn.retain(|id| !ids.contains(id) || main.contains(id));
-                if strips(&without).is_some_and(|fewer| fitting.is_none_or(|strips| fewer < strips)) {
-                    return without;
+                let mut without_announcement = selection.clone();
+                without_announcement.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
+                if count_strips(&without_announcement).is_some_and(|without| strips.is_none_or(|with| without < with)) {
+                    return without_announcement;
                 }
             }
-            if fitting.is_some() {
+            if strips.is_some() {
                 return selection;
             }
             if let Some(index) = others.pop() {
                 let is_shared = |id: &u32| others.iter().any(|other| episode.attempts[*other].messages.contains(id));
-                let own = &episode.attempts[index].messages;
-                selection.drawn.retain(|id| !own.contains(id) || main.contains(id) || is_shared(id));
-                selection.attempts.insert(index);
-            } else if let Some(phase) = least_phase(source, episode, &selection.drawn) {
+                let omitted = &episode.attempts[index].messages;
+                selection.drawn.retain(|id| !omitted.contains(id) || main_messages.contains(id) || is_shared(id));
+                selection.omitted_attempts.insert(index);
+            } else if let Some(phase) = least_important_phase(source, episode, &selection.drawn) {
                 selection.drawn.retain(|id| !phase.contains(id));
-                selection.phases.push(phase);
+                selection.omitted_phases.push(phase);
             } else if let Some(ids) = announcement.take() {
-                selection.drawn.retain(|id| !ids.contains(id) || main.contains(id));
+                selection.drawn.retain(|id| !ids.contains(id) || main_messages.contains(id));
             } else {
                 return selection;
             }
         }
     }
 
-    /// Returns the rounds of the selected messages that are `wanted`, with a box for each part that is left out.
+    /// Returns the selected messages that are `wanted`, with a placeholder for each omitted part.
     fn exchange(
         &self,
         source: &Source<'_>,
@@ -246,10 +271,12 @@ impl Episodes {
     ) -> Exchange {
         let is_drawn = |message: &Message| selection.drawn.contains(&message.id) && wanted(message);
         let mut exchange = Exchange::exactly(source, episode.events.clone(), is_drawn);
-        for (event, node, words) in omissions(source, episode, selection).into_iter().flat_map(|own| own.boxes) {
-            exchange.note(event, node, NoteKind::Omitted, words);
+        for (event, node, label) in
+            omissions(source, episode, selection).into_iter().flat_map(|omission| omission.placeholders)
+        {
+            exchange.note(event, node, NoteKind::Omitted, label);
         }
-        if self.stall_of(episode).is_some() {
+        if self.stall_reason(episode).is_some() {
             let last = exchange.events.end - 1;
             let waiting = run::running(source.world).iter().filter(|node| !exchange.has_result_at(*node));
             for node in Vec::from_iter(waiting) {
@@ -260,46 +287,61 @@ impl Episodes {
     }
 
     /// Returns why the run stalls, if the episode has no result and no fault or repair follows it.
-    fn stall_of(&self, episode: &Episode) -> Option<&str> {
-        let is_open = episode.result.is_none() && !matches!(episode.topic, Topic::Attempt | Topic::CatchUp(_));
+    fn stall_reason(&self, episode: &Episode) -> Option<&str> {
+        let is_unfinished = episode.result.is_none() && !matches!(episode.topic, Topic::Attempt | Topic::CatchUp(_));
         let later = self.milestones.marks(episode.events.end..self.events.end);
-        self.stall.as_deref().filter(|_| is_open && !later.iter().any(|mark| mark.kind.is_fault()))
+        if !is_unfinished || later.iter().any(|mark| mark.kind.is_fault()) {
+            return None;
+        }
+        self.stall.as_deref()
     }
 
-    /// Returns the sentences about all that is left out, and about a stall.
+    /// Returns the notes on omitted attempts, phases, retransmissions and results, and on a stall.
     fn remarks(&self, source: &Source<'_>, episode: &Episode, selection: &Selection, drawn: &Exchange) -> Vec<Remark> {
-        let remark = |own: Omission| Remark { event: own.boxes[0].0, node: own.boxes[0].1, sentence: own.sentence };
+        let remark = |omission: Omission| {
+            let (event, node, _) = omission.placeholders[0];
+            Remark { event, node, sentence: omission.sentence }
+        };
         let mut remarks: Vec<Remark> = omissions(source, episode, selection).into_iter().map(remark).collect();
-        let attempts = episode.attempts.iter().enumerate().filter(|(index, _)| !selection.attempts.contains(index));
+
+        let attempts =
+            episode.attempts.iter().enumerate().filter(|(index, _)| !selection.omitted_attempts.contains(index));
         let ids: BTreeSet<u32> = attempts.flat_map(|(_, attempt)| &attempt.repetitions).copied().collect();
         let repetitions = ids.difference(&selection.drawn).filter_map(|id| source.message(*id));
-        let repetitions: Vec<_> = repetitions.filter(|own| drawn.events.contains(&own.record.sent)).collect();
+        let repetitions: Vec<_> = repetitions.filter(|message| drawn.events.contains(&message.record.sent)).collect();
         if let Some(Message { record, .. }) = repetitions.first() {
-            let sentence = told::repetitions_left_out(source.world, repetitions.len());
+            let sentence = episode_text::repetitions_left_out(source.world, repetitions.len());
             remarks.push(Remark { event: record.sent, node: record.from, sentence });
         }
-        let is_key = |mark: &Mark| match mark.kind {
+
+        let is_important = |mark: &Mark| match mark.kind {
             MarkKind::Elected => run::is_log(source.world),
             kind => kind == MarkKind::Delivery,
         };
         let mut results = self.milestones.marks(drawn.events.clone()).to_vec();
         results.extend(self.transcript.marks(drawn.events.clone()));
-        results.retain(|mark| is_key(mark) && !drawn.has_result(mark.event));
+        results.retain(|mark| is_important(mark) && !drawn.has_result(mark.event));
         results.sort_by_key(|mark| mark.event);
         for kind in [MarkKind::Elected, MarkKind::Delivery] {
-            let own: Vec<&Mark> = results.iter().filter(|mark| mark.kind == kind).collect();
+            let marks: Vec<&Mark> = results.iter().filter(|mark| mark.kind == kind).collect();
             let sentence = match run::problem(source.world) {
-                Problem::Broadcast => told::deliveries_left_out(source.world, &self.delivered(drawn, &own)),
-                _ => told::results_left_out(&Vec::from_iter(own.iter().map(|mark| mark.sentence()))),
+                Problem::Broadcast => episode_text::deliveries_left_out(source.world, &self.delivered(drawn, &marks)),
+                _ => episode_text::results_left_out(&Vec::from_iter(marks.iter().map(|mark| mark.sentence()))),
             };
-            remarks.extend(own.first().map(|first| Remark { event: first.event, node: first.node, sentence }));
+            remarks.extend(marks.first().map(|first| Remark { event: first.event, node: first.node, sentence }));
         }
-        let (event, node) = (drawn.events.end - 1, episode.attempts[episode.main].node);
-        remarks.extend(self.stall_of(episode).map(|why| Remark { event, node, sentence: told::stall(why) }));
+
+        let event = drawn.events.end - 1;
+        let node = episode.attempts[episode.main].node;
+        remarks.extend(self.stall_reason(episode).map(|why| Remark {
+            event,
+            node,
+            sentence: episode_text::stall(why),
+        }));
         remarks
     }
 
-    /// Returns the commands that are delivered at some marks during an exchange.
+    /// Returns the commands that are delivered in the events of `marks`.
     fn delivered(&self, exchange: &Exchange, marks: &[&Mark]) -> Vec<Command> {
         let mut delivered = IndexSet::new();
         for NodeAction { event, kind, .. } in self.transcript.actions(exchange.events.clone()) {
@@ -312,36 +354,40 @@ impl Episodes {
         Vec::from_iter(delivered)
     }
 
-    /// Tells the faults and new leaders from the event `first` up to the `present`.
-    fn later(&self, present: &World, first: u32, bare: bool) -> Option<String> {
-        let is_turn = |mark: &&Mark| match mark.kind {
+    /// Describes the faults, new leaders and violations from event `first` up to the `present`.
+    fn describe_later_events(&self, present: &World, first: u32, bare: bool) -> Option<String> {
+        let is_notable = |mark: &&Mark| match mark.kind {
             MarkKind::Elected => !bare && run::is_log(present),
             MarkKind::Violation => !bare,
             kind => kind.is_fault(),
         };
-        let turns = self.milestones.marks(first..present.events()).iter().filter(is_turn);
-        let turns: Vec<String> = turns.map(Mark::sentence).collect();
-        (!turns.is_empty()).then(|| told::later(&turns))
+        let notable = self.milestones.marks(first..present.events()).iter().filter(is_notable);
+        let notable: Vec<String> = notable.map(Mark::sentence).collect();
+        (!notable.is_empty()).then(|| episode_text::later(&notable))
     }
 }
 
-/// Returns the messages of the phase that only spreads the result, or else of the largest one, with their replies. The phase
-/// that brings the result stays, or else the last one.
-fn least_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) -> Option<Vec<u32>> {
+/// Returns the message ids of the next phase to omit. A phase is the requests of one kind and round, with their
+/// replies.
+///
+/// A phase that only announces the result is omitted first, then the largest one. The phase that produces the result is
+/// never omitted; without such a phase, the last one is kept.
+fn least_important_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) -> Option<Vec<u32>> {
     let mut phases: IndexMap<(u8, u64), Vec<u32>> = IndexMap::new();
     for message in drawn.iter().filter(|id| !episode.announcement.contains(id)).filter_map(|id| source.message(*id)) {
         let request = source.request(message).map_or(message, |index| &source.messages[index]);
         phases.entry((request.record.kind, request.round())).or_default().push(message.id);
     }
     if run::problem(source.world) == Problem::Broadcast {
-        // The first phase is the broadcast itself. Of the others, the messages stay on which a node delivers.
+        // Keep the first phase, which is the broadcast itself, and every message that triggers a delivery.
         let delivers = |action: &&NodeAction| matches!(action.kind, NodeActionKind::Delivery { .. });
-        let needed =
-            BTreeSet::from_iter(source.actions.iter().filter(delivers).filter_map(|own| source.trigger(own.event)));
-        let spare = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
+        let needed = BTreeSet::from_iter(
+            source.actions.iter().filter(delivers).filter_map(|action| source.trigger(action.event)),
+        );
+        let without_needed = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
         let origin = episode.attempts[episode.main].origin;
         let later = phases.into_values().filter(|ids| !ids.contains(&origin));
-        return later.map(spare).filter(|ids| !ids.is_empty()).max_by_key(Vec::len);
+        return later.map(without_needed).filter(|ids| !ids.is_empty()).max_by_key(Vec::len);
     }
     let trigger = episode.result.and_then(|event| source.trigger(event));
     let kept = phases.values().position(|ids| trigger.is_some_and(|id| ids.contains(&id)));
@@ -350,32 +396,39 @@ fn least_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSet<u32>) ->
     phases.into_values().rev().max_by_key(|ids| (confirms(ids), ids.len()))
 }
 
+/// Returns the placeholders and the note for each omitted phase and each series of omitted attempts.
 fn omissions(source: &Source<'_>, episode: &Episode, selection: &Selection) -> Vec<Omission> {
-    let indices = Vec::from_iter(selection.attempts.iter().copied());
+    let indices = Vec::from_iter(selection.omitted_attempts.iter().copied());
     let mut omissions = Vec::new();
-    for together in indices.chunk_by(|earlier, later| earlier + 1 == *later) {
-        let attempts: Vec<&Attempt> = together.iter().map(|index| &episode.attempts[*index]).collect();
-        let mark = |own: &Attempt, more: usize| (own.first, own.node, told::omitted(&own.name, more));
-        let boxes = match attempts.len() {
-            ..=MARKED => attempts.iter().map(|attempt| mark(attempt, 0)).collect(),
-            number => vec![mark(attempts[0], number - 1)],
+    for consecutive in indices.chunk_by(|earlier, later| earlier + 1 == *later) {
+        let attempts: Vec<&Attempt> = consecutive.iter().map(|index| &episode.attempts[*index]).collect();
+        let placeholder =
+            |attempt: &Attempt, more: usize| (attempt.first, attempt.node, episode_text::omitted(&attempt.name, more));
+        let placeholders = match attempts.len() {
+            ..=MAX_PLACEHOLDERS => attempts.iter().map(|attempt| placeholder(attempt, 0)).collect(),
+            count => vec![placeholder(attempts[0], count - 1)],
         };
         let names = Vec::from_iter(attempts.iter().map(|attempt| (attempt.name.as_str(), attempt.node)));
-        let fail = episode.is_election();
-        omissions.push(Omission { boxes, sentence: told::attempts_left_out(source.world, &names, fail) });
+        let have_failed = episode.is_election();
+        omissions.push(Omission {
+            placeholders,
+            sentence: episode_text::attempts_left_out(source.world, &names, have_failed),
+        });
     }
-    for phase in &selection.phases {
+    for phase in &selection.omitted_phases {
         let messages: Vec<&Message> = phase.iter().filter_map(|id| source.message(*id)).collect();
-        let kinds = Vec::from_iter(IndexSet::<String>::from_iter(messages.iter().map(|own| own.kind.name.to_owned())));
-        let boxes = vec![(messages[0].record.sent, messages[0].record.from, told::omitted(&kinds[0], 0))];
-        omissions.push(Omission { boxes, sentence: told::phase_left_out(&kinds, messages.len()) });
+        let kinds =
+            Vec::from_iter(IndexSet::<String>::from_iter(messages.iter().map(|message| message.kind.name.to_owned())));
+        let placeholders =
+            vec![(messages[0].record.sent, messages[0].record.from, episode_text::omitted(&kinds[0], 0))];
+        omissions.push(Omission { placeholders, sentence: episode_text::phase_left_out(&kinds, messages.len()) });
     }
     omissions
 }
 
-/// Returns the beats that give the reason for a drawn step, or tell of a lie.
+/// Returns the beats (narrated steps) that give the reason for a drawn step, or report Byzantine behaviour.
 fn explanations(session: &Session, drawn: &Exchange) -> Vec<Beat> {
-    if drawn.events.len() > 2 * AFTER as usize {
+    if drawn.events.len() > 2 * MAX_LOOKAHEAD_EVENTS as usize {
         return Vec::new();
     }
     let is_drawn = |beat: &Beat| match beat.claim {
@@ -383,8 +436,8 @@ fn explanations(session: &Session, drawn: &Exchange) -> Vec<Beat> {
         // The marks of faults have sentences of their own.
         BeatClaim::Faults(_) | BeatClaim::Folded(_) | BeatClaim::Violated { .. } => false,
         _ if beat.messages.is_empty() => drawn.has_result(beat.events.end.saturating_sub(1)),
-        _ => beat.messages.iter().all(|own| own.from == own.to || drawn.messages.contains(&own.id)),
+        _ => beat.messages.iter().all(|message| message.from == message.to || drawn.messages.contains(&message.id)),
     };
     let beats: Vec<Beat> = beats::between(session, drawn.events.clone()).into_iter().filter(is_drawn).collect();
-    rounds::unseen(&beats).into_iter().take(EXPLAINED).collect()
+    rounds::explanatory_beats(&beats).into_iter().take(MAX_EXPLANATIONS).collect()
 }

@@ -1,6 +1,9 @@
-//! Chooses what a space–time diagram or a sequence diagram shows of its range: the messages, the marks, and the sentences below.
+//! Selects what a space–time or sequence diagram shows of a range of events.
+//!
+//! The resulting [`Excerpt`] holds messages, *marks* (annotated events, such as faults and elections), and the numbered
+//! sentences below the diagram. Most sentences come from *beats*, the narrated steps of the run.
 
-use super::extent::{Extent, READ};
+use super::extent::{Extent, MAX_REPLAYED_EVENTS};
 use super::{Options, words};
 use crate::spacetime::content::{Content, Heading, Mark, MarkKind, Message, State, Title};
 use crate::spacetime::milestones::Milestones;
@@ -18,18 +21,16 @@ use consensus_stage::state::cluster::{Cluster, Status};
 use consensus_stage::state::violation::BrokenGuarantee;
 use indexmap::IndexSet;
 
-/// The most messages that are drawn.
-const DRAWN: usize = 300;
-/// The most numbered sentences, and the most faults in one of them.
-const SENTENCES: usize = 48;
-const FAULTS: usize = 6;
-/// The most beats that are told in full. More have their names only.
-const IN_FULL: usize = 18;
+const MAX_MESSAGES: usize = 300;
+const MAX_SENTENCES: usize = 48;
+const MAX_FAULTS_PER_SENTENCE: usize = 6;
+/// With more beats than this, only their titles are printed.
+const MAX_FULL_BEATS: usize = 18;
 
-/// Which messages are wanted.
+/// The user's choice of messages to draw.
 pub struct Filter<'a> {
     pub options: &'a Options,
-    /// The indices of the chosen kinds.
+    /// The indices of the selected message kinds; `None` for all kinds.
     pub kinds: Option<&'a [u8]>,
     /// Whether heartbeats are wanted unless the options say otherwise.
     pub heartbeats: bool,
@@ -37,15 +38,15 @@ pub struct Filter<'a> {
 
 impl Filter<'_> {
     fn wants(&self, message: &Message) -> bool {
-        let heartbeats = self.kinds.map_or(self.heartbeats, |_| message.kind.heartbeat);
+        let heartbeats = if self.kinds.is_some() { message.kind.heartbeat } else { self.heartbeats };
         self.wants_kind(message) && (self.options.heartbeats.unwrap_or(heartbeats) || !message.heartbeat)
     }
 
     pub fn wants_kind(&self, message: &Message) -> bool {
         let chosen = self.kinds.map(|kinds| kinds.contains(&message.record.kind));
-        // A message such as Decided tells the outcome.
-        let tells = self.options.bare && message.purpose == Purpose::Confirm;
-        chosen.unwrap_or(!tells)
+        // An exam figure (`bare`) hides messages such as Decided, which reveal the outcome.
+        let reveals_outcome = self.options.bare && message.purpose == Purpose::Confirm;
+        chosen.unwrap_or(!reveals_outcome)
     }
 }
 
@@ -62,25 +63,27 @@ pub struct Excerpt {
     pub content: Content,
     /// The beginning and the end, µs.
     pub times: (u64, u64),
-    /// What the numbers of the headings stand for.
+    /// The numbered sentences. The headings in `content` attach their numbers to events.
     pub sentences: Vec<String>,
     pub remarks: Vec<Remark>,
-    /// Whether the sentences are names, which are short.
+    /// Whether the sentences are only the beats' titles.
     pub brief: bool,
     /// The state at the beginning, and what is left out, for the reader.
     pub notes: Vec<String>,
-    /// What the author should know.
+    /// Warnings and hints for the author, which are not part of the figure.
     pub advice: Vec<String>,
     /// Whether it has too many messages to draw any.
-    pub crowded: bool,
+    pub is_crowded: bool,
     pub broken: Option<BrokenGuarantee>,
 }
 
 impl Excerpt {
     /// Reads a range of `session`. `shown` is the time of the cursor, µs.
     pub fn of(session: &Session, extent: &Extent, shown: u64, filter: &Filter<'_>) -> Excerpt {
-        let (world, bare) = (session.world(), filter.options.bare);
-        let (events, times, beats) = (&extent.events, extent.times, &extent.beats);
+        let world = session.world();
+        let bare = filter.options.bare;
+        let Extent { events, beats, .. } = extent;
+        let times = extent.times;
         let mut milestones = Milestones::default();
         milestones.read(world);
         let content = Content {
@@ -90,19 +93,20 @@ impl Excerpt {
             ..Content::default()
         };
         let mut transcript = Transcript::new(session, events.start);
-        let notes = at_start(transcript.world()).into_iter().collect();
-        let mut excerpt = Excerpt { content, times, notes, crowded: events.len() > READ, ..Excerpt::default() };
-        if !excerpt.crowded {
+        let notes = describe_initial_state(transcript.world()).into_iter().collect();
+        let mut excerpt =
+            Excerpt { content, times, notes, is_crowded: events.len() > MAX_REPLAYED_EVENTS, ..Excerpt::default() };
+        if !excerpt.is_crowded {
             transcript.read(events.end);
             excerpt.content.messages = transcript.messages(world.trace(), events.clone()).collect();
             excerpt.content.marks.extend(transcript.marks(events.clone()));
         }
-        let all = filter.options.heartbeats == Some(true)
+        let wants_all = filter.options.heartbeats == Some(true)
             || excerpt.content.messages.iter().any(|message| message.heartbeat && filter.wants(message));
-        excerpt.choose_messages(world, beats, filter, all || extent.chosen);
+        excerpt.choose_messages(world, beats, filter, wants_all || extent.has_explicit_start);
         if bare {
             excerpt.conceal_outcome();
-            excerpt.advice.push(words::MESSAGES_TELL.to_owned());
+            excerpt.advice.push(words::MESSAGES_MAY_REVEAL_OUTCOME.to_owned());
         } else {
             excerpt.mark_broken_guarantee(world);
         }
@@ -110,148 +114,170 @@ impl Excerpt {
         excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
         excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
-        let told = !bare && !excerpt.crowded && beats.len() <= SENTENCES;
-        excerpt.number(world, if told { beats } else { &[] });
+        let is_narrated = !bare && !excerpt.is_crowded && beats.len() <= MAX_SENTENCES;
+        excerpt.number_sentences(world, if is_narrated { beats } else { &[] });
         excerpt
     }
 
-    /// Keeps the wanted messages: `all` of them if they are not too many, and otherwise those of which `beats` tell.
-    fn choose_messages(&mut self, world: &World, beats: &[Beat], filter: &Filter<'_>, all: bool) {
-        let told: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
-        let (protocol, Content { messages, events, .. }) = (world.scenario().protocol, &mut self.content);
-        // A message that only passes through the range has neither end in it.
+    /// Keeps the messages that pass `filter`. Reduces them to those that `beats` mention, unless the caller `wants_all`
+    /// and they fit.
+    fn choose_messages(&mut self, world: &World, beats: &[Beat], filter: &Filter<'_>, wants_all: bool) {
+        let narrated: IndexSet<u32> = beats.iter().flat_map(|beat| &beat.messages).map(|message| message.id).collect();
+        let protocol = world.scenario().protocol;
+        let Content { messages, events, .. } = &mut self.content;
+        // Drop the messages that are in flight during the whole range.
         messages.retain(|message| events.contains(&message.record.sent) || events.contains(&message.record.ended));
-        messages
-            .iter_mut()
-            .for_each(|message| message.heartbeat &= message.kind.heartbeat || !told.contains(&message.id));
+        // A narrated message does not count as a heartbeat, unless its kind is a dedicated heartbeat.
+        for message in messages.iter_mut() {
+            message.heartbeat &= message.kind.heartbeat || !narrated.contains(&message.id);
+        }
         let candidates = messages.clone();
         messages.retain(|message| filter.wants(message));
         let wanted = messages.len();
-        if wanted > DRAWN {
+        if wanted > MAX_MESSAGES {
             messages.retain(|message| !message.heartbeat);
         }
-        let news = messages.len();
-        if !beats.is_empty() && (!all || news > DRAWN) {
+        let remaining = messages.len();
+        if !beats.is_empty() && (!wants_all || remaining > MAX_MESSAGES) {
             story::reduce(&mut self.content, world, beats);
         }
         self.limit_messages();
         let drawn = self.content.messages.len();
-        if !self.crowded {
+        if !self.is_crowded {
             self.notes.extend(filter.kinds.map(|kinds| words::only_kinds(protocol, kinds)));
-            let is_uncounted = crate::spacetime::tosses_coins(world) && drawn < news;
+            let omits_ignored = crate::spacetime::tosses_coins(world) && drawn < remaining;
             let ids: IndexSet<u32> = self.content.messages.iter().map(|message| message.id).collect();
-            let is_missed = |own: &&Message| !ids.contains(&own.id) && (own.heartbeat || filter.wants(own));
-            let missed = Vec::from_iter(candidates.iter().filter(is_missed));
-            let left_out = not_drawn(world, &missed, &self.content.messages, words::ROUTINE);
-            self.notes.extend(if is_uncounted { Some(words::UNCOUNTED.to_owned()) } else { left_out });
+            let is_omitted =
+                |message: &&Message| !ids.contains(&message.id) && (message.heartbeat || filter.wants(message));
+            let omitted = Vec::from_iter(candidates.iter().filter(is_omitted));
+            let left_out = describe_omitted(world, &omitted, &self.content.messages, words::ROUTINE);
+            self.notes.extend(if omits_ignored { Some(words::IGNORED_MESSAGES_OMITTED.to_owned()) } else { left_out });
         }
-        self.advice.extend((!self.crowded && all && drawn < wanted).then(|| words::drawn_of(drawn, wanted)));
+        if !self.is_crowded && wants_all && drawn < wanted {
+            self.advice.push(words::partly_drawn(drawn, wanted));
+        }
     }
 
-    /// Leaves out all messages if they are too many.
+    /// Removes all messages if there are too many to draw.
     pub fn limit_messages(&mut self) {
-        self.crowded |= self.content.messages.len() > DRAWN;
-        if self.crowded {
+        self.is_crowded |= self.content.messages.len() > MAX_MESSAGES;
+        if self.is_crowded {
             self.content.messages.clear();
             self.notes.push(words::NO_MESSAGES.to_owned());
-            self.advice.push(words::too_many(DRAWN));
+            self.advice.push(words::too_many_messages(MAX_MESSAGES));
         }
     }
 
     /// Leaves out who leads, what is delivered, and what is violated.
     pub fn conceal_outcome(&mut self) {
-        let tells = |mark: &Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Delivery | MarkKind::Violation);
-        self.content.marks.retain(|mark| !tells(mark));
+        let reveals_outcome =
+            |mark: &Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Delivery | MarkKind::Violation);
+        self.content.marks.retain(|mark| !reveals_outcome(mark));
         self.content.spans.retain(|span| matches!(span.state, State::Down(_) | State::Lies(_)));
     }
 
-    /// Marks the violation that the stage shows. Only the first violation of a run is a milestone.
+    /// Marks the violation that the page currently reports. The milestones contain only the first one of a run.
     pub fn mark_broken_guarantee(&mut self, world: &World) {
         self.broken = BrokenGuarantee::of(world).filter(|broken| self.content.events.contains(&broken.event));
         let Some(BrokenGuarantee { name, event, .. }) = self.broken else { return };
-        let (node, marks) = (world.trace().events[event as usize].node, &mut self.content.marks);
+        let node = world.trace().events[event as usize].node;
+        let marks = &mut self.content.marks;
         marks.retain(|mark| mark.kind != MarkKind::Violation || mark.event != event);
         marks.push(Mark::new(event, node, MarkKind::Violation, violated(name)));
     }
 
-    /// Gives a number and a sentence to each beat, to each remark, and to the faults of which no beat tells.
-    pub fn number(&mut self, world: &World, beats: &[Beat]) {
-        (self.sentences, self.content.headings) = Default::default();
+    /// Builds the numbered sentences from the beats, the remarks, and the faults that no beat mentions.
+    pub fn number_sentences(&mut self, world: &World, beats: &[Beat]) {
+        self.sentences.clear();
+        self.content.headings.clear();
         let trace = world.trace();
         let time = |mark: &Mark| trace.events[mark.event as usize].at;
-        self.brief = beats.len() > IN_FULL;
-        // The name of a fault does not say which nodes it concerns.
-        let told = |beat: &Beat| match beat.claim {
+        self.brief = beats.len() > MAX_FULL_BEATS;
+        // The title of a fault does not say which nodes it affects, so a fault always gets its full sentence.
+        let text_of = |beat: &Beat| match beat.claim {
             BeatClaim::Faults(..) | BeatClaim::Lies { .. } => beat.sentence.clone(),
             _ if self.brief => beat.title(),
             _ => beat.sentence_for_diagrams(),
         };
         let heading = |beat: &Beat| Heading::of(beat, trace, &self.content.marks, Title::Number(0));
-        let mut all: Vec<_> = beats.iter().map(|beat| (heading(beat), told(beat))).collect();
+        let mut items: Vec<_> = beats.iter().map(|beat| (heading(beat), text_of(beat))).collect();
+
+        // Simultaneous faults share one sentence.
         let is_fault = |mark: &&Mark| matches!(mark.kind, MarkKind::NodeFault | MarkKind::Network);
         let faults: Vec<&Mark> = self.content.marks.iter().filter(is_fault).collect();
         let mut unlisted = 0;
-        for together in faults.chunk_by(|a, b| time(a) == time(b)) {
-            if together.iter().any(|mark| beats.iter().any(|beat| beat.events.end == mark.event + 1)) {
+        for group in faults.chunk_by(|a, b| time(a) == time(b)) {
+            if group.iter().any(|mark| beats.iter().any(|beat| beat.events.end == mark.event + 1)) {
                 continue;
             }
-            let listed = if all.len() < SENTENCES { together.len().min(FAULTS) } else { 0 };
-            unlisted += together.len() - listed;
-            if let [first, ..] = together[..listed] {
-                let texts: Vec<&str> = together[..listed].iter().map(|mark| mark.text.as_str()).collect();
+            let listed = if items.len() < MAX_SENTENCES { group.len().min(MAX_FAULTS_PER_SENTENCE) } else { 0 };
+            unlisted += group.len() - listed;
+            if let [first, ..] = group[..listed] {
+                let texts: Vec<&str> = group[..listed].iter().map(|mark| mark.text.as_str()).collect();
                 let heading = Heading { event: first.event, node: first.node, title: Title::Number(0) };
-                all.push((heading, format!("{}.", upper(&texts.join("; ")))));
+                items.push((heading, format!("{}.", upper(&texts.join("; ")))));
             }
         }
         for Remark { event, node, sentence } in &self.remarks {
-            all.push((Heading { event: *event, node: *node, title: Title::Number(0) }, sentence.clone()));
+            items.push((Heading { event: *event, node: *node, title: Title::Number(0) }, sentence.clone()));
         }
-        all.sort_by_key(|(heading, _)| heading.event);
-        for together in all.chunk_by(|a, b| a.0.event == b.0.event) {
-            self.sentences.push(together.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
-            self.content.headings.push(Heading { title: Title::Number(self.sentences.len()), ..together[0].0 });
+
+        // The sentences of one event share one number.
+        items.sort_by_key(|(heading, _)| heading.event);
+        for group in items.chunk_by(|a, b| a.0.event == b.0.event) {
+            self.sentences.push(group.iter().map(|(_, sentence)| sentence.as_str()).collect::<Vec<_>>().join(" "));
+            self.content.headings.push(Heading { title: Title::Number(self.sentences.len()), ..group[0].0 });
         }
-        // The last beat says how the guarantee was broken.
+        // Do not repeat the reason for a violation if a beat already gives it.
         if let Some(broken) = &mut self.broken
             && !self.brief
             && beats.iter().any(|beat| matches!(&beat.claim, BeatClaim::Violated { why, .. } if *why == broken.why))
         {
             broken.why.clear();
         }
-        self.notes.extend((unlisted > 0).then(|| words::unlisted(unlisted)));
+        if unlisted > 0 {
+            self.notes.push(words::unnumbered_faults(unlisted));
+        }
     }
 }
 
-/// Returns the sentence about the messages that are `left_out`. `others` is the name of those that are no heartbeats.
-pub fn not_drawn(world: &World, left_out: &[&Message], drawn: &[Message], others: [&str; 2]) -> Option<String> {
+/// Describes the messages that are `left_out`. `others` names those that are not heartbeats, in the forms for the start
+/// and for the middle of a sentence.
+pub fn describe_omitted(world: &World, left_out: &[&Message], drawn: &[Message], others: [&str; 2]) -> Option<String> {
     let heartbeats = || left_out.iter().filter(|message| message.heartbeat);
-    let of_links = world.scenario().protocol.problem == Problem::Broadcast && heartbeats().all(|own| own.kind.reply);
-    let looks_alike =
-        |own: &Message| if of_links { own.kind.reply } else { own.heartbeat || own.purpose == Purpose::Alive };
-    let heartbeats = heartbeats().next().map(|_| words::heartbeats(of_links, drawn.iter().any(looks_alike)));
-    words::not_drawn(heartbeats, left_out.iter().any(|message| !message.heartbeat).then_some(others))
+    let are_link_acks =
+        world.scenario().protocol.problem == Problem::Broadcast && heartbeats().all(|message| message.kind.reply);
+    let resembles_omitted = |message: &Message| {
+        if are_link_acks { message.kind.reply } else { message.heartbeat || message.purpose == Purpose::Alive }
+    };
+    let heartbeat_name =
+        heartbeats().next().map(|_| words::heartbeats(are_link_acks, drawn.iter().any(resembles_omitted)));
+    let has_others = left_out.iter().any(|message| !message.heartbeat);
+    words::describe_omitted(heartbeat_name, has_others.then_some(others))
 }
 
-/// Returns the sentence about the leader and the faults in `world`, if there are any.
-pub fn at_start(world: &World) -> Option<String> {
+/// Describes the leader and the active faults in `world`, if there are any.
+pub fn describe_initial_state(world: &World) -> Option<String> {
     let cluster = Cluster::of(&Perspective::everything(world), world.now());
     let mut states = Vec::new();
     if cluster.divided() {
-        states.push(words::divided(&cluster.sides.iter().map(|side| format!("{:?}", side.nodes)).collect::<Vec<_>>()));
+        states.push(words::partitioned(
+            &cluster.sides.iter().map(|side| format!("{:?}", side.nodes)).collect::<Vec<_>>(),
+        ));
     }
     if !cluster.cuts.is_empty() {
         let link = |(from, to): &(NodeId, NodeId)| format!("{from} to {to}");
-        states.push(words::cut(&cluster.cuts.iter().map(link).collect::<Vec<_>>()));
+        states.push(words::cut_links(&cluster.cuts.iter().map(link).collect::<Vec<_>>()));
     }
     for node in
         cluster.nodes.iter().filter(|node| matches!(node.status, Status::Crashed | Status::Paused | Status::Leads))
     {
         let epoch = if node.status == Status::Leads { world.scenario().protocol.epoch_word } else { None };
-        let of = epoch.map(|word| format!(" of {}", stage::epoch(word, node.epoch))).unwrap_or_default();
-        states.push(words::is(node.id, &(stage::status(node) + &of)));
+        let epoch_suffix = epoch.map(|word| format!(" of {}", stage::epoch(word, node.epoch))).unwrap_or_default();
+        states.push(words::node_state(node.id, &(stage::status(node) + &epoch_suffix)));
     }
     let is_slow = |node: &NodeId| world.network().slowness(*node, *node) > 0;
-    states.extend(cluster.nodes.iter().map(|node| node.id).filter(is_slow).map(|node| words::is(node, "slow")));
-    states.extend(world.lying().iter().map(|liar| words::is(liar, "Byzantine")));
-    (!states.is_empty()).then(|| words::at_start(&states.join("; ")))
+    states.extend(cluster.nodes.iter().map(|node| node.id).filter(is_slow).map(|node| words::node_state(node, "slow")));
+    states.extend(world.lying().iter().map(|node| words::node_state(node, "Byzantine")));
+    (!states.is_empty()).then(|| words::describe_initial_state(&states.join("; ")))
 }

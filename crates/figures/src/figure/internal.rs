@@ -1,4 +1,5 @@
-//! What the page and the command line need of figures, such as the plain data for a PDF. It is not offered to programs.
+//! Exposes internals of figures to the web page and the command line, such as the data from which a PDF is written.
+//! Other programs should not use this module.
 
 pub use super::best::has_storyboard;
 pub use super::document::{Document, Size};
@@ -9,10 +10,12 @@ pub use consensus_stage::text::printable;
 use super::{Figure, Slides};
 use crate::drawing::Text;
 
+/// Returns the laid-out figure, drawing it on first use.
 pub fn document<'a>(figure: &'a Figure<'_>) -> &'a Document {
     &figure.drawn().0
 }
 
+/// Returns the laid-out slides in order.
 pub fn documents(slides: &Slides) -> &[Document] {
     &slides.documents
 }

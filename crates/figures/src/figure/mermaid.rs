@@ -1,8 +1,8 @@
-//! A range as a sequence diagram in Mermaid's syntax.
+//! Writes an excerpt of a run (its selected messages and annotated events) as a Mermaid sequence diagram.
 
 use super::excerpt::Excerpt;
 use super::words;
-use crate::spacetime::content::MarkKind;
+use crate::spacetime::content::{MarkKind, Message};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 use consensus_stage::labels;
@@ -11,31 +11,37 @@ use consensus_stage::text::printable;
 use indexmap::IndexMap;
 
 /// The longest text that Mermaid draws unless its `maxTextSize` is raised.
-const MOST_BYTES: usize = 50_000;
+const MAX_BYTES: usize = 50_000;
 
-/// Returns the diagram. An error is one sentence.
+/// Returns the diagram's source text, or an error if it is too long. A `bare` diagram, for an exam, does not name the
+/// run.
 pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, String> {
-    let (scenario, content) = (world.scenario(), &excerpt.content);
+    let scenario = world.scenario();
+    let content = &excerpt.content;
     let mut diagram = "sequenceDiagram\n".to_owned();
-    let mut add = |statement: &str, text: &str| diagram += &format!("    {statement} {}\n", escaped(text));
+    let mut add_line = |statement: &str, text: &str| diagram += &format!("    {statement} {}\n", escaped(text));
     if !title.is_empty() {
-        add("title", title);
+        add_line("title", title);
     }
     for node in NodeId::all(scenario.nodes.into()) {
-        add("participant", &node.to_string());
+        add_line("participant", &node.to_string());
     }
-    let over_all = format!("Note over n0,{}:", NodeId(scenario.nodes - 1));
+    let note_over_all = format!("Note over n0,{}:", NodeId(scenario.nodes - 1));
     if !bare {
-        add(&over_all, &format!("{}, {}.", words::run(scenario), words::range(excerpt.times, &content.events)));
+        add_line(
+            &note_over_all,
+            &format!("{}, {}.", words::run(scenario), words::range(excerpt.times, &content.events)),
+        );
         if let Some(rule) = missing_rule(scenario) {
-            add(&format!("{over_all}wrap:"), &format!("{}{rule}", labels::LEFT_OUT));
+            add_line(&format!("{note_over_all}wrap:"), &format!("{}{rule}", labels::LEFT_OUT));
         }
     }
-    add(&over_all, words::ARROW_ORDER);
+    add_line(&note_over_all, words::ARROW_ORDER);
     for note in &excerpt.notes {
-        add(&format!("{over_all}wrap:"), note);
+        add_line(&format!("{note_over_all}wrap:"), note);
     }
-    // Mermaid's arrows are level. In the order of their ends, each node receives its messages in the true order.
+    // Mermaid's arrows are horizontal. Ordering them by the event in which they end preserves each node's order of
+    // receipt.
     let mut by_end: IndexMap<u32, Vec<usize>> = IndexMap::new();
     for (index, message) in content.messages.iter().enumerate() {
         by_end.entry(message.record.ended).or_default().push(index);
@@ -43,51 +49,60 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
     let mut marks = content.marks.iter().peekable();
     for event in content.events.clone().chain([MessageRecord::IN_FLIGHT]) {
         let ending = || by_end.get(&event).into_iter().flatten().map(|index| &content.messages[*index]);
-        // What a node does in an event comes after what it receives, and before what it sends.
+        // Within an event, write the arriving messages, then the notes on what the node does, then the other messages.
         for arrived in [true, false] {
             for message in ending().filter(|message| (message.record.status == MessageStatus::Arrived) == arrived) {
-                let (arrow, fate) = match message.record.status {
-                    MessageStatus::Arrived => (if message.kind.reply { "-->>" } else { "->>" }, String::new()),
-                    MessageStatus::InFlight if message.is_blocked() => ("-)", format!(", {}", words::BLOCKED)),
-                    MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
-                    MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
-                };
+                let (arrow, suffix) = arrow_and_suffix(message);
                 let MessageRecord { from, to, .. } = message.record;
-                add(&format!("{from}{arrow}{to}:"), &format!("{}{}{fate}", message.kind.name, message.details()));
+                add_line(
+                    &format!("{from}{arrow}{to}:"),
+                    &format!("{}{}{suffix}", message.kind.name, message.details()),
+                );
             }
             while let Some(mark) = marks.next_if(|mark| mark.event <= event) {
                 match mark.kind {
-                    MarkKind::Network | MarkKind::Violation => add(&over_all, mark.text.as_str()),
-                    MarkKind::Folded => add(&over_all, words::FOLDED),
-                    _ => add(&format!("Note over {}:", mark.node), &mark.sentence()),
+                    MarkKind::Network | MarkKind::Violation => add_line(&note_over_all, mark.text.as_str()),
+                    MarkKind::Folded => add_line(&note_over_all, words::FOLDED),
+                    _ => add_line(&format!("Note over {}:", mark.node), &mark.sentence()),
                 }
             }
         }
         for remark in excerpt.remarks.iter().filter(|remark| remark.event == event) {
-            add(&format!("{over_all}wrap:"), &remark.sentence);
+            add_line(&format!("{note_over_all}wrap:"), &remark.sentence);
         }
     }
-    if excerpt.crowded || diagram.len() > MOST_BYTES {
+    if excerpt.is_crowded || diagram.len() > MAX_BYTES {
         return Err(words::TOO_LONG_FOR_MERMAID.to_owned());
     }
     Ok(diagram)
 }
 
+/// Returns Mermaid's arrow for a message, and a suffix for its label if it has not arrived.
+fn arrow_and_suffix(message: &Message) -> (&'static str, String) {
+    match message.record.status {
+        MessageStatus::Arrived if message.kind.reply => ("-->>", String::new()),
+        MessageStatus::Arrived => ("->>", String::new()),
+        MessageStatus::InFlight if message.is_blocked() => ("-)", format!(", {}", words::BLOCKED)),
+        MessageStatus::InFlight => ("-)", format!(", {}", words::IN_FLIGHT)),
+        MessageStatus::Lost | MessageStatus::LostAtOnce => ("-x", format!(", {}", words::LOST)),
+    }
+}
+
 /// Returns `text` with an entity code for each character that could mean something to Mermaid, Markdown, KaTeX or HTML.
 fn escaped(text: &str) -> String {
     let mut escaped = String::new();
-    let mut letters = text.chars().map(printable).peekable();
-    while let Some(letter) = letters.next() {
-        let plain = match letter {
-            ':' => letters.peek() == Some(&' ') && !escaped.to_ascii_lowercase().ends_with("wrap"),
-            // Mermaid keeps entity codes between these while it parses.
+    let mut characters = text.chars().map(printable).peekable();
+    while let Some(character) = characters.next() {
+        let is_safe = match character {
+            ':' => characters.peek() == Some(&' ') && !escaped.to_ascii_lowercase().ends_with("wrap"),
+            // Mermaid's parser uses these characters internally to delimit entity codes.
             'ﬂ' | '¶' => false,
-            _ => !letter.is_ascii_punctuation() || ".,()-+=/?!'".contains(letter),
+            _ => !character.is_ascii_punctuation() || ".,()-+=/?!'".contains(character),
         };
-        if plain {
-            escaped.push(letter);
+        if is_safe {
+            escaped.push(character);
         } else {
-            escaped += &format!("#{};", u32::from(letter));
+            escaped += &format!("#{};", u32::from(character));
         }
     }
     escaped

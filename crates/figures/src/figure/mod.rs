@@ -1,5 +1,8 @@
-//! Figures of a run for handouts and papers: the rows of the stage and the space–time diagram as SVG, and a sequence diagram
-//! for Mermaid. `docs/embedding.md` is their manual.
+//! Makes figures of a run for handouts, papers and slides, as SVG or as a Mermaid sequence diagram.
+//!
+//! A figure shows the *rows* (each node's state at one moment), a *storyboard* (panels of the logs at several moments)
+//! or a space–time diagram. It comes with *advice*: warnings and hints for its author. `docs/embedding.md` is the
+//! manual.
 //!
 //! ```text
 //! Request → Figure ─┬─ rows:      the stage's views → table → sheet → document → SVG
@@ -8,30 +11,36 @@
 //!                                                   └─ mermaid
 //! ```
 //!
-//! A figure stays a display list until `svg` writes it. With [`Options::slide`], `slide` makes the document of a sheet.
-//! [`Slides`] has such a document for each beat.
+//! A *sheet* is a drawing with its legend and notes, and a *document* is a sheet laid out for a page or a slide. Both
+//! are display lists. [`Slides`] has one document for each *beat* (narrated step) of a run.
 //!
-//! Without a beginning, a diagram shows a scenario's point, or one episode; see `episode.rs`. Any other interval is
-//! closed under causes. It gets the whole round of each message, the request of each reply, the quorum behind each
-//! result, and the rival behind each refusal, from up to 600 events earlier. Unless the request gives its end, its last
-//! rounds may take up to 400 further events, but none after a fault or a violation. On an axis of time or steps, an
-//! interval stays open if the request gives its beginning, or if a scenario's causes would fill more than a page. Only
-//! its sentences name them then.
+//! # The range of a diagram
+//!
+//! Without an explicit start, a diagram shows the events that the scenario demonstrates (its *point*), or one
+//! *episode*, such as an election. Any range but an episode is extended with its causes, from up to 600 events earlier:
+//! the whole round of each message, the request for each reply, the quorum for each result, and the competitor that
+//! caused each rejection. Without an explicit end, up to 400 later events complete its last rounds, but none after a
+//! fault or a violation.
+//!
+//! On a time or step axis, causes are not added if the start is explicit, or if a scenario's causes would fill more
+//! than a page. They are then only mentioned in the text.
+//!
+//! # Limits
 //!
 //! | What | Limit | Beyond it |
 //! |---|---|---|
-//! | messages in a stretch | 300 | Heartbeats are left out, then the messages that no beat mentions. If more than 300 remain, or the stretch has more than 20,000 events, the diagram has no messages, and Mermaid is refused. |
+//! | messages in a range | 300 | Heartbeats are left out, then the messages that no beat mentions. If more than 300 remain, or the range has more than 20,000 events, the diagram has no messages, and Mermaid is rejected. |
 //! | labels and signs | the room between them on an axis of time; the axis of steps grows to make room | They are left out, and the advice counts them. |
 //! | events with room of their own | 900 | The axis is time. |
-//! | beats with a full sentence | 18 | They have their names only. |
+//! | beats with a full sentence | 18 | Only their titles are printed. |
 //! | numbers | 48, with 6 faults each | Only faults get numbers. Further faults keep their lines and are counted. |
 //! | commands in a label | 4, or 28 characters | The label gives their number. |
 //! | messages in flight in the rows | the 6 newest groups of equal messages | The others are left out. |
 //! | entries, ballots and rounds in a row | by `columns` | The newest ones are shown, and for Paxos also the first ones. |
 //! | a value | 24 characters | Its middle becomes “…”. |
-//! | a storyboard | 6 panels, and logs of 1,000 entries | Sentences tell the other turning points. A longer log is refused. |
+//! | a storyboard | 6 panels, and logs of 1,000 entries | The captions describe the other turning points. A longer log is rejected. |
 //! | slides of beats | 100 | The first ones are drawn, and the advice says where to go on. |
-//! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is refused. |
+//! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is rejected. |
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
 mod best;
@@ -79,6 +88,7 @@ use document::Document;
 use episode::Episodes;
 use excerpt::{Excerpt, Filter};
 use extent::{Beginning, Extent};
+use options::DEFAULT_WIDTH_MM;
 use sheet::Sheet;
 use slide::Slide;
 use spacetime::rounds::Drawn;
@@ -87,13 +97,15 @@ use std::iter::{once, once_with};
 use std::ops::Range;
 use storyboard::Storyboard;
 
-/// The fewest and the most entries that a row can be asked to show, and the default.
+/// The minimum, maximum and default number of log entries in a row.
 pub const COLUMNS: (u64, u64, u64) = (4, 60, 12);
 
-/// Returns the pixels of a PNG for each pixel of an SVG of this size: enough for print, within the largest canvas that all
-/// browsers provide.
+/// Returns the scale at which to rasterise an SVG of this size: enough for print, but within the largest canvas that
+/// all browsers provide.
 pub fn png_scale(width: f64, height: f64) -> f64 {
-    (16e6 / width / height).sqrt().min(3.0)
+    const MAX_PIXELS: f64 = 16e6;
+    const MAX_SCALE: f64 = 3.0;
+    (MAX_PIXELS / width / height).sqrt().min(MAX_SCALE)
 }
 
 /// What a figure shows.
@@ -124,8 +136,8 @@ pub struct Request {
     /// The end of the range, and the moment of the rows. By default the cursor, or the end of a manual script if the
     /// run has ended with nothing but retries of clients.
     pub to: Option<Moment>,
-    /// Whether the axis gives each event the space that it needs. By default it shows [rounds](Options::rounds), or else
-    /// does so unless an axis of time is as legible.
+    /// Whether the axis shows steps, which gives each event the space that it needs, or time. By default it shows
+    /// [rounds](Options::rounds) if they fit, then time if that is legible, and otherwise steps.
     pub steps: Option<bool>,
     /// By default the scenario's title. An empty one leaves the title to the caption of the host document.
     pub title: Option<String>,
@@ -136,28 +148,28 @@ pub struct Request {
 }
 
 impl Request {
-    /// Returns whether the default axis is never one of time. Hardly any time passes under a manual scheduler.
+    /// Returns whether a time axis is ruled out as the default. Hardly any time passes under a manual scheduler.
     #[doc(hidden)]
     pub fn steps_by_default(session: &Session) -> bool {
         session.scenario().network.scheduler == Scheduler::Manual
     }
 
-    /// Returns the kind of figure that it asks for.
+    /// Returns the requested kind of figure, or the default.
     pub fn kind(&self) -> Kind {
         self.kind.unwrap_or(if self.from.is_some() || self.steps.is_some() { Kind::Spacetime } else { Kind::Rows })
     }
 }
 
-/// A run at the moment of a figure.
+/// A figure of a run, which is drawn on first use.
 pub struct Figure<'a> {
-    given: &'a Session,
-    /// The same run, if the figure needs another cursor or a trace that `given` does not keep.
+    original: &'a Session,
+    /// The same run, if the figure needs another cursor or a trace that `original` does not keep.
     replayed: Option<Session>,
     /// The time of the figure, µs.
     shown: u64,
     request: Request,
     options: Options,
-    /// Whether it names the rule that a broken variant skips.
+    /// Whether the figure names the rule that a deliberately broken protocol variant skips.
     #[doc(hidden)]
     pub names_rule: bool,
     /// Whether the end in `request` is [that of the script](end_of_script), and not the author's choice.
@@ -171,26 +183,29 @@ pub struct Figure<'a> {
     drawn: OnceCell<(Document, Vec<String>)>,
 }
 
-/// The range of a diagram. Finding it takes its beats, so that is done once for all formats.
+/// The range of a diagram. It is cached for all output formats, because finding it requires narrating the run.
 struct DiagramRange {
     extent: Extent,
     /// The run at the end of the scenario's point, if that is the range.
-    at_point: Option<Session>,
-    /// The diagram with the default options, if the search has drawn it.
+    demonstration_end: Option<Session>,
+    /// The diagram with the default options, if it was already drawn while searching for the range.
     default: Option<Sheet>,
 }
 
 impl<'a> Figure<'a> {
-    /// Prepares a figure of `session`, whose cursor stays where it is. `shown` is the time on the page, µs. An error is one
-    /// sentence.
+    /// Prepares a figure of `session` without moving its cursor. `shown` is the simulated time on the page, µs. Returns
+    /// a message for the user if the request is invalid.
     pub fn of(session: &'a Session, shown: u64, request: &Request) -> Result<Figure<'a>, String> {
         Figure::with(session, shown, request, &Options::default())
     }
 
     /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
     pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
-        let kind = (options.storyboard || options.best).then_some(Kind::Spacetime).or(request.kind);
-        let kind = kind.or(options.ask_for_spacetime().then_some(Kind::Spacetime));
+        let kind = if options.storyboard || options.best || (request.kind.is_none() && options.ask_for_spacetime()) {
+            Some(Kind::Spacetime)
+        } else {
+            request.kind
+        };
         let script_end = end_of_script(session.world(), request);
         let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
         if request.kind() == Kind::Rows && options.ask_for_spacetime() {
@@ -210,18 +225,17 @@ impl<'a> Figure<'a> {
         }
         let kinds = options.kinds(session.scenario().protocol)?;
         if request.kind() == Kind::Rows && request.from.is_some() {
-            return Err(words::ROWS_HAVE_NO_STRETCH.to_owned());
+            return Err(words::ROWS_HAVE_NO_START.to_owned());
         }
         if request.columns.is_some_and(|columns| !(COLUMNS.0..=COLUMNS.1).contains(&columns)) {
             return Err(format!("a row has room for {} to {} columns", COLUMNS.0, COLUMNS.1));
         }
         let world = session.world();
-        let untraced = world.trace().events.len() < world.events() as usize;
-        let (Request { from, to, .. }, options) =
-            (request.clone(), Options { whole_point: options.whole_point || options.best, ..options.clone() });
-        let (range, episodes, drawn) = Default::default();
+        let lacks_trace = world.trace().events.len() < world.events() as usize;
+        let Request { from, to, .. } = request;
+        let options = Options { whole_point: options.whole_point || options.best, ..options.clone() };
         let mut figure = Figure {
-            given: session,
+            original: session,
             replayed: None,
             shown,
             request,
@@ -229,14 +243,15 @@ impl<'a> Figure<'a> {
             names_rule: true,
             ends_with_script: script_end.is_some(),
             kinds,
-            range,
+            range: OnceCell::new(),
             storyboard: None,
-            episodes,
-            drawn,
+            episodes: OnceCell::new(),
+            drawn: OnceCell::new(),
         };
-        if let Some(to) = to.or(untraced.then_some(Moment::Event(world.events()))) {
+        if let Some(to) = to.or(lacks_trace.then_some(Moment::Event(world.events()))) {
             let (replayed, shown) = replay(session, to)?;
-            (figure.replayed, figure.shown) = (Some(replayed), shown);
+            figure.replayed = Some(replayed);
+            figure.shown = shown;
         }
         if figure.options.episode.is_some_and(|number| !(1..=figure.episodes().all.len()).contains(&number)) {
             return Err(words::no_such_episode(figure.episodes().all.len()));
@@ -255,37 +270,39 @@ impl<'a> Figure<'a> {
         svg::write(&self.drawn().0)
     }
 
-    /// Returns what the author should know about the SVG document, as sentences. The figure itself says none of it.
+    /// Returns warnings and hints for the author. They do not appear in the figure.
     pub fn advice(&self) -> &[String] {
         &self.drawn().1
     }
 
     fn drawn(&self) -> &(Document, Vec<String>) {
         self.drawn.get_or_init(|| {
-            let (Request { columns, perspective, .. }, session) = (&self.request, self.session());
-            // The ways to draw the figure, each with its advice. Only a slide needs more than the first.
+            let Request { columns, perspective, .. } = &self.request;
+            let session = self.session();
+            // Alternative layouts, each with its advice. Only a slide tries more than the first.
             let drafts: Box<dyn Iterator<Item = (Sheet, Vec<String>)>> = match self.request.kind() {
-                _ if let Some(board) = &self.storyboard => {
-                    Box::new(self.options.widths_mm().map(|width| (board.draw(width), Vec::new())))
+                _ if let Some(storyboard) = &self.storyboard => {
+                    Box::new(self.options.widths_mm().map(|width| (storyboard.draw(width), Vec::new())))
                 }
                 Kind::Rows => {
                     let usual = match columns {
                         Some(columns) => rows::draw(session, self.shown, *columns, *perspective),
                         None => rows::draw_legibly(session, self.shown, *perspective),
                     };
-                    let lower = once_with(|| rows::steady::drafts(session, self.shown, *columns, *perspective));
-                    Box::new(once(usual).chain(lower.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
+                    let compact = once_with(|| rows::steady::drafts(session, self.shown, *columns, *perspective));
+                    Box::new(once(usual).chain(compact.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
                 }
                 Kind::Spacetime => Box::new(self.options.widths_mm().map(|width| self.spacetime(width))),
             };
             let drafts = drafts.map(|(sheet, mut advice)| {
-                if self.ends_with_script && (self.request.kind() == Kind::Rows || self.point().is_none()) {
+                if self.ends_with_script && (self.request.kind() == Kind::Rows || self.demonstrated_events().is_none())
+                {
                     advice.push(words::ENDS_WITH_SCRIPT.to_owned());
                 }
                 (Sheet { bare: self.options.bare, ..sheet }, advice)
             });
-            let title = match self.opening_elsewhere() {
-                Some(_) => words::moment_of(session.world(), self.shown, self.title()),
+            let title = match self.other_opening_time() {
+                Some(_) => words::moment_title(session.world(), self.shown, self.title()),
                 None => self
                     .title_of_storyboard()
                     .or_else(|| self.title_of_episode())
@@ -310,18 +327,24 @@ impl<'a> Figure<'a> {
         Some((documents.pop()?, advice))
     }
 
-    /// Returns the time at which the scenario opens, µs, if the rows show another moment under its title, which may describe
-    /// that opening.
-    fn opening_elsewhere(&self) -> Option<u64> {
-        let titled = self.request.kind() == Kind::Rows && self.request.title.is_none() && !self.title().is_empty();
-        self.session().scenario().opens_at_us.filter(|at| titled && *at != self.shown)
+    /// Returns the time at which the scenario opens, µs, if the rows show a different moment under the scenario's
+    /// title. The title may then mislead, because it may describe the opening.
+    fn other_opening_time(&self) -> Option<u64> {
+        let uses_scenario_title =
+            self.request.kind() == Kind::Rows && self.request.title.is_none() && !self.title().is_empty();
+        if !uses_scenario_title {
+            return None;
+        }
+        self.session().scenario().opens_at_us.filter(|at| *at != self.shown)
     }
 
-    /// Says how to get the opening, if the rows show the end only because no moment was chosen. A violation is the point itself.
+    /// Explains how to show the scenario's opening, if the rows show the end of the run only because no moment was
+    /// chosen. A run that ends in a violation needs no such hint, since the violation is what it demonstrates.
     fn advice_on_rows(&self) -> Vec<String> {
         let world = self.session().world();
-        let unchosen = self.request.to.is_none() && world.ended().is_some() && world.monitor().violated().is_none();
-        if unchosen { Vec::from_iter(self.opening_elsewhere().map(words::opens_at)) } else { Vec::new() }
+        let shows_end_by_default =
+            self.request.to.is_none() && world.ended().is_some() && world.monitor().violated().is_none();
+        if shows_end_by_default { Vec::from_iter(self.other_opening_time().map(words::opens_at)) } else { Vec::new() }
     }
 
     /// Returns the space–time diagram for a `width` in mm, and the advice.
@@ -330,49 +353,55 @@ impl<'a> Figure<'a> {
         if let Some(index) = self.episode() {
             return self.draw_episode(index, width);
         }
-        if let Some(drawn) = self.in_rounds(width) {
+        if let Some(drawn) = self.draw_in_rounds(width) {
             return (drawn.sheet, drawn.advice);
         }
         let Options { messages, heartbeats, bare, rounds, .. } = &self.options;
-        let is_default = steps.is_none() && width == WIDTH_MM.2 && messages.is_none() && heartbeats.is_none() && !bare;
+        let is_default =
+            steps.is_none() && width == DEFAULT_WIDTH_MM && messages.is_none() && heartbeats.is_none() && !bare;
         let (sheet, mut advice) = match &self.range().default {
             Some(sheet) if is_default => (sheet.clone(), Vec::new()),
             _ => self.with_excerpt(false, |world, excerpt| spacetime::draw(world, excerpt, steps, width)),
         };
-        advice.extend(rounds.then(|| words::NO_ROUNDS.to_owned()));
+        if *rounds {
+            advice.push(words::NO_ROUNDS.to_owned());
+        }
         (sheet, advice)
     }
 
-    /// Returns the diagram on the axis of rounds, if that is asked for, or is the default and the clearest.
-    fn in_rounds(&self, width: u64) -> Option<Drawn> {
-        let (Request { from, to, steps, .. }, options) = (&self.request, &self.options);
-        let is_open = from.is_none() && steps.is_none() && options.heartbeats != Some(true);
-        if !options.rounds && (!is_open || self.session().scenario().nodes > MOST_NODES) {
+    /// Draws the diagram with one column per round of messages, if the options ask for that, or if they allow it and
+    /// the result is clear.
+    fn draw_in_rounds(&self, width: u64) -> Option<Drawn> {
+        let Request { from, to, steps, .. } = &self.request;
+        let options = &self.options;
+        let allows_rounds = from.is_none() && steps.is_none() && options.heartbeats != Some(true);
+        if !options.rounds && (!allows_rounds || self.session().scenario().nodes > MOST_NODES) {
             return None;
         }
-        let usual = Options::default();
+        let default_options = Options::default();
         let draw = |session: &Session, extent: &Extent, is_forced: bool| {
-            // The author's options do not change the range, so a bare figure shows the same one as its solution.
-            let plain = Filter { options: &usual, kinds: None, heartbeats: false };
+            // Choose the range with the default options, so that an exam figure covers the same range as its solution.
+            let default_filter = Filter { options: &default_options, kinds: None, heartbeats: false };
             let fits = |drawn: &Drawn| is_forced || drawn.is_clear;
-            let drawn = spacetime::rounds::draw(session, extent, &plain, to.is_none(), WIDTH_MM.2).filter(fits);
-            if *options == usual || drawn.is_none() && !is_forced {
+            let drawn =
+                spacetime::rounds::draw(session, extent, &default_filter, to.is_none(), DEFAULT_WIDTH_MM).filter(fits);
+            if *options == default_options || drawn.is_none() && !is_forced {
                 return drawn;
             }
             let filter = Filter { options, kinds: self.kinds.as_deref(), heartbeats: false };
             spacetime::rounds::draw(session, extent, &filter, to.is_none(), width)
         };
-        let whole_point = self.point().and_then(|point| {
-            let (session, _) = replay(self.given, Moment::Event(point.end)).ok()?;
+        let whole_point = self.demonstrated_events().and_then(|point| {
+            let (session, _) = replay(self.original, Moment::Event(point.end)).ok()?;
             draw(&session, &point::whole(&session, point.start), false)
         });
         whole_point.or_else(|| {
-            let DiagramRange { extent, at_point, .. } = self.range();
-            draw(at_point.as_ref().unwrap_or(self.session()), extent, options.rounds)
+            let DiagramRange { extent, demonstration_end, .. } = self.range();
+            draw(demonstration_end.as_ref().unwrap_or(self.session()), extent, options.rounds)
         })
     }
 
-    /// Returns the range as a sequence diagram in Mermaid's syntax. An error is one sentence.
+    /// Returns the range as a Mermaid sequence diagram. Fails for the rows, a storyboard or too long a range.
     pub fn mermaid(&self) -> Result<String, String> {
         if self.request.kind == Some(Kind::Rows) || self.options.storyboard {
             return Err(words::ROWS_HAVE_NO_MERMAID.to_owned());
@@ -382,51 +411,55 @@ impl<'a> Figure<'a> {
     }
 
     fn session(&self) -> &Session {
-        self.replayed.as_ref().unwrap_or(self.given)
+        self.replayed.as_ref().unwrap_or(self.original)
     }
 
     fn title(&self) -> &str {
-        let own = if self.options.bare { "" } else { &self.session().scenario().title };
-        self.request.title.as_deref().unwrap_or(own).trim()
+        let scenario_title = if self.options.bare { "" } else { &self.session().scenario().title };
+        self.request.title.as_deref().unwrap_or(scenario_title).trim()
     }
 
-    /// Returns the events of the scenario's point, if they are the range. They are unless the author or the visitor has
+    /// Returns the events that the scenario demonstrates, if they are the figure's range. They are not if the user has
     /// chosen a moment or changed the run.
-    fn point(&self) -> Option<Range<u32>> {
-        let (session, world) = (self.session(), self.session().world());
+    fn demonstrated_events(&self) -> Option<Range<u32>> {
+        let session = self.session();
+        let world = session.world();
         let is_end_chosen = self.request.to.is_some() && !self.ends_with_script;
-        let chosen = self.request.from.is_some() || is_end_chosen || !session.interventions().is_empty();
-        let point = (!chosen && session.scenario().opens_at_us.is_some()).then(|| beats::point(session))?;
+        let is_customised = self.request.from.is_some() || is_end_chosen || !session.interventions().is_empty();
+        if is_customised || session.scenario().opens_at_us.is_none() {
+            return None;
+        }
+        let point = beats::point(session);
         let until = if self.options.whole_point { point.end } else { point.start };
-        (!point.is_empty() && (world.events() <= until || world.ended().is_some() || self.ends_with_script))
-            .then_some(point)
+        let is_default_moment = world.events() <= until || world.ended().is_some() || self.ends_with_script;
+        (!point.is_empty() && is_default_moment).then_some(point)
     }
 
     fn range(&self) -> &DiagramRange {
         self.range.get_or_init(|| {
-            if let Some(point) = self.point()
-                && let Ok((session, _)) = replay(self.given, Moment::Event(point.end))
+            if let Some(point) = self.demonstrated_events()
+                && let Ok((session, _)) = replay(self.original, Moment::Event(point.end))
             {
                 let (extent, default) = point::extent(&session, point.start);
-                return DiagramRange { extent, at_point: Some(session), default };
+                return DiagramRange { extent, demonstration_end: Some(session), default };
             }
-            let recent = Beginning::Recent { end_chosen: self.request.to.is_some() };
+            let recent = Beginning::Recent { has_explicit_end: self.request.to.is_some() };
             let extent = Extent::of(self.session(), self.request.from.map_or(recent, Beginning::Chosen), self.shown);
-            DiagramRange { extent, at_point: None, default: None }
+            DiagramRange { extent, demonstration_end: None, default: None }
         })
     }
 
-    /// Returns what `write` makes of the range. `heartbeats`: whether it has them unless the options say otherwise.
+    /// Calls `write` with the excerpt of the range. `heartbeats` says whether it includes heartbeats by default.
     fn with_excerpt<T>(&self, heartbeats: bool, write: impl FnOnce(&World, &Excerpt) -> T) -> T {
         if let Some(index) = self.episode() {
             return write(self.episodes().world(), &self.excerpt_of(index).0);
         }
-        let DiagramRange { extent, at_point, .. } = self.range();
+        let DiagramRange { extent, demonstration_end, .. } = self.range();
         let (session, shown) =
-            at_point.as_ref().map_or((self.session(), self.shown), |point| (point, point.world().now()));
+            demonstration_end.as_ref().map_or((self.session(), self.shown), |point| (point, point.world().now()));
         let filter = Filter { options: &self.options, kinds: self.kinds.as_deref(), heartbeats };
         let mut excerpt = Excerpt::of(session, extent, shown, &filter);
-        if !extent.closes || excerpt.crowded || self.options.heartbeats == Some(true) {
+        if !extent.adds_causes || excerpt.is_crowded || self.options.heartbeats == Some(true) {
             return write(session.world(), &excerpt);
         }
         let (world, _) = excerpt.close(session, &extent.beats, &filter, self.request.to.is_none());
@@ -436,7 +469,10 @@ impl<'a> Figure<'a> {
 
 /// Returns the end of a manual script, if only retries of clients follow it and `request` does not ask for them.
 fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
-    let end = world.events_before_final_retries().filter(|_| request.to.is_none())?;
+    if request.to.is_some() {
+        return None;
+    }
+    let end = world.events_before_final_retries()?;
     let begins_earlier = match request.from {
         Some(Moment::Event(from)) => from < end,
         Some(Moment::Time(from)) => from <= world.trace().events.get(end as usize - 1).map_or(0, |last| last.at),

@@ -1,4 +1,7 @@
-//! The figure of one episode: which one it is, its title, its axis, and the advice on the others.
+//! The methods of [`Figure`] that select, title and draw the space–time diagram of one episode.
+//!
+//! An *episode* is a self-contained part of a run, such as one election or the replication of one command. The figure's
+//! *advice* (hints for its author) lists other episodes to choose from.
 
 use super::episode::Episodes;
 use super::excerpt::{Excerpt, Filter};
@@ -8,8 +11,7 @@ use crate::spacetime::columns::{Exchange, MOST_NODES};
 use crate::spacetime::episodes::Topic;
 use consensus_stage::english::upper;
 
-/// The most other episodes that the advice lists.
-const LISTED: usize = 8;
+const MAX_LISTED_EPISODES: usize = 8;
 
 /// Returns the names of the episodes up to the end of a figure.
 #[doc(hidden)]
@@ -22,28 +24,35 @@ impl Figure<'_> {
         self.episodes.get_or_init(|| Episodes::of(self.session(), self.request.to.is_some()))
     }
 
-    /// Returns the index of the episode that a diagram shows. It shows none if it has a beginning, a scenario's point or all
-    /// heartbeats.
+    /// Returns the index of the episode to show. Returns `None` if the diagram has an explicit start, includes all
+    /// heartbeats, or shows the events that its scenario was written to demonstrate.
     pub(super) fn episode(&self) -> Option<usize> {
         let world = self.session().world();
         match self.options.episode {
             Some(number) => Some(number - 1),
             None if self.request.from.is_some() || self.options.heartbeats == Some(true) => None,
-            // A visitor's own run has no title, and no point that an author has chosen.
-            None if (!world.scenario().title.is_empty() || world.ended().is_some()) && self.point().is_some() => None,
+            // An untitled run is the user's own, so it was not written to demonstrate anything.
+            None if (!world.scenario().title.is_empty() || world.ended().is_some())
+                && self.demonstrated_events().is_some() =>
+            {
+                None
+            }
             None => self.episodes().default,
         }
     }
 
-    /// Returns the name of the episode, unless the figure has another title or must not tell the outcome.
+    /// Returns a title that names the episode, unless the figure has another title or must hide the outcome.
     pub(super) fn title_of_episode(&self) -> Option<String> {
-        let is_open = self.request.kind() == Kind::Spacetime && self.request.title.is_none() && !self.options.bare;
-        let index = (is_open && self.storyboard.is_none()).then(|| self.episode())??;
+        let needs_title = self.request.kind() == Kind::Spacetime && self.request.title.is_none() && !self.options.bare;
+        if !needs_title || self.storyboard.is_some() {
+            return None;
+        }
+        let index = self.episode()?;
         let episode = &self.episodes().all[index];
         match (self.title(), episode.topic) {
             (_, Topic::Script) => None,
             ("", _) => Some(upper(&episode.name)),
-            (title, _) => Some(words::episode_of(title, &episode.name)),
+            (title, _) => Some(words::episode_title(title, &episode.name)),
         }
     }
 
@@ -52,19 +61,25 @@ impl Figure<'_> {
         self.episodes().excerpt(self.session(), index, &filter)
     }
 
-    /// Returns the diagram of an episode, and the advice.
+    /// Draws an episode `width` mm wide, with one column per round of messages if possible. Also returns the advice.
     pub(super) fn draw_episode(&self, index: usize, width: u64) -> (Sheet, Vec<String>) {
-        let (world, steps) = (self.episodes().world(), self.request.steps);
-        let in_rounds = (self.options.rounds || steps.is_none() && world.scenario().nodes <= MOST_NODES).then(|| {
+        let world = self.episodes().world();
+        let steps = self.request.steps;
+        let prefers_rounds = self.options.rounds || (steps.is_none() && world.scenario().nodes <= MOST_NODES);
+        let in_rounds = if prefers_rounds {
             let (excerpt, exchange) = self.excerpt_of(index);
             spacetime::rounds::draw_episode(world, excerpt, exchange, width)
-        });
-        let (sheet, mut advice) = match in_rounds.flatten() {
+        } else {
+            None
+        };
+        let (sheet, mut advice) = match in_rounds {
             Some(drawn) => (drawn.sheet, drawn.advice),
             None => {
                 let mut excerpt = self.excerpt_of(index).0;
                 excerpt.limit_messages();
-                excerpt.advice.extend(self.options.rounds.then(|| words::NO_ROUNDS.to_owned()));
+                if self.options.rounds {
+                    excerpt.advice.push(words::NO_ROUNDS.to_owned());
+                }
                 spacetime::draw(world, &excerpt, steps, width)
             }
         };
@@ -72,23 +87,22 @@ impl Figure<'_> {
         (sheet, advice)
     }
 
-    /// Returns the advice on a diagram without the list of other episodes.
+    /// Returns the advice without the list of other episodes, for a dialog that already has a menu of them.
     #[doc(hidden)]
     pub fn advice_beside_menu(&self) -> String {
         let advice = self.advice().join(" ");
-        let Some((shown, list)) = self.episode().and_then(|shown| Some((shown, self.advice_on_episodes(shown)?)))
-        else {
-            return advice;
-        };
+        let Some(shown) = self.episode() else { return advice };
+        let Some(list) = self.advice_on_episodes(shown) else { return advice };
         advice.replace(&list, &words::this_episode(shown + 1, self.episodes().all.len()))
     }
 
-    /// Lists other episodes: elections first, then those that are near the one that is `shown`.
+    /// Lists other episodes. If there are too many, it prefers elections to commands, and then those nearest to
+    /// `shown`.
     fn advice_on_episodes(&self, shown: usize) -> Option<String> {
         let all = &self.episodes().all;
         let mut others: Vec<usize> = (0..all.len()).filter(|index| *index != shown).collect();
         others.sort_by_key(|index| (matches!(all[*index].topic, Topic::Command(_)), index.abs_diff(shown)));
-        others.truncate(LISTED);
+        others.truncate(MAX_LISTED_EPISODES);
         others.sort();
         let others = Vec::from_iter(others.into_iter().map(|index| (index + 1, all[index].name.as_str())));
         (!others.is_empty()).then(|| words::other_episodes(shown + 1, all.len(), &others))

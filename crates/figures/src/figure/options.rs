@@ -1,13 +1,14 @@
-//! The choices for a figure beyond those of a [`Request`](super::Request).
+//! The options for a figure, in addition to the basic ones in a [`Request`](super::Request).
 
 use super::{slide, words};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::scenario::Recording;
 
-/// The least, the greatest and the default width of a space–time diagram, mm.
+/// The minimum, maximum and default width of a space–time diagram, mm.
 pub const WIDTH_MM: (u64, u64, u64) = (80, 400, 160);
+pub(super) const DEFAULT_WIDTH_MM: u64 = WIDTH_MM.2;
 
-/// What a space–time diagram shows, and how wide it is. Each choice has a default.
+/// What a figure shows, and its size. Every option has a default.
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Options {
@@ -16,44 +17,52 @@ pub struct Options {
     /// Whether heartbeats and their replies are drawn. By default only if their own kind is among `messages`, and in a
     /// Mermaid diagram whose beginning is given.
     pub heartbeats: Option<bool>,
-    /// The width on paper, mm; see [`WIDTH_MM`]. The letters keep their size.
+    /// The width on paper, mm; see [`WIDTH_MM`]. It does not affect the font size.
     pub width_mm: Option<u64>,
-    /// Whether to leave out all that reveals the outcome, as for an exam.
+    /// Whether to hide everything that reveals the outcome, for example in an exam.
     pub bare: bool,
-    /// Whether a scenario's point is the default range even while the cursor is in the middle of it. At the opening of a
-    /// scenario, a storyboard then tells it whole.
+    /// Whether the default range is all the events that the scenario demonstrates, even while the cursor is in the
+    /// middle of them. If the scenario has just been opened, a storyboard then covers it to its end.
     pub whole_point: bool,
-    /// Whether each column is one round of messages. By default it is, unless a beginning is given or the rounds do not fit.
+    /// Whether each column is one round of messages. By default it is, unless a beginning is given or the rounds do not
+    /// fit.
     pub rounds: bool,
-    /// Whether the figure is a storyboard, whatever the request's kind: the logs at two to six turning points. Of the other
-    /// choices, it has only the width and `whole_point`.
+    /// Whether to draw a storyboard, regardless of the request's kind: two to six panels that show the logs at turning
+    /// points. `width_mm` and `whole_point` apply to it, but the options for messages and axes do not.
     pub storyboard: bool,
-    /// Whether the figure is the one that tells the run best, whatever the request's kind: a storyboard if the run has faults and
-    /// no other choice needs a diagram, and otherwise the space–time diagram. It implies `whole_point`.
+    /// Whether to choose the kind of figure automatically, regardless of the request's kind: a storyboard if the run
+    /// has faults and no other option needs a diagram, and otherwise a space–time diagram. Implies `whole_point`.
     pub best: bool,
-    /// For a storyboard: a run with the same beginning, whose end becomes the last panel.
+    /// An alternative ending for a storyboard: a run with the same beginning, whose end becomes the last panel.
     pub otherwise: Option<Recording>,
-    /// Whether the figure fills a slide of 16:9, with type of at least 1/40 of its height. The advice says what was shortened
-    /// for that, or that the type is smaller. Any figure can be a slide.
+    /// Whether the figure fills a 16:9 slide, with a font size of at least 1/40 of its height. Any figure can be a
+    /// slide. The [advice](super::Figure::advice) reports if text was shortened or the font had to be smaller.
     pub slide: bool,
-    /// The number of the episode that is shown, from 1. By default it is the one that a violation or a fault has caused, or
-    /// else the last one. The [advice](super::Figure::advice) lists others.
+    /// The number of the episode to show, from 1. An episode is a self-contained part of the run, such as an election.
+    /// The default is the one that a violation or a fault has caused, or else the last one. The
+    /// [advice](super::Figure::advice) lists others.
     pub episode: Option<usize>,
 }
 
 impl Options {
-    /// Returns whether they make a choice that only a space–time diagram has.
+    /// Returns whether an option is set that applies only to a space–time diagram.
     pub(super) fn ask_for_spacetime(&self) -> bool {
-        let has_value = self.messages.is_some() || self.heartbeats.is_some() || self.width_mm.is_some();
-        has_value || self.episode.is_some() || self.bare || self.rounds
+        self.messages.is_some()
+            || self.heartbeats.is_some()
+            || self.width_mm.is_some()
+            || self.episode.is_some()
+            || self.bare
+            || self.rounds
     }
 
-    /// Returns the widths for which a figure that adapts to its width is drawn, mm, until one of them fits.
+    /// Returns the widths to try in order until the figure fits, mm.
     pub(super) fn widths_mm(&self) -> impl Iterator<Item = u64> + use<> {
-        if self.slide { slide::WIDTHS_MM.to_vec() } else { vec![self.width_mm.unwrap_or(WIDTH_MM.2)] }.into_iter()
+        let widths =
+            if self.slide { slide::WIDTHS_MM.to_vec() } else { vec![self.width_mm.unwrap_or(DEFAULT_WIDTH_MM)] };
+        widths.into_iter()
     }
 
-    /// Returns the indices of the chosen kinds among those of `protocol`. An error is one sentence.
+    /// Resolves the names in `messages` to indices into the message kinds of `protocol`. Fails on an unknown name.
     pub(super) fn kinds(&self, protocol: &AnyProtocol) -> Result<Option<Vec<u8>>, String> {
         let kinds = protocol.message_kinds();
         let index_of = |name: &String| {

@@ -1,4 +1,5 @@
-//! Adds shapes to a drawing at whole pixels. The rows and the sheet around a figure are laid out in integers.
+//! Helpers that add shapes to a drawing at integer coordinates, for the parts of a figure that are laid out in whole
+//! pixels.
 
 use crate::drawing::{Align, Drawing, Form, Ink, Path, Segment, Shape, Stroke, Style, Text};
 use consensus_stage::geometry::{Point, Rect};
@@ -7,8 +8,8 @@ use consensus_stage::text::Font;
 /// A point: x, and y downwards.
 pub type At = (i32, i32);
 
-/// The length and the width of an arrowhead.
-const HEAD: (f64, f64) = (8.0, 6.0);
+const ARROWHEAD_LENGTH: f64 = 8.0;
+const ARROWHEAD_WIDTH: f64 = 6.0;
 
 pub fn point((x, y): At) -> Point {
     Point { x: x.into(), y: y.into() }
@@ -29,13 +30,13 @@ pub fn rect(drawing: &mut Drawing, (x, y): At, (width, height): At, radius: i32,
     add(drawing, Form::Box(area, radius.into()), style);
 }
 
-pub fn circle(drawing: &mut Drawing, middle: At, radius: i32, style: Style) {
-    add(drawing, Form::Circle(point(middle), radius.into()), style);
+pub fn circle(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
+    add(drawing, Form::Circle(point(centre), radius.into()), style);
 }
 
 /// Draws a hexagon with a corner at the top. Its corners lie between pixels.
-pub fn hexagon(drawing: &mut Drawing, middle: At, radius: i32, style: Style) {
-    drawing.add(Form::Path(Path::hexagon(point(middle), radius.into())), style);
+pub fn hexagon(drawing: &mut Drawing, centre: At, radius: i32, style: Style) {
+    drawing.add(Form::Path(Path::hexagon(point(centre), radius.into())), style);
 }
 
 pub fn line(drawing: &mut Drawing, from: At, to: At, stroke: Stroke) {
@@ -46,26 +47,27 @@ pub fn path(drawing: &mut Drawing, start: At, segments: &[Segment], stroke: Stro
     add(drawing, Form::Path(Path { start: point(start), segments: segments.to_vec() }), Style::stroked(stroke));
 }
 
-pub fn cross(drawing: &mut Drawing, middle: At, arm: i32, stroke: Stroke) {
-    add(drawing, Form::Path(Path::cross(point(middle), arm.into())), Style::stroked(stroke));
+/// Draws an × that extends `arm` pixels from its centre along each axis.
+pub fn cross(drawing: &mut Drawing, centre: At, arm: i32, stroke: Stroke) {
+    add(drawing, Form::Path(Path::cross(point(centre), arm.into())), Style::stroked(stroke));
 }
 
 /// Draws the head of an arrow that comes from `from` and ends at `tip`. Its other corners lie between pixels.
 pub fn head(drawing: &mut Drawing, from: At, tip: At, ink: Ink) {
     let Point { x, y } = point((from.0 - tip.0, from.1 - tip.1));
     let length = (x * x + y * y).sqrt().max(1.0);
-    let head = Path::arrowhead(point(tip), Point { x: x / length, y: y / length }, HEAD.0, HEAD.1);
+    let head = Path::arrowhead(point(tip), Point { x: x / length, y: y / length }, ARROWHEAD_LENGTH, ARROWHEAD_WIDTH);
     drawing.add(Form::Path(head.closed()), Style::filled(ink));
 }
 
-/// Writes a text that begins at a point, which is at half its height.
-pub fn text(drawing: &mut Drawing, at: At, words: &str, font: Font, ink: Ink) {
-    write(drawing, Text::new(words, point(at), Align::Left, font), ink);
+/// Draws left-aligned text that is vertically centred on `at`.
+pub fn text(drawing: &mut Drawing, at: At, text: &str, font: Font, ink: Ink) {
+    write(drawing, Text::new(text, point(at), Align::Left, font), ink);
 }
 
-/// Writes a text around a point.
-pub fn centred(drawing: &mut Drawing, at: At, words: &str, font: Font, ink: Ink) {
-    write(drawing, Text::new(words, point(at), Align::Middle, font), ink);
+/// Draws text that is centred on `at`.
+pub fn centred(drawing: &mut Drawing, at: At, text: &str, font: Font, ink: Ink) {
+    write(drawing, Text::new(text, point(at), Align::Middle, font), ink);
 }
 
 fn write(drawing: &mut Drawing, text: Text, ink: Ink) {

@@ -1,4 +1,5 @@
-//! What all figures have around their drawing: title, caption, key, notes, and a description for screen readers.
+//! Surrounds a figure's drawing with its title, caption, legend (`key`) and notes, and builds its description for
+//! screen readers.
 
 use super::document::{Document, Size};
 use super::pixels;
@@ -13,29 +14,31 @@ use consensus_stage::state::violation::BrokenGuarantee;
 use consensus_stage::text::{BODY, BOLD, Font, SMALL, TITLE};
 
 const MARGIN: i32 = 14;
-/// The least width of the texts.
-const NARROWEST: i32 = 560;
+const MIN_TEXT_WIDTH: i32 = 560;
+const LEGEND_ROW_HEIGHT: i32 = 24;
+const LEGEND_ROW_HEIGHT_WITH_CELLS: i32 = 38;
 
-/// The pixels in a width of 160 mm. At this scale, the smallest font has a little more than 7 pt.
-const PER_160_MM: u64 = 700;
-/// The margin of a figure for a page, which has margins of its own.
+/// The print scale. It makes the smallest font slightly larger than 7 pt.
+const PIXELS_PER_160_MM: u64 = 700;
+/// The margin of a figure for print. It is small because the page has margins of its own.
 const PAGE_MARGIN: i32 = 2;
 
-/// Returns the width of the drawing in a figure of `width_mm`.
+/// Returns the width in pixels that is available to the drawing in a figure of `width_mm`.
 pub fn width_of(width_mm: u64) -> i32 {
-    (width_mm * PER_160_MM / 160) as i32 - 2 * PAGE_MARGIN
+    (width_mm * PIXELS_PER_160_MM / 160) as i32 - 2 * PAGE_MARGIN
 }
 
-/// The numbered sentences with which a drawing ends. A slide sets them in its own way.
+/// The numbered sentences at the bottom of a drawing. A slide removes them from the drawing and lays them out again.
 #[derive(Clone)]
 pub struct Numbered {
     pub sentences: Vec<String>,
-    /// The index of their first shape in the drawing, and the height at which they begin.
+    /// The index of their first shape in the drawing.
     pub first_shape: usize,
+    /// The y coordinate at which they begin.
     pub top: i32,
 }
 
-/// A drawing with its words.
+/// A drawing, and the text that is yet to be laid out around it.
 #[derive(Clone, Default)]
 pub struct Sheet {
     pub drawing: Drawing,
@@ -43,32 +46,37 @@ pub struct Sheet {
     pub height: i32,
     /// The width on paper, if the drawing is made for one; see [`width_of`].
     pub width_mm: Option<u64>,
-    /// Whether it says nothing about the run but what is drawn.
+    /// Whether to omit the text that identifies the run, for example in an exam.
     pub bare: bool,
     /// The moment or the range that it shows.
     pub when: String,
-    /// The symbols in the drawing, and what they mean.
+    /// The legend: the symbols in the drawing, and what they mean.
     pub key: Vec<(Symbol, String)>,
     pub numbered: Option<Numbered>,
-    /// The paragraphs below the key.
+    /// The paragraphs below the legend.
     pub notes: Vec<String>,
+    /// The violated property, if any.
     pub broken: Option<BrokenGuarantee>,
+    /// Whether more nodes are Byzantine than the protocol tolerates.
     pub has_too_many_liars: bool,
-    /// The drawing in words.
+    /// The drawing's content as text, for screen readers.
     pub description: String,
 }
 
 impl Sheet {
-    /// Says who lies, who hears which face, and whether the protocol tolerates that.
+    /// Adds a note that says which nodes are Byzantine, which nodes hear which of their two versions, and whether the
+    /// protocol tolerates that.
     pub fn name_liars(&mut self, world: &World) {
         let is_fact = |claim: &LiarClaim| !matches!(claim, LiarClaim::Replaced { .. } | LiarClaim::CannotFork { .. });
         let sentences: Vec<String> =
             LiarClaim::about(world).into_iter().filter(is_fact).map(|claim| claim.sentence()).collect();
-        self.notes.extend((!sentences.is_empty()).then(|| sentences.join(" ")));
+        if !sentences.is_empty() {
+            self.notes.push(sentences.join(" "));
+        }
         self.has_too_many_liars = world.too_many_liars().is_some();
     }
 
-    /// Adds a symbol to the key, unless its meaning is there already.
+    /// Adds a symbol to the legend, unless its meaning is there already.
     pub fn explain(&mut self, symbol: Symbol, meaning: &str) {
         if self.key.iter().all(|(_, known)| known != meaning) {
             self.key.push((symbol, meaning.to_owned()));
@@ -77,7 +85,7 @@ impl Sheet {
 
     /// Returns the height of a drawing for a page, mm.
     pub fn height_mm(&self) -> f64 {
-        f64::from(self.height) * 160.0 / PER_160_MM as f64
+        f64::from(self.height) * 160.0 / PIXELS_PER_160_MM as f64
     }
 
     /// Returns the sentence that names the run and the moment; empty if the sheet is bare.
@@ -85,15 +93,17 @@ impl Sheet {
         if self.bare { String::new() } else { format!("{}, {}.", words::run(world.scenario()), self.when) }
     }
 
-    /// Returns the rule that a broken variant skips; empty unless it `is_named`, or if the sheet is bare.
-    pub fn rule(&self, world: &World, is_named: bool) -> String {
-        let rule = if self.bare || !is_named { None } else { missing_rule(world.scenario()) };
+    /// Returns a note on the rule that a deliberately broken protocol variant skips. It is empty if the sheet is bare
+    /// or `names_rule` is false.
+    pub fn rule(&self, world: &World, names_rule: bool) -> String {
+        let rule = if self.bare || !names_rule { None } else { missing_rule(world.scenario()) };
         rule.map(|rule| [labels::LEFT_OUT, rule].concat()).unwrap_or_default()
     }
 
     /// Returns the whole figure. With `names_rule`, it names the rule that a broken variant skips.
     pub fn finish(self, world: &World, title: &str, names_rule: bool) -> Document {
-        let (caption, rule) = (self.caption(world), self.rule(world, names_rule));
+        let caption = self.caption(world);
+        let rule = self.rule(world, names_rule);
         self.under(title, &caption, &[rule])
     }
 
@@ -101,7 +111,7 @@ impl Sheet {
     pub fn under(self, title: &str, caption: &str, lead: &[String]) -> Document {
         let (margin, width, [heading, body, bold]) = match self.width_mm {
             Some(_) => (PAGE_MARGIN, self.width, [Font(15, true), SMALL, Font(SMALL.0, true)]),
-            None => (MARGIN, self.width.max(NARROWEST), [TITLE, BODY, BOLD]),
+            None => (MARGIN, self.width.max(MIN_TEXT_WIDTH), [TITLE, BODY, BOLD]),
         };
         let mut page = Page::new(margin, width);
         page.paragraph(title, heading, Ink::Text);
@@ -110,10 +120,11 @@ impl Sheet {
             page.paragraph(paragraph, body, Ink::Text);
         }
         page.drawing.append_group(self.drawing, pixels::point((margin, page.y + 6)));
-        page.said += &self.description;
+        page.description += &self.description;
         page.y += self.height + 12;
         let has_cells = self.key.iter().any(|(symbol, _)| matches!(symbol, Symbol::Cell(_)));
-        page.key(&self.key, BODY, (if has_cells { 38 } else { 24 }, HALF_CELL));
+        let row_height = if has_cells { LEGEND_ROW_HEIGHT_WITH_CELLS } else { LEGEND_ROW_HEIGHT };
+        page.key(&self.key, BODY, (row_height, HALF_CELL));
         if let Some(broken) = &self.broken {
             let (name, why) = words::broken(broken, self.has_too_many_liars);
             page.paragraph(&name, bold, Ink::Alarm);
@@ -126,7 +137,8 @@ impl Sheet {
         let mut drawing = Drawing::default();
         pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
         drawing.append(page.drawing);
-        let (size, description) = (self.width_mm.map_or(Size::Pixels, Size::Paper), page.said.trim_end().to_owned());
+        let size = self.width_mm.map_or(Size::Pixels, Size::Paper);
+        let description = page.description.trim_end().to_owned();
         Document { drawing, width, height, size, title: name(title, caption), description }
     }
 }
@@ -136,24 +148,25 @@ pub fn name(title: &str, caption: &str) -> String {
     [title, caption].into_iter().find(|text| !text.is_empty()).unwrap_or(words::BARE_TITLE).to_owned()
 }
 
-/// Returns a paragraph as a part of a description.
+/// Returns `text` with closing punctuation and a space, ready to be appended to a description.
 pub fn said(text: &str) -> String {
     [text, if text.ends_with(['.', '?', '!']) { " " } else { ". " }].concat()
 }
 
-/// The document, filled from top to bottom.
+/// An area that is filled with text from top to bottom.
 pub struct Page {
     pub drawing: Drawing,
     margin: i32,
+    /// The top of the free space.
     pub y: i32,
     width: i32,
-    /// All paragraphs so far.
-    said: String,
+    /// The text so far, for screen readers.
+    description: String,
 }
 
 impl Page {
     pub fn new(margin: i32, width: i32) -> Page {
-        Page { drawing: Drawing::default(), margin, y: margin, width, said: String::new() }
+        Page { drawing: Drawing::default(), margin, y: margin, width, description: String::new() }
     }
 
     pub fn paragraph(&mut self, text: &str, font: Font, ink: Ink) {
@@ -165,30 +178,32 @@ impl Page {
             self.y += font.0 + 4;
         }
         self.y += 4;
-        self.said += &said(text);
+        self.description += &said(text);
     }
 
-    /// Writes the key in rows of the height `row`. Its cells reach `half_cell` up and down.
-    pub fn key(&mut self, key: &[(Symbol, String)], font: Font, (row, half_cell): (i32, i32)) {
-        // The space between a symbol and its meaning, and before the next symbol.
-        let (mut x, (within, between)) = (0, if font == SMALL { (5, 14) } else { (10, 18) });
+    /// Draws the legend, wrapping it into rows. `half_cell` is half the height of a sample cell.
+    pub fn key(&mut self, key: &[(Symbol, String)], font: Font, (row_height, half_cell): (i32, i32)) {
+        let (label_gap, entry_gap) = if font == SMALL { (5, 14) } else { (10, 18) };
+        let mut x = 0;
         for (symbol, meaning) in key {
-            let (own, width) = (symbol.width(), symbol.width() + within + font.width(meaning));
+            let symbol_width = symbol.width();
+            let width = symbol_width + label_gap + font.width(meaning);
             if x > 0 && x + width > self.width {
-                (x, self.y) = (0, self.y + row);
+                x = 0;
+                self.y += row_height;
             }
-            symbol.draw(&mut self.drawing, (self.margin + x, self.y + row / 2), own, half_cell);
+            symbol.draw(&mut self.drawing, (self.margin + x, self.y + row_height / 2), symbol_width, half_cell);
             pixels::text(
                 &mut self.drawing,
-                (self.margin + x + own + within, self.y + row / 2),
+                (self.margin + x + symbol_width + label_gap, self.y + row_height / 2),
                 meaning,
                 font,
                 Ink::Soft,
             );
-            x += width + between;
+            x += width + entry_gap;
         }
         if x > 0 {
-            self.y += row + 6;
+            self.y += row_height + 6;
         }
     }
 }

@@ -1,18 +1,19 @@
-//! Sets sheets on slides of 16:9.
+//! Lays out figures on 16:9 slides. The input is a [`Sheet`]: a drawing with its legend and notes.
 //!
 //! ```text
-//! title, and the sentence of a beat
+//! title, and lead paragraphs
 //!             the drawing
-//! key
+//! legend
 //! numbered sentences, broken guarantee, notes
 //! caption                              page
 //! ```
 //!
-//! Fonts have their usual sizes in pixels, so the slide with the fewest pixels has the largest type. A slide grows until
-//! all fits, but stops where its type is about to become [illegible](LEAST_TYPE). It then shortens the numbered sentences
-//! and leaves out the last notes. If that is not enough, it grows further. The advice reports each of these steps.
+//! Font sizes are fixed in pixels and the slide is scaled to the screen, so fewer pixels mean larger text. A slide
+//! grows until everything fits, but stops before its text becomes [illegible](LEAST_TYPE). It then shortens the
+//! numbered sentences and omits the last notes. If that is not enough, it grows further. Each of these compromises is
+//! reported in the *advice*, a list of warnings for the author.
 //!
-//! Slides that are set together have one size, and each part has the same place on all of them.
+//! The slides of a series share one size and one layout.
 
 use super::document::{Document, Size};
 use super::sheet::{self, Page, Sheet};
@@ -21,58 +22,61 @@ use crate::drawing::{Drawing, Ink, Style};
 use consensus_engine::simulation::World;
 use consensus_stage::text::{self, BOLD, Font, SMALL, TITLE};
 
-/// A slide is at most this many times as high as its smallest type. That is 13.5 pt on a slide of PowerPoint.
+/// The maximum ratio of a slide's height to its smallest font size. It corresponds to 13.5 pt in PowerPoint.
 pub const LEAST_TYPE: i32 = 40;
-/// The widths for which a figure on a slide is tried, mm. The first is the greatest one that is legible.
+/// The figure widths to try, mm. The first is the largest that is legible.
 pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
-/// The greatest width of a drawing on a legible slide.
-pub const WIDTH: i32 = 16 * LEGIBLE - 2 * MARGIN;
-/// The width of a drawing on a slide with the largest type.
-pub const LEAST_WIDTH: i32 = 16 * LEAST_UNIT - 2 * MARGIN;
+/// The maximum width of a drawing on a legible slide.
+pub const WIDTH: i32 = 16 * MAX_LEGIBLE_UNIT - 2 * MARGIN;
+/// The width of a drawing on a slide with the largest text.
+pub const LEAST_WIDTH: i32 = 16 * MIN_UNIT - 2 * MARGIN;
 
-/// A slide has 16 by 9 *units*. These are the least unit, the greatest legible one, and the least step between two, px.
-const LEAST_UNIT: i32 = 40;
-const LEGIBLE: i32 = SMALL.0 * LEAST_TYPE / 9;
-const STEP: i32 = 2;
+/// A slide measures 16 by 9 *units*. This is the smallest unit, px.
+const MIN_UNIT: i32 = 40;
+const MAX_LEGIBLE_UNIT: i32 = SMALL.0 * LEAST_TYPE / 9;
+const MIN_UNIT_STEP: i32 = 2;
 const MARGIN: i32 = 10;
-/// The space above and below the drawing, and the height of the caption.
+/// The space above and below the drawing.
 const GAP: i32 = 4;
-const CAPTION: i32 = 12;
-const LEAD: Font = Font(14, false);
-/// The most lines in that font below the title of a [whole](Slide::whole) slide.
-const LEAD_LINES: usize = 5;
-/// The height of a row of the key, and half the height of its cells.
-const KEY: (i32, i32) = (22, 9);
-/// The lines of notes that are never left out. The first notes say what the drawing lacks.
-const KEPT_LINES: usize = 2;
-/// The height of a line of notes or of numbered sentences, and the space for a number.
-const LINE: i32 = SMALL.0 + 4;
-const NUMBER: i32 = 22;
+const CAPTION_HEIGHT: i32 = 12;
+const LEAD_FONT: Font = Font(14, false);
+/// On a [whole](Slide::whole) slide, a lead with more lines than this gets a smaller font.
+const MAX_LEAD_LINES: usize = 5;
+const LEGEND_ROW_HEIGHT: i32 = 22;
+const LEGEND_HALF_CELL: i32 = 9;
+/// This many lines of notes are always kept, because the first notes say what the drawing omits.
+const MIN_NOTE_LINES: usize = 2;
+const LINE_HEIGHT: i32 = SMALL.0 + 4;
+/// The space for the circled number before a sentence.
+const NUMBER_WIDTH: i32 = 22;
+const NUMBER_RADIUS: i32 = 8;
+const MAX_TEXT_COLUMNS: usize = 3;
 
-/// A sheet with the words of its slide.
+/// The content of one slide.
 pub struct Slide {
     pub title: String,
     /// The paragraphs below the title.
     pub lead: Vec<String>,
     pub caption: String,
-    /// Its place in a series, as in "3 / 12".
+    /// The page number, as in "3 / 12".
     pub page: String,
     sheet: Sheet,
     /// The name of the broken guarantee.
     broken: String,
     /// The sentences of the notes, the most important one first.
     notes: Vec<String>,
-    /// Whether it shows all its words. A long lead then gets smaller type, and no note is left out.
-    is_whole: bool,
-    /// What the author can do if the type is too small.
+    /// Whether no note may be omitted. A long lead then gets a smaller font.
+    keeps_all_text: bool,
+    /// What the author can do if the text is too small.
     remedy: &'static str,
 }
 
-/// How much of its text a slide shows below the key.
+/// How much of its text a slide shows below the legend.
 #[derive(Clone, Copy)]
-struct Amount {
-    /// Whether each number has only its first sentence.
+struct TextAmount {
+    /// Whether each numbered item is cut to its first sentence.
     brief: bool,
+    /// The number of notes that are shown.
     notes: usize,
 }
 
@@ -88,68 +92,90 @@ impl Slide {
         let rule = sheet.rule(world, names_rule);
         let paragraphs = sheet.notes.iter().chain([&why, &rule]);
         let notes = paragraphs.flat_map(|paragraph| sentences(paragraph)).map(str::to_owned).collect();
-        let (title, caption) = (title.to_owned(), sheet.caption(world));
-        let remedy = words::larger_type(sheet.width_mm.is_some());
-        Slide { title, lead: Vec::new(), caption, page: String::new(), sheet, broken, notes, is_whole: false, remedy }
+        let title = title.to_owned();
+        let caption = sheet.caption(world);
+        let remedy = words::small_font_remedy(sheet.width_mm.is_some());
+        Slide {
+            title,
+            lead: Vec::new(),
+            caption,
+            page: String::new(),
+            sheet,
+            broken,
+            notes,
+            keeps_all_text: false,
+            remedy,
+        }
     }
 
-    /// Returns a slide that leaves out none of its words. `remedy` is the advice if its type is too small.
+    /// Returns a slide that omits none of its text. `remedy` is the advice to give if the text gets too small.
     pub fn whole(sheet: Sheet, title: &str, lead: &[String], remedy: &'static str) -> Slide {
-        let (title, lead, notes) = (title.to_owned(), lead.to_vec(), sheet.notes.clone());
-        let [caption, page, broken] = Default::default();
-        Slide { title, lead, caption, page, sheet, broken, notes, is_whole: true, remedy }
+        let notes = sheet.notes.clone();
+        Slide {
+            title: title.to_owned(),
+            lead: lead.to_vec(),
+            caption: String::new(),
+            page: String::new(),
+            sheet,
+            broken: String::new(),
+            notes,
+            keeps_all_text: true,
+            remedy,
+        }
     }
 
     fn numbered(&self) -> &[String] {
         self.sheet.numbered.as_ref().map_or(&[], |numbered| &numbered.sentences)
     }
 
-    fn all(&self) -> Amount {
-        Amount { brief: false, notes: self.notes.len() }
+    fn all_text(&self) -> TextAmount {
+        TextAmount { brief: false, notes: self.notes.len() }
     }
 
-    fn least(&self, width: i32) -> Amount {
-        if self.is_whole {
-            return self.all();
+    fn min_text(&self, width: i32) -> TextAmount {
+        if self.keeps_all_text {
+            return self.all_text();
         }
-        let is_kept = |count: &usize| SMALL.wrap(&self.notes[..*count].join(" "), width).len() <= KEPT_LINES;
-        Amount { brief: true, notes: (1..=self.notes.len()).take_while(is_kept).count() }
+        let is_kept = |count: &usize| SMALL.wrap(&self.notes[..*count].join(" "), width).len() <= MIN_NOTE_LINES;
+        TextAmount { brief: true, notes: (1..=self.notes.len()).take_while(is_kept).count() }
     }
 
-    /// Returns the most text that fits into `width` and `height`.
-    fn most(&self, width: i32, height: i32) -> Amount {
-        let least = self.least(width);
-        let with = |brief| (least.notes..=self.notes.len()).rev().map(move |notes| Amount { brief, notes });
-        with(false).chain(with(true)).find(|amount| self.text(width, *amount).y <= height).unwrap_or(least)
+    /// Returns the largest amount of text that fits into `width` and `height`, but at least the minimum.
+    fn fitting_text(&self, width: i32, height: i32) -> TextAmount {
+        let minimum = self.min_text(width);
+        let amounts = |brief| (minimum.notes..=self.notes.len()).rev().map(move |notes| TextAmount { brief, notes });
+        amounts(false).chain(amounts(true)).find(|amount| self.text(width, *amount).y <= height).unwrap_or(minimum)
     }
 
-    fn head(&self, width: i32) -> Page {
+    fn header(&self, width: i32) -> Page {
         let mut page = Page::new(0, width);
         page.paragraph(&self.title, TITLE, Ink::Text);
-        let lines: usize = self.lead.iter().map(|paragraph| LEAD.wrap(paragraph, width).len()).sum();
+        let lines: usize = self.lead.iter().map(|paragraph| LEAD_FONT.wrap(paragraph, width).len()).sum();
+        let font = if self.keeps_all_text && lines > MAX_LEAD_LINES { SMALL } else { LEAD_FONT };
         for paragraph in &self.lead {
-            page.paragraph(paragraph, if self.is_whole && lines > LEAD_LINES { SMALL } else { LEAD }, Ink::Text);
+            page.paragraph(paragraph, font, Ink::Text);
         }
         page
     }
 
-    fn key(&self, width: i32) -> Page {
+    fn legend(&self, width: i32) -> Page {
         let mut page = Page::new(0, width);
-        page.key(&self.sheet.key, SMALL, KEY);
+        page.key(&self.sheet.key, SMALL, (LEGEND_ROW_HEIGHT, LEGEND_HALF_CELL));
         page
     }
 
-    fn text(&self, width: i32, amount: Amount) -> Page {
-        let first = |whole| sentences(whole).next().filter(|_| amount.brief).unwrap_or(whole);
-        let numbered: Vec<&str> = self.numbered().iter().map(String::as_str).map(first).collect();
-        let ways = (1..=3).map(|columns| in_columns(&numbered, columns, width));
-        let mut page = ways.min_by_key(|page| page.y).unwrap_or_else(|| Page::new(0, width));
+    /// Lays out the text below the legend, with the numbered sentences in as many columns as take the least height.
+    fn text(&self, width: i32, amount: TextAmount) -> Page {
+        let shorten = |item| if amount.brief { sentences(item).next().unwrap_or(item) } else { item };
+        let numbered: Vec<&str> = self.numbered().iter().map(String::as_str).map(shorten).collect();
+        let layouts = (1..=MAX_TEXT_COLUMNS).map(|columns| in_columns(&numbered, columns, width));
+        let mut page = layouts.min_by_key(|page| page.y).unwrap_or_else(|| Page::new(0, width));
         page.paragraph(&self.broken, BOLD, Ink::Alarm);
         page.paragraph(&self.notes[..amount.notes].join(" "), SMALL, Ink::Text);
         page
     }
 
-    /// Returns all its words for screen readers, including those for which it has no room.
+    /// Returns all text for screen readers, including what does not fit on the slide.
     fn description(&self) -> String {
         let above = [&self.title, &self.lead.join(" "), &self.caption, &self.sheet.description, &self.broken];
         let parts = above.into_iter().chain(&self.notes).map(|part| part.trim()).filter(|part| !part.is_empty());
@@ -163,16 +189,21 @@ fn sentences(paragraph: &str) -> impl Iterator<Item = &str> {
 
 /// Writes numbered sentences in this many columns.
 fn in_columns(numbered: &[&str], columns: usize, width: i32) -> Page {
-    let (mut page, column_width) = (Page::new(0, width), width / columns as i32);
-    let (rows, mut y) = (numbered.len().div_ceil(columns), 0);
+    let mut page = Page::new(0, width);
+    let column_width = width / columns as i32;
+    let rows = numbered.len().div_ceil(columns);
+    let mut y = 0;
     for (index, sentence) in numbered.iter().enumerate() {
-        y = if index % rows == 0 { 0 } else { y };
+        if index % rows == 0 {
+            y = 0;
+        }
         let x = (index / rows) as i32 * column_width;
-        pixels::circle(&mut page.drawing, (x + 8, y + 8), 8, Style::hollow(Ink::Text, 0.9));
-        pixels::centred(&mut page.drawing, (x + 8, y + 8), &(index + 1).to_string(), SMALL, Ink::Text);
-        for line in SMALL.wrap(sentence, column_width - NUMBER - GAP) {
-            pixels::text(&mut page.drawing, (x + NUMBER, y + 8), &line, SMALL, Ink::Text);
-            y += LINE;
+        let centre = (x + NUMBER_RADIUS, y + NUMBER_RADIUS);
+        pixels::circle(&mut page.drawing, centre, NUMBER_RADIUS, Style::hollow(Ink::Text, 0.9));
+        pixels::centred(&mut page.drawing, centre, &(index + 1).to_string(), SMALL, Ink::Text);
+        for line in SMALL.wrap(sentence, column_width - NUMBER_WIDTH - GAP) {
+            pixels::text(&mut page.drawing, (x + NUMBER_WIDTH, y + NUMBER_RADIUS), &line, SMALL, Ink::Text);
+            y += LINE_HEIGHT;
         }
         y += 3;
         page.y = page.y.max(y);
@@ -180,129 +211,153 @@ fn in_columns(numbered: &[&str], columns: usize, width: i32) -> Page {
     page
 }
 
-/// The room that slides of one unit have, and the heights of the parts that they cannot shorten.
+/// A slide size, with the dimensions of the parts that cannot be shortened.
 struct Frame {
     unit: i32,
+    /// The width between the margins.
     width: i32,
-    head: i32,
-    /// The width and the height of the drawing.
-    drawing: (i32, i32),
-    key: i32,
+    header_height: i32,
+    drawing_width: i32,
+    drawing_height: i32,
+    legend_height: i32,
 }
 
 impl Frame {
     fn new(slides: &[Slide], unit: i32) -> Frame {
         let width = 16 * unit - 2 * MARGIN;
-        let (head, key) = (greatest(slides, |it| it.head(width).y), greatest(slides, |it| it.key(width).y));
-        Frame { unit, width, head, drawing: drawing_size(slides), key }
+        let header_height = max_over(slides, |slide| slide.header(width).y);
+        let legend_height = max_over(slides, |slide| slide.legend(width).y);
+        let (drawing_width, drawing_height) = drawing_size(slides);
+        Frame { unit, width, header_height, drawing_width, drawing_height, legend_height }
     }
 
-    /// Returns the frame with the largest type that holds `slides`.
+    /// Returns the smallest frame that holds `slides`, which is the one with the largest text.
     fn of(slides: &[Slide]) -> Frame {
         let (width, height) = drawing_size(slides);
-        let mut unit = LEAST_UNIT;
+        let mut unit = MIN_UNIT;
         loop {
             if width + 2 * MARGIN <= 16 * unit && height <= 9 * unit {
                 let frame = Frame::new(slides, unit);
-                let amount = |slide: &Slide| if unit < LEGIBLE { slide.all() } else { slide.least(frame.width) };
-                if slides.iter().all(|slide| slide.text(frame.width, amount(slide)).y <= frame.room_for_text()) {
+                let amount = |slide: &Slide| {
+                    if unit < MAX_LEGIBLE_UNIT { slide.all_text() } else { slide.min_text(frame.width) }
+                };
+                if slides.iter().all(|slide| slide.text(frame.width, amount(slide)).y <= frame.text_height()) {
                     return frame;
                 }
             }
-            unit += STEP.max(unit / 32);
+            unit += MIN_UNIT_STEP.max(unit / 32);
         }
     }
 
-    fn room_for_text(&self) -> i32 {
-        9 * self.unit - 2 * MARGIN - self.head - self.drawing.1 - 2 * GAP - self.key - CAPTION
+    /// Returns the height that remains for the text below the legend.
+    fn text_height(&self) -> i32 {
+        9 * self.unit
+            - 2 * MARGIN
+            - self.header_height
+            - self.drawing_height
+            - 2 * GAP
+            - self.legend_height
+            - CAPTION_HEIGHT
     }
 
-    /// Returns what `slides` lose in it, the worst first: the unit unless it is legible, and the number of cuts in their text.
+    /// Returns a cost that compares frames first by legibility (all legible units are equal), and then by the number of
+    /// cuts in the text.
     fn cost(&self, slides: &[Slide]) -> (i32, usize) {
         let cuts = |slide: &Slide| {
-            let amount = slide.most(self.width, self.room_for_text());
+            let amount = slide.fitting_text(self.width, self.text_height());
             usize::from(amount.brief) + slide.notes.len() - amount.notes
         };
-        (self.unit.max(LEGIBLE), slides.iter().map(cuts).sum())
+        (self.unit.max(MAX_LEGIBLE_UNIT), slides.iter().map(cuts).sum())
     }
 
     /// Returns the finished slides, and the advice.
-    fn set(&self, slides: Vec<Slide>) -> (Vec<Document>, Vec<String>) {
-        let amounts: Vec<Amount> = slides.iter().map(|slide| slide.most(self.width, self.room_for_text())).collect();
+    fn render(&self, slides: Vec<Slide>) -> (Vec<Document>, Vec<String>) {
+        let amounts: Vec<TextAmount> =
+            slides.iter().map(|slide| slide.fitting_text(self.width, self.text_height())).collect();
         let advice = self.advice(&slides, &amounts);
         let texts: Vec<Page> =
             slides.iter().zip(amounts).map(|(slide, amount)| slide.text(self.width, amount)).collect();
-        let spare = self.room_for_text() - texts.iter().map(|text| text.y).max().unwrap_or(0);
-        (slides.into_iter().zip(texts).map(|(slide, text)| self.document(slide, text, spare)).collect(), advice)
+        let spare_height = self.text_height() - texts.iter().map(|text| text.y).max().unwrap_or(0);
+        (slides.into_iter().zip(texts).map(|(slide, text)| self.document(slide, text, spare_height)).collect(), advice)
     }
 
-    /// Returns one slide. Its drawing stands in the middle of the height that is `spare`.
-    fn document(&self, slide: Slide, text: Page, spare: i32) -> Document {
-        let (width, height, description) = (16 * self.unit, 9 * self.unit, slide.description());
-        let top = MARGIN + self.head + GAP + spare / 2;
-        let key = MARGIN + self.head + self.drawing.1 + 2 * GAP + spare;
+    /// Renders one slide, dividing `spare_height` evenly above and below the drawing.
+    fn document(&self, slide: Slide, text: Page, spare_height: i32) -> Document {
+        let (width, height) = (16 * self.unit, 9 * self.unit);
+        let description = slide.description();
+        let top = MARGIN + self.header_height + GAP + spare_height / 2;
+        let legend_top = MARGIN + self.header_height + self.drawing_height + 2 * GAP + spare_height;
         let mut drawing = Drawing::default();
         pixels::rect(&mut drawing, (0, 0), (width, height), 0, Style::filled(Ink::Paper));
-        let [head, entries] = [slide.head(self.width), slide.key(self.width)];
-        drawing.append_group(head.drawing, pixels::point((MARGIN, MARGIN)));
-        drawing.append_group(slide.sheet.drawing, pixels::point(((width - self.drawing.0) / 2, top)));
-        drawing.append_group(entries.drawing, pixels::point((MARGIN, key)));
-        drawing.append_group(text.drawing, pixels::point((MARGIN, key + self.key)));
-        let (y, page) = (height - MARGIN - CAPTION / 2 + 2, SMALL.width(&slide.page));
-        let caption = text::truncated(&slide.caption, SMALL.0.into(), false, (self.width - page - MARGIN).into());
+        let header = slide.header(self.width);
+        let legend = slide.legend(self.width);
+        drawing.append_group(header.drawing, pixels::point((MARGIN, MARGIN)));
+        drawing.append_group(slide.sheet.drawing, pixels::point(((width - self.drawing_width) / 2, top)));
+        drawing.append_group(legend.drawing, pixels::point((MARGIN, legend_top)));
+        drawing.append_group(text.drawing, pixels::point((MARGIN, legend_top + self.legend_height)));
+        let y = height - MARGIN - CAPTION_HEIGHT / 2 + 2;
+        let page_number_width = SMALL.width(&slide.page);
+        let caption =
+            text::truncated(&slide.caption, SMALL.0.into(), false, (self.width - page_number_width - MARGIN).into());
         pixels::text(&mut drawing, (MARGIN, y), &caption, SMALL, Ink::Soft);
-        pixels::text(&mut drawing, (width - MARGIN - page, y), &slide.page, SMALL, Ink::Soft);
+        pixels::text(&mut drawing, (width - MARGIN - page_number_width, y), &slide.page, SMALL, Ink::Soft);
         let title = sheet::name(&slide.title, &slide.caption);
         Document { drawing, width, height, size: Size::Slide, title, description }
     }
 
-    fn advice(&self, slides: &[Slide], amounts: &[Amount]) -> Vec<String> {
+    fn advice(&self, slides: &[Slide], amounts: &[TextAmount]) -> Vec<String> {
         let mut advice = Vec::new();
-        if self.unit > LEGIBLE
+        if self.unit > MAX_LEGIBLE_UNIT
             && let Some(Slide { remedy, .. }) = slides.first()
         {
-            advice.push(words::small_type((9 * self.unit + SMALL.0 - 1) / SMALL.0, LEAST_TYPE, remedy));
+            advice.push(words::small_font_warning((9 * self.unit + SMALL.0 - 1) / SMALL.0, LEAST_TYPE, remedy));
         }
-        advice.extend(amounts.iter().any(|amount| amount.brief).then(|| words::SHORTENED.to_owned()));
-        let cut = slides.iter().zip(amounts).zip(1..).filter(|((slide, amount), _)| amount.notes < slide.notes.len());
-        let cut: Vec<_> = cut.map(|((slide, amount), number)| (number, &slide.notes[amount.notes..])).collect();
-        advice.extend(match cut[..] {
+        if amounts.iter().any(|amount| amount.brief) {
+            advice.push(words::SHORTENED.to_owned());
+        }
+        let mut omitted_notes: Vec<(usize, &[String])> = Vec::new();
+        for (index, (slide, amount)) in slides.iter().zip(amounts).enumerate() {
+            if amount.notes < slide.notes.len() {
+                omitted_notes.push((index + 1, &slide.notes[amount.notes..]));
+            }
+        }
+        advice.extend(match omitted_notes[..] {
             [] => None,
-            [(_, notes)] if slides.len() == 1 => Some(words::without_notes(notes)),
-            _ => Some(words::with_fewer_notes(cut.iter().map(|(number, _)| *number))),
+            [(_, notes)] if slides.len() == 1 => Some(words::omitted_notes_warning(notes)),
+            _ => Some(words::shortened_slides_warning(omitted_notes.iter().map(|(number, _)| *number))),
         });
         advice
     }
 }
 
-fn greatest(slides: &[Slide], length: impl Fn(&Slide) -> i32) -> i32 {
+fn max_over(slides: &[Slide], length: impl Fn(&Slide) -> i32) -> i32 {
     slides.iter().map(length).max().unwrap_or(0)
 }
 
 fn drawing_size(slides: &[Slide]) -> (i32, i32) {
-    (greatest(slides, |slide| slide.sheet.width), greatest(slides, |slide| slide.sheet.height))
+    (max_over(slides, |slide| slide.sheet.width), max_over(slides, |slide| slide.sheet.height))
 }
 
-/// Sets the first of `drafts` that is legible with all its text, or else the one that comes closest. A draft is one way to
-/// draw the slides, with the advice about it. Returns the finished slides, and all advice.
+/// Renders the first of `drafts` that is legible with all its text, or else the one that comes closest. A draft is one
+/// way to draw the slides, with the advice about it. Returns the finished slides, and all advice.
 pub fn fit(drafts: impl Iterator<Item = (Vec<Slide>, Vec<String>)>) -> (Vec<Document>, Vec<String>) {
     let mut best: Option<(Frame, Vec<Slide>, Vec<String>)> = None;
     for (slides, advice) in drafts {
         let frame = Frame::of(&slides);
         let cost = frame.cost(&slides);
         match &best {
-            // From here on, more width only makes the type smaller.
-            Some((best, ..)) if frame.unit > best.unit && frame.drawing.0 > best.width => break,
-            Some((best, its_slides, _)) if cost >= best.cost(its_slides) => {}
+            // From here on, more width only makes the text smaller.
+            Some((best, ..)) if frame.unit > best.unit && frame.drawing_width > best.width => break,
+            Some((best, best_slides, _)) if cost >= best.cost(best_slides) => {}
             _ => best = Some((frame, slides, advice)),
         }
-        if cost == (LEGIBLE, 0) {
+        if cost == (MAX_LEGIBLE_UNIT, 0) {
             break;
         }
     }
     let Some((frame, slides, mut advice)) = best else { return Default::default() };
-    let (documents, more) = frame.set(slides);
-    advice.retain(|sentence| sentence != words::TALL);
-    advice.extend(more);
+    let (documents, layout_advice) = frame.render(slides);
+    advice.retain(|sentence| sentence != words::TALLER_THAN_PAGE);
+    advice.extend(layout_advice);
     (documents, advice)
 }

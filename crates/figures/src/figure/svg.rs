@@ -16,7 +16,7 @@ pub fn write(document: &Document) -> String {
             format!(r#"width="{mm}mm" height="{:.2}mm""#, mm as f64 * f64::from(height) / f64::from(width))
         }
         Size::Pixels => format!(r#"width="{width}" height="{height}""#),
-        // A PNG has three times this size, which is that of a projector.
+        // A PNG is rendered at three times this size, which gives a projector's 1920 × 1080.
         Size::Slide => r#"width="640" height="360""#.to_owned(),
     };
     format!(
@@ -28,7 +28,7 @@ pub fn write(document: &Document) -> String {
     )
 }
 
-/// Returns a drawing as elements within the page, which has the colours of its present scheme.
+/// Returns a drawing as SVG elements for the web page. Its colours are CSS variables, so they follow the page's theme.
 pub fn inline_svg(drawing: &Drawing) -> String {
     elements(&drawing.shapes, Medium::Page)
 }
@@ -36,7 +36,9 @@ pub fn inline_svg(drawing: &Drawing) -> String {
 /// Where a drawing is shown, which decides its colours.
 #[derive(Clone, Copy)]
 enum Medium {
+    /// A standalone file, with fixed colours.
     Paper,
+    /// The web page, with colours from its style sheet.
     Page,
 }
 
@@ -70,20 +72,24 @@ fn elements(shapes: &[Shape], medium: Medium) -> String {
 }
 
 fn element(Shape { form, style, whole_pixels }: &Shape, medium: Medium) -> String {
-    let number = |value: f64| if *whole_pixels { value.to_string() } else { format!("{value:.1}") };
-    let pair = |at: &Point| format!("{} {}", number(at.x), number(at.y));
+    let format_number = |value: f64| if *whole_pixels { value.to_string() } else { format!("{value:.1}") };
+    let format_point = |at: &Point| format!("{} {}", format_number(at.x), format_number(at.y));
     let outline = match form {
-        Form::Line(from, to) => format!(r#"path d="M{}L{}""#, pair(from), pair(to)),
-        Form::Polygon(corners) => format!(r#"path d="M{}z""#, Vec::from_iter(corners.iter().map(pair)).join("L")),
-        Form::Path(path) => format!(r#"path d="{}""#, path_data(path, &number)),
-        Form::Circle(at, radius) => format!(r#"circle cx="{}" cy="{}" r="{radius}""#, number(at.x), number(at.y)),
+        Form::Line(from, to) => format!(r#"path d="M{}L{}""#, format_point(from), format_point(to)),
+        Form::Polygon(corners) => {
+            format!(r#"path d="M{}z""#, Vec::from_iter(corners.iter().map(format_point)).join("L"))
+        }
+        Form::Path(path) => format!(r#"path d="{}""#, path_data(path, &format_number)),
+        Form::Circle(at, radius) => {
+            format!(r#"circle cx="{}" cy="{}" r="{radius}""#, format_number(at.x), format_number(at.y))
+        }
         Form::Box(area, radius) => {
-            let [x, y, width, height, radius] = [area.x, area.y, area.width, area.height, *radius].map(number);
+            let [x, y, width, height, radius] = [area.x, area.y, area.width, area.height, *radius].map(format_number);
             format!(r#"rect x="{x}" y="{y}" width="{width}" height="{height}" rx="{radius}""#)
         }
         Form::Text(text) => {
             // Many converters ignore `dominant-baseline`, so the position is on the baseline.
-            let [x, y] = [text.anchor().x, text.baseline(*whole_pixels)].map(number);
+            let [x, y] = [text.anchor().x, text.baseline(*whole_pixels)].map(format_number);
             return format!(
                 r#"<text x="{x}" y="{y}"{}>{}</text>"#,
                 text_attributes(text, style, medium),
@@ -97,15 +103,15 @@ fn element(Shape { form, style, whole_pixels }: &Shape, medium: Medium) -> Strin
     format!("<{outline}{}/>", paint_attributes(style, medium))
 }
 
-/// Returns the attribute `d` of a path. `number` formats the lengths of its segments.
-fn path_data(Path { start, segments }: &Path, number: &dyn Fn(f64) -> String) -> String {
+/// Returns the attribute `d` of a path. `format_number` formats the lengths of its segments.
+fn path_data(Path { start, segments }: &Path, format_number: &dyn Fn(f64) -> String) -> String {
     let command = |segment: &Segment| match *segment {
-        Segment::LineTo(Point { x, y }) => format!("L{} {}", number(x), number(y)),
-        Segment::LineBy(x, y) => format!("l{} {}", number(x), number(y)),
-        Segment::MoveBy(x, y) => format!("m{} {}", number(x), number(y)),
-        Segment::HorizontalTo(x) => format!("H{}", number(x)),
-        Segment::VerticalTo(y) => format!("V{}", number(y)),
-        Segment::VerticalBy(y) => format!("v{}", number(y)),
+        Segment::LineTo(Point { x, y }) => format!("L{} {}", format_number(x), format_number(y)),
+        Segment::LineBy(x, y) => format!("l{} {}", format_number(x), format_number(y)),
+        Segment::MoveBy(x, y) => format!("m{} {}", format_number(x), format_number(y)),
+        Segment::HorizontalTo(x) => format!("H{}", format_number(x)),
+        Segment::VerticalTo(y) => format!("V{}", format_number(y)),
+        Segment::VerticalBy(y) => format!("v{}", format_number(y)),
         Segment::Close => "z".to_owned(),
     };
     format!("M{} {}{}", start.x, start.y, segments.iter().map(command).collect::<String>())

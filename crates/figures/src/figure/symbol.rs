@@ -1,4 +1,6 @@
-//! The symbols of the figures. Each differs from the others in its shape or its line, so none depends on colour.
+//! The symbols in a figure's table and legend, such as log cells, check marks and message icons.
+//!
+//! Symbols differ in shape or line style, so that they can be distinguished without colour.
 
 use super::pixels::{self, At};
 use crate::drawing::{Drawing, Ink, Segment, Stroke, Style};
@@ -9,15 +11,22 @@ use consensus_stage::text::{BODY, BOLD, SMALL, shortened};
 
 /// Half the height of a cell, if its row has space for that.
 pub const HALF_CELL: i32 = 14;
-/// The check mark in the sign of a message, and the one before words.
+/// The check mark in a message icon.
 const SMALL_TICK: &[Segment] = &[Segment::LineBy(3.0, 3.0), Segment::LineBy(5.0, -6.0)];
+/// The check mark before a text.
 const TICK: &[Segment] = &[Segment::LineBy(4.0, 5.0), Segment::LineBy(8.0, -10.0)];
+/// The space for [`TICK`], including the gap after it.
+const TICK_WIDTH: i32 = 18;
+const COIN_RADIUS: i32 = 11;
+/// The total horizontal padding in a cell.
+const CELL_PADDING: i32 = 12;
 
 /// A command or a value in its box.
 #[derive(Clone)]
 pub struct Cell {
     pub text: String,
     pub colour: Option<u8>,
+    /// The style, which shows the entry's status, such as stored or committed.
     pub look: Look,
     /// The small text in its upper right corner.
     pub corner: String,
@@ -36,7 +45,7 @@ impl Cell {
         Cell::new(&label.text, Some(label.colour), look)
     }
 
-    /// Returns a cell for the key.
+    /// Returns an empty cell for the legend.
     pub fn sample(look: Look) -> Cell {
         Cell::new("", None, look)
     }
@@ -45,7 +54,7 @@ impl Cell {
         if self.corner.is_empty() { 0 } else { SMALL.width(&self.corner) }
     }
 
-    fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half: i32) {
+    fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
         let ink = Ink::of_command(self.colour);
         let style = match self.look {
             Look::Confirmed => Style::tinted(ink, Stroke::solid(ink, 2.2)),
@@ -53,19 +62,31 @@ impl Cell {
             Look::Waiting | Look::Replaced => Style::outlined(Stroke::dashed(ink, 1.4)),
         };
         if let Some(frame) = self.frame {
-            pixels::rect(drawing, (x - 4, y - half - 4), (width + 8, 2 * half + 8), 8, Style::hollow(frame, 2.0));
+            pixels::rect(
+                drawing,
+                (x - 4, y - half_height - 4),
+                (width + 8, 2 * half_height + 8),
+                8,
+                Style::hollow(frame, 2.0),
+            );
         }
-        pixels::rect(drawing, (x, y - half), (width, 2 * half), 5, style);
-        let corner = self.corner_width();
-        pixels::centred(drawing, (x + (width - corner) / 2, y), &self.text, BOLD, Ink::Text);
-        pixels::text(drawing, (x + width - corner - 3, y - half + 8), &self.corner, SMALL, Ink::Text);
+        pixels::rect(drawing, (x, y - half_height), (width, 2 * half_height), 5, style);
+        let corner_width = self.corner_width();
+        pixels::centred(drawing, (x + (width - corner_width) / 2, y), &self.text, BOLD, Ink::Text);
+        pixels::text(drawing, (x + width - corner_width - 3, y - half_height + 8), &self.corner, SMALL, Ink::Text);
         if self.look == Look::Replaced {
-            pixels::line(drawing, (x + 2, y + half - 2), (x + width - 2, y - half + 2), Stroke::solid(Ink::Alarm, 1.4));
+            pixels::line(
+                drawing,
+                (x + 2, y + half_height - 2),
+                (x + width - 2, y - half_height + 2),
+                Stroke::solid(Ink::Alarm, 1.4),
+            );
         }
     }
 }
 
-/// Draws the sign of a message around a point. A command has a cell instead.
+/// Draws a message icon centred on `(x, y)`: first its background, then its symbol. A command is drawn as a cell
+/// instead.
 pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
     let stroke = |ink| Stroke::solid(ink, 1.8);
     match glyph {
@@ -86,39 +107,41 @@ pub fn draw_glyph(drawing: &mut Drawing, glyph: Glyph, (x, y): At) {
     }
 }
 
-/// What stands in a row or in the key.
+/// The content of a table cell, or the sample in a legend entry.
 #[derive(Clone)]
 pub enum Symbol {
     Empty,
     Cell(Cell),
     Words(String),
-    /// Words in two small lines, where width is scarce.
+    /// Text wrapped onto two small lines, to save width.
     Lines([String; 2]),
-    /// A check mark before words.
+    /// A check mark followed by text.
     Yes(String),
+    /// A cross.
     No,
     /// A tossed coin with its result.
     Coin(String),
     Arrow,
-    /// A horizontal line, and a vertical one.
+    /// A horizontal line.
     Line(Stroke),
+    /// A vertical line.
     Bar(Stroke),
-    /// The sign of a message.
+    /// The icon of a message.
     Sign(Glyph),
     /// Shapes of this width, to the right of their origin.
     Shapes(Drawing, i32),
 }
 
 impl Symbol {
-    /// Returns the least width that it needs.
+    /// Returns the minimum width of the symbol.
     pub fn width(&self) -> i32 {
         match self {
             Symbol::Empty => 0,
-            Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + 12).max(2 * HALF_CELL),
-            Symbol::Words(words) => BODY.width(words),
+            Symbol::Cell(cell) => (BOLD.width(&cell.text) + cell.corner_width() + CELL_PADDING).max(2 * HALF_CELL),
+            Symbol::Words(text) => BODY.width(text),
             Symbol::Lines([first, second]) => SMALL.width(first).max(SMALL.width(second)),
-            Symbol::Yes(words) => 18 + BODY.width(words),
-            Symbol::Coin(_) | Symbol::Sign(_) => 22,
+            Symbol::Yes(text) => TICK_WIDTH + BODY.width(text),
+            Symbol::Coin(_) | Symbol::Sign(_) => 2 * COIN_RADIUS,
             Symbol::Arrow | Symbol::Line(_) => 28,
             Symbol::Bar(_) => 4,
             Symbol::No => 14,
@@ -126,33 +149,35 @@ impl Symbol {
         }
     }
 
-    /// Draws it to the right of a point. A cell and an arrow take all of `width`, and a cell reaches `half` up and down.
-    pub fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half: i32) {
-        let middle = (x + width / 2, y);
+    /// Draws the symbol with the middle of its left edge at `(x, y)`. Cells, arrows and lines fill `width`.
+    pub fn draw(&self, drawing: &mut Drawing, (x, y): At, width: i32, half_height: i32) {
+        let centre = (x + width / 2, y);
         match self {
             Symbol::Empty => {}
-            Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half),
-            Symbol::Words(words) => pixels::text(drawing, (x, y), words, BODY, Ink::Soft),
+            Symbol::Cell(cell) => cell.draw(drawing, (x, y), width, half_height),
+            Symbol::Words(text) => pixels::text(drawing, (x, y), text, BODY, Ink::Soft),
             Symbol::Lines([first, second]) => {
                 pixels::text(drawing, (x, y - 7), first, SMALL, Ink::Soft);
                 pixels::text(drawing, (x, y + 6), second, SMALL, Ink::Soft);
             }
-            Symbol::Yes(words) => {
+            Symbol::Yes(text) => {
                 pixels::path(drawing, (x, y), TICK, Stroke::solid(Ink::Text, 2.0));
-                pixels::text(drawing, (x + 18, y), words, BODY, Ink::Soft);
+                pixels::text(drawing, (x + TICK_WIDTH, y), text, BODY, Ink::Soft);
             }
-            Symbol::No => pixels::cross(drawing, middle, 6, Stroke::solid(Ink::Alarm, 2.8)),
+            Symbol::No => pixels::cross(drawing, centre, 6, Stroke::solid(Ink::Alarm, 2.8)),
             Symbol::Coin(result) => {
-                pixels::circle(drawing, (x + 11, y), 11, Style::hollow(Ink::Text, 1.4));
-                pixels::centred(drawing, (x + 11, y), result, BODY, Ink::Text);
+                pixels::circle(drawing, (x + COIN_RADIUS, y), COIN_RADIUS, Style::hollow(Ink::Text, 1.4));
+                pixels::centred(drawing, (x + COIN_RADIUS, y), result, BODY, Ink::Text);
             }
             Symbol::Arrow => {
                 pixels::line(drawing, (x, y), (x + width, y), Stroke::solid(Ink::Text, 1.2));
                 pixels::head(drawing, (x, y), (x + width, y), Ink::Text);
             }
             Symbol::Line(stroke) => pixels::line(drawing, (x, y), (x + width, y), *stroke),
-            Symbol::Bar(stroke) => pixels::line(drawing, (middle.0, y - half), (middle.0, y + half), *stroke),
-            Symbol::Sign(glyph) => draw_glyph(drawing, *glyph, middle),
+            Symbol::Bar(stroke) => {
+                pixels::line(drawing, (centre.0, y - half_height), (centre.0, y + half_height), *stroke)
+            }
+            Symbol::Sign(glyph) => draw_glyph(drawing, *glyph, centre),
             Symbol::Shapes(shapes, _) => drawing.append_group(shapes.clone(), pixels::point((x, y))),
         }
     }

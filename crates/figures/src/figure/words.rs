@@ -1,4 +1,7 @@
-//! The words in figures, and those of the dialog that makes them.
+//! The user-facing text for figures: dialog labels, error messages, captions, legends and warnings.
+//!
+//! A figure shows the *rows* (each node's state at one moment), a *storyboard* (several such moments) or a space–time
+//! diagram. An *episode* is a self-contained part of a run, such as an election. A *bare* figure hides the outcome.
 
 mod slides;
 
@@ -16,6 +19,7 @@ use consensus_stage::stage::words as stage;
 use consensus_stage::state::violation::BrokenGuarantee;
 use std::ops::Range;
 
+// The dialog that makes a figure.
 pub const OPEN: &str = "Make a figure";
 pub const TITLE: &str = "Figure";
 pub const KIND: &str = "Show";
@@ -29,8 +33,9 @@ pub const UNITS: [&str; 2] = ["milliseconds", "events"];
 pub const AXIS: &str = "Axis";
 #[doc(hidden)]
 pub const TIME_AXIS: &str = "Time";
-/// Stand in the empty fields for the beginning and the end.
+/// The placeholder in the empty field for the beginning.
 pub const AUTOMATIC: &str = "automatic";
+/// The placeholder in the empty field for the end.
 pub const NOW: &str = "now";
 #[doc(hidden)]
 pub const AXES: [&str; 3] = [AUTOMATIC, "time", "steps"];
@@ -45,18 +50,22 @@ pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
 pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
-pub(super) const ROWS_HAVE_NO_STRETCH: &str = "the rows show one moment; only the space–time diagram has a start time";
+// Errors for invalid requests.
+pub(super) const ROWS_HAVE_NO_START: &str = "the rows show one moment; only the space–time diagram has a start time";
 pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
     "only the space–time diagram has a width, a choice of messages and a bare form";
 pub(super) const ROWS_HAVE_NO_MERMAID: &str =
     "Mermaid draws the messages of an interval, and not the rows or a storyboard";
 pub(super) const STORYBOARD_HAS_NO_MESSAGES: &str =
     "a storyboard shows logs in columns of its own choice, so it has no messages, episodes, axis or bare form";
-pub(super) const ONLY_STORYBOARDS_PART: &str = "only a storyboard can show another ending";
+pub(super) const OTHER_ENDING_NEEDS_STORYBOARD: &str = "only a storyboard can show another ending";
 pub(super) const NO_COMMON_BEGINNING: &str = "the other ending must belong to a run that begins like this one";
 pub(super) const NO_OTHER_ENDING: &str = "the two runs do not part, so there is no other ending";
 pub(super) const TOO_LONG_FOR_MERMAID: &str = "the interval is too long for a sequence diagram; choose a shorter one";
+pub(super) const TWO_AXES: &str = "a diagram has one axis: rounds, time or steps";
+pub(super) const EPISODE_HAS_NO_BEGINNING: &str = "an episode has its own beginning; choose an episode or an interval";
 
+// Legend entries and headings.
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
 pub(super) const ACCEPTED: &str = "accepted";
 pub(super) const ACCEPTED_AND_CHOSEN: &str = "accepted and chosen";
@@ -65,22 +74,23 @@ pub(super) const CHOSEN: &str = "the acceptances that choose the value";
 pub(super) const DELIVERED: &str = "Delivered, in this order";
 pub(super) const HIDDEN_VALUE: &str = "the path of the value that passed through the most nodes";
 pub(super) const TO_CRASHED: &str = ", such as one to a crashed node";
+
+// Notes below a figure, and warnings for its author.
 pub(super) const MORE_IN_FLIGHT: &str = " Older messages are left out.";
 pub(super) const NO_MESSAGES: &str = "Messages are not drawn.";
-pub(super) const UNCOUNTED: &str =
+pub(super) const IGNORED_MESSAGES_OMITTED: &str =
     "Routine messages are not drawn. Most messages that their receivers ignore are also left out.";
 pub(super) const ROUNDS: &str = "Each line has its events in their true order; time is not to scale.";
-pub(super) const ALL_REPLY: &str = "The replies are those of the paper, whose client waits for f + 1 equal ones. The playground’s client takes only one.";
+pub(super) const CLIENT_REPLIES_NOTE: &str = "The replies are those of the paper, whose client waits for f + 1 equal ones. The playground’s client takes only one.";
 pub(super) const NO_ROUNDS: &str = "The axis does not show rounds, because the interval has no messages, too many, or a round that is wider than the paper.";
-pub(super) const TWO_AXES: &str = "a diagram has one axis: rounds, time or steps";
-pub(super) const EPISODE_HAS_NO_BEGINNING: &str = "an episode has its own beginning; choose an episode or an interval";
-/// What the messages that are left out are, besides heartbeats.
+/// Names omitted messages other than heartbeats: at the start of a sentence, and after "Heartbeats and".
 pub(super) const ROUTINE: [&str; 2] = ["Routine messages", "other routine messages"];
-pub(super) const OTHERS: [&str; 2] = ["Messages outside this episode", "messages outside this episode"];
+pub(super) const OUTSIDE_EPISODE: [&str; 2] = ["Messages outside this episode", "messages outside this episode"];
 pub(super) const FOLDED: &str = "Repetitions are left out.";
 pub(super) const BARE_TITLE: &str = "Space–time diagram";
-pub(super) const TALL: &str = "The figure is taller than a page. Choose a shorter interval, or fewer kinds of message.";
-pub(super) const MESSAGES_TELL: &str = "The last messages may still reveal the outcome. If they do, end the interval earlier, or choose fewer kinds of message.";
+pub(super) const TALLER_THAN_PAGE: &str =
+    "The figure is taller than a page. Choose a shorter interval, or fewer kinds of message.";
+pub(super) const MESSAGES_MAY_REVEAL_OUTCOME: &str = "The last messages may still reveal the outcome. If they do, end the interval earlier, or choose fewer kinds of message.";
 pub(super) const ENDS_WITH_SCRIPT: &str = "The figure ends with the script, because only retries of clients follow. To see them, choose a later end. To avoid them, add \"retry\": false to the propose steps.";
 pub(super) const ARROW_ORDER: &str = "Each arrow is drawn where its message arrived or was lost.";
 
@@ -104,8 +114,8 @@ pub(super) fn moment(world: &World, shown: u64) -> String {
     format!("at {}, after {}", time(shown), events(world.events()))
 }
 
-/// Returns the title of the rows at another moment than the opening of the scenario with this `title`.
-pub(super) fn moment_of(world: &World, shown: u64, title: &str) -> String {
+/// Returns the title for rows that show a moment other than the one at which the scenario opens.
+pub(super) fn moment_title(world: &World, shown: u64, title: &str) -> String {
     match world.ended() {
         Some(_) => format!("The end of the scenario “{title}”"),
         None => format!("{} into the scenario “{title}”", time(shown)),
@@ -146,25 +156,25 @@ pub(super) fn broken(broken: &BrokenGuarantee, has_too_many_liars: bool) -> (Str
     (format!("{}: {}", stage::BROKEN, guarantee(broken.name)), text)
 }
 
-pub(super) fn at_start(state: &str) -> String {
+pub(super) fn describe_initial_state(state: &str) -> String {
     format!("At the beginning, {state}.")
 }
 
-pub(super) fn divided(sides: &[String]) -> String {
+pub(super) fn partitioned(sides: &[String]) -> String {
     format!("the network is partitioned into {}", sides.join(" and "))
 }
 
-pub(super) fn cut(links: &[String]) -> String {
+pub(super) fn cut_links(links: &[String]) -> String {
     format!("these links are cut: {}", links.join(", "))
 }
 
-pub(super) fn is(node: NodeId, state: &str) -> String {
+pub(super) fn node_state(node: NodeId, state: &str) -> String {
     format!("{node} is {state}")
 }
 
-/// Names the heartbeats that are left out. Those of links are acknowledgements. `more`: whether some are drawn.
-pub(super) fn heartbeats(of_links: bool, more: bool) -> &'static str {
-    match (of_links, more) {
+/// Names the omitted heartbeats. In a broadcast, the link-level acknowledgements count as heartbeats.
+pub(super) fn heartbeats(are_link_acks: bool, some_are_drawn: bool) -> &'static str {
+    match (are_link_acks, some_are_drawn) {
         (true, true) => "Other acknowledgements",
         (true, false) => "Acknowledgements",
         (false, true) => "Other heartbeats",
@@ -172,8 +182,8 @@ pub(super) fn heartbeats(of_links: bool, more: bool) -> &'static str {
     }
 }
 
-/// Says that heartbeats or `others` are left out. The name of the others is given alone, and as it follows "and".
-pub(super) fn not_drawn(heartbeats: Option<&str>, others: Option<[&str; 2]>) -> Option<String> {
+/// Says which messages are omitted. `others` has two forms, like [`ROUTINE`].
+pub(super) fn describe_omitted(heartbeats: Option<&str>, others: Option<[&str; 2]>) -> Option<String> {
     match (heartbeats, others) {
         (Some(first), Some([_, others])) => Some(format!("{first} and {others} are not drawn.")),
         (Some(all), None) | (None, Some([all, _])) => Some(format!("{all} are not drawn.")),
@@ -182,7 +192,7 @@ pub(super) fn not_drawn(heartbeats: Option<&str>, others: Option<[&str; 2]>) -> 
 }
 
 /// Returns the title of an episode in the scenario with this `title`.
-pub(super) fn episode_of(title: &str, episode: &str) -> String {
+pub(super) fn episode_title(title: &str, episode: &str) -> String {
     format!("{} (from “{title}”)", upper(episode))
 }
 
@@ -194,14 +204,14 @@ pub(super) fn no_such_episode(episodes: usize) -> String {
 }
 
 /// Says which episode is shown, and lists some `others` with their numbers.
-pub(super) fn other_episodes(shown: usize, all: usize, others: &[(usize, &str)]) -> String {
+pub(super) fn other_episodes(shown: usize, total: usize, others: &[(usize, &str)]) -> String {
     let others = Vec::from_iter(others.iter().map(|(number, name)| format!("{number} ({name})")));
-    let some = if others.len() + 1 < all { "Among the others are" } else { "You can also choose" };
-    format!("{} {some} {}.", this_episode(shown, all), joined(&others))
+    let introduction = if others.len() + 1 < total { "Among the others are" } else { "You can also choose" };
+    format!("{} {introduction} {}.", this_episode(shown, total), joined(&others))
 }
 
-pub(super) fn this_episode(shown: usize, all: usize) -> String {
-    format!("This is episode {shown} of {all}.")
+pub(super) fn this_episode(shown: usize, total: usize) -> String {
+    format!("This is episode {shown} of {total}.")
 }
 
 pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {
@@ -225,29 +235,30 @@ pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
     )
 }
 
-pub(super) fn too_many(most: usize) -> String {
+pub(super) fn too_many_messages(limit: usize) -> String {
     format!(
-        "No message is drawn, because the interval has more than {most}. Choose a shorter one, or fewer kinds of message."
+        "No message is drawn, because the interval has more than {limit}. Choose a shorter one, or fewer kinds of message."
     )
 }
 
-pub(super) fn drawn_of(drawn: usize, wanted: usize) -> String {
+pub(super) fn partly_drawn(drawn: usize, wanted: usize) -> String {
     format!(
         "Only {drawn} of {} messages are drawn. Choose a shorter interval, or fewer kinds of message.",
         thousands(wanted)
     )
 }
 
-pub(super) fn without_space(missing: usize, timed: bool) -> String {
+pub(super) fn missing_labels(missing: usize, timed: bool) -> String {
     let remedy =
         if timed { "a shorter interval, or the axis of steps" } else { "a shorter interval, or a greater width" };
     format!("There is no room for {}. Choose {remedy}.", count(missing, "label or sign", "labels or signs"))
 }
 
-pub(super) fn unlisted(more: usize) -> String {
+pub(super) fn unnumbered_faults(more: usize) -> String {
     format!("Other faults, not numbered: {}.", thousands(more))
 }
 
+/// Returns the start of a space–time diagram's description for screen readers.
 pub(super) fn spacetime(messages: usize) -> String {
     let messages = thousands(messages);
     format!(

@@ -1,11 +1,13 @@
-//! The ways in which a figure of the rows can become narrower, so that its smallest letters keep 7 pt in a width of 160 mm.
+//! Lists progressively narrower layouts for the figure that shows one row per node.
+//!
+//! The caller uses the first layout whose smallest font is still 7 pt when the figure is printed 160 mm wide.
 
-/// The greatest width of a drawing whose figure is legible at 160 mm.
+/// The maximum width of a drawing that is legible at 160 mm, px.
 pub const LEGIBLE_WIDTH: i32 = 684;
-/// The numbers of columns that are tried, from the default on.
+/// The numbers of log columns to try. The first is the default.
 pub const COLUMNS: [u64; 5] = [12, 9, 7, 5, 3];
 
-/// The room for the messages in flight. They are listed below the rows in any case.
+/// The space to the left of the nodes in which messages in flight are drawn. They are always listed below the rows too.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Gutter {
     Wide,
@@ -13,29 +15,33 @@ pub enum Gutter {
     None,
 }
 
-/// How much room the parts of a figure get.
+/// The parameters of one layout.
 #[derive(Clone, Copy)]
 pub struct Fit {
     /// The space beside a node, in entries of a log.
     pub columns: u64,
     pub gutter: Gutter,
-    /// See [`Table::is_tight`](super::table::Table::is_tight).
+    /// Whether the columns are closer together than usual.
     pub is_tight: bool,
 }
 
 impl Fit {
-    /// Returns the fit of a figure that may be as wide as it needs.
+    /// Returns the layout for a figure without a width limit.
     pub fn loose(columns: u64) -> Fit {
         Fit { columns, gutter: Gutter::Wide, is_tight: false }
     }
 
-    /// Returns the fits to try, from the one that shows most. Columns that are `dispensable` go before the messages do.
-    pub fn all(dispensable: impl Fn(u64) -> bool) -> Vec<Fit> {
-        let (kept, further) = COLUMNS.split_at(1 + COLUMNS[1..].iter().take_while(|own| dispensable(**own)).count());
+    /// Returns the layouts to try, the most detailed first.
+    ///
+    /// `is_enough` says whether a number of columns still shows every important entry. Fewer columns than that are
+    /// tried only after the gutter has been removed.
+    pub fn all(is_enough: impl Fn(u64) -> bool) -> Vec<Fit> {
+        let harmless_reductions = COLUMNS[1..].iter().take_while(|columns| is_enough(**columns)).count();
+        let (enough, too_few) = COLUMNS.split_at(1 + harmless_reductions);
         let tight = |gutter: Gutter| move |&columns: &u64| Fit { columns, gutter, is_tight: true };
-        let wide = kept.iter().take(2).map(tight(Gutter::Wide));
-        let narrow = kept.iter().take(4).map(tight(Gutter::Narrow));
-        let none = kept.iter().chain(further).map(tight(Gutter::None));
-        [Fit::loose(COLUMNS[0])].into_iter().chain(wide).chain(narrow).chain(none).collect()
+        let wide = enough.iter().take(2).map(tight(Gutter::Wide));
+        let narrow = enough.iter().take(4).map(tight(Gutter::Narrow));
+        let without_gutter = enough.iter().chain(too_few).map(tight(Gutter::None));
+        [Fit::loose(COLUMNS[0])].into_iter().chain(wide).chain(narrow).chain(without_gutter).collect()
     }
 }

@@ -1,4 +1,7 @@
-//! The messages in flight: to the left of the nodes as the stage's layout places them, and a list below the rows.
+//! Draws the messages in flight to the left of the nodes' rows, and lists them in a note below the figure.
+//!
+//! The geometry comes from the layout of the *stage*, the web page's picture of the nodes. There, a moving message is a
+//! *sign* (an icon) on a *way* (an arc between two nodes), and a waiting message is a *card* in its receiver's inbox.
 
 use crate::drawing::{Drawing, Form, Ink, Path, Stroke, Style};
 use crate::figure::pixels::{self, nearest};
@@ -18,8 +21,8 @@ use consensus_stage::stage::words as stage;
 use consensus_stage::state::flights::flights;
 use consensus_stage::text::{Font, LINE};
 
-/// The most groups of messages that are listed.
-const LISTED: usize = 6;
+const MAX_LISTED_GROUPS: usize = 6;
+const CORNER_RADIUS: i32 = 5;
 /// The radius of the hexagon that marks a no-op.
 const NO_OP_RADIUS: i32 = 5;
 
@@ -30,8 +33,8 @@ pub struct Group {
     label: String,
 }
 
-/// Returns the messages that the stage shows, the oldest first.
-pub fn of(world: &World) -> Vec<Group> {
+/// Groups the messages in flight, the oldest first.
+pub fn groups(world: &World) -> Vec<Group> {
     let kinds = world.scenario().protocol.message_kinds();
     let mut groups: Vec<Group> = Vec::new();
     for message in flights(world) {
@@ -48,47 +51,24 @@ pub fn of(world: &World) -> Vec<Group> {
 
 /// Lists the messages below the rows.
 pub fn list(sheet: &mut Sheet, groups: &[Group]) {
-    let listed = groups[groups.len().saturating_sub(LISTED)..].iter();
+    let listed = groups[groups.len().saturating_sub(MAX_LISTED_GROUPS)..].iter();
     let list: Vec<_> =
         listed.map(|group| format!("{} from {} to {}", group.label, nodes(group.from), nodes(group.to))).collect();
-    let more = if groups.len() > LISTED { words::MORE_IN_FLIGHT } else { "" };
+    let more = if groups.len() > MAX_LISTED_GROUPS { words::MORE_IN_FLIGHT } else { "" };
     sheet.notes.push(format!("{}: {}.{more}", upper(words::IN_FLIGHT), list.join("; ")));
 }
 
 /// Draws the messages that move and those that wait, and the timers.
 pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: &Traffic, board: &Board, flow: &Flow) {
-    let protocol = world.scenario().protocol;
-    let (inboxes, font) = (Vec::from_iter(board.rows.iter().map(|row| &row.inbox)), board.gutter.font);
+    let inboxes = Vec::from_iter(board.rows.iter().map(|row| &row.inbox));
+    let font = board.gutter.font;
     for arc in flow.paths.iter().take(DETAILED) {
         draw_arc(&mut sheet.drawing, arc, 1.0, Stroke::solid(Ink::Soft, 0.5));
     }
     flow.ways.iter().for_each(|way| draw_way(&mut sheet.drawing, way));
-    for countdown in &flow.countdowns {
-        let words = Rect { height: LINE * font, ..countdown.area };
-        draw_box(&mut sheet.drawing, words, Style::filled(Ink::Paper));
-        let at = nearest(Point { x: words.x, y: words.middle().y });
-        pixels::text(&mut sheet.drawing, at, &countdown.words, Font(font as i32, false), Ink::Text);
-        let [corner, size] = [(words.x, countdown.bar.y), (countdown.bar.width, countdown.bar.height)];
-        let [corner, size] = [corner, size].map(|(x, y)| nearest(Point { x, y }));
-        pixels::rect(&mut sheet.drawing, corner, size, 3, Style::filled(Ink::Vote));
-    }
-    for mark in &flow.marks {
-        let (middle, Point { x, y }) = (mark.area.middle(), mark.direction);
-        if mark.sign.glyph == Glyph::Plain {
-            let ahead = |distance: f64| nearest(Point { x: middle.x + distance * x, y: middle.y + distance * y });
-            pixels::head(&mut sheet.drawing, ahead(-40.0), ahead(4.0), Ink::Soft);
-        } else {
-            draw_sign(&mut sheet.drawing, &mark.sign, mark.area, mark.font);
-        }
-    }
-    for label in &flow.labels {
-        let (area, line) = (label.area, LINE * font);
-        draw_box(&mut sheet.drawing, area, Style::filled(Ink::Paper));
-        for (number, words) in label.lines.iter().enumerate() {
-            let middle = Point { x: area.middle().x, y: area.y + (number as f64 + 0.5) * line };
-            pixels::centred(&mut sheet.drawing, nearest(middle), words, Font(font as i32, false), Ink::Text);
-        }
-    }
+    draw_countdowns(&mut sheet.drawing, flow, font);
+    draw_moving_signs(&mut sheet.drawing, flow);
+    draw_labels(&mut sheet.drawing, flow, font);
     let cards = || inboxes.iter().flat_map(|inbox| &inbox.cards);
     cards().for_each(|card| draw_card(&mut sheet.drawing, card, board.sizes.card));
     for arrow in inboxes.iter().filter_map(|inbox| inbox.arrow) {
@@ -96,6 +76,9 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
         pixels::line(&mut sheet.drawing, from, (to.0 - 4, to.1), Stroke::solid(Ink::Text, 1.4));
         pixels::head(&mut sheet.drawing, from, to, Ink::Text);
     }
+
+    // Add each sign that was drawn to the legend.
+    let protocol = world.scenario().protocol;
     let to_crashed = traffic.moving.iter().any(|message| !world.up().contains(message.to));
     for sign in flow.marks.iter().map(|mark| &mark.sign).chain(cards().filter_map(|card| card.face.sign.as_ref())) {
         if sign.glyph == Glyph::Command && sign.name.is_none() {
@@ -103,8 +86,46 @@ pub fn draw(sheet: &mut Sheet, world: &World, work: Option<&OpenWork>, traffic: 
         }
         let meaning = stage::sign(sign.glyph, protocol.problem, protocol.epoch_word.unwrap_or_default(), work);
         if !meaning.is_empty() {
-            let such_as = if to_crashed && sign.glyph == Glyph::Plain { words::TO_CRASHED } else { "" };
-            sheet.explain(Symbol::Sign(sign.glyph), &format!("{meaning}{such_as}"));
+            let example = if to_crashed && sign.glyph == Glyph::Plain { words::TO_CRASHED } else { "" };
+            sheet.explain(Symbol::Sign(sign.glyph), &format!("{meaning}{example}"));
+        }
+    }
+}
+
+/// Draws each timer as a label and a progress bar.
+fn draw_countdowns(drawing: &mut Drawing, flow: &Flow, font: f64) {
+    for countdown in &flow.countdowns {
+        let label_area = Rect { height: LINE * font, ..countdown.area };
+        draw_box(drawing, label_area, Style::filled(Ink::Paper));
+        let at = nearest(Point { x: label_area.x, y: label_area.middle().y });
+        pixels::text(drawing, at, &countdown.words, Font(font as i32, false), Ink::Text);
+        let corner = nearest(Point { x: label_area.x, y: countdown.bar.y });
+        let size = nearest(Point { x: countdown.bar.width, y: countdown.bar.height });
+        pixels::rect(drawing, corner, size, 3, Style::filled(Ink::Vote));
+    }
+}
+
+/// Draws the icon of each moving message. A plain message is an arrowhead in its direction of travel.
+fn draw_moving_signs(drawing: &mut Drawing, flow: &Flow) {
+    for mark in &flow.marks {
+        if mark.sign.glyph == Glyph::Plain {
+            let centre = mark.area.middle();
+            let Point { x, y } = mark.direction;
+            let ahead = |distance: f64| nearest(Point { x: centre.x + distance * x, y: centre.y + distance * y });
+            pixels::head(drawing, ahead(-40.0), ahead(4.0), Ink::Soft);
+        } else {
+            draw_sign(drawing, &mark.sign, mark.area, mark.font);
+        }
+    }
+}
+
+fn draw_labels(drawing: &mut Drawing, flow: &Flow, font: f64) {
+    let line_height = LINE * font;
+    for label in &flow.labels {
+        draw_box(drawing, label.area, Style::filled(Ink::Paper));
+        for (index, line) in label.lines.iter().enumerate() {
+            let centre = Point { x: label.area.middle().x, y: label.area.y + (index as f64 + 0.5) * line_height };
+            pixels::centred(drawing, nearest(centre), line, Font(font as i32, false), Ink::Text);
         }
     }
 }
@@ -114,24 +135,25 @@ fn draw_box(drawing: &mut Drawing, area: Rect, style: Style) {
         drawing,
         nearest(Point { x: area.x, y: area.y }),
         nearest(Point { x: area.width, y: area.height }),
-        5,
+        CORNER_RADIUS,
         style,
     );
 }
 
-/// Draws the first part of a way. `end` is a fraction of its length.
+/// Draws an arc from its start up to `end`, which is a fraction of its length.
 fn draw_arc(drawing: &mut Drawing, arc: &Arc, end: f64, stroke: Stroke) {
     let path = Path::through(pixels::point(nearest(arc.at(0.0))), arc.points(0.0, end).skip(1));
     drawing.add(Form::Path(path), Style::stroked(stroke));
 }
 
-/// Draws the way of a message.
+/// Draws the path of a message. It ends in an arrowhead, or in a cross where the message is stopped.
 fn draw_way(drawing: &mut Drawing, way: &Way) {
     let WayKind::Message(_, colour) = way.kind else { return };
-    let (ink, end) = (Ink::of_command(colour), way.reach());
+    let ink = Ink::of_command(colour);
+    let end = way.reach();
     draw_arc(drawing, &way.arc, end, if end < 1.0 { Stroke::dotted(ink, 1.2) } else { Stroke::solid(ink, 1.2) });
     match way.end {
-        End::Stop(part) => pixels::cross(drawing, nearest(way.arc.at(part)), 4, Stroke::solid(Ink::Alarm, 2.0)),
+        End::Stop(fraction) => pixels::cross(drawing, nearest(way.arc.at(fraction)), 4, Stroke::solid(Ink::Alarm, 2.0)),
         _ => pixels::head(drawing, nearest(way.arc.at(1.0 - 10.0 / way.arc.length())), nearest(way.arc.at(1.0)), ink),
     }
 }
@@ -148,7 +170,7 @@ fn draw_sign(drawing: &mut Drawing, sign: &Sign, area: Rect, font: f64) {
     }
 }
 
-/// Returns the sign of a message with a no-op, for the key.
+/// Returns the sign of a message with a no-op, for the legend.
 fn no_op_sample() -> Symbol {
     const SIZE: f64 = 18.0;
     let mut drawing = Drawing::default();
@@ -159,9 +181,9 @@ fn no_op_sample() -> Symbol {
 fn draw_card(drawing: &mut Drawing, card: &Card, font: f64) {
     let border = if card.late { Stroke::dashed(Ink::Alarm, 1.4) } else { Stroke::solid(Ink::Text, 1.4) };
     draw_box(drawing, card.area, Style::outlined(border));
-    let [sign, title, kinds, sender] = card.parts;
-    if let Some(own) = &card.face.sign {
-        draw_sign(drawing, own, sign, font);
+    let [sign_area, title, kinds, sender] = card.parts;
+    if let Some(sign) = &card.face.sign {
+        draw_sign(drawing, sign, sign_area, font);
     }
     pixels::centred(
         drawing,

@@ -1,4 +1,6 @@
-//! The logs of a replicated log as a table.
+//! Fills a figure's table with the nodes' logs: one row per node, and one column per log index.
+//!
+//! *Epoch* is the general name for a term, ballot or view.
 
 use super::table::Table;
 use crate::drawing::Ink;
@@ -12,66 +14,73 @@ use consensus_stage::stage::entry_key::EntryKey;
 use consensus_stage::stage::words as stage;
 use consensus_stage::state::cluster::Cluster;
 
-/// The corner of a command that was sent twice.
-const AGAIN: &str = "*";
-/// The heading of a column that stands for entries that are left out.
+/// Appears in the corner of a cell whose command was sent twice.
+const DUPLICATE_MARK: &str = "*";
+/// The heading of a column that replaces omitted entries.
 const OMITTED: &str = "…";
 
+/// Adds the log columns to `table`, and their legend and notes to `sheet`.
 pub fn fill(table: &mut Table, sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, protocol: &ProtocolInfo) {
-    let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
-    let newest = cells().map(|cell| cell.epoch).max().unwrap_or(0);
-    // A reader of paper cannot ask for the epoch of an entry.
-    let numbered = !cluster.epoch_word.is_empty();
+    // Print the epoch in every cell, because a reader cannot inspect an entry on paper.
+    let shows_epochs = !cluster.epoch_word.is_empty();
     let key = EntryKey::of(cluster);
     let symbol = |cell: &Option<logs::Cell>| {
         let Some(cell) = cell else { return Symbol::Empty };
-        let epoch = if numbered && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
+        let epoch = if shows_epochs && cell.epoch > 0 { cell.epoch.to_string() } else { String::new() };
         let mut description = key.meaning(cell.look).to_owned();
         if !epoch.is_empty() {
             description = format!("{}, {description}", stage::epoch(cluster.epoch_word, cell.epoch));
         }
         Symbol::Cell(Cell {
             description,
-            corner: epoch + if cell.again { AGAIN } else { "" },
+            corner: epoch + if cell.again { DUPLICATE_MARK } else { "" },
             frame: cell.differs.then_some(Ink::Alarm),
             ..Cell::new(if cell.text.is_empty() { words::NO_OP } else { &cell.text }, cell.colour, cell.look)
         })
     };
-    let list = |node: NodeId| &logs.lists[node.index()];
+    let log_of = |node: NodeId| &logs.lists[node.index()];
     table.group(&upper(if logs.columns.is_empty() { "" } else { protocol.position_word }), "");
-    for (column, position) in logs.columns.iter().enumerate() {
+    for (column, index) in logs.columns.iter().enumerate() {
         if logs.skips_before(column) {
             let first_omitted = logs.columns[column - 1] + 1;
             let has_omitted = |list: &List| list.before.is_some() || list.cells[column..].iter().any(Option::is_some);
-            let mark = |node| if has_omitted(list(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
+            let mark = |node| if has_omitted(log_of(node)) { Symbol::Words(OMITTED.to_owned()) } else { Symbol::Empty };
             table.column(OMITTED, &mark);
-            sheet.notes.push(omitted(first_omitted, position - 1));
+            sheet.notes.push(omitted_note(first_omitted, index - 1));
         }
-        table.column(&position.to_string(), &|node| symbol(&list(node).cells[column]));
+        table.column(&index.to_string(), &|node| symbol(&log_of(node).cells[column]));
     }
-    table.column("", &|node| list(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
+    // A log that ends before the visible columns gets a label that says how far it lags.
+    table.column("", &|node| log_of(node).before.map_or(Symbol::Empty, |count| Symbol::Words(stage::behind(count))));
     table.has_commit_lines = protocol.problem == Problem::Replication && !logs.columns.is_empty();
     if let Some(first @ 2..) = logs.columns.first() {
         sheet.notes.push(format!("Entries before {} {first} are not shown.", protocol.position_word));
     }
-    let looks = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
-    for look in looks.into_iter().filter(|look| cells().any(|cell| cell.look == *look)) {
-        sheet.explain(Symbol::Cell(Cell::sample(look)), key.meaning(look));
+    add_legend(sheet, logs, cluster, key);
+}
+
+/// Adds a legend entry for each cell style and corner mark that occurs in `logs`.
+fn add_legend(sheet: &mut Sheet, logs: &Logs, cluster: &Cluster, key: EntryKey) {
+    let cells = || logs.lists.iter().flat_map(|list| list.cells.iter().flatten());
+    let styles = [Look::Confirmed, Look::Unheard, Look::Waiting, Look::Replaced];
+    for style in styles.into_iter().filter(|style| cells().any(|cell| cell.look == *style)) {
+        sheet.explain(Symbol::Cell(Cell::sample(style)), key.meaning(style));
     }
     let sample = Cell::sample(Look::Confirmed);
     if cells().any(|cell| cell.differs) {
         sheet.explain(Symbol::Cell(Cell { frame: Some(Ink::Alarm), ..sample.clone() }), words::DIFFERS);
     }
-    if numbered && newest > 0 {
-        let meaning = format!("written in {}", stage::epoch(cluster.epoch_word, newest));
-        sheet.explain(Symbol::Cell(Cell { corner: newest.to_string(), ..sample.clone() }), &meaning);
+    let newest_epoch = cells().map(|cell| cell.epoch).max().unwrap_or(0);
+    if !cluster.epoch_word.is_empty() && newest_epoch > 0 {
+        let meaning = format!("written in {}", stage::epoch(cluster.epoch_word, newest_epoch));
+        sheet.explain(Symbol::Cell(Cell { corner: newest_epoch.to_string(), ..sample.clone() }), &meaning);
     }
     if cells().any(|cell| cell.again) {
-        sheet.explain(Symbol::Cell(Cell { corner: AGAIN.to_owned(), ..sample }), stage::AGAIN);
+        sheet.explain(Symbol::Cell(Cell { corner: DUPLICATE_MARK.to_owned(), ..sample }), stage::AGAIN);
     }
 }
 
-fn omitted(first: u64, last: u64) -> String {
+fn omitted_note(first: u64, last: u64) -> String {
     if first == last {
         format!("Entry {first} is not shown.")
     } else {
@@ -79,12 +88,12 @@ fn omitted(first: u64, last: u64) -> String {
     }
 }
 
-/// Returns the index in the table of a column of the logs. The table has a further column for each omitted range.
+/// Converts an index into `logs.columns` to a column of the table, which has an extra column for each omitted range.
 pub fn table_column(logs: &Logs, column: usize) -> usize {
-    column + (0..=column).filter(|own| logs.skips_before(*own)).count()
+    column + (0..=column).filter(|earlier| logs.skips_before(*earlier)).count()
 }
 
-/// Returns the words at the commit line of a side.
+/// Returns the label of the line that marks how far one side of a partition has committed.
 pub fn line_label(logs: &Logs, side: usize) -> String {
     format!("{} {}", stage::CONFIRMED.0, stage::committed_extent(&logs.lines[side], logs))
 }

@@ -1,6 +1,11 @@
-//! The rows of the stage at one moment. All facts come from the views that the page shows, and the positions of rows, nodes,
-//! bands and messages from the stage's layout. Only the columns differ: the stage shortens or hides names to fit a given width,
-//! whereas a figure grows until every name is whole, and [`fit`] says what gives way if it grows too wide for print.
+//! Draws the state of a cluster at one moment, with one row per node.
+//!
+//! The content and the layout come from the *stage*, the web page's picture of the nodes. Only the columns differ: the
+//! stage shortens names to fit its width, whereas a figure grows until every name is complete. [`fit`] says what is
+//! dropped if the figure gets too wide for print.
+//!
+//! The *gutter* is the space for messages to the left of the nodes. A Byzantine node runs as two twins (*faces*), each
+//! of which has a row.
 
 mod bands;
 mod fit;
@@ -38,36 +43,40 @@ use fit::{Fit, Gutter, LEGIBLE_WIDTH};
 use role::Role;
 use table::{GAP, Link, Table};
 
-/// The least and the greatest width of the stage that is laid out, and the space for messages that it should have.
-const STAGE: (f64, f64) = (780.0, 1100.0);
-const GUTTER: f64 = 225.0;
-/// The same for a narrow gutter, which still holds a timer. The least width is a multiple of the font's size.
-const NARROW_STAGE: f64 = 41.0;
+const MIN_STAGE_WIDTH: f64 = 780.0;
+const MAX_STAGE_WIDTH: f64 = 1100.0;
+const WIDE_GUTTER: f64 = 225.0;
+/// The minimum width of a stage with a narrow gutter, as a multiple of the font size.
+const MIN_NARROW_STAGE_EM: f64 = 41.0;
+/// Still wide enough for a timer.
 const NARROW_GUTTER: f64 = 150.0;
-/// The greatest radius of a node.
-const NODE: i32 = 18;
-/// The size of the stage's font. The low rows of many nodes grow with it, and need a larger one to hold cells with names.
-const FONT: f64 = 13.0;
-const FONT_OF_MANY: f64 = 16.0;
-/// The height of a row, and of one with lines to other rows.
-const ROW: f64 = 42.0;
-const LINKED_ROW: f64 = 58.0;
+const MAX_NODE_RADIUS: i32 = 18;
+const FONT_SIZE: f64 = 13.0;
+/// The compact rows of a large cluster scale with the font, and need a larger one to hold cells with names.
+const LARGE_CLUSTER_FONT_SIZE: f64 = 16.0;
+const ROW_HEIGHT: f64 = 42.0;
+/// The height of a row that has lines to other rows.
+const LINKED_ROW_HEIGHT: f64 = 58.0;
+const TABLE_LEFT_MARGIN: i32 = 16;
+const TABLE_RIGHT_MARGIN: i32 = 6;
 
 /// Draws the rows at the cursor, with space for `columns` entries, as far as `viewer` knows them.
 pub fn draw(session: &Session, shown: u64, columns: u64, viewer: Option<NodeId>) -> Sheet {
     with_run(session, shown, viewer, |run| draw_with(run, Fit::loose(columns)))
 }
 
-/// Does the same as [`draw`], with as much as is legible in print. If nothing is, it returns the narrowest figure.
+/// Like [`draw`], but picks the most detailed layout that is legible in print, or else the narrowest one.
 pub fn draw_legibly(session: &Session, shown: u64, viewer: Option<NodeId>) -> Sheet {
     with_run(session, shown, viewer, |run| {
         let mut narrowest: Option<Sheet> = None;
-        for fit in Fit::all(|columns| run.are_enough(columns)) {
+        for fit in Fit::all(|columns| run.has_enough_columns(columns)) {
             let sheet = draw_with(run, fit);
             if sheet.width <= LEGIBLE_WIDTH {
                 return sheet;
             }
-            narrowest = narrowest.filter(|other| other.width <= sheet.width).or(Some(sheet));
+            if narrowest.as_ref().is_none_or(|other| sheet.width < other.width) {
+                narrowest = Some(sheet);
+            }
         }
         narrowest.unwrap_or_default()
     })
@@ -76,6 +85,7 @@ pub fn draw_legibly(session: &Session, shown: u64, viewer: Option<NodeId>) -> Sh
 /// A run at the moment of a figure, as far as a viewer knows it.
 struct Run<'a> {
     session: &'a Session,
+    /// The simulated time of the figure, µs.
     shown: u64,
     perspective: Perspective<'a>,
     cluster: Cluster,
@@ -92,9 +102,10 @@ impl Run<'_> {
         Picture::of(&self.perspective, &self.cluster, &self.past, columns)
     }
 
-    /// Returns whether this number of columns hides only committed entries, of those that a figure has by default.
-    fn are_enough(&self, columns: u64) -> bool {
-        let (all, kept) = (self.logs(fit::COLUMNS[0], None), self.logs(columns, None).columns);
+    /// Returns whether reducing the default number of columns to `columns` hides only committed entries.
+    fn has_enough_columns(&self, columns: u64) -> bool {
+        let all = self.logs(fit::COLUMNS[0], None);
+        let kept = self.logs(columns, None).columns;
         let committed = &all.columns[..all.lines.iter().map(|line| line.after).max().unwrap_or(0)];
         let is_settled =
             |cell: &Cell| committed.contains(&cell.position) && cell.look >= Look::Unheard && !cell.differs;
@@ -105,7 +116,8 @@ impl Run<'_> {
 
 fn with_run<T>(session: &Session, shown: u64, viewer: Option<NodeId>, draw: impl FnOnce(&Run<'_>) -> T) -> T {
     let viewer = viewer.filter(|viewer| viewer.0 < session.scenario().nodes);
-    let (mut known, mut past) = (KnownWorlds::default(), Past::default());
+    let mut known = KnownWorlds::default();
+    let mut past = Past::default();
     past.follow(session);
     let perspective = Perspective::of(session, viewer, &mut known);
     let cluster = Cluster::of(&perspective, shown);
@@ -125,36 +137,41 @@ struct Rows {
 }
 
 impl Rows {
-    /// Returns the nodes in the order of the table, in which the second faces come last.
+    /// Returns the nodes in the order of the table, in which the second twins come last.
     fn nodes(&self) -> Vec<&Node> {
-        let second = self.faces.iter().flat_map(|faces| &faces.second);
-        self.cluster.nodes.iter().chain(second.map(|face| &face.node)).collect()
+        let second_twins = self.faces.iter().flat_map(|faces| &faces.second);
+        self.cluster.nodes.iter().chain(second_twins.map(|face| &face.node)).collect()
     }
 
-    /// Returns the [`part`] of the node at this index of the table, if some node lies.
-    fn part(&self, index: usize) -> Option<String> {
-        Some(part(self.faces.as_ref()?, self.nodes()[index].id, usize::from(index >= self.cluster.nodes.len())))
+    /// Returns the [`twin_label`] for this row of the table, or `None` if no node is Byzantine.
+    fn twin_label(&self, index: usize) -> Option<String> {
+        let faces = self.faces.as_ref()?;
+        let is_second_twin = index >= self.cluster.nodes.len();
+        Some(twin_label(faces, self.nodes()[index].id, usize::from(is_second_twin)))
     }
 
-    /// Returns the word for an epoch beside a node. The pictures number the epochs themselves.
+    /// Returns the protocol's word for an epoch, such as "term". It is empty unless the rows show logs, because the
+    /// other tables have the epochs in their headings.
     fn epoch_word(&self) -> &'static str {
         if self.picture == Picture::Lists { self.cluster.epoch_word } else { "" }
     }
 
-    /// Returns the role of each node.
-    fn roles(&self, many: bool) -> Vec<Role> {
+    /// Returns the label beside each node.
+    fn roles(&self, is_large_cluster: bool) -> Vec<Role> {
         let role = |(index, node): (usize, &Node)| {
             let node = Node { epoch: self.evidence.epoch_on_disk(node).unwrap_or(node.epoch), ..node.clone() };
-            Role::of(&self.cluster, self.problem, &node, self.part(index), self.epoch_word(), many)
+            Role::of(&self.cluster, self.problem, &node, self.twin_label(index), self.epoch_word(), is_large_cluster)
         };
         self.nodes().into_iter().enumerate().map(role).collect()
     }
 }
 
-/// Reads the rows. The sheet has their key and their notes, but no drawing yet.
+/// Collects the content of the rows. The returned sheet has their legend and notes, but no drawing yet.
 fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
-    let (session, shown, cluster) = (run.session, run.shown, &run.cluster);
-    let (world, viewer) = (session.world(), cluster.perspective);
+    let Run { session, shown, .. } = *run;
+    let cluster = &run.cluster;
+    let world = session.world();
+    let viewer = cluster.perspective;
     let protocol = world.scenario().protocol;
     let mut sheet = Sheet {
         when: words::moment(world, shown) + &viewer.map(words::known_to).unwrap_or_default(),
@@ -171,28 +188,30 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     }
     let picture = run.picture(columns);
     let faces = Faces::of(world, cluster, &logs);
-    let second = faces.as_ref().map_or(&[][..], |faces| &faces.second);
-    // In the table, the second faces follow the nodes.
-    let mut table = Table::new(cluster.nodes.len() + second.len());
+    let second_twins = faces.as_ref().map_or(&[][..], |faces| &faces.second);
+    // In the table, the second twins follow the nodes.
+    let mut table = Table::new(cluster.nodes.len() + second_twins.len());
     table.is_tight = is_tight;
-    let lists = logs.lists.iter().chain(second.iter().map(|face| &face.list)).cloned().collect();
+    let lists = logs.lists.iter().chain(second_twins.iter().map(|face| &face.list)).cloned().collect();
     let all_logs = Logs { lists, ..logs.clone() };
     match &picture {
         Picture::Lists => logs::fill(&mut table, &mut sheet, &all_logs, cluster, protocol),
-        Picture::Attempts(attempts) => pictures::attempts(&mut table, &mut sheet, attempts),
-        Picture::Knowledge(knowledge) => pictures::knowledge(&mut table, &mut sheet, knowledge),
-        Picture::Votes(votes) => pictures::votes(&mut table, &mut sheet, votes),
-        Picture::Orders(orders) => pictures::orders(&mut table, &mut sheet, orders, cluster),
+        Picture::Attempts(attempts) => pictures::fill_paxos(&mut table, &mut sheet, attempts),
+        Picture::Knowledge(knowledge) => pictures::fill_floodset(&mut table, &mut sheet, knowledge),
+        Picture::Votes(votes) => pictures::fill_ben_or(&mut table, &mut sheet, votes),
+        Picture::Orders(orders) => pictures::fill_broadcast(&mut table, &mut sheet, orders, cluster),
     }
-    // Beside a picture of rounds, the stage shows open work only as seats. A figure has no seats.
-    let work = OpenWork::of(world, viewer).filter(|_| matches!(picture, Picture::Lists | Picture::Orders(_)));
+    // For protocols that are drawn as rounds, the stage shows pending work only as quorum tallies, which a figure does
+    // not have.
+    let shows_work = matches!(picture, Picture::Lists | Picture::Orders(_));
+    let work = if shows_work { OpenWork::of(world, viewer) } else { None };
     if disputed.is_some() {
-        // One line cannot stand for two different logs.
+        // One commit line cannot represent two conflicting logs.
         table.has_commit_lines = false;
     } else if let Some(mut work) = work.clone() {
-        let of_faces: Vec<_> = second.iter().map(|face| work.of_face(face.node.id, 1).cloned()).collect();
-        work.nodes.extend(of_faces.into_iter().map(Option::unwrap_or_default));
-        pictures::work(&mut table, &mut sheet, &work);
+        let work_of_twins: Vec<_> = second_twins.iter().map(|face| work.of_face(face.node.id, 1).cloned()).collect();
+        work.nodes.extend(work_of_twins.into_iter().map(Option::unwrap_or_default));
+        pictures::add_pending_work(&mut table, &mut sheet, &work);
     }
     let evidence = Evidence::of(world, cluster, shown.max(world.now()));
     let problem = run.session.scenario().protocol.problem;
@@ -200,44 +219,49 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
 }
 
 fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
-    let (session, shown, viewer) = (run.session, run.shown, run.cluster.perspective);
-    let (world, protocol) = (session.world(), session.scenario().protocol);
+    let Run { session, shown, .. } = *run;
+    let viewer = run.cluster.perspective;
+    let world = session.world();
+    let protocol = session.scenario().protocol;
     let (mut sheet, mut rows) = read(run, columns, is_tight);
+
+    // Lay out the nodes and messages as on the stage.
     let Rows { cluster, logs, picture, faces, table, evidence, .. } = &rows;
-    let flights = if viewer.is_none() { flights::of(world) } else { Vec::new() };
+    let flights = if viewer.is_none() { flights::groups(world) } else { Vec::new() };
     let scene = Scene::paused(session, shown.max(world.now()));
     let draws_flights = !flights.is_empty() && gutter != Gutter::None;
     let traffic = if draws_flights { Traffic::of(&scene, Telling::default()) } else { Traffic::default() };
     let mut content = Content::new(cluster, logs, picture, protocol.problem, traffic.inboxes());
-    (content.faces, content.evidence) = (faces.as_ref(), Some(evidence).filter(|_| gutter != Gutter::None));
-    let row = if table.links.is_empty() { ROW } else { LINKED_ROW };
-    let Layout { board, flow, .. } = lay_out(&content, &traffic, row, gutter);
-    // Without messages and timers, their space is cut off.
+    content.faces = faces.as_ref();
+    content.evidence = if gutter == Gutter::None { None } else { Some(evidence) };
+    let row_height = if table.links.is_empty() { ROW_HEIGHT } else { LINKED_ROW_HEIGHT };
+    let Layout { board, flow, .. } = lay_out(&content, &traffic, row_height, gutter);
+    // Crop the gutter if it has no messages or timers.
     let has_gutter = draws_flights || !flow.countdowns.is_empty();
-    let cut = if has_gutter { 0 } else { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 };
+    let crop = if has_gutter { 0 } else { board.rows[0].disc.middle().x as i32 - radius(&board) - 2 };
+
+    // Place the table to the right of the nodes' labels.
     let mut roles = rows.roles(board.sizes.many);
     let footnotes = board.rows.iter().filter_map(|row| roles[row.node.index()].add_facts(evidence, row));
     let footnotes = Vec::from_iter(footnotes).join(" ");
-    let role_x = board.rows[0].role_area.x as i32 - cut;
+    let role_x = board.rows[0].role_area.x as i32 - crop;
     let role_width = roles.iter().map(Role::width).fold(0, i32::max);
-    sheet.width = rows.table.arrange((role_x + role_width).max(bands::beside_commit_lines(&board, cut)) + 16) + 6;
+    let table_left = (role_x + role_width).max(bands::right_edge_of_notes(&board, crop)) + TABLE_LEFT_MARGIN;
+    sheet.width = rows.table.arrange(table_left) + TABLE_RIGHT_MARGIN;
+
     let Rows { cluster, logs, table, work, .. } = &rows;
-    table.headings(&mut sheet.drawing, board.rows[0].area.y as i32);
+    table.draw_headings(&mut sheet.drawing, board.rows[0].area.y as i32);
     let rise = bands::rise(&board, table);
-    bands::draw(&mut sheet, &board, table, logs, rise, cut);
-    for side in &cluster.sides {
-        if let Some((title, text)) = SideNote::of(cluster, side, protocol.problem).map(|note| note.label(cluster)) {
-            let (nodes, colon) =
-                (consensus_stage::english::nodes(side.nodes), if cluster.divided() { ":" } else { "" });
-            sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
-        }
-    }
-    let half_cell = HALF_CELL.min(board.sizes.row as i32 / 2 - if table.links.is_empty() { 4 } else { 6 });
+    bands::draw(&mut sheet, &board, table, logs, rise, crop);
+    describe_sides(&mut sheet, cluster, protocol.problem);
+    let half_cell = half_cell_height(board.sizes.row as i32, !table.links.is_empty());
     for link in &table.links {
         draw_link(&mut sheet.drawing, link, table, &board, half_cell);
     }
-    draw_nodes(&mut sheet, &rows, &roles, &board, cut, role_x, half_cell);
-    sheet.notes.extend((!footnotes.is_empty()).then_some(footnotes));
+    draw_nodes(&mut sheet, &rows, &roles, &board, crop, role_x, half_cell);
+    if !footnotes.is_empty() {
+        sheet.notes.push(footnotes);
+    }
     flights::draw(&mut sheet, world, work.as_ref(), &traffic, &board, &flow);
     if !flights.is_empty() {
         flights::list(&mut sheet, &flights);
@@ -248,23 +272,50 @@ fn draw_with(run: &Run<'_>, Fit { columns, gutter, is_tight }: Fit) -> Sheet {
     sheet
 }
 
-fn radius(board: &Board) -> i32 {
-    NODE.min(board.sizes.node as i32 / 2 - 1)
+/// Adds the quorum note of each side of the network to the description for screen readers.
+fn describe_sides(sheet: &mut Sheet, cluster: &Cluster, problem: Problem) {
+    for side in &cluster.sides {
+        if let Some((title, text)) = SideNote::of(cluster, side, problem).map(|note| note.label(cluster)) {
+            let nodes = consensus_stage::english::nodes(side.nodes);
+            let colon = if cluster.divided() { ":" } else { "" };
+            sheet.description += &format!("{nodes}: {title}{colon} {text}. ");
+        }
+    }
 }
 
-/// Draws and describes each node with its role and its symbols. The nodes stand further left by `cut`.
-fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut: i32, role_x: i32, half_cell: i32) {
-    let (Rows { cluster, table, evidence, .. }, nodes, epoch_word) = (all, all.nodes(), all.epoch_word());
-    let second = all.faces.as_ref().map_or(&[][..], |faces| &faces.second);
+fn half_cell_height(row_height: i32, has_links: bool) -> i32 {
+    let margin = if has_links { 6 } else { 4 };
+    HALF_CELL.min(row_height / 2 - margin)
+}
+
+fn radius(board: &Board) -> i32 {
+    MAX_NODE_RADIUS.min(board.sizes.node as i32 / 2 - 1)
+}
+
+/// Draws and describes each node with its label and its cells. The nodes are shifted left by `crop`.
+fn draw_nodes(
+    sheet: &mut Sheet,
+    content: &Rows,
+    roles: &[Role],
+    board: &Board,
+    crop: i32,
+    role_x: i32,
+    half_cell: i32,
+) {
+    let Rows { cluster, table, evidence, .. } = content;
+    let nodes = content.nodes();
+    let epoch_word = content.epoch_word();
+    let second_twins = content.faces.as_ref().map_or(&[][..], |faces| &faces.second);
     let radius = radius(board);
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
-        let own = second.iter().position(|face| row.face > 0 && face.node.id == row.node);
-        let index = own.map_or(row.node.index(), |own| cluster.nodes.len() + own);
+        let twin = second_twins.iter().position(|face| row.face > 0 && face.node.id == row.node);
+        let index = twin.map_or(row.node.index(), |twin| cluster.nodes.len() + twin);
         let node = nodes[index];
-        let (x, y) = (row.disc.middle().x as i32 - cut, row.disc.middle().y as i32);
+        let (x, y) = (row.disc.middle().x as i32 - crop, row.disc.middle().y as i32);
         if row.face > 0 {
+            // Connect the second twin to the first.
             pixels::line(
                 &mut sheet.drawing,
                 (x, y - board.sizes.row as i32 + radius),
@@ -277,9 +328,9 @@ fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut:
         for column in &table.columns {
             column.symbols[index].draw(&mut sheet.drawing, (column.x, y), column.width, half_cell);
         }
-        let (symbols, part) = (table.describe(index, &spoken), all.part(index));
+        let symbols = table.describe(index, &describe_symbol);
         let name = if row.face == 0 { evidence.describe(node, |_| true) } else { stage::node(node, epoch_word) };
-        let name = name + &part.map(|part| format!(", {part}")).unwrap_or_default();
+        let name = name + &content.twin_label(index).map(|label| format!(", {label}")).unwrap_or_default();
         sheet.description += format!("{name}. {symbols}").trim_end_matches(['.', ' ']);
         sheet.description += ". ";
         if let (0, Some(reached)) = (row.face, node.reaches) {
@@ -288,20 +339,24 @@ fn draw_nodes(sheet: &mut Sheet, all: &Rows, roles: &[Role], board: &Board, cut:
     }
 }
 
-/// Lays out a stage whose rows are `row` high, as far as they can be.
-fn lay_out(content: &Content<'_>, traffic: &Traffic, row: f64, wanted: Gutter) -> Layout {
-    let Sizes { many, gutter, .. } = Board::of(content, Room::new(STAGE.0, 0.0, FONT)).sizes;
-    let font = if many { FONT_OF_MANY } else { FONT };
-    let (least, wanted) = if wanted == Gutter::Wide { (STAGE.0, GUTTER) } else { (NARROW_STAGE * font, NARROW_GUTTER) };
-    let width = (STAGE.0 * wanted / gutter).clamp(least, STAGE.1);
+/// Lays out a stage whose rows are as close to `row_height` as possible.
+fn lay_out(content: &Content<'_>, traffic: &Traffic, row_height: f64, wanted: Gutter) -> Layout {
+    let Sizes { many, gutter, .. } = Board::of(content, Room::new(MIN_STAGE_WIDTH, 0.0, FONT_SIZE)).sizes;
+    let font = if many { LARGE_CLUSTER_FONT_SIZE } else { FONT_SIZE };
+    let (min_width, wanted) = if wanted == Gutter::Wide {
+        (MIN_STAGE_WIDTH, WIDE_GUTTER)
+    } else {
+        (MIN_NARROW_STAGE_EM * font, NARROW_GUTTER)
+    };
+    let width = (MIN_STAGE_WIDTH * wanted / gutter).clamp(min_width, MAX_STAGE_WIDTH);
     let room = |height: f64| Room::new(width, height, font);
-    let lowest = Board::of(content, room(0.0));
-    let rows = (lowest.rows.len() + lowest.second_faces.len()) as f64;
-    layout::layout(content, traffic, room(lowest.height + (row - lowest.sizes.row) * rows))
+    let smallest = Board::of(content, room(0.0));
+    let rows = (smallest.rows.len() + smallest.second_faces.len()) as f64;
+    layout::layout(content, traffic, room(smallest.height + (row_height - smallest.sizes.row) * rows))
 }
 
-/// Returns which face of a liar a row shows, or which face its node hears.
-fn part(faces: &Faces, node: NodeId, face: usize) -> String {
+/// Says which twin of a Byzantine node a row shows, or which twin an honest node receives messages from.
+fn twin_label(faces: &Faces, node: NodeId, face: usize) -> String {
     faces.second_of(node).map_or_else(|| stage::hears(faces.heard_by(node), false), |_| stage::face(face))
 }
 
@@ -315,7 +370,7 @@ pub(super) fn name_ink(status: Status) -> Ink {
 }
 
 /// Draws a node in the shape that it has on the stage. A crashed node is also crossed out, to stand out in grey print.
-pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, named: bool) {
+pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32, shows_name: bool) {
     match node.status {
         Status::Leads => pixels::hexagon(drawing, at, radius + 2, Style::filled(Ink::Text)),
         Status::Follows => pixels::circle(drawing, at, radius, Style::hollow(Ink::Text, 2.0)),
@@ -331,7 +386,7 @@ pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32,
     if node.status == Status::Crashed {
         pixels::cross(drawing, at, radius - 2, Stroke::solid(Ink::Alarm, 2.0));
     }
-    if named {
+    if shows_name {
         if node.status == Status::Crashed {
             pixels::circle(drawing, at, radius - 5, Style::filled(Ink::Paper));
         }
@@ -340,22 +395,23 @@ pub(super) fn draw_node(drawing: &mut Drawing, node: &Node, at: At, radius: i32,
 }
 
 fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, half_cell: i32) {
-    let middle = |(node, column): (NodeId, usize)| {
+    let cell_centre = |(node, column): (NodeId, usize)| {
         let y = board.rows.iter().find(|row| row.node == node).map_or(0.0, |row| row.area.middle().y);
         (table.columns[column].x + table.columns[column].width / 2, y as i32)
     };
-    let ((x0, y0), (x1, y1)) = (middle(link.from), middle(link.to));
-    let down = (y1 - y0).signum();
-    let (y0, y1) = (y0 + down * half_cell, y1 - down * half_cell);
+    let ((x0, y0), (x1, y1)) = (cell_centre(link.from), cell_centre(link.to));
+    let direction = (y1 - y0).signum();
+    let (y0, y1) = (y0 + direction * half_cell, y1 - direction * half_cell);
     if link.colour.is_some() {
         return pixels::line(drawing, (x0, y0), (x1, y1), Stroke::solid(Ink::of_command(link.colour), 1.6));
     }
-    // The arrow keeps to the gaps: between the rows, and before the group of its end.
+    // Route the arrow around the cells: between the rows, and to the left of its target's column group.
     let group = table.columns[..=link.to.1].iter().rev().find(|column| column.group.is_some());
-    let (gap, turn) = (group.map_or(x1, |column| column.x - GAP), down * (board.sizes.row as i32 / 2 - half_cell));
+    let gap_x = group.map_or(x1, |column| column.x - GAP);
+    let turn = direction * (board.sizes.row as i32 / 2 - half_cell);
     let segments = [
         Segment::VerticalBy(turn.into()),
-        Segment::HorizontalTo(gap.into()),
+        Segment::HorizontalTo(gap_x.into()),
         Segment::VerticalTo((y1 - turn).into()),
         Segment::HorizontalTo(x1.into()),
         Segment::VerticalTo(y1.into()),
@@ -364,12 +420,12 @@ fn draw_link(drawing: &mut Drawing, link: &Link, table: &Table, board: &Board, h
     pixels::head(drawing, (x1, y1 - turn), (x1, y1), Ink::Text);
 }
 
-/// Returns a symbol in words.
-fn spoken(symbol: &Symbol) -> String {
+/// Returns the text that a screen reader gets for a symbol.
+fn describe_symbol(symbol: &Symbol) -> String {
     match symbol {
         Symbol::Cell(cell) if cell.description.is_empty() => cell.text.clone(),
         Symbol::Cell(cell) => format!("{} ({})", cell.text, cell.description),
-        Symbol::Words(words) | Symbol::Yes(words) => words.clone(),
+        Symbol::Words(text) | Symbol::Yes(text) => text.clone(),
         Symbol::Lines(lines) => lines.join(" "),
         Symbol::No => paxos::words::TOO_LATE.to_owned(),
         Symbol::Coin(result) => format!("{}: {result}", ben_or::words::COIN),

@@ -1,4 +1,7 @@
-//! The pictures of Paxos, FloodSet, Ben-Or and the broadcasts as tables.
+//! Fills a figure's table for the protocols that have no log: Paxos, FloodSet, Ben-Or and the broadcasts.
+//!
+//! The [`Table`] has one row per node, and its columns form titled groups. Legend entries and notes go to the
+//! [`Sheet`].
 
 use super::table::{Link, Table};
 use crate::drawing::Ink;
@@ -22,51 +25,52 @@ use consensus_stage::state::cluster::Cluster;
 use consensus_stage::text::shortened;
 use indexmap::IndexMap;
 
-fn value(label: Option<&Label>) -> Symbol {
+fn value_cell(label: Option<&Label>) -> Symbol {
     label.map_or(Symbol::Empty, |label| Symbol::Cell(Cell::value(label, Look::Confirmed)))
 }
 
-fn decisions(table: &mut Table, decisions: &[Option<Label>]) {
+fn add_decisions(table: &mut Table, decisions: &[Option<Label>]) {
     table.group(DECIDES, "");
-    table.column("", &|node| value(decisions[node.index()].as_ref()));
+    table.column("", &|node| value_cell(decisions[node.index()].as_ref()));
 }
 
-/// Paxos: a group for each ballot.
-pub fn attempts(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
-    use paxos::words as said;
+/// Adds a column group for each Paxos ballot.
+pub fn fill_paxos(table: &mut Table, sheet: &mut Sheet, attempts: &Attempts) {
+    use paxos::words as text;
     if attempts.wants.iter().any(Option::is_some) {
-        // In this figure, a cell means that a value is accepted.
+        // Show the value that a proposer wants as plain text, because a cell means that a value is accepted.
         let wanted = |label: &Label| Symbol::Words(shortened(&label.text));
-        table.column(said::WANTS, &|node| attempts.wants[node.index()].as_ref().map_or(Symbol::Empty, wanted));
+        table.column(text::WANTS, &|node| attempts.wants[node.index()].as_ref().map_or(Symbol::Empty, wanted));
     }
     for column in &attempts.columns {
         let attempt = match column {
             Column::Attempt(attempt) => attempt,
             Column::Folded(count) => {
-                table.group(&format!("{} {}", thousands(*count), said::AGAIN[0]), said::AGAIN[1]);
+                table.group(&format!("{} {}", thousands(*count), text::AGAIN[0]), text::AGAIN[1]);
                 table.column("", &|_| Symbol::Words("…".to_owned()));
                 continue;
             }
         };
         let acceptor = |node: NodeId| &attempt.acceptors[node.index()];
-        table.group(&said::title(attempt), &proposal(attempt, attempts.detailed));
+        table.group(&text::title(attempt), &proposal(attempt, attempts.detailed));
         if attempts.detailed {
-            table.column(said::PROMISED, &|node| match acceptor(node) {
-                acceptor if acceptor.promised => Symbol::Yes(shortened(&said::has(acceptor))),
+            table.column(text::PROMISED, &|node| match acceptor(node) {
+                acceptor if acceptor.promised => Symbol::Yes(shortened(&text::has(acceptor))),
                 _ => Symbol::Empty,
             });
         }
-        table.column(said::ACCEPTED, &|node| acceptance(node, attempt, attempts));
-        NodeId::all(attempt.acceptors.len()).for_each(|node| explain(sheet, &acceptance(node, attempt, attempts)));
+        table.column(text::ACCEPTED, &|node| acceptance(node, attempt, attempts));
+        NodeId::all(attempt.acceptors.len())
+            .for_each(|node| add_to_legend(sheet, &acceptance(node, attempt, attempts)));
         if attempt.proposes.is_some() && (attempts.detailed || attempt.chosen) {
-            let (title, sentence) = said::outcome(attempt, attempts);
-            sheet.notes.push(format!("{}: {}", said::title(attempt), format!("{title} {sentence}").trim_start()));
+            let (title, sentence) = text::outcome(attempt, attempts);
+            sheet.notes.push(format!("{}: {}", text::title(attempt), format!("{title} {sentence}").trim_start()));
         }
     }
 }
 
-/// Adds the symbol of an acceptance to the key.
-fn explain(sheet: &mut Sheet, acceptance: &Symbol) {
+/// Adds the symbol of an acceptance to the legend.
+fn add_to_legend(sheet: &mut Sheet, acceptance: &Symbol) {
     match acceptance {
         Symbol::No => sheet.explain(Symbol::No, paxos::words::TOO_LATE),
         Symbol::Cell(cell) => {
@@ -86,18 +90,19 @@ fn explain(sheet: &mut Sheet, acceptance: &Symbol) {
 
 /// Says who proposes what in a ballot.
 fn proposal(attempt: &Attempt, detailed: bool) -> String {
-    use paxos::words as said;
+    use paxos::words as text;
     let (verb, value) = match (&attempt.proposes, &attempt.wanted) {
-        (Some(value), _) if detailed => (said::PROPOSES, value),
-        (None, Some(value)) if detailed => (said::WANTS, value),
-        _ => return format!("{} {}", said::BY, attempt.proposer),
+        (Some(value), _) if detailed => (text::PROPOSES, value),
+        (None, Some(value)) if detailed => (text::WANTS, value),
+        _ => return format!("{} {}", text::BY, attempt.proposer),
     };
     format!("{} {verb} {}", attempt.proposer, shortened(&value.text))
 }
 
+/// Returns the symbol that shows whether `node` has accepted the value of a ballot.
 fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
     let acceptor = &attempt.acceptors[node.index()];
-    let (decided, detailed) = (shows_decision(acceptor, attempt, attempts), attempts.detailed);
+    let decided = shows_decision(acceptor, attempt, attempts);
     match &acceptor.accepted {
         Some(value) => {
             let undecided = if attempt.chosen { Look::Unheard } else { Look::Waiting };
@@ -105,30 +110,31 @@ fn acceptance(node: NodeId, attempt: &Attempt, attempts: &Attempts) -> Symbol {
             Symbol::Cell(Cell { frame: acceptor.frame.map(|_| Ink::Text), ..cell })
         }
         None if decided => Symbol::Words(paxos::words::TOLD.to_owned()),
-        None if acceptor.too_late && (acceptor.promised || !detailed) => Symbol::No,
+        None if acceptor.too_late && (acceptor.promised || !attempts.detailed) => Symbol::No,
         None if has_missed_accept(node, attempt, attempts) => Symbol::Words(paxos::words::MISSED.to_owned()),
         None => Symbol::Empty,
     }
 }
 
-/// FloodSet: a group for each round, with a column for each value.
-pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
-    use floodset::words as said;
+/// Adds a column group for each FloodSet round, with a column for each value.
+pub fn fill_floodset(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
+    use floodset::words as text;
     // Each round that is shown, with its first column.
     let mut starts = Vec::new();
     for round in &knowledge.rounds {
         starts.push((round.number, table.columns.len()));
-        table.group(&said::round(round.number, round.over), "");
+        table.group(&text::round(round.number, round.over), "");
         for (index, label) in knowledge.values.iter().enumerate() {
             let knows = |node: NodeId| round.known[node.index()].as_ref().is_some_and(|known| known[index]);
-            table.column("", &|node| value(knows(node).then_some(label)));
+            table.column("", &|node| value_cell(knows(node).then_some(label)));
         }
         if !round.behind.is_empty() || knowledge.values.is_empty() {
-            let note = |node| if round.behind.contains(node) { said::NOT_BEGUN } else { "" };
+            let note = |node| if round.behind.contains(node) { text::NOT_BEGUN } else { "" };
             table.column("", &|node| Symbol::Words(note(node).to_owned()));
         }
     }
-    decisions(table, &knowledge.decisions);
+    add_decisions(table, &knowledge.decisions);
+    // Trace the value that passed through the most nodes with arrows.
     if let Some((index, steps)) = &knowledge.hidden {
         let column = |round: u64| starts.iter().find(|(number, _)| *number == round).map(|(_, first)| first + index);
         for step in steps {
@@ -138,41 +144,45 @@ pub fn knowledge(table: &mut Table, sheet: &mut Sheet, knowledge: &Knowledge) {
             }
         }
     }
-    sheet.notes.extend((!knowledge.too_late.is_empty()).then(|| said::missed_the_start(knowledge.too_late)));
-    sheet.notes.extend((!knowledge.began_again.is_empty()).then(|| said::began_again(knowledge.began_again)));
+    if !knowledge.too_late.is_empty() {
+        sheet.notes.push(text::missed_the_start(knowledge.too_late));
+    }
+    if !knowledge.began_again.is_empty() {
+        sheet.notes.push(text::began_again(knowledge.began_again));
+    }
 }
 
-/// Ben-Or: a group for each round, with the estimate and what leads to the next one.
-pub fn votes(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
-    use ben_or::words as said;
+/// Adds a column group for each Ben-Or round, with each node's estimate and the reason for its next one.
+pub fn fill_ben_or(table: &mut Table, sheet: &mut Sheet, votes: &Votes) {
+    use ben_or::words as text;
     for (index, (round, tally)) in votes.rounds.iter().enumerate() {
         let vote = |node: NodeId| votes.votes[node.index()][index].as_ref();
-        table.group(&said::vote(*round), &said::tally(*tally));
-        table.column("", &|node| value(vote(node).map(|vote| &vote.value)));
+        table.group(&text::vote(*round), &text::tally(*tally));
+        table.column("", &|node| value_cell(vote(node).map(|vote| &vote.value)));
         table.column("", &|node| match vote(node).and_then(|vote| vote.next.zip(vote.becomes.as_ref())) {
             Some((Reason::Coin, next)) => Symbol::Coin(next.text.to_string()),
-            Some((Reason::Majority, next)) => Symbol::Words(said::hears(&next.text)),
-            Some((Reason::Joined, next)) => Symbol::Words(format!("{}{}", said::COPIES, next.text)),
+            Some((Reason::Majority, next)) => Symbol::Words(text::hears(&next.text)),
+            Some((Reason::Joined, next)) => Symbol::Words(format!("{}{}", text::COPIES, next.text)),
             None => Symbol::Empty,
         });
     }
-    decisions(table, &votes.decisions);
+    add_decisions(table, &votes.decisions);
     if votes.votes.iter().flatten().flatten().any(|vote| vote.next == Some(Reason::Coin)) {
-        sheet.explain(Symbol::Coin(String::new()), said::COIN);
-        sheet.notes.push(said::COIN_NOTE.to_owned());
+        sheet.explain(Symbol::Coin(String::new()), text::COIN);
+        sheet.notes.push(text::COIN_NOTE.to_owned());
     }
 }
 
-/// Broadcasts: a column for each position in the order of delivery.
-pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
-    use broadcast::words as said;
+/// Adds the broadcast messages in each node's order of delivery, with lines between equal messages in adjacent rows.
+pub fn fill_broadcast(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &Cluster) {
+    use broadcast::words as text;
     let sequence = |node: NodeId| &orders.sequences[node.index()];
     table.group(words::DELIVERED, if orders.earlier { stage::EARLIER } else { "" });
     for index in 0..sequence(NodeId(0)).messages.len() {
-        table.column("", &|node| value(sequence(node).messages[index].as_ref()));
+        table.column("", &|node| value_cell(sequence(node).messages[index].as_ref()));
     }
     table.column("", &|node| match sequence(node) {
-        sequence if sequence.is_out_of_sight() => Symbol::Words(said::behind(sequence)),
+        sequence if sequence.is_out_of_sight() => Symbol::Words(text::behind(sequence)),
         _ => Symbol::Empty,
     });
     for (node, next) in cluster.rows().zip(cluster.rows().skip(1)) {
@@ -180,16 +190,19 @@ pub fn orders(table: &mut Table, sheet: &mut Sheet, orders: &Orders, cluster: &C
             table.links.push(Link { from: (node, join.from), to: (next, join.to), colour: Some(join.colour) });
         }
     }
-    sheet.notes.extend(said::order(orders));
-    sheet.notes.extend((!table.links.is_empty()).then(|| said::CROSSED.to_owned()));
+    sheet.notes.extend(text::order(orders));
+    if !table.links.is_empty() {
+        sheet.notes.push(text::CROSSED.to_owned());
+    }
 }
 
-/// The greatest number of chips of one node.
-const CHIPS: usize = 5;
+/// The maximum number of *chips* per node. A chip is a cell for one pending item, such as a queued message.
+const MAX_CHIPS: usize = 5;
 
-/// Adds the open work of the nodes after their lists. A tight table leaves what they wait for to the notes below it.
-pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
-    let of = |node: NodeId| &work.nodes[node.index()];
+/// Appends columns for each node's pending items and what it waits for. A tight table has the latter in its notes
+/// instead.
+pub fn add_pending_work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
+    let work_of = |node: NodeId| &work.nodes[node.index()];
     let cell = |chip: &Chip| {
         Symbol::Cell(Cell {
             corner: chip.detail.clone(),
@@ -197,35 +210,40 @@ pub fn work(table: &mut Table, sheet: &mut Sheet, work: &OpenWork) {
             ..Cell::new(&chip.name, chip.colour, chip.look)
         })
     };
-    let most = work.nodes.iter().map(|work| work.chips.len()).max().unwrap_or(0);
+    let max_chips = work.nodes.iter().map(|work| work.chips.len()).max().unwrap_or(0);
     if work.nodes.iter().all(|work| work.words().is_empty()) {
         return;
     }
     let is_tight = table.is_tight;
-    if most > 0 || !is_tight {
+    if max_chips > 0 || !is_tight {
         table.group(work.title, "");
     }
-    for index in 0..most.min(CHIPS) {
-        table.column("", &|node| of(node).chips.get(index).map_or(Symbol::Empty, cell));
+    for index in 0..max_chips.min(MAX_CHIPS) {
+        table.column("", &|node| work_of(node).chips.get(index).map_or(Symbol::Empty, cell));
     }
     table.column("", &|node| {
-        let more = of(node).chips.len().checked_sub(CHIPS).filter(|more| *more > 0).map(|more| format!("+{more}"));
-        let note = of(node).notes.first().filter(|_| !is_tight);
-        let words: Vec<String> = more.into_iter().chain(note.cloned()).collect();
-        if words.is_empty() { Symbol::Empty } else { Symbol::Words(words.join("; ")) }
+        let mut parts = Vec::new();
+        let more = work_of(node).chips.len().saturating_sub(MAX_CHIPS);
+        if more > 0 {
+            parts.push(format!("+{more}"));
+        }
+        if !is_tight {
+            parts.extend(work_of(node).notes.first().cloned());
+        }
+        if parts.is_empty() { Symbol::Empty } else { Symbol::Words(parts.join("; ")) }
     });
     if is_tight {
-        sheet.notes.extend(waits(work));
+        sheet.notes.extend(describe_waiting(work));
     }
     sheet.notes.push(work.key.to_owned());
 }
 
 /// Returns what the nodes wait for, with one sentence for all that wait for the same thing.
-fn waits(work: &OpenWork) -> Option<String> {
+fn describe_waiting(work: &OpenWork) -> Option<String> {
     let mut waiting: IndexMap<&str, Vec<String>> = IndexMap::new();
-    let first = (0..).map(NodeId).zip(&work.nodes).take(work.nodes.len() - work.second_faces.len());
-    let second = work.second_faces.iter().map(|(liar, work)| (format!("{liar} ({})", stage::face(1)), work));
-    for (name, work) in first.map(|(node, work)| (node.to_string(), work)).chain(second) {
+    let nodes = (0..).map(NodeId).zip(&work.nodes).take(work.nodes.len() - work.second_faces.len());
+    let second_twins = work.second_faces.iter().map(|(node, work)| (format!("{node} ({})", stage::face(1)), work));
+    for (name, work) in nodes.map(|(node, work)| (node.to_string(), work)).chain(second_twins) {
         if let Some(note) = work.notes.first() {
             waiting.entry(note).or_default().push(name);
         }

@@ -1,4 +1,4 @@
-//! The words beside a node.
+//! The label beside a node in a figure: its role, such as "leader", above smaller lines with details such as its term.
 
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels::{self, At};
@@ -9,35 +9,42 @@ use consensus_stage::stage::words as stage;
 use consensus_stage::state::cluster::{Cluster, Node, Status};
 use consensus_stage::text::{BOLD, SMALL};
 
-/// The distance of two lines.
-const LINE: i32 = 14;
+const LINE_HEIGHT: i32 = 14;
 
-/// What a node does, and the small lines below that.
+/// A node's status in bold, and the lines of detail below it.
 pub struct Role {
     status: String,
-    more: Vec<String>,
+    details: Vec<String>,
 }
 
 impl Role {
-    /// Returns what a node does, after its name if the nodes are `many`, and a line with its `part` among liars, its epoch and
-    /// its delay.
+    /// Builds the label of `node`. In a large cluster, the label starts with the node's name.
+    ///
+    /// A Byzantine node runs as two twins, and `twin_label` says which of them this node is or receives messages from.
+    /// `epoch_word` is the protocol's word for an epoch, such as "term"; if it is empty, the epoch is not shown.
     pub fn of(
         cluster: &Cluster,
         problem: Problem,
         node: &Node,
-        part: Option<String>,
+        twin_label: Option<String>,
         epoch_word: &str,
-        many: bool,
+        is_large_cluster: bool,
     ) -> Role {
-        let mut more = Vec::from_iter(part);
-        more.extend((!epoch_word.is_empty() && node.epoch > 0).then(|| stage::epoch(epoch_word, node.epoch)));
-        more.extend((node.slow_ms > 0).then(|| stage::slow(node.slow_ms)));
+        let mut parts = Vec::from_iter(twin_label);
+        if !epoch_word.is_empty() && node.epoch > 0 {
+            parts.push(stage::epoch(epoch_word, node.epoch));
+        }
+        if node.slow_ms > 0 {
+            parts.push(stage::slow(node.slow_ms));
+        }
         let status = if cluster.is_outdated(node) { stage::outdated(problem) } else { stage::status(node) };
-        let status = if many { format!("{} {status}", node.id).trim_end().to_owned() } else { status };
-        Role { status, more: Vec::from_iter((!more.is_empty()).then(|| more.join(", "))) }
+        let status = if is_large_cluster { format!("{} {status}", node.id).trim_end().to_owned() } else { status };
+        let details = if parts.is_empty() { Vec::new() } else { vec![parts.join(", ")] };
+        Role { status, details }
     }
 
-    /// Adds a line for each fact that the figure does not show yet. Returns a sentence with those that have no room in the row.
+    /// Adds a line for each fact about the node, such as a timer or a lease, that the figure does not show elsewhere.
+    /// Returns a footnote with the facts that do not fit in the row.
     pub fn add_facts(&mut self, evidence: &Evidence, row: &Row) -> Option<String> {
         let is_missing = |fact: &Fact| match fact {
             Fact::Epoch(epoch) => *epoch == 0,
@@ -46,36 +53,36 @@ impl Role {
             _ => true,
         };
         let facts: Vec<Fact> = evidence.facts(row.node).iter().copied().filter(is_missing).collect();
-        let free = ((row.area.height as i32 / LINE) as usize).saturating_sub(self.lines());
-        let (beside, below) = facts.split_at(free.min(facts.len()));
-        self.more.extend(beside.iter().map(|fact| evidence.brief(*fact)));
+        let free_lines = ((row.area.height as i32 / LINE_HEIGHT) as usize).saturating_sub(self.line_count());
+        let (beside, below) = facts.split_at(free_lines.min(facts.len()));
+        self.details.extend(beside.iter().map(|fact| evidence.brief(*fact)));
         evidence.footnote(row.node, below)
     }
 
-    /// Puts `words` at the beginning of the first small line.
-    pub fn begin_with(&mut self, words: String) {
-        match self.more.first_mut() {
-            Some(line) => *line = format!("{words}, {line}"),
-            None => self.more.push(words),
+    /// Inserts `text` at the start of the first line of details.
+    pub fn prepend_detail(&mut self, text: String) {
+        match self.details.first_mut() {
+            Some(line) => *line = format!("{text}, {line}"),
+            None => self.details.push(text),
         }
     }
 
-    fn lines(&self) -> usize {
-        usize::from(!self.status.is_empty()) + self.more.len()
+    fn line_count(&self) -> usize {
+        usize::from(!self.status.is_empty()) + self.details.len()
     }
 
     pub fn width(&self) -> i32 {
-        self.more.iter().map(|line| SMALL.width(line)).fold(BOLD.width(&self.status), i32::max)
+        self.details.iter().map(|line| SMALL.width(line)).fold(BOLD.width(&self.status), i32::max)
     }
 
-    /// Draws the lines to the right of a point, which is at half their height.
-    pub fn draw(&self, drawing: &mut Drawing, (x, middle): At, status: Status) {
+    /// Draws the label left-aligned at `x` and vertically centred on `centre_y`.
+    pub fn draw(&self, drawing: &mut Drawing, (x, centre_y): At, status: Status) {
         let ink = if status == Status::Crashed { Ink::Alarm } else { Ink::Text };
-        let first = Some((&self.status, BOLD, ink)).filter(|(words, ..)| !words.is_empty());
-        let lines = first.into_iter().chain(self.more.iter().map(|line| (line, SMALL, Ink::Soft)));
-        let top = middle - (self.lines() as i32 - 1) * LINE / 2;
-        for (number, (words, font, ink)) in (0..).zip(lines) {
-            pixels::text(drawing, (x, top + number * LINE), words, font, ink);
+        let first = Some((&self.status, BOLD, ink)).filter(|(text, ..)| !text.is_empty());
+        let lines = first.into_iter().chain(self.details.iter().map(|line| (line, SMALL, Ink::Soft)));
+        let top = centre_y - (self.line_count() as i32 - 1) * LINE_HEIGHT / 2;
+        for (index, (text, font, ink)) in (0..).zip(lines) {
+            pixels::text(drawing, (x, top + index * LINE_HEIGHT), text, font, ink);
         }
     }
 }

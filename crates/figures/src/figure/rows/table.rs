@@ -1,4 +1,6 @@
-//! What stands beside the nodes, as columns of symbols. Each column is as wide as its content, so nothing overprints.
+//! The table to the right of the nodes in a figure: one row per node, and columns of symbols such as log entries.
+//!
+//! Adjacent columns can form a group with a title. Each column is as wide as its content, so nothing overlaps.
 
 use crate::drawing::{Drawing, Ink};
 use crate::figure::pixels;
@@ -6,20 +8,26 @@ use crate::figure::symbol::Symbol;
 use consensus_engine::protocol::NodeId;
 use consensus_stage::text::{BODY, BOLD, SMALL};
 
-/// The distance of two columns, and the additional one of two groups.
+/// The space between two columns.
 pub const GAP: i32 = 10;
+/// The additional space between two groups.
 const GROUP_GAP: i32 = 16;
-/// The distance of two columns in a tight table.
+/// The space between two columns of a tight table.
 const TIGHT_GAP: i32 = 6;
-/// The height of a line of headings.
-const HEADING: i32 = 18;
+const HEADING_LINE_HEIGHT: i32 = 18;
+
+// The lines of the headings, from top to bottom. A subtitle can take two.
+const TITLE_LINE: usize = 0;
+const SUBTITLE_LINE_1: usize = 1;
+const SUBTITLE_LINE_2: usize = 2;
+const LABEL_LINE: usize = 3;
 
 /// A symbol for each node.
 pub struct Column {
-    /// The two lines above the group of columns that begins here.
+    /// The title and the subtitle of the group that begins with this column, if one does.
     pub group: Option<[String; 2]>,
     pub label: String,
-    /// By node.
+    /// Indexed by node.
     pub symbols: Vec<Symbol>,
     /// Its left edge and its width, after [`Table::arrange`].
     pub x: i32,
@@ -30,9 +38,11 @@ impl Column {
     /// Returns a line of its headings; see [`Table::heading_lines`].
     fn heading(&self, line: usize) -> &str {
         match (line, &self.group) {
-            (0, Some([title, _])) => title,
-            (1 | 2, Some([_, subtitle])) => subtitle.lines().nth(line - 1).unwrap_or_default(),
-            (3, _) => &self.label,
+            (TITLE_LINE, Some([title, _])) => title,
+            (SUBTITLE_LINE_1 | SUBTITLE_LINE_2, Some([_, subtitle])) => {
+                subtitle.lines().nth(line - SUBTITLE_LINE_1).unwrap_or_default()
+            }
+            (LABEL_LINE, _) => &self.label,
             _ => "",
         }
     }
@@ -46,17 +56,17 @@ pub struct Link {
     pub colour: Option<u8>,
 }
 
-/// The columns of a picture.
+/// Columns of symbols, and the lines between their cells.
 #[derive(Default)]
 pub struct Table {
     pub nodes: usize,
     pub columns: Vec<Column>,
     pub links: Vec<Link>,
-    /// Whether the commit lines of the stage stand between its columns.
+    /// Whether a vertical line marks the end of the committed entries.
     pub has_commit_lines: bool,
-    /// The lines of the headings that keep their space while they are empty.
+    /// The heading lines that take up space even if they are empty.
     pub reserved_lines: Vec<usize>,
-    /// Whether its columns stand closer together than usual.
+    /// Whether the columns are closer together than usual, to save width.
     pub is_tight: bool,
     next_group: Option<[String; 2]>,
 }
@@ -68,81 +78,86 @@ impl Table {
 
     /// Begins a group with the next column. In a tight table, its subtitle breaks after the first comma.
     pub fn group(&mut self, title: &str, subtitle: &str) {
-        self.next_group = Some([title.to_owned(), subtitle.replacen(", ", ",\n", self.is_tight.into())]);
+        let subtitle = if self.is_tight { subtitle.replacen(", ", ",\n", 1) } else { subtitle.to_owned() };
+        self.next_group = Some([title.to_owned(), subtitle]);
     }
 
-    /// Adds a column.
+    /// Appends a column, calling `symbol` for each node.
     pub fn column(&mut self, label: &str, symbol: &dyn Fn(NodeId) -> Symbol) {
         let symbols = (0..self.nodes as u8).map(NodeId).map(symbol).collect();
         self.columns.push(Column { group: self.next_group.take(), label: label.to_owned(), symbols, x: 0, width: 0 });
     }
 
-    /// Returns the distance of two columns.
+    /// Returns the space between two columns.
     pub fn gap(&self) -> i32 {
         if self.is_tight { TIGHT_GAP } else { GAP }
     }
 
     /// Places the columns to the right of `left`, and returns their right edge.
     pub fn arrange(&mut self, left: i32) -> i32 {
+        let gap = self.gap();
+        let mut x = left;
         // The right edge of the last group's heading.
-        let (mut x, mut heading, gap) = (left, left, self.gap());
+        let mut heading_right = left;
         for column in &mut self.columns {
             if let Some([title, subtitle]) = &column.group {
-                x = x.max(heading) + if x > left { GROUP_GAP } else { 0 };
-                heading = x + subtitle.lines().map(|line| BODY.width(line)).fold(BOLD.width(title), i32::max) + GAP;
+                x = x.max(heading_right) + if x > left { GROUP_GAP } else { 0 };
+                heading_right =
+                    x + subtitle.lines().map(|line| BODY.width(line)).fold(BOLD.width(title), i32::max) + GAP;
             }
             let width = column.symbols.iter().map(Symbol::width).fold(SMALL.width(&column.label), i32::max);
-            (column.x, column.width) = (x, width);
+            column.x = x;
+            column.width = width;
             x += width + gap;
         }
-        x.max(heading) - gap
+        x.max(heading_right) - gap
     }
 
-    /// Returns which lines the headings have: the titles of the groups, two lines of subtitles, and the columns' labels.
+    /// Returns the heading lines that are in use or reserved.
     pub fn heading_lines(&self) -> impl Iterator<Item = usize> {
-        (0..4).filter(|line| {
+        (TITLE_LINE..=LABEL_LINE).filter(|line| {
             self.reserved_lines.contains(line) || self.columns.iter().any(|column| !column.heading(*line).is_empty())
         })
     }
 
     pub fn heading_height(&self) -> i32 {
-        HEADING * self.heading_lines().count() as i32
+        HEADING_LINE_HEIGHT * self.heading_lines().count() as i32
     }
 
-    /// Returns the heights between which a group's title stands at `x`, if the headings end at `bottom`.
-    pub fn title_across(&self, x: i32, bottom: i32) -> Option<(i32, i32)> {
-        let reaches = |column: &Column| {
+    /// Returns the top and the bottom of the group title that covers `x`, if any. The headings end at y = `bottom`.
+    pub fn title_span_at(&self, x: i32, bottom: i32) -> Option<(i32, i32)> {
+        let covers_x = |column: &Column| {
             column.group.as_ref().is_some_and(|[title, _]| (column.x..column.x + BOLD.width(title)).contains(&x))
         };
         let top = bottom - self.heading_height();
-        self.columns.iter().any(reaches).then_some((top, top + HEADING))
+        self.columns.iter().any(covers_x).then_some((top, top + HEADING_LINE_HEIGHT))
     }
 
-    /// Draws the headings above the height `bottom`.
-    pub fn headings(&self, drawing: &mut Drawing, bottom: i32) {
+    /// Draws the headings so that they end at y = `bottom`.
+    pub fn draw_headings(&self, drawing: &mut Drawing, bottom: i32) {
         for (index, line) in (0..).zip(self.heading_lines()) {
-            let y = bottom - self.heading_height() + HEADING * index + HEADING / 2;
+            let y = bottom - self.heading_height() + HEADING_LINE_HEIGHT * index + HEADING_LINE_HEIGHT / 2;
             for column in &self.columns {
-                let words = column.heading(line);
+                let text = column.heading(line);
                 match line {
-                    0 => pixels::text(drawing, (column.x, y), words, BOLD, Ink::Text),
-                    1 | 2 => pixels::text(drawing, (column.x, y), words, BODY, Ink::Text),
-                    _ => pixels::centred(drawing, (column.x + column.width / 2, y), words, SMALL, Ink::Soft),
+                    TITLE_LINE => pixels::text(drawing, (column.x, y), text, BOLD, Ink::Text),
+                    SUBTITLE_LINE_1 | SUBTITLE_LINE_2 => pixels::text(drawing, (column.x, y), text, BODY, Ink::Text),
+                    _ => pixels::centred(drawing, (column.x + column.width / 2, y), text, SMALL, Ink::Soft),
                 }
             }
         }
     }
 
-    /// Returns a row in words.
-    pub fn describe(&self, row: usize, meaning: &dyn Fn(&Symbol) -> String) -> String {
+    /// Describes a row for screen readers. Each group's title is mentioned only once.
+    pub fn describe(&self, row: usize, describe_symbol: &dyn Fn(&Symbol) -> String) -> String {
         let mut parts = Vec::new();
         let mut title = "";
         for column in &self.columns {
             title = column.group.as_ref().map_or(title, |[title, _]| title);
-            let said = meaning(&column.symbols[row]);
-            if !said.is_empty() {
-                let words = [std::mem::take(&mut title), &column.label, &said];
-                parts.push(words.into_iter().filter(|word| !word.is_empty()).collect::<Vec<_>>().join(": "));
+            let description = describe_symbol(&column.symbols[row]);
+            if !description.is_empty() {
+                let pieces = [std::mem::take(&mut title), &column.label, &description];
+                parts.push(pieces.into_iter().filter(|piece| !piece.is_empty()).collect::<Vec<_>>().join(": "));
             }
         }
         parts.join("; ")

@@ -1,4 +1,8 @@
-//! A space–time diagram on paper: strips of the width of the page, the legend, and the numbered sentences.
+//! Draws a space–time diagram for print, with a horizontal line for each node and an arrow for each message.
+//!
+//! On a *time axis*, the diagram is to scale. On a *step axis*, each event gets the space that its labels need, and the
+//! diagram wraps into page-wide *strips*, like lines of text. A label is *cramped* if it is omitted, hides an arrow or
+//! had to move away from its line.
 
 mod foot;
 pub mod rounds;
@@ -18,69 +22,82 @@ use consensus_stage::text::{BOLD, SMALL};
 use spacing::{Spacing, Strips};
 
 /// The space for the names of the nodes.
-const NAMES: f64 = 30.0;
-/// The space for the numbers above a strip, for labels outside the outer lines, and for the axis.
-const HEADER: f64 = 20.0;
-const OUTSIDE: f64 = 32.0;
-const AXIS: f64 = 26.0;
-/// The most events that get space of their own.
-const SPACED: usize = 900;
-/// The most labels that are placed in the search for space, in each of its two passes.
-const TRIES: usize = 15_000;
-/// How often all labels that still have no place get more space at once. That moves the ends of the strips, which can
-/// cramp other labels, so it may take many rounds.
-const LAST_RESORTS: usize = 100;
-/// The cost of a hidden arrow and of a missing label, in pixels of axis. The axis grows while that costs less.
-const HIDDEN: f64 = 70.0;
-const MISSING: f64 = 2000.0;
-/// The least horizontal length of an arrow for which the default axis is time.
-const LEGIBLE: f64 = 8.0;
-/// The least distance between the numbers of two sentences on such an axis.
-const NUMBERS_APART: f64 = 18.0;
+const NAME_WIDTH: f64 = 30.0;
+/// The space for the sentence numbers above a strip.
+const HEADER_HEIGHT: f64 = 20.0;
+/// The space for labels above the first node's line and below the last.
+const OUTER_MARGIN: f64 = 32.0;
+const AXIS_HEIGHT: f64 = 26.0;
+/// The free space at each end of a time axis.
+const TIME_AXIS_INSET: f64 = 20.0;
+const MIN_DURATION_US: u64 = 1000;
+/// With more events than this, the diagram uses a time axis.
+const MAX_STEP_EVENTS: usize = 900;
+/// The work limit for each of the two passes that optimise the padding.
+const MAX_LABEL_PLACEMENTS: usize = 15_000;
+/// How often all labels that are still missing get more space at once. That changes where the strips wrap, which can
+/// cramp other labels, so it may take many passes.
+const MAX_FALLBACK_PASSES: usize = 100;
+/// Costs are measured in pixels of axis length: the axis may grow this much to uncover one arrow.
+const HIDDEN_ARROW_COST: f64 = 70.0;
+const MISSING_LABEL_COST: f64 = 2000.0;
+/// A time axis counts as legible only if every arrow is at least this wide.
+const MIN_ARROW_WIDTH: f64 = 8.0;
+/// The minimum distance between two sentence numbers on a legible time axis.
+const MIN_NUMBER_DISTANCE: f64 = 18.0;
 /// The height of the text on a page, without the space for a title and notes, mm.
-const PAGE_MM: f64 = 230.0;
+const PAGE_HEIGHT_MM: f64 = 230.0;
 
 struct Diagram<'a> {
     world: &'a World,
     excerpt: &'a Excerpt,
     labels: Vec<Label>,
-    /// The height of each node's line within a strip, and the distance between two.
+    /// The y coordinate of each node's line within a strip.
     rows: Vec<f64>,
+    /// The distance between two nodes' lines.
     lane: f64,
     header: f64,
     width: f64,
 }
 
-/// Draws an excerpt of `world` for a page of `width_mm`. `steps`: whether the axis gives each event space; by default it does
-/// unless time is as legible. Returns the sheet, and advice to the author.
+/// Draws an excerpt of `world` for a page of `width_mm`. Returns the sheet, and warnings for the author.
+///
+/// `steps` selects a step axis or a time axis. The default is time if that is legible.
 pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64) -> (Sheet, Vec<String>) {
-    let lane = lane(world);
-    let header = if excerpt.sentences.is_empty() { 0.0 } else { HEADER };
-    let rows = (0..world.scenario().nodes).map(|node| header + OUTSIDE + lane * f64::from(node)).collect();
-    let (labels, width) = (Label::all(&excerpt.content, world.scenario().protocol), sheet::width_of(width_mm));
+    let lane = lane_height(world);
+    let header = if excerpt.sentences.is_empty() { 0.0 } else { HEADER_HEIGHT };
+    let rows = (0..world.scenario().nodes).map(|node| header + OUTER_MARGIN + lane * f64::from(node)).collect();
+    let labels = Label::all(&excerpt.content, world.scenario().protocol);
+    let width = sheet::width_of(width_mm);
     let diagram = Diagram { world, excerpt, labels, rows, lane, header, width: width.into() };
-    let timed = diagram.in_time();
-    let wanted = steps.unwrap_or_else(|| !excerpt.crowded && !diagram.is_legible(&timed));
-    let spaced = wanted.then(|| diagram.spaced()).flatten();
-    let mut sheet = blank(excerpt, width_mm);
+    let time_strip = diagram.on_time_axis();
+    let wants_steps = steps.unwrap_or_else(|| !excerpt.is_crowded && !diagram.is_legible(&time_strip));
+    let step_strips = if wants_steps { diagram.on_step_axis() } else { None };
+
+    let mut sheet = blank_sheet(excerpt, width_mm);
     let mut notes = excerpt.notes.clone();
-    notes.extend(spaced.as_ref().map(|strips| words::not_to_scale(strips.len())));
+    notes.extend(step_strips.as_ref().map(|strips| words::not_to_scale(strips.len())));
     sheet.notes.push(notes.join(" "));
     if sheet.broken.is_some() {
         sheet.name_liars(world);
     }
-    let strips = spaced.unwrap_or_else(|| vec![timed]);
+    let strips = step_strips.unwrap_or_else(|| vec![time_strip]);
     diagram.write(&strips, &mut sheet);
+
     let mut advice = excerpt.advice.clone();
     let unlabelled = cramped(&strips).filter(|label| label.flaws.is_none()).count();
     let missing = unlabelled + strips.iter().map(|strip| strip.left_out).sum::<usize>();
-    advice.extend((missing > 0).then(|| words::without_space(missing, !wanted)));
-    advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
+    if missing > 0 {
+        advice.push(words::missing_labels(missing, !wants_steps));
+    }
+    if sheet.height_mm() > PAGE_HEIGHT_MM {
+        advice.push(words::TALLER_THAN_PAGE.to_owned());
+    }
     (sheet, advice)
 }
 
 /// Returns the sheet for an excerpt, without its drawing.
-fn blank(excerpt: &Excerpt, width_mm: u64) -> Sheet {
+fn blank_sheet(excerpt: &Excerpt, width_mm: u64) -> Sheet {
     Sheet {
         width: sheet::width_of(width_mm),
         width_mm: Some(width_mm),
@@ -92,7 +109,7 @@ fn blank(excerpt: &Excerpt, width_mm: u64) -> Sheet {
 }
 
 /// Returns the distance between the lines of two nodes.
-fn lane(world: &World) -> f64 {
+fn lane_height(world: &World) -> f64 {
     match world.scenario().nodes {
         0..=3 => 54.0,
         4..=9 => 42.0,
@@ -106,7 +123,7 @@ fn cramped(strips: &[Layout]) -> impl Iterator<Item = &Cramped> {
 
 impl Diagram<'_> {
     fn bottom(&self) -> f64 {
-        self.rows.last().unwrap_or(&0.0) + OUTSIDE
+        self.rows.last().unwrap_or(&0.0) + OUTER_MARGIN
     }
 
     /// Lays out the strip whose lines end at `right`.
@@ -114,13 +131,13 @@ impl Diagram<'_> {
         let frame = Frame {
             trace: self.world.trace(),
             axis,
-            area: Rect::from_edges(NAMES, self.header, right, self.bottom()),
+            area: Rect::from_edges(NAME_WIDTH, self.header, right, self.bottom()),
             header: self.header,
             rows: &self.rows,
             lane: self.lane,
             font: SMALL,
             end: f64::INFINITY,
-            longest: (self.width - NAMES) * 0.9,
+            longest: (self.width - NAME_WIDTH) * 0.9,
             most_hidden: usize::MAX,
             folds: false,
             present: None,
@@ -130,102 +147,118 @@ impl Diagram<'_> {
         lay_out(&self.excerpt.content, &self.labels, &frame)
     }
 
-    /// Returns the length of a microsecond on an axis of time.
+    /// Returns the pixels per microsecond on a time axis.
     fn scale(&self) -> f64 {
         let (from, to) = self.excerpt.times;
-        (self.width - NAMES - 40.0) / to.saturating_sub(from).max(1000) as f64
+        (self.width - NAME_WIDTH - 2.0 * TIME_AXIS_INSET) / to.saturating_sub(from).max(MIN_DURATION_US) as f64
     }
 
-    /// Lays out one strip on an axis of time.
-    fn in_time(&self) -> Layout {
-        let origin = NAMES + 20.0 - self.excerpt.times.0 as f64 * self.scale();
+    /// Lays out the whole diagram as one strip.
+    fn on_time_axis(&self) -> Layout {
+        let origin = NAME_WIDTH + TIME_AXIS_INSET - self.excerpt.times.0 as f64 * self.scale();
         self.strip(Axis::Time { origin, scale: self.scale() }, self.width)
     }
 
-    /// Returns whether time means something in the run, and leaves space for all that the strip `timed` has to show.
-    fn is_legible(&self, timed: &Layout) -> bool {
-        let (events, content) = (&self.world.trace().events, &self.excerpt.content);
+    /// Returns whether time is meaningful in this run, and `time_strip` has enough space for everything.
+    fn is_legible(&self, time_strip: &Layout) -> bool {
+        let events = &self.world.trace().events;
+        let content = &self.excerpt.content;
         let records = content.messages.iter().map(|message| message.record);
         let arrived = records.filter(|record| record.status == MessageStatus::Arrived);
         let mut delays = arrived.map(|record| events[record.ended as usize].at - events[record.sent as usize].at);
-        // Numbers that are closer give way to each other, and may change their order.
-        let apart = |pair: &[Heading]| {
+        // Sentence numbers that are too close displace each other, and may end up out of order.
+        let are_far_enough = |pair: &[Heading]| {
             let [earlier, later] = [0, 1].map(|index| events[pair[index].event as usize].at);
-            (later - earlier) as f64 * self.scale() >= NUMBERS_APART
+            (later - earlier) as f64 * self.scale() >= MIN_NUMBER_DISTANCE
         };
         self.is_timed()
-            && content.headings.windows(2).all(apart)
-            && timed.cramped.is_empty()
-            && timed.left_out == 0
-            && delays.all(|us| us as f64 * self.scale() >= LEGIBLE)
+            && content.headings.windows(2).all(are_far_enough)
+            && time_strip.cramped.is_empty()
+            && time_strip.left_out == 0
+            && delays.all(|us| us as f64 * self.scale() >= MIN_ARROW_WIDTH)
     }
 
     fn is_timed(&self) -> bool {
         self.world.scenario().network.scheduler == Scheduler::Random
     }
 
-    /// Lays out as many strips as it takes to give each event and each label space; `None` if the events are too many.
-    fn spaced(&self) -> Option<Vec<Layout>> {
-        let mut spacing = Spacing::new(&self.excerpt.content, self.width - NAMES);
-        (spacing.len() <= SPACED).then(|| {
-            // On one long strip, more space changes its neighbourhood only. Wrapping then cramps a few labels at the edges.
-            self.make_space(&mut spacing, Spacing::unwrapped, |_| true);
-            let mut layouts = self.make_space(&mut spacing, Spacing::strips, |label| label.flaws.is_none());
-            // Labels can still be missing: in a long range the search ends early, and padding has no effect at the ends of
-            // a strip.
-            for _ in 0..LAST_RESORTS {
-                let missing: Vec<_> = cramped(&layouts).filter(|label| label.flaws.is_none()).collect();
-                if missing.is_empty() {
-                    break;
-                }
-                for label in missing {
-                    spacing.set_apart(label.event, label.width / 2.0);
-                }
-                layouts = self.strips(&spacing.strips()).1;
+    /// Lays out as many strips as the events and labels need. Returns `None` if there are too many events.
+    fn on_step_axis(&self) -> Option<Vec<Layout>> {
+        let mut spacing = Spacing::new(&self.excerpt.content, self.width - NAME_WIDTH);
+        if spacing.len() > MAX_STEP_EVENTS {
+            return None;
+        }
+        // Optimise on one long strip first, where padding has only local effects. Then fix the few labels that
+        // wrapping cramps at the edges.
+        self.optimise_padding(&mut spacing, Spacing::unwrapped, |_| true);
+        let mut layouts = self.optimise_padding(&mut spacing, Spacing::strips, |label| label.flaws.is_none());
+        // Labels can still be missing: in a long range the search ends early, and padding has no effect at the ends
+        // of a strip.
+        for _ in 0..MAX_FALLBACK_PASSES {
+            let missing: Vec<_> = cramped(&layouts).filter(|label| label.flaws.is_none()).collect();
+            if missing.is_empty() {
+                break;
             }
-            layouts
-        })
+            for label in missing {
+                spacing.set_apart(label.event, label.width / 2.0);
+            }
+            layouts = self.strips(&spacing.strips()).1;
+        }
+        Some(layouts)
     }
 
-    /// Tries more padding for each `troubled` label in turn, and keeps it if that lowers the cost. Returns the strips.
-    fn make_space(
+    /// Tries more padding for each label that `needs_space`, and keeps it if that lowers the cost. Returns the strips.
+    fn optimise_padding(
         &self,
         spacing: &mut Spacing,
-        cut: fn(&Spacing) -> Strips,
-        troubled: fn(&Cramped) -> bool,
+        arrange: fn(&Spacing) -> Strips,
+        needs_space: fn(&Cramped) -> bool,
     ) -> Vec<Layout> {
-        let (mut cost, mut layouts) = self.strips(&cut(spacing));
-        let (mut hopeless, mut tries) = (Vec::new(), 0);
-        while tries < TRIES {
-            let open = cramped(&layouts).filter(|label| troubled(label) && !hopeless.contains(&label.event));
-            let Some(label) = open.min_by_key(|label| (label.flaws.is_some(), label.event)).copied() else { break };
-            let before = spacing.padding(label.event);
-            let mut best = before;
-            for space in before.larger(label.width) {
-                spacing.set_padding(label.event, space);
-                let tried = self.strips(&cut(spacing));
-                if tried.0 < cost {
-                    (best, (cost, layouts)) = (space, tried);
+        let (mut cost, mut layouts) = self.strips(&arrange(spacing));
+        let mut unimprovable = Vec::new();
+        let mut placements = 0;
+        while placements < MAX_LABEL_PLACEMENTS {
+            let candidates =
+                cramped(&layouts).filter(|label| needs_space(label) && !unimprovable.contains(&label.event));
+            let Some(label) = candidates.min_by_key(|label| (label.flaws.is_some(), label.event)).copied() else {
+                break;
+            };
+            let original = spacing.padding(label.event);
+            let mut best = original;
+            for padding in original.larger(label.width) {
+                spacing.set_padding(label.event, padding);
+                let (new_cost, new_layouts) = self.strips(&arrange(spacing));
+                if new_cost < cost {
+                    best = padding;
+                    cost = new_cost;
+                    layouts = new_layouts;
                 }
-                tries += self.labels.len().max(1);
+                placements += self.labels.len().max(1);
             }
             spacing.set_padding(label.event, best);
-            hopeless.extend((best == before).then_some(label.event));
+            if best == original {
+                unimprovable.push(label.event);
+            }
         }
         layouts
     }
 
-    /// Lays out the strips. Returns them with their cost: their length, and more for each label that is cramped.
+    /// Lays out the strips. Returns them with their cost: their total length plus a penalty for each cramped label.
     fn strips(&self, strips: &Strips) -> (f64, Vec<Layout>) {
-        let width = self.width - NAMES;
-        let strip = |number: usize| {
-            let axis =
-                Axis::Spaced { origin: NAMES - number as f64 * width, places: &strips.places, timed: self.is_timed() };
-            self.strip(axis, NAMES + if number + 1 == strips.count { strips.last } else { width })
+        let width = self.width - NAME_WIDTH;
+        let strip = |index: usize| {
+            let axis = Axis::Spaced {
+                origin: NAME_WIDTH - index as f64 * width,
+                places: &strips.positions,
+                timed: self.is_timed(),
+            };
+            self.strip(axis, NAME_WIDTH + if index + 1 == strips.count { strips.last_width } else { width })
         };
         let layouts: Vec<Layout> = (0..strips.count).map(strip).collect();
-        let costs = cramped(&layouts).map(|label| label.flaws.map_or(MISSING, |flaws| HIDDEN * flaws as f64));
-        ((strips.count - 1) as f64 * width + strips.last + costs.sum::<f64>(), layouts)
+        let costs = cramped(&layouts)
+            .map(|label| label.flaws.map_or(MISSING_LABEL_COST, |flaws| HIDDEN_ARROW_COST * flaws as f64));
+        let length = (strips.count - 1) as f64 * width + strips.last_width;
+        (length + costs.sum::<f64>(), layouts)
     }
 
     /// Writes the strips below each other, then the legend and the sentences.
@@ -238,7 +271,7 @@ impl Diagram<'_> {
         for strip in strips {
             sheet.drawing.append_lower(names.clone(), y);
             sheet.drawing.append_lower(strip.drawing.clone(), y);
-            y += self.bottom() + AXIS;
+            y += self.bottom() + AXIS_HEIGHT;
         }
         let used = strips.iter().flat_map(|strip| strip.markers.iter().copied()).collect();
         foot::write(sheet, self.world, self.excerpt, &used, y);

@@ -1,11 +1,15 @@
-//! A space–time diagram on the axis of rounds. Its columns wrap into strips, like the words of a text.
+//! Draws a space–time diagram for print with one column per round of messages.
+//!
+//! The columns wrap into page-wide *strips*, like the words of a text. An [`Exchange`] holds the messages to draw, and
+//! a [`Plan`] assigns them to columns. Circled numbers refer to the sentences below the diagram.
 
-use super::{PAGE_MM, blank, foot, lane};
+use super::{PAGE_HEIGHT_MM, blank_sheet, foot, lane_height};
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
 use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
+use crate::figure::options::DEFAULT_WIDTH_MM;
 use crate::figure::sheet::{self, Sheet};
-use crate::figure::{WIDTH_MM, words};
+use crate::figure::words;
 use crate::spacetime::columns::{Exchange, Frame, Plan, Strip};
 use crate::spacetime::content::{Content, Heading, Span};
 use crate::spacetime::words::CLIENT;
@@ -22,64 +26,87 @@ use indexmap::IndexSet;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-/// The space for the names of the lines, around the outer lines, and for the numbers below a strip.
-const NAMES: f64 = 46.0;
-const OUTSIDE: f64 = 20.0;
-const NUMBERS: f64 = 20.0;
-/// The space for the times below a strip.
-const TIMES: f64 = 14.0;
+/// The space for the names of the nodes.
+const NAME_WIDTH: f64 = 46.0;
+/// The space above the first line and below the last.
+const OUTER_MARGIN: f64 = 20.0;
+/// The space for a sentence number below a strip.
+const NUMBER_SIZE: f64 = 20.0;
+/// The distance between the clients' line and the first node's line.
+const CLIENT_LANE: f64 = 38.0;
+const TIME_LABEL_HEIGHT: f64 = 14.0;
 
-/// The most strips, and the most messages that miss their rounds, in a diagram that is clearer than one of steps.
-const STRIPS: usize = 3;
-const LATE: usize = 14;
-/// Its greatest height, mm. The title and the notes need the rest of the page.
-const HEIGHT_MM: f64 = 215.0;
+// Within these limits, the diagram counts as clear, and is preferred to one that spaces out single events.
+const MAX_CLEAR_STRIPS: usize = 3;
+/// A message is late if it arrives after the column of its round.
+const MAX_CLEAR_LATE_MESSAGES: usize = 14;
+/// The title and the notes need the rest of the page.
+const MAX_CLEAR_HEIGHT_MM: f64 = 215.0;
 
-/// The number of nodes from which the lines of several strips are closer together, and their distance then.
-const CLOSE: (usize, f64) = (6, 35.0);
+/// From this many nodes, a diagram with several strips has its lines at most [`COMPACT_LANE`] apart.
+const MIN_COMPACT_NODES: usize = 6;
+const COMPACT_LANE: f64 = 35.0;
+/// If the nodes' lines are further apart than this, a box can hold two lines of text.
+const TALL_LANE: f64 = 40.0;
 
-/// The most that a diagram may hold: strips, messages, and columns that they pass after missing their rounds.
+/// Upper limits on the content of a diagram.
 #[derive(Clone, Copy)]
 pub struct Density {
     pub strips: usize,
     pub messages: usize,
+    /// The total number of columns that late messages pass through.
     pub detours: usize,
 }
 
-/// A diagram with its advice.
+/// A finished diagram, with warnings for its author.
 pub struct Drawn {
     pub sheet: Sheet,
     pub advice: Vec<String>,
     pub is_clear: bool,
 }
 
-/// Draws a range with its causes; `None` if it has no messages, too many, or a round that is wider than the paper.
-/// `reads_on`: whether its last rounds may end after it.
-pub fn draw(session: &Session, extent: &Extent, filter: &Filter<'_>, reads_on: bool, width_mm: u64) -> Option<Drawn> {
+/// Draws a range with its causes. With `may_extend_end`, later events may be added to complete its last rounds.
+///
+/// Returns `None` if it has no messages, too many, or a round that is wider than the paper.
+pub fn draw(
+    session: &Session,
+    extent: &Extent,
+    filter: &Filter<'_>,
+    may_extend_end: bool,
+    width_mm: u64,
+) -> Option<Drawn> {
     let mut excerpt = Excerpt::of(session, extent, extent.times.1, filter);
-    if excerpt.crowded {
+    if excerpt.is_crowded {
         return None;
     }
     let description = excerpt.sentences.iter().map(|sentence| format!("{sentence} ")).collect::<String>();
-    excerpt.number(session.world(), &if filter.options.bare { Vec::new() } else { unseen(&extent.beats) });
-    let (world, exchange) = excerpt.close(session, &extent.beats, filter, reads_on);
+    let beats = if filter.options.bare { Vec::new() } else { explanatory_beats(&extent.beats) };
+    excerpt.number_sentences(session.world(), &beats);
+    let (world, exchange) = excerpt.close(session, &extent.beats, filter, may_extend_end);
     write(&world, excerpt, exchange, &description, false, width_mm)
 }
 
-/// Draws an episode, with the time at which each column begins; `None` if it has no messages, or a round that is wider than
-/// the paper.
+/// Draws an episode, such as one election, with the start time of each column. Returns `None` if it has no messages, or
+/// a round that is wider than the paper.
 pub fn draw_episode(world: &World, excerpt: Excerpt, exchange: Exchange, width_mm: u64) -> Option<Drawn> {
-    let marks = excerpt.content.marks.iter().filter(|_| !excerpt.sentences.is_empty());
-    let description: String = marks.map(|mark| format!("{}. ", upper(&mark.sentence()))).collect();
+    // Without numbered sentences, the footer describes the marks.
+    let description: String = if excerpt.sentences.is_empty() {
+        String::new()
+    } else {
+        excerpt.content.marks.iter().map(|mark| format!("{}. ", upper(&mark.sentence()))).collect()
+    };
     let is_timed = world.scenario().network.scheduler != Scheduler::Manual;
     write(world, excerpt, exchange, &description, is_timed, width_mm)
 }
 
 /// Returns the number of strips that an exchange takes at the default width; `None` if it is too dense.
-pub fn strips_within(world: &World, exchange: Exchange, most: Density) -> Option<usize> {
-    let plan = (exchange.messages.len() <= most.messages).then(|| Plan::of(exchange, SMALL, lane(world) > 40.0))?;
-    let strips = wrapped(&plan, f64::from(sheet::width_of(WIDTH_MM.2)) - NAMES)?.len();
-    (strips <= most.strips && plan.detours() <= most.detours).then_some(strips)
+pub fn strips_within(world: &World, exchange: Exchange, limit: Density) -> Option<usize> {
+    if exchange.messages.len() > limit.messages {
+        return None;
+    }
+    let plan = Plan::of(exchange, SMALL, lane_height(world) > TALL_LANE);
+    let strips = wrap_columns(&plan, f64::from(sheet::width_of(DEFAULT_WIDTH_MM)) - NAME_WIDTH)?.len();
+    (strips <= limit.strips && plan.detours() <= limit.detours).then_some(strips)
 }
 
 fn write(
@@ -93,53 +120,63 @@ fn write(
     let description = words::spacetime(exchange.messages.len()) + description;
     let protocol = world.scenario().protocol;
     if exchange.has_replies_to_clients() && protocol.tolerates_liars() {
-        excerpt.notes.push(words::ALL_REPLY.to_owned());
+        excerpt.notes.push(words::CLIENT_REPLIES_NOTE.to_owned());
     }
     excerpt.notes.extend(protocols::view(protocol).narration.premise.map(str::to_owned));
     excerpt.notes.push(words::ROUNDS.to_owned());
-    let mut sheet = Sheet { description, ..blank(&excerpt, width_mm) };
+    let mut sheet = Sheet { description, ..blank_sheet(&excerpt, width_mm) };
     sheet.notes.push(excerpt.notes.join(" "));
     if sheet.broken.is_some() {
         sheet.name_liars(world);
     }
-    let plan = Plan::of(exchange, SMALL, lane(world) > 40.0);
-    let strips = wrapped(&plan, f64::from(sheet.width) - NAMES).filter(|_| !plan.exchange.messages.is_empty())?;
+    let plan = Plan::of(exchange, SMALL, lane_height(world) > TALL_LANE);
+    let strips = wrap_columns(&plan, f64::from(sheet.width) - NAME_WIDTH)?;
+    if plan.exchange.messages.is_empty() {
+        return None;
+    }
     let Content { spans, headings, .. } = &excerpt.content;
-    let mut page = Page { plan: &plan, world, spans, headings, is_timed, y: 0.0 };
-    let used: BTreeSet<_> = strips.iter().flat_map(|columns| page.strip(&mut sheet, columns.clone()).markers).collect();
-    foot::write(&mut sheet, world, &excerpt, &used, page.y);
+    let mut writer = StripWriter { plan: &plan, world, spans, headings, is_timed, y: 0.0 };
+    let used: BTreeSet<_> =
+        strips.iter().flat_map(|columns| writer.draw_strip(&mut sheet, columns.clone()).markers).collect();
+    foot::write(&mut sheet, world, &excerpt, &used, writer.y);
     let mut advice = excerpt.advice;
-    advice.extend((sheet.height_mm() > PAGE_MM).then(|| words::TALL.to_owned()));
-    let is_clear = strips.len() <= STRIPS && plan.late() <= LATE && sheet.height_mm() <= HEIGHT_MM && advice.is_empty();
+    if sheet.height_mm() > PAGE_HEIGHT_MM {
+        advice.push(words::TALLER_THAN_PAGE.to_owned());
+    }
+    let is_clear = strips.len() <= MAX_CLEAR_STRIPS
+        && plan.late() <= MAX_CLEAR_LATE_MESSAGES
+        && sheet.height_mm() <= MAX_CLEAR_HEIGHT_MM
+        && advice.is_empty();
     Some(Drawn { sheet, advice, is_clear })
 }
 
-/// Returns the beats that say what no arrow shows: a fault, or the rule behind a step. Only the first beat of each rule
-/// counts, and only the first delivery with a reason.
-pub fn unseen(beats: &[Beat]) -> Vec<Beat> {
-    let mut rules = IndexSet::new();
-    let is_unseen = |beat: &&Beat| match &beat.claim {
-        BeatClaim::Delivered { reason, .. } => reason.is_some() && rules.insert(""),
-        BeatClaim::Applied { reason, .. } => rules.insert(reason.rule),
+/// Returns the beats (narrated steps) that say what no arrow shows: a fault, or the protocol rule that caused a step.
+/// Keeps only the first beat for each rule, and the first delivery with a reason.
+pub fn explanatory_beats(beats: &[Beat]) -> Vec<Beat> {
+    let mut explained_rules = IndexSet::new();
+    let is_explanatory = |beat: &&Beat| match &beat.claim {
+        BeatClaim::Delivered { reason, .. } => reason.is_some() && explained_rules.insert(""),
+        BeatClaim::Applied { reason, .. } => explained_rules.insert(reason.rule),
         BeatClaim::Sent { reason, .. } | BeatClaim::Leads { reason, .. } => {
-            reason.as_ref().is_some_and(|reason| rules.insert(reason.rule))
+            reason.as_ref().is_some_and(|reason| explained_rules.insert(reason.rule))
         }
         BeatClaim::Answered { answers, .. } => {
-            let refusals = answers.iter().filter(|answer| !answer.yes).filter_map(|answer| answer.reason.as_ref());
-            refusals.filter(|reason| rules.insert(reason.rule)).count() > 0
+            let rejections = answers.iter().filter(|answer| !answer.yes).filter_map(|answer| answer.reason.as_ref());
+            // Unlike `any`, `count` records every rule.
+            rejections.filter(|reason| explained_rules.insert(reason.rule)).count() > 0
         }
         BeatClaim::Faults(faults) => {
-            faults.iter().any(|own| !matches!(own.event.kind, EventKind::Crash | EventKind::Start))
+            faults.iter().any(|fault| !matches!(fault.event.kind, EventKind::Crash | EventKind::Start))
         }
         BeatClaim::TimedOut { .. } | BeatClaim::Committed { .. } | BeatClaim::Lost | BeatClaim::Ended => false,
         _ => true,
     };
-    beats.iter().filter(is_unseen).cloned().collect()
+    beats.iter().filter(is_explanatory).cloned().collect()
 }
 
 /// Returns the columns of each strip, as evenly filled as they can be; `None` if one column is too wide.
-fn wrapped(plan: &Plan, width: f64) -> Option<Vec<Range<usize>>> {
-    let within = |limit: f64| {
+fn wrap_columns(plan: &Plan, width: f64) -> Option<Vec<Range<usize>>> {
+    let wrap_at = |limit: f64| {
         let mut strips: Vec<Range<usize>> = Vec::new();
         for column in 0..plan.columns() {
             match strips.last_mut().filter(|last| plan.width(last.start..column + 1) <= limit) {
@@ -149,13 +186,15 @@ fn wrapped(plan: &Plan, width: f64) -> Option<Vec<Range<usize>>> {
         }
         strips
     };
-    let fewest = within(width).len();
-    let even = (5..=10).map(|tenths| within(width * f64::from(tenths) / 10.0)).find(|strips| strips.len() == fewest)?;
-    even.iter().all(|strip| plan.width(strip.clone()) <= width).then_some(even)
+    let fewest = wrap_at(width).len();
+    // Balance the strips: find the narrowest limit, from 50% to 100% of the width, that needs no extra strip.
+    let balanced =
+        (5..=10).map(|tenths| wrap_at(width * f64::from(tenths) / 10.0)).find(|strips| strips.len() == fewest)?;
+    balanced.iter().all(|strip| plan.width(strip.clone()) <= width).then_some(balanced)
 }
 
-/// The strips, written from top to bottom.
-struct Page<'a> {
+/// Draws the strips from top to bottom.
+struct StripWriter<'a> {
     plan: &'a Plan,
     world: &'a World,
     spans: &'a [Span],
@@ -163,23 +202,33 @@ struct Page<'a> {
     headings: &'a [Heading],
     /// Whether the columns have their times below them.
     is_timed: bool,
+    /// The top of the next strip.
     y: f64,
 }
 
-impl Page<'_> {
-    fn strip(&mut self, sheet: &mut Sheet, columns: Range<usize>) -> Strip {
-        let (lane, nodes) = (lane(self.world), usize::from(self.world.scenario().nodes));
-        let lane = if nodes >= CLOSE.0 && columns.len() < self.plan.columns() { lane.min(CLOSE.1) } else { lane };
-        let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines(columns.clone()) as f64 + OUTSIDE;
-        let clients = self.plan.exchange.has_clients().then_some(top - 6.0);
-        let first = clients.map_or(top, |y| y + 38.0);
-        // The sides of the last partition lie together.
+impl StripWriter<'_> {
+    fn draw_strip(&mut self, sheet: &mut Sheet, columns: Range<usize>) -> Strip {
+        let nodes = usize::from(self.world.scenario().nodes);
+        let mut lane = lane_height(self.world);
+        if nodes >= MIN_COMPACT_NODES && columns.len() < self.plan.columns() {
+            lane = lane.min(COMPACT_LANE);
+        }
+        let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines(columns.clone()) as f64 + OUTER_MARGIN;
+        let client_y = self.plan.exchange.has_clients().then_some(top - 6.0);
+        let first_node_y = client_y.map_or(top, |y| y + CLIENT_LANE);
+        // Order the lines so that the nodes on each side of the last partition are adjacent.
         let division = self.plan.exchange.divisions.iter().rfind(|division| division.sides.len() > 1);
         let mut order = Vec::from_iter(NodeId::all(nodes));
-        order.sort_by_key(|node| division.map(|own| own.sides.iter().position(|side| side.contains(*node))));
-        let row = |node: NodeId| first + lane * order.iter().position(|own| *own == node).unwrap_or(0) as f64;
-        let rows: Vec<f64> = NodeId::all(nodes).map(row).chain(clients).collect();
-        let mut area = Rect::from_edges(NAMES, 0.0, sheet.width.into(), first + lane * (nodes - 1) as f64 + OUTSIDE);
+        order.sort_by_key(|node| division.map(|division| division.sides.iter().position(|side| side.contains(*node))));
+        let row =
+            |node: NodeId| first_node_y + lane * order.iter().position(|other| *other == node).unwrap_or(0) as f64;
+        let rows: Vec<f64> = NodeId::all(nodes).map(row).chain(client_y).collect();
+        let mut area = Rect::from_edges(
+            NAME_WIDTH,
+            0.0,
+            sheet.width.into(),
+            first_node_y + lane * (nodes - 1) as f64 + OUTER_MARGIN,
+        );
         let is_last = columns.end == self.plan.columns();
         let mut strip = self
             .plan
@@ -189,46 +238,50 @@ impl Page<'_> {
             strip.drawing.write(Text::new(&name, point(0.0, *y), Align::Left, BOLD), Ink::Text);
         }
         if self.is_timed {
-            self.times(&mut strip, area.bottom() + TIMES / 2.0 - 1.0, &columns);
-            area.height += TIMES;
+            self.draw_times(&mut strip, area.bottom() + TIME_LABEL_HEIGHT / 2.0 - 1.0, &columns);
+            area.height += TIME_LABEL_HEIGHT;
         }
-        let has_numbers = self.number(&mut strip, area, &columns);
+        let has_numbers = self.draw_numbers(&mut strip, area, &columns);
         sheet.drawing.append_lower(std::mem::take(&mut strip.drawing), self.y);
-        self.y += area.bottom() + if has_numbers { NUMBERS } else { 0.0 } + if is_last { 6.0 } else { 18.0 };
+        let numbers_height = if has_numbers { NUMBER_SIZE } else { 0.0 };
+        let gap = if is_last { 6.0 } else { 18.0 };
+        self.y += area.bottom() + numbers_height + gap;
         strip
     }
 
     /// Writes the time at which each column begins, where there is space.
-    fn times(&self, strip: &mut Strip, y: f64, columns: &Range<usize>) {
-        let mut free = 0.0;
+    fn draw_times(&self, strip: &mut Strip, y: f64, columns: &Range<usize>) {
+        let mut min_x = 0.0;
         for (column, edges) in columns.clone().zip(strip.edges.windows(2)) {
             let Some(event) = self.plan.first_event(column) else { continue };
             let time = words::time(self.world.trace().events[event as usize].at);
             let left = edges[0].min(edges[1] - f64::from(SMALL.width(&time)) - 4.0);
             let text = Text::new(&time, point(left, y), Align::Left, SMALL);
-            if left >= free {
-                free = text.area.right() + 4.0;
+            if left >= min_x {
+                min_x = text.area.right() + 4.0;
                 strip.drawing.write(text, Ink::Soft);
             }
         }
     }
 
     /// Writes the number of each sentence below the step that it describes. Returns whether the strip has any.
-    fn number(&self, strip: &mut Strip, area: Rect, columns: &Range<usize>) -> bool {
-        let place = |(heading, number): (&Heading, usize)| {
+    fn draw_numbers(&self, strip: &mut Strip, area: Rect, columns: &Range<usize>) -> bool {
+        let position_of = |(heading, number): (&Heading, usize)| {
             let (event, _) = self.plan.nearest(heading.event).filter(|(_, column)| columns.contains(column))?;
-            Some((strip.events.iter().rfind(|(own, _)| *own == event)?.1.x + 7.0, number))
+            let (_, position) = strip.events.iter().rfind(|(other, _)| *other == event)?;
+            Some((position.x + 7.0, number))
         };
-        let mut places: Vec<(f64, usize)> = self.headings.iter().zip(1..).filter_map(place).collect();
-        places.sort_by(|a, b| a.0.total_cmp(&b.0));
-        let mut free = 0.0_f64;
-        for (count, (x, number)) in places.iter().enumerate() {
-            let latest = area.right() - NUMBERS * (places.len() - count) as f64 + NUMBERS / 2.0;
-            let at = point(x.max(free).min(latest), area.bottom() + 9.0);
+        let mut positions: Vec<(f64, usize)> = self.headings.iter().zip(1..).filter_map(position_of).collect();
+        positions.sort_by(|a, b| a.0.total_cmp(&b.0));
+        let mut min_x = 0.0_f64;
+        for (index, (x, number)) in positions.iter().enumerate() {
+            // Leave room for the remaining numbers.
+            let max_x = area.right() - NUMBER_SIZE * (positions.len() - index) as f64 + NUMBER_SIZE / 2.0;
+            let at = point(x.max(min_x).min(max_x), area.bottom() + 9.0);
             strip.drawing.add(Form::Circle(at, 8.0), Style::hollow(Ink::Text, 0.9));
             strip.drawing.write(Text::new(&number.to_string(), at, Align::Middle, SMALL), Ink::Text);
-            free = at.x + NUMBERS;
+            min_x = at.x + NUMBER_SIZE;
         }
-        !places.is_empty()
+        !positions.is_empty()
     }
 }

@@ -1,7 +1,9 @@
-//! The columns that all panels share. Where the logs are too long for a panel, neighbouring positions that look alike in every
-//! panel become one column. If that is not enough, the columns that matter least give way to a marked gap.
+//! Chooses the log columns that all panels of a storyboard (a run as a series of snapshots) share.
+//!
+//! If the logs are too long for a panel, adjacent indices that look the same in every panel merge into one column. If
+//! that is not enough, the least important columns are replaced by a gap. *Epoch* means a term, ballot or view.
 
-use super::change::{Change, NAMED};
+use super::change::{Change, MAX_NAMED_VALUES};
 use super::snapshot::{DECISION, Entry, Snapshot};
 use super::{Storyboard, words};
 use consensus_stage::english::NO_OP;
@@ -12,179 +14,196 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The font of the cells.
-pub const CELL: Font = Font(SMALL.0, true);
-/// The width of a node, the least and the greatest width of a cell's text, and the distance of two columns.
-pub const NODE: i32 = 26;
-const TEXT: (i32, f64) = (13, 62.0);
+pub const CELL_FONT: Font = Font(SMALL.0, true);
+pub const NODE_WIDTH: i32 = 26;
+const MIN_TEXT_WIDTH: i32 = 13;
+const MAX_TEXT_WIDTH: f64 = 62.0;
+/// The space between two columns.
 pub const GAP: i32 = 3;
-/// The greatest width of rows whose columns do not merge. More room should not bring more detail.
-const UNMERGED: i32 = 340;
-/// The width of a gap in place of columns.
-const OMITTED: i32 = 9;
+/// Columns merge above this width even if the panel is wider, so that more room does not add more detail.
+const MAX_UNMERGED_WIDTH: i32 = 340;
+const GAP_COLUMN_WIDTH: i32 = 9;
 
-/// One or more places in the rows.
+/// A column for one log index, or for a range of them.
 #[derive(Clone)]
 pub struct Column {
-    pub places: RangeInclusive<u64>,
+    pub indices: RangeInclusive<u64>,
     pub heading: String,
     pub width: i32,
-    /// Whether it only marks that its places are left out.
+    /// Whether the column only marks that its indices are omitted.
     pub is_gap: bool,
 }
 
-/// What stands beside the nodes.
+/// The layout of everything to the right of the nodes.
 pub struct Columns {
     pub columns: Vec<Column>,
-    /// Whether a cell shows the epoch of its entry in place of the name, as in the Raft paper. It does if the logs have several
-    /// epochs, and these identify the entries.
+    /// Whether a cell shows the epoch of its entry in place of the name, as in the Raft paper. It does if the logs have
+    /// several epochs, and these identify the entries.
     pub shows_epochs: bool,
     /// The epochs of all entries, in ascending order.
     pub epochs: Vec<u64>,
-    /// Whether the epoch of some entry stands beside its name.
-    pub has_corners: bool,
-    /// The width of the nodes' own epochs, and that of the remarks behind the rows. Each is 0 if there are none.
+    /// Whether some cell shows an epoch after its entry's name, as in "t3".
+    pub has_epoch_tags: bool,
+    /// The width of the column for each node's current epoch, or 0 if there is none.
     pub epoch_width: i32,
+    /// The width of the remarks after the rows, such as "slow", or 0 if there are none.
     pub remark_width: i32,
 }
 
-fn snapshots(board: &Storyboard) -> impl Iterator<Item = &Snapshot> {
-    board.panels.iter().map(|panel| &panel.snapshot)
+fn snapshots(storyboard: &Storyboard) -> impl Iterator<Item = &Snapshot> {
+    storyboard.panels.iter().map(|panel| &panel.snapshot)
 }
 
-/// Returns what each node of each panel has at a place.
-fn at(board: &Storyboard, place: u64) -> impl Iterator<Item = Option<&Entry>> {
-    snapshots(board).flat_map(move |snapshot| snapshot.rows.iter().map(move |row| row.get(&place)))
+/// Returns the entry at `index` for each node of each panel.
+fn entries_at(storyboard: &Storyboard, index: u64) -> impl Iterator<Item = Option<&Entry>> {
+    snapshots(storyboard).flat_map(move |snapshot| snapshot.rows.iter().map(move |row| row.get(&index)))
 }
 
 impl Columns {
     /// Returns the columns for panels of this width.
-    pub fn of(board: &Storyboard, width: i32) -> Columns {
-        let first = &board.panels[0].snapshot;
-        let places: BTreeSet<u64> = snapshots(board).flat_map(|own| own.entries().map(|(_, place, _)| place)).collect();
-        let epochs: BTreeSet<u64> =
-            places.iter().flat_map(|at_| at(board, *at_).flatten()).map(|own| own.epoch).collect();
-        let is_told_apart = |place: &u64| {
+    pub fn of(storyboard: &Storyboard, width: i32) -> Columns {
+        let first = &storyboard.panels[0].snapshot;
+        let indices: BTreeSet<u64> =
+            snapshots(storyboard).flat_map(|snapshot| snapshot.entries().map(|(_, index, _)| index)).collect();
+        let epochs: BTreeSet<u64> = indices
+            .iter()
+            .flat_map(|index| entries_at(storyboard, *index).flatten())
+            .map(|entry| entry.epoch)
+            .collect();
+        let has_one_name_per_epoch = |index: &u64| {
             let entries: BTreeMap<u64, &Rc<str>> =
-                at(board, *place).flatten().map(|own| (own.epoch, &own.name)).collect();
-            at(board, *place).flatten().all(|own| *entries[&own.epoch] == own.name)
+                entries_at(storyboard, *index).flatten().map(|entry| (entry.epoch, &entry.name)).collect();
+            entries_at(storyboard, *index).flatten().all(|entry| *entries[&entry.epoch] == entry.name)
         };
+
         let is_log = first.picture == Picture::Lists;
-        let shows_epochs =
-            first.has_lasting_epochs() && epochs.len() > 1 && !epochs.contains(&0) && places.iter().all(is_told_apart);
-        let is_numbered = snapshots(board).any(|own| own.entries().any(|(.., entry)| own.numbers(entry)));
-        let has_corners = !shows_epochs && is_numbered && (epochs.len() > 1 || !is_log);
-        let newest = snapshots(board).flat_map(|own| own.cluster.nodes.iter().filter_map(|node| own.epoch(node))).max();
+        let shows_epochs = first.epoch_identifies_entry()
+            && epochs.len() > 1
+            && !epochs.contains(&0)
+            && indices.iter().all(has_one_name_per_epoch);
+        let needs_epochs =
+            snapshots(storyboard).any(|snapshot| snapshot.entries().any(|(.., entry)| snapshot.shows_epoch_of(entry)));
+        let has_epoch_tags = !shows_epochs && needs_epochs && (epochs.len() > 1 || !is_log);
+
+        let newest = snapshots(storyboard)
+            .flat_map(|snapshot| snapshot.cluster.nodes.iter().filter_map(|node| snapshot.epoch(node)))
+            .max();
         let newest = newest.unwrap_or(0);
         let epoch_width = match words::epoch_heading(first) {
             heading if heading.is_empty() || newest == 0 => 0,
             heading => SMALL.width(heading).max(SMALL.width(&newest.to_string())) + 2 * GAP,
         };
-        let remarks = snapshots(board).flat_map(|own| run::nodes(&own.world).map(move |node| words::remark(own, node)));
+        let remarks = snapshots(storyboard)
+            .flat_map(|snapshot| run::nodes(&snapshot.world).map(move |node| words::remark(snapshot, node)));
         let remark_width = remarks.map(|remark| SMALL.width(&remark)).max().unwrap_or(0);
-        let mut own = Columns {
+
+        let mut layout = Columns {
             columns: Vec::new(),
             epochs: Vec::from_iter(epochs),
             shows_epochs,
-            has_corners,
+            has_epoch_tags,
             epoch_width,
             remark_width,
         };
-        own.columns = places.iter().map(|place| own.column(board, *place..=*place)).collect();
+        layout.columns = indices.iter().map(|index| layout.column(storyboard, *index..=*index)).collect();
         if is_log || matches!(first.picture, Picture::Orders(_)) {
-            let named = named(board);
-            own.merge(board, &named, width.min(UNMERGED));
-            own.omit(board, &named, width);
+            let mentioned = mentioned_indices(storyboard);
+            layout.merge(storyboard, &mentioned, width.min(MAX_UNMERGED_WIDTH));
+            layout.omit(storyboard, &mentioned, width);
         }
-        own
+        layout
     }
 
-    /// Returns whether no place is left out.
-    pub fn is_whole(&self) -> bool {
+    /// Returns whether no index is omitted.
+    pub fn is_complete(&self) -> bool {
         self.columns.iter().all(|column| !column.is_gap)
     }
 
     pub fn width(&self) -> i32 {
         let cells: i32 = self.columns.iter().map(|column| column.width + GAP).sum();
-        NODE + GAP + self.epoch_width + cells + self.remark_width
+        NODE_WIDTH + GAP + self.epoch_width + cells + self.remark_width
     }
 
-    /// Returns the text of a cell and that of its corner.
-    pub fn texts(&self, snapshot: &Snapshot, entry: &Entry, places: &RangeInclusive<u64>) -> (String, String) {
+    /// Returns the text of a cell and its epoch tag, which may be empty.
+    pub fn texts(&self, snapshot: &Snapshot, entry: &Entry, indices: &RangeInclusive<u64>) -> (String, String) {
         let text = match &*entry.name {
             _ if self.shows_epochs => entry.epoch.to_string(),
-            _ if places.start() < places.end() => words::SEVERAL.to_owned(),
+            _ if indices.start() < indices.end() => words::SEVERAL.to_owned(),
             "" => NO_OP.to_owned(),
-            name => truncated(name, CELL.0.into(), CELL.1, TEXT.1),
+            name => truncated(name, CELL_FONT.0.into(), CELL_FONT.1, MAX_TEXT_WIDTH),
         };
-        (
-            text,
-            if self.has_corners && snapshot.numbers(entry) {
-                words::corner(snapshot, entry.epoch)
-            } else {
-                String::new()
-            },
-        )
+        let has_tag = self.has_epoch_tags && snapshot.shows_epoch_of(entry);
+        let epoch_tag = if has_tag { words::epoch_tag(snapshot, entry.epoch) } else { String::new() };
+        (text, epoch_tag)
     }
 
-    fn column(&self, board: &Storyboard, places: RangeInclusive<u64>) -> Column {
-        let heading = words::heading(&board.panels[0].snapshot.picture, &places);
+    fn column(&self, storyboard: &Storyboard, indices: RangeInclusive<u64>) -> Column {
+        let heading = words::heading(&storyboard.panels[0].snapshot.picture, &indices);
         let width = |entry: &Entry| {
-            let (text, corner) = self.texts(&board.panels[0].snapshot, entry, &places);
-            CELL.width(&text).max(TEXT.0) + SMALL.width(&corner) + if corner.is_empty() { 7 } else { 9 }
+            let (text, epoch_tag) = self.texts(&storyboard.panels[0].snapshot, entry, &indices);
+            let padding = if epoch_tag.is_empty() { 7 } else { 9 };
+            CELL_FONT.width(&text).max(MIN_TEXT_WIDTH) + SMALL.width(&epoch_tag) + padding
         };
-        // A word needs some distance from the next one.
-        let least = SMALL.width(&heading) + if heading.len() > 2 { GAP } else { 0 };
-        let width = at(board, *places.start()).flatten().map(width).fold(least, i32::max);
-        Column { places, heading, width, is_gap: false }
+        // A long heading needs extra space to separate it from the next one.
+        let min_width = SMALL.width(&heading) + if heading.len() > 2 { GAP } else { 0 };
+        let width = entries_at(storyboard, *indices.start()).flatten().map(width).fold(min_width, i32::max);
+        Column { indices, heading, width, is_gap: false }
     }
 
-    /// Joins columns that look alike, from the left, until the rest fits.
-    fn merge(&mut self, board: &Storyboard, named: &BTreeSet<u64>, width: i32) {
+    /// Merges columns that look the same, from the left, until the rows fit. The `mentioned` indices stay separate.
+    fn merge(&mut self, storyboard: &Storyboard, mentioned: &BTreeSet<u64>, width: i32) {
         let shows_epochs = self.shows_epochs;
         let epoch = move |entry: &Entry| (shows_epochs || !entry.is_committed()).then_some(entry.epoch);
-        let look = |place: u64| at(board, place).map(move |own| own.map(|own| (epoch(own), own.status, own.differs)));
-        let mut index = 0;
-        // A stretch that has begun to merge does so to its end.
-        let is_begun = |column: &Column| column.places.start() < column.places.end();
-        while index + 1 < self.columns.len() && (self.width() > width || is_begun(&self.columns[index])) {
-            let (first, next) = (*self.columns[index].places.start(), *self.columns[index + 1].places.start());
-            let has_name = named.contains(&first) || named.contains(&next);
-            let is_adjacent = self.columns[index].places.end() + 1 == next;
+        let appearance = |index: u64| {
+            entries_at(storyboard, index).map(move |cell| cell.map(|entry| (epoch(entry), entry.status, entry.differs)))
+        };
+        let mut current = 0;
+        // Once a series of equal columns has begun to merge, finish it even if the rows already fit.
+        let is_merged = |column: &Column| column.indices.start() < column.indices.end();
+        while current + 1 < self.columns.len() && (self.width() > width || is_merged(&self.columns[current])) {
+            let (first, next) = (*self.columns[current].indices.start(), *self.columns[current + 1].indices.start());
+            let is_mentioned = mentioned.contains(&first) || mentioned.contains(&next);
+            let is_adjacent = self.columns[current].indices.end() + 1 == next;
             if is_adjacent
-                && !has_name
-                && look(first).eq(look(next))
-                && replaced(board, first).eq(replaced(board, next))
+                && !is_mentioned
+                && appearance(first).eq(appearance(next))
+                && replaced(storyboard, first).eq(replaced(storyboard, next))
             {
-                self.columns.remove(index + 1);
-                self.columns[index] = self.column(board, first..=next);
+                self.columns.remove(current + 1);
+                self.columns[current] = self.column(storyboard, first..=next);
             } else {
-                index += 1;
+                current += 1;
             }
         }
     }
 
-    /// Leaves out columns until the rest fits. Those go first in which no panel's logs end, and of which no sentence speaks.
-    fn omit(&mut self, board: &Storyboard, named: &BTreeSet<u64>, width: i32) {
-        let own: Vec<Rc<str>> = snapshots(board).flat_map(Snapshot::own_commands).collect();
-        let worth = |column: &Column| {
-            let (first, last) = (*column.places.start(), *column.places.end());
-            let ends = snapshots(board).flat_map(|own| &own.rows).filter(|row| row.keys().next_back() == Some(&last));
-            let is_disputed =
-                at(board, first).flatten().any(|own| own.differs) || replaced(board, first).any(|own| own);
-            let is_named = named.range(column.places.clone()).next().is_some();
-            let is_own = at(board, first).flatten().any(|entry| own.contains(&entry.name));
-            (is_own, is_disputed, ends.count() + board.panels[0].snapshot.rows.len() * usize::from(is_named), last)
+    /// Replaces the least important columns with gaps until the rows fit. Most important are the user's commands, then
+    /// conflicts, then the ends of logs and the `mentioned` indices, and then later indices.
+    fn omit(&mut self, storyboard: &Storyboard, mentioned: &BTreeSet<u64>, width: i32) {
+        let user_commands: Vec<Rc<str>> = snapshots(storyboard).flat_map(Snapshot::user_commands).collect();
+        let importance = |column: &Column| {
+            let (first, last) = (*column.indices.start(), *column.indices.end());
+            let logs_ending_here = snapshots(storyboard)
+                .flat_map(|snapshot| &snapshot.rows)
+                .filter(|row| row.keys().next_back() == Some(&last));
+            let is_disputed = entries_at(storyboard, first).flatten().any(|entry| entry.differs)
+                || replaced(storyboard, first).any(|is_replaced| is_replaced);
+            let is_mentioned = mentioned.range(column.indices.clone()).next().is_some();
+            let is_user_command =
+                entries_at(storyboard, first).flatten().any(|entry| user_commands.contains(&entry.name));
+            let mention_weight = if is_mentioned { storyboard.panels[0].snapshot.rows.len() } else { 0 };
+            (is_user_command, is_disputed, logs_ending_here.count() + mention_weight, last)
         };
         while self.width() > width {
             let shown = self.columns.iter().enumerate().filter(|(_, column)| !column.is_gap);
-            let Some((index, _)) = shown.min_by_key(|(_, column)| worth(column)) else { return };
-            let places = self.columns[index].places.clone();
-            self.columns[index] = Column { places, heading: String::new(), width: OMITTED, is_gap: true };
+            let Some((index, _)) = shown.min_by_key(|(_, column)| importance(column)) else { return };
+            let indices = self.columns[index].indices.clone();
+            self.columns[index] = Column { indices, heading: String::new(), width: GAP_COLUMN_WIDTH, is_gap: true };
+            // Merge adjacent gaps.
             self.columns.dedup_by(|next, column| {
                 let are_gaps = next.is_gap && column.is_gap;
                 if are_gaps {
-                    column.places = *column.places.start()..=*next.places.end();
+                    column.indices = *column.indices.start()..=*next.indices.end();
                 }
                 are_gaps
             });
@@ -192,24 +211,24 @@ impl Columns {
     }
 }
 
-/// Returns, for each node of each panel, whether it has lost what it had at a place in the panel before.
-fn replaced(board: &Storyboard, place: u64) -> impl Iterator<Item = bool> {
-    board.panels.iter().flat_map(move |panel| {
-        let before = board.before(panel);
+/// Returns, for each node of each panel, whether it has lost the entry that it had at `index` in the previous panel.
+fn replaced(storyboard: &Storyboard, index: u64) -> impl Iterator<Item = bool> {
+    storyboard.panels.iter().flat_map(move |panel| {
+        let before = storyboard.previous_snapshot(panel);
         run::nodes(&panel.snapshot.world).map(move |node| {
-            let old = before.and_then(|before| before.entry(node, place));
-            old.is_some_and(|old| !panel.snapshot.has(node, place, old))
+            let old = before.and_then(|before| before.entry(node, index));
+            old.is_some_and(|old| !panel.snapshot.has_entry(node, index, old))
         })
     })
 }
 
-/// Returns the places whose entries a sentence names, or a person has sent.
-fn named(board: &Storyboard) -> BTreeSet<u64> {
-    let mut places = BTreeSet::new();
-    for (index, panel) in board.panels.iter().enumerate() {
-        let is_last = index + 1 == board.panels.len();
-        let own = panel.snapshot.own_commands();
-        let mut names: Vec<&Rc<str>> = own.iter().collect();
+/// Returns the indices of the entries that a caption mentions, or that the user has submitted.
+fn mentioned_indices(storyboard: &Storyboard) -> BTreeSet<u64> {
+    let mut indices = BTreeSet::new();
+    for (panel_index, panel) in storyboard.panels.iter().enumerate() {
+        let is_last = panel_index + 1 == storyboard.panels.len();
+        let user_commands = panel.snapshot.user_commands();
+        let mut names: Vec<&Rc<str>> = user_commands.iter().collect();
         for change in &panel.changes {
             match change {
                 Change::Lose { entries, .. }
@@ -218,26 +237,28 @@ fn named(board: &Storyboard) -> BTreeSet<u64> {
                 | Change::ProposesAgain { entries, .. }
                     if entries.len() == 1 =>
                 {
-                    places.insert(entries[0].0);
+                    indices.insert(entries[0].0);
                 }
-                Change::Equivocation { position, .. } => _ = places.insert(*position),
-                Change::Lack { values, .. } if values.len() <= NAMED => names.extend(values),
+                Change::Equivocation { position, .. } => _ = indices.insert(*position),
+                Change::Lack { values, .. } if values.len() <= MAX_NAMED_VALUES => names.extend(values),
                 _ => {}
             }
         }
-        if let Picture::Orders(orders) = &panel.snapshot.picture
-            && let Some(inversion) = orders.inversion.as_ref().filter(|_| is_last)
+        // The notes mention two messages that nodes have delivered in opposite orders.
+        if is_last
+            && let Picture::Orders(orders) = &panel.snapshot.picture
+            && let Some(inversion) = &orders.inversion
         {
             let is_inverted = |entry: &Entry| inversion.messages.iter().any(|label| label.text == entry.name);
             let inverted = panel
                 .snapshot
                 .entries()
                 .filter(|(node, _, entry)| inversion.nodes.contains(node) && is_inverted(entry));
-            places.extend(inverted.map(|(_, place, _)| place));
+            indices.extend(inverted.map(|(_, index, _)| index));
         }
         let entries =
-            panel.snapshot.entries().filter(|(_, place, entry)| *place != DECISION && names.contains(&&entry.name));
-        places.extend(entries.map(|(_, place, _)| place));
+            panel.snapshot.entries().filter(|(_, index, entry)| *index != DECISION && names.contains(&&entry.name));
+        indices.extend(entries.map(|(_, index, _)| index));
     }
-    places
+    indices
 }

@@ -1,16 +1,17 @@
-//! A storyboard: a run as two to six panels of logs at its turning points, as in Figure 8 of the Raft paper.
+//! Builds a *storyboard*: two to six panels that show the logs at a run's turning points, as in Figure 8 of the Raft
+//! paper.
 //!
 //! ```text
-//! turns      finds the moments at which a panel could stand: before each fault, epoch and new leader
+//! turns      finds the candidate moments for a panel: before each fault, epoch and new leader
 //! snapshot   reads what each node holds at such a moment
 //! selection  keeps the snapshots that show something that their neighbours do not
 //! change     says what has happened from one snapshot to the next
 //! columns    chooses the columns that all panels share
 //! panel      draws one panel
-//! grid       sets the panels side by side, each with its title and its sentence
+//! grid       arranges the panels, each with its title and its caption
 //! ```
 //!
-//! The sentence under a panel is made of [changes](Change), which `crates/stage/tests/claims/storyboard.rs`
+//! The caption under a panel is made of [changes](Change), which `crates/stage/tests/claims/storyboard.rs`
 //! checks against the engine.
 
 mod change;
@@ -38,18 +39,18 @@ use consensus_stage::state::run;
 use grid::{NARROWEST, Tile, share};
 use snapshot::Reader;
 
-/// The most entries of a log that a storyboard reads.
-const MOST_ENTRIES: u64 = 1000;
-/// The most nodes for which it is the default figure.
-const MOST_NODES: u8 = 9;
+/// The maximum log length that a storyboard supports.
+const MAX_ENTRIES: u64 = 1000;
+/// The largest cluster for which a storyboard is the default figure.
+const MAX_NODES: u8 = 9;
 
 /// One moment of a storyboard.
 #[non_exhaustive]
 pub struct Panel {
     pub snapshot: Snapshot,
-    /// What has led to it since the panel that it `follows`, in order, and then what is still open.
+    /// What has happened since the panel that this one `follows`, in order, and then what is still pending.
     pub changes: Vec<Change>,
-    /// The index of that panel. It is the one before, unless this is another ending.
+    /// The index of the preceding panel. For an alternative ending, that is the panel at which the runs diverge.
     pub follows: Option<usize>,
 }
 
@@ -59,35 +60,42 @@ pub struct Storyboard {
     pub panels: Vec<Panel>,
 }
 
-/// Returns whether a storyboard is the best figure of a run: it has had a fault or a liar, and is not too large.
+/// Returns whether a storyboard is the best figure for a run: it has had a fault or a Byzantine node, and is not too
+/// large.
 pub fn suits(world: &World) -> bool {
-    // What a script does to a log before its first message is the setting, and no turning point.
+    // Faults that a script injects into a log before the first message are setup, not turning points.
     let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
-    let start = world.trace().messages.get(0).filter(|_| is_scripted_log).map_or(0, |first| first.sent);
+    let start = if is_scripted_log { world.trace().messages.get(0).map_or(0, |first| first.sent) } else { 0 };
     let has_faults =
         !world.lying().is_empty() || run::faults(world).any(|(event, fault)| event >= start && turns::is_shown(&fault));
-    has_faults && world.scenario().nodes <= MOST_NODES && world.frontier() <= MOST_ENTRIES
+    has_faults && world.scenario().nodes <= MAX_NODES && world.frontier() <= MAX_ENTRIES
 }
 
 impl Storyboard {
-    /// Tells the run from event `from` to the cursor. The last panel shows the end of `otherwise`, which is a run with the same
-    /// beginning. An error is one sentence.
-    pub fn of(session: &Session, from: u32, otherwise: Option<&Session>) -> Result<Storyboard, String> {
-        if [Some(session), otherwise].into_iter().flatten().any(|run| run.world().frontier() > MOST_ENTRIES) {
-            return Err(words::too_long(MOST_ENTRIES));
+    /// Builds the storyboard from event `from` to the cursor. If given, `other_ending` is a run with the same
+    /// beginning, whose end becomes the last panel.
+    ///
+    /// Fails if a log is too long, or if the two runs do not share a beginning and then diverge.
+    pub fn of(session: &Session, from: u32, other_ending: Option<&Session>) -> Result<Storyboard, String> {
+        if [Some(session), other_ending].into_iter().flatten().any(|run| run.world().frontier() > MAX_ENTRIES) {
+            return Err(words::too_long(MAX_ENTRIES));
         }
-        let fork = otherwise.map(|other| turns::fork(session.world(), other.world(), from)).transpose()?;
+        let fork = other_ending.map(|other| turns::fork(session.world(), other.world(), from)).transpose()?;
         let mut reader = Reader::default();
         let snapshots = reader.read(session, &turns::between(session, from, fork));
         let kept = selection::choose(&snapshots, fork);
-        let starts = [0].into_iter().chain(kept.iter().copied());
-        let panel = |(index, (start, end)): (usize, (usize, &usize))| Panel {
-            snapshot: snapshots[*end].clone(),
-            changes: change::along(&snapshots[start..=*end], index + 1 == kept.len(), session.world()),
-            follows: index.checked_sub(1),
-        };
-        let mut panels: Vec<Panel> = starts.zip(&kept).enumerate().map(panel).collect();
-        if let Some((other, fork)) = otherwise.zip(fork) {
+        let mut panels = Vec::new();
+        let mut start = 0;
+        for (index, &end) in kept.iter().enumerate() {
+            let is_last = index + 1 == kept.len();
+            panels.push(Panel {
+                snapshot: snapshots[end].clone(),
+                changes: change::along(&snapshots[start..=end], is_last, session.world()),
+                follows: index.checked_sub(1),
+            });
+            start = end;
+        }
+        if let Some((other, fork)) = other_ending.zip(fork) {
             let ending = reader.read(other, &turns::between(other, fork, None));
             let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
             let changes = change::along(&ending, true, other.world());
@@ -96,37 +104,38 @@ impl Storyboard {
         Ok(Storyboard { panels })
     }
 
-    /// Returns the panel with which the marks of `panel` compare it.
-    fn before(&self, panel: &Panel) -> Option<&Snapshot> {
+    /// Returns the snapshot against which the entries of `panel` are marked as new or lost.
+    fn previous_snapshot(&self, panel: &Panel) -> Option<&Snapshot> {
         panel.follows.map(|index| &self.panels[index].snapshot)
     }
 
     /// Draws the panels for a page of this width.
     pub(super) fn draw(&self, width_mm: u64) -> Sheet {
         let width = sheet::width_of(width_mm);
-        let (across, columns) = self.arrange(width);
-        let panel_width = share(width, across);
+        let (per_row, columns) = self.arrange(width);
+        let panel_width = share(width, per_row);
         let mut sheet = Sheet { width, width_mm: Some(width_mm), when: words::when(self), ..Sheet::default() };
         let tile = |(index, panel): (usize, &Panel)| {
             let (picture, height) = panel::draw(self, index, &columns, panel_width);
             Tile { title: words::title(self, index), picture, height, sentence: words::sentence(panel) }
         };
-        grid::draw(&mut sheet, self.panels.iter().enumerate().map(tile), across);
+        grid::draw(&mut sheet, self.panels.iter().enumerate().map(tile), per_row);
         sheet.description = (0..self.panels.len()).map(|index| words::description(self, index)).collect();
-        sheet.height += panel::key(&mut sheet.drawing, self, &columns, (width, sheet.height));
+        sheet.height += panel::draw_legend(&mut sheet.drawing, self, &columns, (width, sheet.height));
         sheet.notes = words::notes(self);
         sheet
     }
 
-    /// Returns how many panels stand side by side, and their columns. It is as many as leave no column out, but two if they can.
+    /// Returns the number of panels per row, and their log columns. Picks the largest number that omits no column, but
+    /// at least two if two fit.
     fn arrange(&self, width: i32) -> (usize, Columns) {
         let count = self.panels.len();
-        let with = |across: usize| (across, Columns::of(self, share(width, across)));
-        // A last line with a single panel wastes its width.
-        let even = (3..=count).rev().filter(|across| count == *across || count % across != 1);
-        let mut fitting = even.filter(|across| share(width, *across) >= NARROWEST).map(with);
+        let layout_for = |per_row: usize| (per_row, Columns::of(self, share(width, per_row)));
+        // Avoid a last row with a single panel, which wastes space.
+        let candidates = (3..=count).rev().filter(|per_row| count == *per_row || count % per_row != 1);
+        let mut fitting = candidates.filter(|per_row| share(width, *per_row) >= NARROWEST).map(layout_for);
         let fewest = if share(width, 2) >= NARROWEST { 2 } else { 1 };
-        fitting.find(|(_, columns)| columns.is_whole()).unwrap_or_else(|| with(fewest))
+        fitting.find(|(_, columns)| columns.is_complete()).unwrap_or_else(|| layout_for(fewest))
     }
 
     /// Returns the title for a run that has none.

@@ -1,5 +1,7 @@
-//! The snapshots that become panels. A snapshot is worth what it shows and its two neighbours do not; the one that is worth
-//! least goes first.
+//! Selects which snapshots of a run become the panels of its storyboard, a figure that shows the run's turning points.
+//!
+//! A snapshot scores points for each fact that it shows and its two neighbours do not. The snapshot with the lowest
+//! score is removed repeatedly, until few enough remain.
 
 use super::snapshot::{Row, Snapshot};
 use super::turns;
@@ -11,19 +13,23 @@ use consensus_stage::state::run;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
-/// The most panels, the most that details may fill, and the fewest.
-const PANELS: (usize, usize, usize) = (6, 4, 2);
-/// The least worth of a turning point. Anything less is a detail.
-const TURNING_POINT: usize = 6;
-/// The most faults that one sentence tells well.
-const FAULTS: usize = 4;
+const MIN_PANELS: usize = 2;
+const MAX_PANELS: usize = 6;
+/// A snapshot that is not a turning point is kept only if there are at most this many panels.
+const MAX_PANELS_WITH_DETAILS: usize = 4;
+/// The minimum score of a turning point.
+const TURNING_POINT_SCORE: usize = 6;
+/// A caption with more faults than this is hard to read.
+const MAX_FAULTS_PER_CAPTION: usize = 4;
+/// The score for splitting such a caption, for each fault above the limit.
+const EXCESS_FAULT_SCORE: usize = 3;
 
 /// Something that a snapshot shows.
 #[derive(PartialEq)]
 enum Fact {
     Leaders(NodeSet),
     Stalled,
-    /// Honest nodes hold different commands of a liar.
+    /// Honest nodes hold different commands from a Byzantine node.
     Equivocation,
     /// A value is accepted in this ballot.
     Accepted(u64),
@@ -31,111 +37,138 @@ enum Fact {
     Ballot(u64, bool),
     /// The values or the estimates of all nodes.
     Values(Vec<Row>),
+    /// Some node has received a broadcast that it cannot deliver yet.
     HoldsBack,
-    Absent(NodeId, Status),
+    Unavailable(NodeId, Status),
     Slow(NodeId),
-    /// The sides and the cut links, with the leaders among them.
+    /// The sides of the partition, the cut links, and the leaders.
     Network(Vec<NodeSet>, Vec<(NodeId, NodeId)>, NodeSet),
-    /// The nodes hold something, and no fault is in effect.
-    Calm,
+    /// Some node has an entry, and no fault is in effect.
+    FaultFree,
 }
 
 impl Fact {
-    fn worth(&self) -> usize {
+    fn score(&self) -> usize {
         match self {
             Fact::Leaders(_) => 10,
             Fact::Stalled | Fact::Equivocation => 8,
             Fact::Accepted(_) => 6,
             Fact::HoldsBack => 4,
-            Fact::Absent(..) | Fact::Slow(_) | Fact::Network(..) => 3,
-            Fact::Ballot(..) | Fact::Values(_) | Fact::Calm => 2,
+            Fact::Unavailable(..) | Fact::Slow(_) | Fact::Network(..) => 3,
+            Fact::Ballot(..) | Fact::Values(_) | Fact::FaultFree => 2,
         }
     }
 }
 
-/// All that a snapshot shows.
-struct Shown {
+/// The parts of a snapshot that count towards its score.
+struct Summary {
     facts: Vec<Fact>,
-    /// The commands in its logs, with their positions.
+    /// The commands in its logs, with their indices.
     commands: BTreeSet<(u64, Rc<str>)>,
     /// The number of faults so far.
     faults: usize,
 }
 
-impl Shown {
-    fn of(snapshot: &Snapshot) -> Shown {
+impl Summary {
+    fn of(snapshot: &Snapshot) -> Summary {
         let Snapshot { world, cluster, picture, stall, .. } = snapshot;
-        let absent = |status| matches!(status, Status::Crashed | Status::Paused | Status::Recovers);
+        let is_unavailable = |status| matches!(status, Status::Crashed | Status::Paused | Status::Recovers);
         let mut facts = Vec::new();
         for node in &cluster.nodes {
-            facts.extend(absent(node.status).then_some(Fact::Absent(node.id, node.status)));
-            facts.extend((node.slow_ms > 0).then_some(Fact::Slow(node.id)));
+            if is_unavailable(node.status) {
+                facts.push(Fact::Unavailable(node.id, node.status));
+            }
+            if node.slow_ms > 0 {
+                facts.push(Fact::Slow(node.id));
+            }
         }
-        let is_cut = cluster.divided() || !cluster.cuts.is_empty();
-        facts.extend(is_cut.then(|| Fact::Network(snapshot.sides(), cluster.cuts.clone(), snapshot.leaders())));
+        let leaders = snapshot.leaders();
+        if cluster.divided() || !cluster.cuts.is_empty() {
+            facts.push(Fact::Network(snapshot.sides(), cluster.cuts.clone(), leaders));
+        }
         let has_entries = snapshot.entries().next().is_some();
-        facts.extend((facts.is_empty() && has_entries).then_some(Fact::Calm));
-        facts.extend(Some(snapshot.leaders()).filter(|nodes| !nodes.is_empty() && has_entries).map(Fact::Leaders));
-        facts.extend(stall.as_ref().map(|_| Fact::Stalled));
-        facts.extend(snapshot.equivocation().map(|_| Fact::Equivocation));
+        if has_entries && facts.is_empty() {
+            facts.push(Fact::FaultFree);
+        }
+        if has_entries && !leaders.is_empty() {
+            facts.push(Fact::Leaders(leaders));
+        }
+        if stall.is_some() {
+            facts.push(Fact::Stalled);
+        }
+        if snapshot.equivocation().is_some() {
+            facts.push(Fact::Equivocation);
+        }
         let mut commands = BTreeSet::new();
         match picture {
             Picture::Lists => {
                 let honest = snapshot.entries().filter(|(node, ..)| !world.lying().contains(*node));
-                commands.extend(honest.map(|(_, place, entry)| (place, entry.name.clone())));
+                commands.extend(honest.map(|(_, index, entry)| (index, entry.name.clone())));
             }
             Picture::Orders(_) => {
-                facts.extend(run::nodes(world).find_map(|node| held_back::note(world, node)).map(|_| Fact::HoldsBack));
+                let holds_back = run::nodes(world).any(|node| held_back::note(world, node).is_some());
+                if holds_back {
+                    facts.push(Fact::HoldsBack);
+                }
             }
             Picture::Attempts(_) => {
                 let ballot = snapshot.entries().map(|(.., entry)| entry.epoch).max();
                 facts.extend(ballot.map(Fact::Accepted));
                 let newest = snapshot.newest_epoch();
-                facts.extend((newest > 0).then_some(Fact::Ballot(newest, ballot == Some(newest))));
+                if newest > 0 {
+                    facts.push(Fact::Ballot(newest, ballot == Some(newest)));
+                }
             }
-            Picture::Knowledge(_) | Picture::Votes(_) => {
-                facts.extend(has_entries.then(|| Fact::Values(snapshot.rows.clone())));
-            }
+            Picture::Knowledge(_) | Picture::Votes(_) if has_entries => facts.push(Fact::Values(snapshot.rows.clone())),
+            Picture::Knowledge(_) | Picture::Votes(_) => {}
         }
-        Shown { facts, commands, faults: run::faults(world).count() }
+        Summary { facts, commands, faults: run::faults(world).count() }
     }
 
-    /// Returns what is lost if no panel stands between `before` and `after`.
-    fn worth(&self, before: Option<&Shown>, after: &Shown) -> usize {
+    /// Scores the information that would be lost without this snapshot between `previous_snapshot` and `after`.
+    fn score(&self, before: Option<&Summary>, after: &Summary) -> usize {
         let neighbours = || before.into_iter().chain([after]);
-        let own = self.facts.iter().filter(|fact| neighbours().all(|other| !other.facts.contains(fact)));
-        let has_own_command =
+        let unique_facts = self.facts.iter().filter(|fact| neighbours().all(|other| !other.facts.contains(fact)));
+        let has_unique_command =
             self.commands.iter().any(|command| neighbours().all(|other| !other.commands.contains(command)));
-        let faults = after.faults - before.map_or(0, |before| before.faults);
-        let divides_faults = self.faults < after.faults && before.map_or(0, |before| before.faults) < self.faults;
-        let crowding = if divides_faults { 3 * faults.saturating_sub(FAULTS) } else { 0 };
-        own.map(Fact::worth).sum::<usize>() + if has_own_command { TURNING_POINT } else { 0 } + crowding
+        let command_score = if has_unique_command { TURNING_POINT_SCORE } else { 0 };
+        let faults_before = before.map_or(0, |before| before.faults);
+        let excess_faults = (after.faults - faults_before).saturating_sub(MAX_FAULTS_PER_CAPTION);
+        let splits_faults = faults_before < self.faults && self.faults < after.faults;
+        let split_score = if splits_faults { EXCESS_FAULT_SCORE * excess_faults } else { 0 };
+        unique_facts.map(Fact::score).sum::<usize>() + command_score + split_score
     }
 }
 
-/// Returns the indices of the snapshots that become panels. The last one always does. So does the one after `fork` events, and then one panel is left for the other ending.
+/// Returns the indices of the snapshots that become panels. The last snapshot is always kept.
+///
+/// `fork` is the number of events after which an alternative ending diverges. That snapshot is kept too, and one panel
+/// is reserved for the alternative ending.
 pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
-    let shown: Vec<Shown> = snapshots.iter().map(Shown::of).collect();
-    // The last panel shows a violation as well as its own moment does, unless a fault has come between them.
+    let summaries: Vec<Summary> = snapshots.iter().map(Summary::of).collect();
+    // A violation needs its own panel only if a fault follows it. Otherwise the last panel shows it equally well.
     let violation = snapshots.last().and_then(|last| {
         turns::violation(&last.world).filter(|moment| run::faults(&last.world).any(|(event, _)| event >= *moment))
     });
-    let is_free = |index: usize| ![fork, violation].contains(&Some(snapshots[index].world.events()));
+    let is_removable = |index: usize| ![fork, violation].contains(&Some(snapshots[index].world.events()));
     let mut kept: Vec<usize> = (0..snapshots.len()).collect();
     loop {
-        let worth =
-            |at: usize| shown[kept[at]].worth(at.checked_sub(1).map(|at| &shown[kept[at]]), &shown[kept[at + 1]]);
-        // Of equals the earlier one goes, so that a panel shows its leader or its fault with all consequences.
-        let least = (0..kept.len() - 1).filter(|at| is_free(kept[*at])).map(|at| (worth(at), at)).min();
-        let Some((worth, at)) = least else { return kept };
-        let room = match worth {
-            0 => PANELS.2,
-            1..TURNING_POINT => PANELS.1,
-            _ => PANELS.0 - usize::from(fork.is_some()),
+        let score = |slot: usize| {
+            let before = slot.checked_sub(1).map(|previous| &summaries[kept[previous]]);
+            let after = &summaries[kept[slot + 1]];
+            summaries[kept[slot]].score(before, after)
         };
-        if kept.len() <= room {
+        // On a tie, remove the earlier snapshot, so that a panel shows a leader or a fault with all its consequences.
+        let lowest = (0..kept.len() - 1).filter(|slot| is_removable(kept[*slot])).map(|slot| (score(slot), slot)).min();
+        let Some((score, slot)) = lowest else { return kept };
+        let max_panels = match score {
+            0 => MIN_PANELS,
+            1..TURNING_POINT_SCORE => MAX_PANELS_WITH_DETAILS,
+            _ => MAX_PANELS - usize::from(fork.is_some()),
+        };
+        if kept.len() <= max_panels {
             return kept;
         }
-        kept.remove(at);
+        kept.remove(slot);
     }
 }

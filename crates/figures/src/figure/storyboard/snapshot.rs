@@ -1,6 +1,9 @@
-//! What each node holds at one moment, in the same form for every protocol.
+//! Captures what each node holds at one moment of a run, in the same form for every protocol.
+//!
+//! Each panel of a storyboard (a figure of a run's turning points) draws one such snapshot. *Epoch* is the general name
+//! for a term, ballot or view.
 
-use super::MOST_ENTRIES;
+use super::MAX_ENTRIES;
 use consensus_engine::diagnosis::{Diagnosis, diagnose};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::session::Session;
@@ -19,11 +22,11 @@ use indexmap::IndexSet;
 use std::collections::BTreeMap;
 use std::rc::Rc;
 
-/// The place of a decision, which is the last one of a row.
+/// The pseudo-index of a node's decision, which sorts last in its row.
 pub const DECISION: u64 = u64::MAX;
 
-/// The most commands of a person that keep a column of their own.
-const OWN_COMMANDS: usize = 3;
+/// The maximum number of user commands that keep a column of their own.
+const MAX_USER_COMMANDS: usize = 3;
 
 /// The time without progress after which a run that could go on is called stalled, µs.
 const STALL_US: u64 = 1_000_000;
@@ -39,7 +42,7 @@ pub struct Entry {
     pub epoch: u64,
     /// A delivered message and a decided value count as committed.
     pub status: EntryStatus,
-    /// Whether another node has committed another command in its place.
+    /// Whether another node has committed another command at this index.
     pub differs: bool,
 }
 
@@ -53,7 +56,7 @@ impl Entry {
     }
 }
 
-/// What a node holds, by its place: the position in a log or among deliveries, or the number of a value.
+/// A node's entries by index: the log index, the order of delivery, or the number assigned to a value.
 pub type Row = BTreeMap<u64, Entry>;
 
 /// A run at one moment.
@@ -62,10 +65,12 @@ pub type Row = BTreeMap<u64, Entry>;
 pub struct Snapshot {
     pub world: World,
     pub cluster: Cluster,
+    /// The protocol-specific view: logs (`Lists`), Paxos (`Attempts`), FloodSet (`Knowledge`), Ben-Or (`Votes`) or a
+    /// broadcast (`Orders`).
     pub picture: Picture,
-    /// By node.
+    /// Indexed by node.
     pub rows: Vec<Row>,
-    /// Why the run makes no progress, if it does not.
+    /// The reason for the stall, if the run is stalled.
     pub stall: Option<Diagnosis>,
 }
 
@@ -74,47 +79,48 @@ impl Snapshot {
         self.cluster.nodes.iter().filter(|node| wanted(node)).map(|node| node.id).collect()
     }
 
-    pub(super) fn entry(&self, node: NodeId, place: u64) -> Option<&Entry> {
-        self.rows[node.index()].get(&place)
+    pub(super) fn entry(&self, node: NodeId, index: u64) -> Option<&Entry> {
+        self.rows[node.index()].get(&index)
     }
 
     pub(super) fn entries(&self) -> impl Iterator<Item = (NodeId, u64, &Entry)> {
         let rows = run::nodes(&self.world).zip(&self.rows);
-        rows.flat_map(|(node, row)| row.iter().map(move |(place, entry)| (node, *place, entry)))
+        rows.flat_map(|(node, row)| row.iter().map(move |(index, entry)| (node, *index, entry)))
     }
 
-    /// Returns the nodes that lead a log or number the messages. A proposer of one value is no leader.
+    /// Returns the leaders of a log, or the sequencers of a broadcast. A single-decree proposer does not count.
     pub(super) fn leaders(&self) -> NodeSet {
         self.nodes(|node| node.status == Status::Leads && !matches!(self.picture, Picture::Attempts(_)))
     }
 
-    /// Returns whether the epoch of an entry is shown beside its name. In a log, it matters only until the entry is committed.
-    pub(super) fn numbers(&self, entry: &Entry) -> bool {
+    /// Returns whether the epoch of an entry is shown beside its name. In a log, it matters only until the entry is
+    /// committed.
+    pub(super) fn shows_epoch_of(&self, entry: &Entry) -> bool {
         match self.picture {
             Picture::Lists => !entry.is_committed() && !self.world.scenario().protocol.is_leaderless_log(),
             _ => entry.epoch > 0,
         }
     }
 
-    /// Returns how the log finds its leader.
+    /// Returns how the protocol elects its leader.
     pub(super) fn election(&self) -> Option<Election> {
         (protocols::view(self.world.scenario().protocol).election_rule)(self.world.scenario())
     }
 
     /// Returns whether an entry keeps its epoch for ever, so that the same command in another epoch is another entry.
-    pub(super) fn has_lasting_epochs(&self) -> bool {
+    pub(super) fn epoch_identifies_entry(&self) -> bool {
         self.picture == Picture::Lists
             && protocols::identity(self.world.scenario().protocol) == Identity::EpochAndCommand
     }
 
-    /// Returns whether a node has this entry at this place.
-    pub(super) fn has(&self, node: NodeId, place: u64, entry: &Entry) -> bool {
-        // The epoch of a committed entry may be unknown, after a snapshot or in a program.
-        let is_same_epoch = |own: &Entry| {
-            own.epoch == entry.epoch || own.is_committed() && entry.is_committed() && own.epoch.min(entry.epoch) == 0
+    /// Returns whether `node` has `entry` at `index`.
+    pub(super) fn has_entry(&self, node: NodeId, index: u64, entry: &Entry) -> bool {
+        // The epoch of a committed entry may be unknown (0), after log compaction or in a user-written protocol.
+        let is_same_epoch = |held: &Entry| {
+            held.epoch == entry.epoch || held.is_committed() && entry.is_committed() && held.epoch.min(entry.epoch) == 0
         };
-        let is_same = |own: &Entry| own.name == entry.name && (!self.has_lasting_epochs() || is_same_epoch(own));
-        self.entry(node, place).is_some_and(is_same)
+        let is_same = |held: &Entry| held.name == entry.name && (!self.epoch_identifies_entry() || is_same_epoch(held));
+        self.entry(node, index).is_some_and(is_same)
     }
 
     /// Returns the epoch of a node. That of a crashed node is the one on its disk, if it keeps one there.
@@ -122,37 +128,43 @@ impl Snapshot {
         if node.up() { Some(node.epoch) } else { run::epoch_on_disk(&self.world, node.id).map(|(epoch, _)| epoch) }
     }
 
-    /// Returns the last position of the log that is committed.
+    /// Returns the highest committed log index.
     pub(super) fn committed(&self) -> u64 {
         let honest =
             self.entries().filter(|(node, _, entry)| entry.is_committed() && !self.world.lying().contains(*node));
-        honest.map(|(_, place, _)| place).fold(self.world.frontier(), u64::max)
+        honest.map(|(_, index, _)| index).fold(self.world.frontier(), u64::max)
     }
 
-    /// Returns the first position at which a liar has given two honest nodes different commands in one epoch, as long
-    /// as they have not committed both.
+    /// Returns the first index at which a Byzantine node has given two honest nodes different commands in one epoch.
+    /// Returns `None` once honest nodes have committed conflicting commands.
     pub(super) fn equivocation(&self) -> Option<u64> {
-        let liars = Some(self.world.lying()).filter(|liars| !liars.is_empty() && self.picture == Picture::Lists)?;
-        let honest = || self.entries().filter(|(node, ..)| !liars.contains(*node));
-        let has_rival = |(_, place, entry): &(NodeId, u64, &Entry)| {
+        let byzantine = self.world.lying();
+        if byzantine.is_empty() || self.picture != Picture::Lists {
+            return None;
+        }
+        let honest = || self.entries().filter(|(node, ..)| !byzantine.contains(*node));
+        if honest().any(|(.., entry)| entry.differs) {
+            return None;
+        }
+        let has_conflict = |(_, index, entry): &(NodeId, u64, &Entry)| {
             let mut others = run::nodes(&self.world)
-                .filter(|node| !liars.contains(*node))
-                .filter_map(|node| self.entry(node, *place));
+                .filter(|node| !byzantine.contains(*node))
+                .filter_map(|node| self.entry(node, *index));
             others.any(|other| other.epoch == entry.epoch && other.name != entry.name)
         };
-        honest()
-            .filter(has_rival)
-            .map(|(_, place, _)| place)
-            .min()
-            .filter(|_| honest().all(|(.., entry)| !entry.differs))
+        honest().filter(has_conflict).map(|(_, index, _)| index).min()
     }
 
-    /// Returns the names of the last commands that a person or a script has sent beside those of the usual clients.
-    pub(super) fn own_commands(&self) -> Vec<Rc<str>> {
+    /// Returns the names of the last commands that the user or a script has submitted in addition to those of the
+    /// background clients. Returns none if there are no background clients.
+    pub(super) fn user_commands(&self) -> Vec<Rc<str>> {
+        if self.world.scenario().clients.is_none() {
+            return Vec::new();
+        }
         let history = self.world.clients().history().iter().rev();
-        let own = history.filter(|operation| operation.command.client.0 >= FIRST_ONE_SHOT);
-        let own = own.take(if self.world.scenario().clients.is_some() { OWN_COMMANDS } else { 0 });
-        own.map(|operation| colour::name(operation.command, self.world.values()).into()).collect()
+        let submitted =
+            history.filter(|operation| operation.command.client.0 >= FIRST_ONE_SHOT).take(MAX_USER_COMMANDS);
+        submitted.map(|operation| colour::name(operation.command, self.world.values()).into()).collect()
     }
 
     pub(super) fn newest_epoch(&self) -> u64 {
@@ -172,27 +184,26 @@ impl Snapshot {
     }
 }
 
-/// Reads snapshots, and gives each value the same place in all of them.
+/// Takes snapshots, and gives each FloodSet value the same index in all of them.
 #[derive(Default)]
 pub struct Reader {
     values: IndexSet<Rc<str>>,
-    /// The rows of the snapshot before.
-    earlier: Vec<Row>,
+    previous_rows: Vec<Row>,
 }
 
 impl Reader {
-    /// Returns the run after each of these numbers of events.
+    /// Returns a snapshot for each of `moments`, which are event counts.
     pub fn read(&mut self, session: &Session, moments: &[u32]) -> Vec<Snapshot> {
         let mut past = Past::default();
         past.follow(session);
-        self.earlier.clear();
+        self.previous_rows.clear();
         moments.iter().map(|events| self.snapshot(session.at(*events), &past)).collect()
     }
 
     fn snapshot(&mut self, world: World, past: &Past) -> Snapshot {
         let perspective = Perspective::everything(&world);
         let cluster = Cluster::of(&perspective, world.now());
-        let picture = Picture::of(&perspective, &cluster, past, 2 * MOST_ENTRIES);
+        let picture = Picture::of(&perspective, &cluster, past, 2 * MAX_ENTRIES);
         let mut rows = vec![Row::new(); cluster.nodes.len()];
         let decision = |label: &Option<Label>| {
             label.as_ref().map(|label| (DECISION, Entry::of_value(label, EntryStatus::Committed)))
@@ -206,10 +217,11 @@ impl Reader {
                 }
             }
             Picture::Attempts(attempts) => {
-                // The last state of a node that has reached its disk is the one that counts.
+                // Later states overwrite earlier ones, so each row ends up with the node's last durable state.
                 for state in past.settled(&perspective) {
-                    let label = |at| state.datum(at).value().map(|value| Label::value(value, world.values()));
-                    let (row, epoch) = (&mut rows[state.node.index()], state.number(ACCEPTED_IN));
+                    let label = |field| state.datum(field).value().map(|value| Label::value(value, world.values()));
+                    let row = &mut rows[state.node.index()];
+                    let epoch = state.number(ACCEPTED_IN);
                     let is_chosen = |label: &Label| {
                         attempts.shown().any(|ballot| ballot.chosen && ballot.proposes.as_ref() == Some(label))
                     };
@@ -223,17 +235,18 @@ impl Reader {
             Picture::Knowledge(knowledge) => {
                 for (node, row) in rows.iter_mut().enumerate() {
                     let known = knowledge.rounds.iter().rev().find_map(|round| round.known[node].as_ref());
-                    for (label, _) in knowledge.values.iter().zip(known.into_iter().flatten()).filter(|own| *own.1) {
-                        let (place, _) = self.values.insert_full(label.text.clone());
-                        row.insert(place as u64 + 1, Entry::of_value(label, EntryStatus::Stored));
+                    let values = knowledge.values.iter().zip(known.into_iter().flatten());
+                    for (label, _) in values.filter(|(_, is_known)| **is_known) {
+                        let (index, _) = self.values.insert_full(label.text.clone());
+                        row.insert(index as u64 + 1, Entry::of_value(label, EntryStatus::Stored));
                     }
                     // The picture has a crashed node's set only as of its last whole round.
                     if cluster.nodes[node].status == Status::Crashed {
-                        row.extend(self.earlier.get(node).cloned().unwrap_or_default());
+                        row.extend(self.previous_rows.get(node).cloned().unwrap_or_default());
                     }
                     row.extend(decision(&knowledge.decisions[node]));
                 }
-                self.earlier.clone_from(&rows);
+                self.previous_rows.clone_from(&rows);
             }
             Picture::Votes(votes) => {
                 for (node, row) in rows.iter_mut().enumerate() {
@@ -243,10 +256,10 @@ impl Reader {
                 }
             }
         }
-        // A round of FloodSet ends on time, whatever it lacks.
+        // FloodSet cannot stall: its rounds end on time even if messages are missing.
         let may_stall = !world.network().manual() && !matches!(picture, Picture::Knowledge(_));
-        let has_lasted = may_stall && world.now() >= world.progress_at() + STALL_US;
-        let stall = diagnose(&world).filter(|stall| !run::has_decided(&world) && (stall.stuck || has_lasted));
+        let is_overdue = may_stall && world.now() >= world.progress_at() + STALL_US;
+        let stall = diagnose(&world).filter(|stall| !run::has_decided(&world) && (stall.stuck || is_overdue));
         Snapshot { cluster, picture, rows, stall, world }
     }
 }

@@ -1,4 +1,7 @@
-//! The moments at which a panel could stand. Each is given as a number of events.
+//! Finds the turning points of a run, such as faults and elections. They are the candidate moments for the panels of a
+//! storyboard, a figure that shows the run as a series of snapshots.
+//!
+//! A moment is given as the number of events before it.
 
 use crate::figure::words;
 use consensus_engine::session::Session;
@@ -6,15 +9,16 @@ use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_stage::state::{requests, run};
 use std::collections::BTreeSet;
 
-/// The most moments that are compared. Of more, every second or third is taken; their faults are still told.
-const MOST: usize = 48;
+/// If there are more candidates than this, they are sampled evenly. The captions still report every fault.
+const MAX_CANDIDATES: usize = 48;
 
-/// Returns whether a fault does something to the nodes or their messages by itself.
+/// Returns whether a fault directly affects nodes or messages.
 pub fn is_shown(fault: &Event) -> bool {
     !matches!(fault.kind, EventKind::Rule | EventKind::TakeOver)
 }
 
-/// Returns the events in which a person or a script drops, delays or duplicates a message. Its release is no second delay.
+/// Returns the events in which the user or a script drops, delays or duplicates a message. Releasing a delayed message
+/// does not count as a second delay.
 pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
     let mut delayed = BTreeSet::new();
     let is_fault = |(_, event): &(u32, Event)| match event.kind {
@@ -24,44 +28,58 @@ pub fn message_faults(world: &World) -> Vec<(u32, Event)> {
     (0..).zip(world.trace().events.iter().copied()).filter(is_fault).collect()
 }
 
-/// Returns the moments from `from` to the cursor in ascending order, with both ends and with `fork`.
+/// Returns the candidate moments from `from` to the cursor in ascending order, including both ends and `fork`.
 pub fn between(session: &Session, from: u32, fork: Option<u32>) -> Vec<u32> {
     let world = session.world();
-    let marks = || world.trace().milestones.iter();
-    let mut turns = BTreeSet::from([u32::from(world.scenario().nodes)]);
-    // Faults at one stroke are one turn.
+    let milestones = || world.trace().milestones.iter();
+    // The first candidate is the moment at which every node has started.
+    let mut moments = BTreeSet::from([u32::from(world.scenario().nodes)]);
+    // Consecutive faults at the same time count as one turning point.
     let faults: BTreeSet<u32> = run::faults(world).chain(message_faults(world)).map(|(event, _)| event).collect();
     let time = |event: u32| world.trace().events.get(event as usize).map(|event| event.at);
     let follows_fault = |event: u32| event > 0 && faults.contains(&(event - 1)) && time(event - 1) == time(event);
-    turns.extend(faults.iter().filter(|event| !follows_fault(**event)));
-    turns.extend(marks().filter(|mark| matches!(mark.kind, MilestoneKind::Elected { .. })).map(|mark| mark.event));
-    let deliveries: Vec<_> = marks().filter(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. })).collect();
-    // A run without faults needs a moment in its middle, and a decision one just before it.
-    let wants_middle = faults.is_empty() || deliveries.len() == 1;
-    turns.extend(deliveries.get(deliveries.len() / 2).filter(|_| wants_middle).map(|mark| mark.event));
-    turns.extend(new_epochs(session, from));
-    turns.extend(first_lies(session, from));
-    turns.extend(requests::sent(world).map(|(event, _)| event).filter(|_| !run::is_log(world)));
-    let turns: Vec<u32> = turns.into_iter().filter(|turn| (from..world.events()).contains(turn)).collect();
-    let some = turns.iter().copied().step_by(turns.len().div_ceil(MOST).max(1));
-    let all: BTreeSet<u32> = some.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
-    all.into_iter().filter(|turn| *turn >= from).collect()
+    moments.extend(faults.iter().filter(|event| !follows_fault(**event)));
+    moments.extend(
+        milestones()
+            .filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }))
+            .map(|milestone| milestone.event),
+    );
+    let deliveries: Vec<_> =
+        milestones().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. })).collect();
+    // Add a moment in the middle of a run without faults, or just before a single decision.
+    if faults.is_empty() || deliveries.len() == 1 {
+        moments.extend(deliveries.get(deliveries.len() / 2).map(|milestone| milestone.event));
+    }
+    moments.extend(new_epochs(session, from));
+    moments.extend(byzantine_moments(session, from));
+    if !run::is_log(world) {
+        moments.extend(requests::sent(world).map(|(event, _)| event));
+    }
+
+    let moments: Vec<u32> = moments.into_iter().filter(|moment| (from..world.events()).contains(moment)).collect();
+    let sampled = moments.iter().copied().step_by(moments.len().div_ceil(MAX_CANDIDATES).max(1));
+    let all: BTreeSet<u32> = sampled.chain([from, world.events()]).chain(violation(world)).chain(fork).collect();
+    all.into_iter().filter(|moment| *moment >= from).collect()
 }
 
 /// Returns the moment after the first violation.
 pub fn violation(world: &World) -> Option<u32> {
-    let mut marks = world.trace().milestones.iter();
-    marks.find(|mark| matches!(mark.kind, MilestoneKind::Violated { .. })).map(|mark| mark.event + 1)
+    let mut milestones = world.trace().milestones.iter();
+    milestones
+        .find(|milestone| matches!(milestone.kind, MilestoneKind::Violated { .. }))
+        .map(|milestone| milestone.event + 1)
 }
 
 /// Returns the events in which a node is the first to enter a term, ballot, view or round.
 fn new_epochs(session: &Session, from: u32) -> Vec<u32> {
     let protocol = session.scenario().protocol;
-    // A log without a leader needs an epoch for each command.
+    // A leaderless log starts an epoch for each command, so its epochs are not turning points.
     if protocol.epoch_word.is_none() || protocol.is_leaderless_log() {
         return Vec::new();
     }
-    let (mut world, mut newest, mut events) = (session.at(from), 0, Vec::new());
+    let mut world = session.at(from);
+    let mut newest = 0;
+    let mut events = Vec::new();
     while world.events() < session.world().events() && world.step() {
         let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
         if let Some(summary) = actor.filter(|summary| summary.epoch > newest) {
@@ -72,9 +90,18 @@ fn new_epochs(session: &Session, from: u32) -> Vec<u32> {
     events
 }
 
-/// Returns the moment before the first node lies, and the one at which the most honest nodes hold one of a liar's first two
-/// commands for one position.
-fn first_lies(session: &Session, from: u32) -> Vec<u32> {
+/// A moment at which honest nodes hold different commands at one log index.
+#[derive(Clone, Copy)]
+struct Equivocation {
+    index: u64,
+    /// The number of honest nodes that have an entry at `index`.
+    holders: usize,
+    moment: u32,
+}
+
+/// Returns the moment before the first node turns Byzantine, and the moment at which the first equivocation has reached
+/// the most honest nodes.
+fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
     let mut world = session.at(from);
     while world.lying().is_empty() {
         if session.world().lying().is_empty() || !world.step() {
@@ -82,41 +109,41 @@ fn first_lies(session: &Session, from: u32) -> Vec<u32> {
         }
     }
     let start = world.events().saturating_sub(1);
-    // The position, the number of its holders, and the moment.
-    let mut found: Option<(u64, usize, u32)> = None;
+    let mut found: Option<Equivocation> = None;
     while world.events() < session.world().events() && world.step() {
         let actor = world.trace().events.last().and_then(|event| world.cluster().summary(event.node));
-        let last = actor.map_or(0, |summary| summary.last);
-        let position = found.map_or(last, |(position, ..)| position);
+        let last_index = actor.map_or(0, |summary| summary.last);
+        let index = found.map_or(last_index, |equivocation| equivocation.index);
         let honest = world.up().difference(world.lying());
-        let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, position)).collect();
-        let differ = entries.iter().any(|own| own.epoch == entries[0].epoch && own.command != entries[0].command);
+        let entries: Vec<_> = honest.iter().filter_map(|node| world.cluster().log_entry(node, index)).collect();
+        let differ = entries.iter().any(|entry| entry.epoch == entries[0].epoch && entry.command != entries[0].command);
         match found {
             Some(_) if !differ => break,
-            Some((_, holders, _)) if holders >= entries.len() => {}
-            _ => found = differ.then_some((position, entries.len(), world.events())),
+            Some(equivocation) if equivocation.holders >= entries.len() => {}
+            _ => found = differ.then_some(Equivocation { index, holders: entries.len(), moment: world.events() }),
         }
     }
-    [start].into_iter().chain(found.map(|(.., moment)| moment)).collect()
+    [start].into_iter().chain(found.map(|equivocation| equivocation.moment)).collect()
 }
 
-/// Returns the number of events that two runs have in common. An error is one sentence.
+/// Returns the number of events after which two runs diverge. Fails if they share nothing beyond `from` and the start
+/// of the nodes, or if one is a prefix of the other.
 pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, String> {
-    let (own, theirs) = (one.scenario(), other.scenario());
+    let (ours, theirs) = (one.scenario(), other.scenario());
     let pairs = one.trace().events.iter().zip(other.trace().events.iter());
-    let same_events = pairs.take_while(|(own, theirs)| own == theirs).count() as u32;
+    let same_events = pairs.take_while(|(ours, theirs)| ours == theirs).count() as u32;
     // Two events can look the same although their commands differ, but the hash of the trace covers those, too.
     let hashes = |world: &World| {
         let mut world = world.at_start().ok();
         std::iter::from_fn(move || world.as_mut().and_then(|world| world.step().then(|| world.trace().hash())))
     };
-    let same = hashes(one).zip(hashes(other)).take(same_events as usize).take_while(|(own, theirs)| own == theirs);
-    let same = same.count() as u32;
-    if (own.protocol.id, own.nodes) != (theirs.protocol.id, theirs.nodes) || same <= from.max(own.nodes.into()) {
+    let common = hashes(one).zip(hashes(other)).take(same_events as usize).take_while(|(ours, theirs)| ours == theirs);
+    let common = common.count() as u32;
+    if (ours.protocol.id, ours.nodes) != (theirs.protocol.id, theirs.nodes) || common <= from.max(ours.nodes.into()) {
         Err(words::NO_COMMON_BEGINNING.to_owned())
-    } else if same == one.events() || same == other.events() {
+    } else if common == one.events() || common == other.events() {
         Err(words::NO_OTHER_ENDING.to_owned())
     } else {
-        Ok(same)
+        Ok(common)
     }
 }

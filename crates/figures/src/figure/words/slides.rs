@@ -1,4 +1,6 @@
-//! The words on slides, the advice about them, and the dialog's words for them.
+//! The user-facing text for slides: dialog labels, error messages, notes on the slides, and warnings for their author.
+//!
+//! A series has one slide for each *beat*, a narrated step of the run.
 
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_stage::english::{joined, nodes, upper};
@@ -26,8 +28,8 @@ pub(crate) fn page(number: usize, count: usize) -> String {
     format!("{number} / {count}")
 }
 
-/// Returns the caption of a slide whose heading is a beat, after the `title` of the run.
-pub(crate) fn under_title(title: &str, caption: &str) -> String {
+/// Prefixes a caption with the run's `title`, for a slide whose own title names a beat.
+pub(crate) fn caption_with_title(title: &str, caption: &str) -> String {
     if title.is_empty() { caption.to_owned() } else { format!("{} · {caption}", title.trim_end_matches('.')) }
 }
 
@@ -36,9 +38,10 @@ pub(crate) fn side(index: usize) -> String {
     format!("side {}", char::from(b'A' + index as u8))
 }
 
-/// Returns the note of a side, which is named by its `letter` or else by its nodes. `up` of them take part.
-pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, up: usize, title: &str, text: &str) -> String {
-    let name = letter.map_or_else(|| nodes(members), |index| upper(&side(index)));
+/// Returns the note on one side of a partition, in which `up` of the `members` take part. The side is named by a letter
+/// if `side_index` is given, or else by its members.
+pub(crate) fn side_note(side_index: Option<usize>, members: NodeSet, up: usize, title: &str, text: &str) -> String {
+    let name = side_index.map_or_else(|| nodes(members), |index| upper(&side(index)));
     let size = match up {
         _ if up == members.len() => title.to_lowercase(),
         0 => "no node takes part".to_owned(),
@@ -49,7 +52,7 @@ pub(crate) fn of_side(letter: Option<usize>, members: NodeSet, up: usize, title:
 }
 
 /// Says that only some messages of a beat are drawn. They go to these `receivers`.
-pub(crate) fn only_to(receivers: NodeSet) -> String {
+pub(crate) fn drawn_receivers_note(receivers: NodeSet) -> String {
     match receivers.len() {
         0 => "The messages are not drawn.".to_owned(),
         1 => format!("Only the messages to {} are drawn.", nodes(receivers)),
@@ -61,35 +64,36 @@ pub(crate) fn only_to(receivers: NodeSet) -> String {
 pub(crate) fn undelivered(receivers: impl Iterator<Item = NodeId>) -> Option<String> {
     let mut receivers = Vec::from_iter(receivers);
     receivers.sort();
-    let counts = Vec::from_iter(receivers.chunk_by(|a, b| a == b).map(|same| format!("{} to {}", same.len(), same[0])));
+    let counts =
+        Vec::from_iter(receivers.chunk_by(|a, b| a == b).map(|group| format!("{} to {}", group.len(), group[0])));
     (!counts.is_empty()).then(|| format!("Delayed messages, not drawn: {}.", joined(&counts)))
 }
 
-/// Says how the figure of a run gets larger type.
-pub(crate) fn larger_type(has_interval: bool) -> &'static str {
+/// Suggests how to get a larger font on a slide.
+pub(crate) fn small_font_remedy(has_interval: bool) -> &'static str {
     match has_interval {
         true => "Choose a shorter interval, or a slide for each beat.",
         false => "Use fewer nodes or columns, or shorter values.",
     }
 }
 
-/// Says that a slide is `ratio` times as high as its smallest type, and that it should be at most `legible` times.
-pub(crate) fn small_type(ratio: i32, legible: i32, remedy: &str) -> String {
-    format!("The smallest type is 1/{ratio} of the slide’s height, and a lecture hall needs 1/{legible}. {remedy}")
+/// Warns that a slide is `ratio` times as high as its smallest font, which exceeds `max_ratio`.
+pub(crate) fn small_font_warning(ratio: i32, max_ratio: i32, remedy: &str) -> String {
+    format!("The smallest type is 1/{ratio} of the slide’s height, and a lecture hall needs 1/{max_ratio}. {remedy}")
 }
 
-pub(crate) fn without_notes(notes: &[String]) -> String {
+pub(crate) fn omitted_notes_warning(notes: &[String]) -> String {
     format!("The slide has no room for these notes: {}", notes.join(" "))
 }
 
-pub(crate) fn with_fewer_notes(slides: impl Iterator<Item = usize>) -> String {
+pub(crate) fn shortened_slides_warning(slides: impl Iterator<Item = usize>) -> String {
     let numbers: Vec<String> = slides.map(|number| number.to_string()).collect();
     let slides = if numbers.len() == 1 { "slide" } else { "slides" };
     format!("Some notes are left out on {slides} {}, for lack of room.", joined(&numbers))
 }
 
-pub(crate) fn more_beats(most: usize, event: u32) -> String {
+pub(crate) fn too_many_beats(limit: usize, event: u32) -> String {
     format!(
-        "Only the first {most} beats have a slide. For the next ones, begin at event {event} (on the command line, --from-event {event})."
+        "Only the first {limit} beats have a slide. For the next ones, begin at event {event} (on the command line, --from-event {event})."
     )
 }

@@ -1,5 +1,7 @@
-//! One set of columns for the tables of several moments. A column is recognised by its headings, and is as wide as it ever
-//! needs to be.
+//! Gives the tables on a series of slides the same columns, so that no column moves from one slide to the next.
+//!
+//! Columns of different tables are matched by their headings. Each shared column is as wide as its widest content on
+//! any slide.
 
 use crate::figure::rows::table::{Column, Link, Table};
 use crate::figure::symbol::Symbol;
@@ -7,85 +9,90 @@ use consensus_engine::protocol::NodeId;
 use consensus_stage::text::{BODY, BOLD, SMALL};
 
 /// The space to the right of the last column, for the frame of a cell.
-const END: i32 = 8;
+const RIGHT_MARGIN: i32 = 8;
 
-/// The greatest width of words that stay in one line.
-const ONE_LINE: i32 = 60;
-/// The kind of the column with which a group ends, if it has no heading and no cells.
+/// Text that is wider than this is wrapped onto two lines.
+const MAX_UNWRAPPED_WIDTH: i32 = 60;
+/// The key of a group's last column if that has no heading and no cells.
 const REMARKS: &str = "remarks";
 
-/// What identifies a column: its group, and its kind within the group. Columns with equal keys are told apart by their order.
+/// Identifies a column across tables. Columns with equal keys are distinguished by their order.
 #[derive(Clone, PartialEq)]
 struct Key {
     group: String,
     column: String,
 }
 
-/// How numbered headings are recognised: those of the positions in a log, of ballots and of rounds.
+/// How numbered headings (log indices, ballots and rounds) are matched across tables.
 #[derive(Clone, Copy)]
-enum Numbers {
-    /// Each number has its own place.
-    Kept,
-    /// The first number of each moment has the first place.
+enum Numbering {
+    /// Each number has its own column on all slides.
+    Fixed,
+    /// Numbers are ignored: each table starts in the first column, so the content scrolls.
     Scrolled,
 }
 
 /// How columns get their keys.
-struct Naming {
-    numbers: Numbers,
-    /// Stands for the title of a group that has none yet, such as that of empty logs.
+struct KeyScheme {
+    numbering: Numbering,
+    /// The fallback title for a group that has none yet, as when all logs are empty.
     first_title: String,
 }
 
-/// The columns of all moments.
-pub struct Common {
-    naming: Naming,
+/// The union of the columns of all tables.
+pub struct SharedColumns {
+    scheme: KeyScheme,
     keys: Vec<Key>,
     /// For each key, the index of its column in `table`, unless that would always be empty.
-    places: Vec<Option<usize>>,
+    table_indices: Vec<Option<usize>>,
     /// The widest headings and all symbols of each column.
     table: Table,
     /// The right edge.
     pub width: i32,
 }
 
-impl Common {
-    /// Places the columns to the right of `left`. Also returns whether they scroll, because they would reach beyond `right`.
-    pub fn fitting(tables: &[&Table], left: i32, right: i32) -> (Common, bool) {
-        let [kept, scrolled] = [Numbers::Kept, Numbers::Scrolled].map(|numbers| Common::of(tables, numbers, left));
-        if kept.width <= right.max(scrolled.width) { (kept, false) } else { (scrolled, true) }
+impl SharedColumns {
+    /// Lays out the columns from `left`. Also returns whether they scroll, which they do if fixed columns would extend
+    /// beyond `right` and scrolling saves space.
+    pub fn fitting(tables: &[&Table], left: i32, right: i32) -> (SharedColumns, bool) {
+        let [fixed, scrolled] =
+            [Numbering::Fixed, Numbering::Scrolled].map(|numbering| SharedColumns::of(tables, numbering, left));
+        if fixed.width <= right.max(scrolled.width) { (fixed, false) } else { (scrolled, true) }
     }
 
-    fn of(tables: &[&Table], numbers: Numbers, left: i32) -> Common {
+    fn of(tables: &[&Table], numbering: Numbering, left: i32) -> SharedColumns {
         let mut titles = tables.iter().filter_map(|table| Some(&table.columns.first()?.group.as_ref()?[0]));
         let first_title = titles.find(|title| !title.is_empty()).cloned().unwrap_or_default();
-        let (naming, mut keys) = (Naming { numbers, first_title }, Vec::new());
+        let scheme = KeyScheme { numbering, first_title };
+        let mut keys = Vec::new();
         for table in tables {
-            merge(&mut keys, &naming.keys(table));
+            merge(&mut keys, &scheme.keys(table));
         }
-        let mut columns: Vec<Column> = keys.iter().map(|_| blank(0)).collect();
+        let mut columns: Vec<Column> = keys.iter().map(|_| blank_column(0)).collect();
         for table in tables {
-            for (own, index) in table.columns.iter().zip(find(&keys, &naming.keys(table))) {
-                widen(&mut columns[index].label, &own.label, |label| SMALL.width(label));
-                columns[index].symbols.extend(own.symbols.iter().filter(|symbol| symbol.width() > 0).cloned());
-                if let Some([title, subtitle]) = &own.group {
+            for (column, index) in table.columns.iter().zip(indices_in(&keys, &scheme.keys(table))) {
+                keep_wider(&mut columns[index].label, &column.label, |label| SMALL.width(label));
+                columns[index].symbols.extend(column.symbols.iter().filter(|symbol| symbol.width() > 0).cloned());
+                if let Some([title, subtitle]) = &column.group {
                     let [widest_title, widest_subtitle] =
                         columns[first_of_group(&keys, index)].group.get_or_insert_default();
-                    widen(widest_title, title, |title| BOLD.width(title));
-                    widen(widest_subtitle, subtitle, |subtitle| BODY.width(subtitle));
+                    keep_wider(widest_title, title, |title| BOLD.width(title));
+                    keep_wider(widest_subtitle, subtitle, |subtitle| BODY.width(subtitle));
                 }
             }
         }
         let mut table = Table::default();
-        let place = |column: Column| {
+        let mut table_indices = Vec::with_capacity(columns.len());
+        for column in columns {
             let has_title = column.group.iter().flatten().any(|line| !line.is_empty());
-            (has_title || !column.label.is_empty() || !column.symbols.is_empty()).then(|| {
+            if has_title || !column.label.is_empty() || !column.symbols.is_empty() {
+                table_indices.push(Some(table.columns.len()));
                 table.columns.push(column);
-                table.columns.len() - 1
-            })
-        };
-        let places = columns.into_iter().map(place).collect();
-        Common { naming, keys, places, width: table.arrange(left) + END, table }
+            } else {
+                table_indices.push(None);
+            }
+        }
+        SharedColumns { scheme, keys, table_indices, width: table.arrange(left) + RIGHT_MARGIN, table }
     }
 
     /// Moves all columns to the right.
@@ -98,58 +105,71 @@ impl Common {
         self.table.heading_height()
     }
 
-    /// Gives `table` the common columns. Returns the new index of each of its own, unless that is always empty.
+    /// Moves the content of `table` into the shared columns. Returns the new index of each original column, or `None`
+    /// for one that is empty on all slides.
     pub fn align(&self, table: &mut Table) -> Vec<Option<usize>> {
-        let indices = find(&self.keys, &self.naming.keys(table));
-        let common = self.table.columns.iter().map(|it| Column { x: it.x, width: it.width, ..blank(table.nodes) });
-        let own = std::mem::replace(&mut table.columns, common.collect());
-        for (column, index) in own.into_iter().zip(&indices) {
-            if let (Some(group), Some(first)) = (column.group, self.places[first_of_group(&self.keys, *index)]) {
+        let indices = indices_in(&self.keys, &self.scheme.keys(table));
+        let shared = self.table.columns.iter().map(|column| Column {
+            x: column.x,
+            width: column.width,
+            ..blank_column(table.nodes)
+        });
+        let original = std::mem::replace(&mut table.columns, shared.collect());
+        for (column, index) in original.into_iter().zip(&indices) {
+            if let (Some(group), Some(first)) = (column.group, self.table_indices[first_of_group(&self.keys, *index)]) {
                 table.columns[first].group = Some(group);
             }
-            if let Some(place) = self.places[*index] {
-                (table.columns[place].label, table.columns[place].symbols) = (column.label, column.symbols);
+            if let Some(target) = self.table_indices[*index] {
+                table.columns[target].label = column.label;
+                table.columns[target].symbols = column.symbols;
             }
         }
-        let places: Vec<Option<usize>> = indices.iter().map(|index| self.places[*index]).collect();
-        let moved = |(node, column): (NodeId, usize)| Some((node, places[column]?));
+        let table_indices: Vec<Option<usize>> = indices.iter().map(|index| self.table_indices[*index]).collect();
+        let moved = |(node, column): (NodeId, usize)| Some((node, table_indices[column]?));
         let link = |link: &Link| Some(Link { from: moved(link.from)?, to: moved(link.to)?, ..*link });
         table.links = table.links.iter().filter_map(link).collect();
         table.reserved_lines = self.table.heading_lines().collect();
-        places
+        table_indices
     }
 }
 
-fn blank(rows: usize) -> Column {
+fn blank_column(rows: usize) -> Column {
     Column { group: None, label: String::new(), symbols: vec![Symbol::Empty; rows], x: 0, width: 0 }
 }
 
-fn widen(widest: &mut String, text: &str, width: fn(&str) -> i32) {
+fn keep_wider(widest: &mut String, text: &str, width: fn(&str) -> i32) {
     if width(text) > width(widest) {
         text.clone_into(widest);
     }
 }
 
-impl Naming {
+/// Returns the digits in `text`, if it has any.
+fn digits(text: &str) -> Option<String> {
+    let digits: String = text.chars().filter(char::is_ascii_digit).collect();
+    (!digits.is_empty()).then_some(digits)
+}
+
+impl KeyScheme {
+    /// Returns the key of each column of `table`.
     fn keys(&self, table: &Table) -> Vec<Key> {
-        let number = |text: &str| Some(text.replace(|it: char| !it.is_ascii_digit(), "")).filter(|it| !it.is_empty());
-        // A group scrolls if it has a number, or stands before one that has.
-        let is_numbered = |column: &Column| column.group.as_ref().is_some_and(|[title, _]| number(title).is_some());
+        // All groups up to the last numbered one can scroll.
+        let is_numbered = |column: &Column| column.group.as_ref().is_some_and(|[title, _]| digits(title).is_some());
         let scrolled = 0..table.columns.iter().rposition(is_numbered).map_or(0, |last| last + 1);
-        let (mut group, mut groups) = (String::new(), 0);
+        let mut group = String::new();
+        let mut group_count = 0;
         let key = |(index, column): (usize, &Column)| {
             if let Some([title, _]) = &column.group {
-                groups += 1;
-                group = match self.numbers {
-                    Numbers::Scrolled if scrolled.contains(&index) => groups.to_string(),
+                group_count += 1;
+                group = match self.numbering {
+                    Numbering::Scrolled if scrolled.contains(&index) => group_count.to_string(),
                     _ if title.is_empty() => self.first_title.clone(),
-                    _ => number(title).unwrap_or_else(|| title.clone()),
+                    _ => digits(title).unwrap_or_else(|| title.clone()),
                 };
             }
             let is_last = table.columns.get(index + 1).is_none_or(|next| next.group.is_some());
             let has_cells = column.symbols.iter().any(|symbol| matches!(symbol, Symbol::Cell(_)));
-            let column = match (number(&column.label), self.numbers) {
-                (Some(_), Numbers::Scrolled) => "numbered",
+            let column = match (digits(&column.label), self.numbering) {
+                (Some(_), Numbering::Scrolled) => "numbered",
                 _ if column.label.is_empty() && is_last && !has_cells => REMARKS,
                 _ => &column.label,
             };
@@ -159,48 +179,49 @@ impl Naming {
     }
 }
 
-/// Breaks the long words in `table` into two lines of about equal width.
-pub fn narrow(table: &mut Table) {
+/// Wraps each long text in `table` onto two lines of about equal width.
+pub fn wrap_long_text(table: &mut Table) {
     for symbol in table.columns.iter_mut().flat_map(|column| &mut column.symbols) {
-        if let Symbol::Words(words) = symbol
-            && BODY.width(words) > ONE_LINE
+        if let Symbol::Words(text) = symbol
+            && BODY.width(text) > MAX_UNWRAPPED_WIDTH
         {
-            let ways = words.match_indices(' ').map(|(at, _)| [&words[..at], &words[at + 1..]].map(str::to_owned));
-            if let Some(lines) = ways.map(Symbol::Lines).min_by_key(Symbol::width) {
+            let splits = text.match_indices(' ').map(|(at, _)| [&text[..at], &text[at + 1..]].map(str::to_owned));
+            if let Some(lines) = splits.map(Symbol::Lines).min_by_key(Symbol::width) {
                 *symbol = lines;
             }
         }
     }
 }
 
-/// Inserts keys into `all`, so that it has those of `own` in their order.
-fn merge(all: &mut Vec<Key>, own: &[Key]) {
+/// Inserts the missing keys into `all`, so that `keys` becomes a subsequence of it.
+fn merge(all: &mut Vec<Key>, keys: &[Key]) {
     let mut next = 0;
-    for (index, key) in own.iter().enumerate() {
-        let place = |key: &Key| (next..all.len()).find(|at| all[*at] == *key);
-        if let Some(place) = place(key) {
-            next = place + 1;
+    for (index, key) in keys.iter().enumerate() {
+        let find_remaining = |key: &Key| (next..all.len()).find(|at| all[*at] == *key);
+        if let Some(found) = find_remaining(key) {
+            next = found + 1;
             continue;
         }
-        // A new column stands as far right as it can. It neither leaves its own group nor splits another, and remarks stay last.
-        let following = own[index + 1..].iter().find_map(place);
-        let place = match (next.saturating_sub(1)..all.len()).find(|at| all[*at].group == key.group) {
+        // Insert a new column as far right as possible, without leaving its group or splitting another. The remarks
+        // column stays last in its group.
+        let following = keys[index + 1..].iter().find_map(find_remaining);
+        let insert_at = match (next.saturating_sub(1)..all.len()).find(|at| all[*at].group == key.group) {
             Some(start) => {
                 let end = (start..all.len()).find(|at| all[*at].group != key.group || all[*at].column == REMARKS);
                 end.into_iter().chain(following).min()
             }
             None => following.map(|at| first_of_group(all, at)),
         };
-        let place = place.unwrap_or(all.len()).max(next);
-        all.insert(place, key.clone());
-        next = place + 1;
+        let insert_at = insert_at.unwrap_or(all.len()).max(next);
+        all.insert(insert_at, key.clone());
+        next = insert_at + 1;
     }
 }
 
-/// Returns the index in `all` of each key of `own`, which has been merged into it.
-fn find(all: &[Key], own: &[Key]) -> Vec<usize> {
+/// Returns the index in `all` of each of `keys`, which must have been merged into it.
+fn indices_in(all: &[Key], keys: &[Key]) -> Vec<usize> {
     let mut rest = all.iter().enumerate();
-    own.iter().filter_map(|key| rest.find(|(_, known)| *known == key)).map(|(index, _)| index).collect()
+    keys.iter().filter_map(|key| rest.find(|(_, known)| *known == key)).map(|(index, _)| index).collect()
 }
 
 fn first_of_group(keys: &[Key], index: usize) -> usize {

@@ -1,13 +1,17 @@
-//! One order of the rows for several moments. It keeps the nodes of each side of the network together, where it can.
+//! Chooses one order of the nodes' rows for a whole series of slides. Where possible, the nodes on each side of every
+//! network partition are adjacent.
 
 use crate::figure::rows::Rows;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_stage::state::cluster::Side;
 
-/// Returns the node and the face of each row. A node that lies at any of the moments has two rows.
+/// Returns the node and the twin (0 or 1) of each row. A node that is Byzantine at any moment runs as two twins
+/// (`faces`), and gets a row for each.
 pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
-    let (mut count, mut liars) = (0, NodeSet::default());
-    let (mut partitions, mut audiences): (Vec<Vec<NodeSet>>, _) = (Vec::new(), None);
+    let mut count = 0;
+    let mut byzantine = NodeSet::default();
+    let mut partitions: Vec<Vec<NodeSet>> = Vec::new();
+    let mut audiences = None;
     for Rows { cluster, faces, .. } in moments {
         count = cluster.nodes.len();
         let sides = cluster.sides.iter().map(|side| side.nodes).collect();
@@ -15,44 +19,48 @@ pub fn of<'a>(moments: impl Iterator<Item = &'a Rows>) -> Vec<(NodeId, usize)> {
             partitions.push(sides);
         }
         if let Some(faces) = faces {
-            liars = liars.union(faces.liars);
+            byzantine = byzantine.union(faces.liars);
             audiences.get_or_insert([faces.audiences[0], faces.liars, faces.audiences[1]]);
         }
     }
-    // Liars stand between their audiences.
+    // Sort by the side in each partition. Then put the Byzantine nodes between their audiences, the two groups to which
+    // their twins talk.
     let groupings = || partitions.iter().map(Vec::as_slice).chain(audiences.as_ref().map(|groups| &groups[..]));
     let mut nodes: Vec<NodeId> = NodeId::all(count).collect();
     nodes.sort_by_cached_key(|node| Vec::from_iter(groupings().map(|groups| group_of(*node, groups))));
-    let cost = |nodes: &[NodeId]| partitions.iter().map(|sides| borders(nodes, sides)).sum::<usize>();
-    while let Some(better) = with_one_moved(&nodes).find(|other| cost(other) < cost(&nodes)) {
+    // Improve the order by local search.
+    let cost = |nodes: &[NodeId]| partitions.iter().map(|sides| count_boundaries(nodes, sides)).sum::<usize>();
+    while let Some(better) = single_moves(&nodes).find(|candidate| cost(candidate) < cost(&nodes)) {
         nodes = better;
     }
-    let faces = |node: NodeId| (0..=usize::from(liars.contains(node))).map(move |face| (node, face));
-    nodes.into_iter().flat_map(faces).collect()
+    let rows_of = |node: NodeId| (0..=usize::from(byzantine.contains(node))).map(move |twin| (node, twin));
+    nodes.into_iter().flat_map(rows_of).collect()
 }
 
 /// Returns whether the rows of each side are adjacent in `order`.
 pub fn keeps_together(order: &[(NodeId, usize)], sides: &[Side]) -> bool {
     let nodes: Vec<NodeId> = order.iter().map(|(node, _)| *node).collect();
-    borders(&nodes, &Vec::from_iter(sides.iter().map(|side| side.nodes))) < sides.len()
+    count_boundaries(&nodes, &Vec::from_iter(sides.iter().map(|side| side.nodes))) < sides.len()
 }
 
 fn group_of(node: NodeId, groups: &[NodeSet]) -> Option<usize> {
     groups.iter().position(|group| group.contains(node))
 }
 
-/// Returns how many neighbours are on different sides.
-fn borders(nodes: &[NodeId], sides: &[NodeSet]) -> usize {
+/// Counts the pairs of adjacent nodes that are on different sides.
+fn count_boundaries(nodes: &[NodeId], sides: &[NodeSet]) -> usize {
     nodes.windows(2).filter(|pair| group_of(pair[0], sides) != group_of(pair[1], sides)).count()
 }
 
-/// Returns each order in which one of `nodes` has another place.
-fn with_one_moved(nodes: &[NodeId]) -> impl Iterator<Item = Vec<NodeId>> + use<> {
-    let (nodes, count) = (nodes.to_vec(), nodes.len());
+/// Returns every order that results from moving one node to any index.
+fn single_moves(nodes: &[NodeId]) -> impl Iterator<Item = Vec<NodeId>> + use<> {
+    let nodes = nodes.to_vec();
+    let count = nodes.len();
     (0..count * count).map(move |pair| {
-        let mut other = nodes.clone();
-        let node = other.remove(pair / count);
-        other.insert(pair % count, node);
-        other
+        let mut candidate = nodes.clone();
+        let (from, to) = (pair / count, pair % count);
+        let node = candidate.remove(from);
+        candidate.insert(to, node);
+        candidate
     })
 }

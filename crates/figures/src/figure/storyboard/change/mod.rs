@@ -1,4 +1,8 @@
-//! What has happened from one snapshot to the next. The comment on each change says exactly when it is true.
+//! Compares snapshots of a run and lists what changed, for the captions of a storyboard (a series of panels that show
+//! the nodes' state at turning points).
+//!
+//! The comment on each [`Change`] states exactly when it holds. *Epoch* is the general name for a term, ballot or view.
+//! An entry is *chosen* once it meets the protocol's commit condition, and *committed* once some node knows that.
 
 mod open;
 
@@ -19,13 +23,14 @@ use std::collections::BTreeSet;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// The most groups of nodes of which one kind of change speaks. With more, it would list what the picture shows better.
-const GROUPS: usize = 2;
-/// The most values that a clause names.
-pub const NAMED: usize = 3;
+/// The maximum number of node groups that are reported for one kind of change. The picture shows more groups better
+/// than text can.
+const MAX_GROUPS: usize = 2;
+/// The maximum number of values that a clause lists by name.
+pub const MAX_NAMED_VALUES: usize = 3;
 
-/// An entry of a log: its position and its name.
-pub type Placed = (u64, Rc<str>);
+/// The index and the name of a log entry.
+pub type IndexedEntry = (u64, Rc<str>);
 
 /// A clause of the sentence under a panel.
 #[derive(Clone, Debug, PartialEq)]
@@ -33,9 +38,9 @@ pub type Placed = (u64, Rc<str>);
 pub enum Change {
     /// These faults or repairs, all of one kind, have happened one after the other.
     Faults(Vec<Event>),
-    /// The network was partitioned, and has these sides then. The largest one is the first.
+    /// The network was partitioned into these sides, the largest first.
     Partitioned(Vec<NodeSet>),
-    /// The nodes have begun to lie.
+    /// The nodes have become Byzantine.
     Lie(NodeSet),
     /// The node has become the leader of the epoch.
     Leads { node: NodeId, epoch: u64 },
@@ -45,10 +50,10 @@ pub enum Change {
     NoWinner(Vec<u64>),
     /// It was the turn of `primary` in this epoch, and that node was down when the next one began.
     Skipped { epoch: u64, primary: NodeId },
-    /// The node has just crashed. Messages that it had sent still arrive at the `reached` nodes. For each `missed` node, one is
-    /// lost or was never sent.
+    /// The node has just crashed. Messages that it had sent still arrive at the `reached` nodes. For each `missed`
+    /// node, one is lost or was never sent.
     LastMessages { node: NodeId, reached: NodeSet, missed: NodeSet },
-    /// A person has sent the value to the node.
+    /// A user has sent the value to the node.
     Asked { node: NodeId, value: Rc<str> },
     /// At the end, these honest nodes have these commands of one epoch at the position.
     Equivocation { position: u64, versions: Vec<(Rc<str>, NodeSet)> },
@@ -56,68 +61,73 @@ pub enum Change {
     Round(u64),
     /// Each of the nodes has tossed a coin for its next estimate.
     Toss(NodeSet),
-    /// These positions were committed for the first time.
+    /// These log indices were committed for the first time.
     Committed(RangeInclusive<u64>),
-    /// Each of the nodes had each of the entries, and has not now. `was_final`: they were chosen or committed.
-    Lose { nodes: NodeSet, entries: Vec<Placed>, was_final: bool },
+    /// Each of the nodes has lost each of the entries. `was_final` says whether they were chosen or committed.
+    Lose { nodes: NodeSet, entries: Vec<IndexedEntry>, was_final: bool },
     /// The nodes have crashed, and had their logs only in memory.
     Forget(NodeSet),
     /// The new leader has proposed these entries in its own epoch. They were chosen before, and not committed.
-    ProposesAgain { leader: NodeId, entries: Vec<Placed> },
+    ProposesAgain { leader: NodeId, entries: Vec<IndexedEntry> },
     /// Each of the nodes lacked several committed entries, and has them now.
     CatchUp(NodeSet),
-    /// A proposer has begun the ballot, or has gone on with it. These further acceptors have promised it.
+    /// A proposer has begun the ballot, or has gone on with it. These additional acceptors have promised it.
     Promised { proposer: NodeId, ballot: u64, nodes: NodeSet },
-    /// The ballot has got its value, in place of the `wanted` one because a promise reported it.
+    /// The proposer proposes `value` instead of the one that it `wanted`, because a promise reported it.
     Adopts { proposer: NodeId, value: Rc<str>, wanted: Rc<str> },
-    /// These further acceptors have accepted the value in the ballot. `chosen`: they complete a quorum.
+    /// These additional acceptors have accepted the value in the ballot. `chosen`: they complete a quorum.
     Accepted { proposer: NodeId, ballot: u64, nodes: NodeSet, value: Rc<str>, chosen: bool },
-    /// Each of the nodes has got the values, in this order: as a delivery, in its set, or as its estimate. Without values, the nodes
-    /// have got different ones.
+    /// Each of the nodes has gained the values in this order: as deliveries, in its set, or as its estimate. If
+    /// `values` is empty, the nodes have gained different ones.
     Gain { nodes: NodeSet, values: Vec<Rc<str>> },
-    /// Among many others, each of the nodes has delivered these commands of a person, in this order.
+    /// Among many others, each of the nodes has delivered these commands of a user, in this order.
     Among { nodes: NodeSet, values: Vec<Rc<str>> },
     /// The nodes have decided the value.
     Decide { nodes: NodeSet, value: Rc<str> },
     /// The property was violated.
     Violated(&'static str),
     /// At the end, exactly these nodes have the entries, which are not committed. `chosen`: they are chosen.
-    Open { nodes: NodeSet, entries: Vec<Placed>, chosen: bool },
+    Open { nodes: NodeSet, entries: Vec<IndexedEntry>, chosen: bool },
     /// At the end, each of the nodes has the entries, which conflict with the chosen log.
-    Stale { nodes: NodeSet, entries: Vec<Placed> },
+    Stale { nodes: NodeSet, entries: Vec<IndexedEntry> },
     /// At the end, the run is stalled or over, and no node has delivered these commands of waiting clients.
     Undelivered(Vec<Rc<str>>),
     /// At the end, the nodes run and have not delivered these messages, which another node has.
     Lack { nodes: NodeSet, values: Vec<Rc<str>> },
-    /// At the end, the node holds messages back. The words say which and why.
+    /// At the end, the node holds messages back. The text says which and why.
     HoldsBack(NodeId, String),
 }
 
-/// Returns the changes from the first snapshot to the last one in their order, and then what is open in the last one.
-/// `is_end`: no panel follows. `end` is the end of the run.
-pub fn along(snapshots: &[Snapshot], is_end: bool, end: &World) -> Vec<Change> {
+/// Returns the changes from the first snapshot to the last in order, followed by what is still pending. `is_last_panel`
+/// says that no panel follows, and `end` is the final state of the run.
+pub fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Change> {
     // An epoch can still get its leader after another node has begun the next one.
     let is_won = |epoch: &u64| end.leaderships().iter().any(|leadership| leadership.epoch == *epoch);
-    let holds = |change: &Change| match change {
+    let is_still_true = |change: &Change| match change {
         Change::NoWinner(epochs) => !epochs.iter().any(is_won),
         Change::Skipped { epoch, .. } => !is_won(epoch),
         _ => true,
     };
     let mut changes = Vec::new();
-    for change in in_order(snapshots).into_iter().filter(holds) {
-        // Between two faults or leaders, the order of these changes tells nothing.
-        let is_summed = matches!(change, Change::NoWinner(_) | Change::Committed(_) | Change::Lose { .. });
-        let is_turn = |own: &Change| {
-            matches!(own, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_) | Change::Leads { .. })
+    for change in in_order(snapshots).into_iter().filter(is_still_true) {
+        // The order of these changes does not matter, so they can merge with any change since the last fault or new
+        // leader.
+        let is_unordered = matches!(change, Change::NoWinner(_) | Change::Committed(_) | Change::Lose { .. });
+        let is_turning_point = |earlier: &Change| {
+            matches!(earlier, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_) | Change::Leads { .. })
         };
-        let reach = if is_summed { changes.iter().rev().take_while(|own| !is_turn(own)).count() } else { 1 };
-        if !changes.iter_mut().rev().take(reach).any(|own| absorbs(own, &change)) {
+        let merge_window = if is_unordered {
+            changes.iter().rev().take_while(|earlier| !is_turning_point(earlier)).count()
+        } else {
+            1
+        };
+        if !changes.iter_mut().rev().take(merge_window).any(|earlier| try_merge(earlier, &change)) {
             changes.push(change);
         }
     }
     if let [first, .., last] = snapshots {
         let grown = last.nodes(|node| last.rows[node.id.index()].len() > first.rows[node.id.index()].len());
-        let open = open::at_end(first, last, is_end);
+        let open = open::at_end(first, last, is_last_panel);
         if changes.is_empty() && open.is_empty() && !grown.is_empty() {
             changes.push(Change::Gain { nodes: grown, values: Vec::new() });
         }
@@ -126,11 +136,14 @@ pub fn along(snapshots: &[Snapshot], is_end: bool, end: &World) -> Vec<Change> {
     changes
 }
 
-/// Returns the changes between all neighbours. The clause of a violation names the nodes that disagree in the last snapshot, so
-/// it waits for their disagreement, which can come after the first violation.
+/// Returns the changes between each pair of consecutive snapshots.
+///
+/// The text for a violation names the nodes that disagree in the last snapshot. A violation is therefore deferred until
+/// that disagreement arises, which can be after the first violation.
 fn in_order(snapshots: &[Snapshot]) -> Vec<Change> {
     let last = snapshots.last().filter(|last| last.picture == Picture::Lists);
-    let disagreement = last.and_then(|last| BrokenGuarantee::of(&last.world)).filter(|it| it.disagreement.is_some());
+    let disagreement =
+        last.and_then(|last| BrokenGuarantee::of(&last.world)).filter(|broken| broken.disagreement.is_some());
     let (mut changes, mut violations) = (Vec::new(), Vec::new());
     for pair in snapshots.windows(2) {
         for change in between(&pair[0], &pair[1]) {
@@ -144,79 +157,109 @@ fn in_order(snapshots: &[Snapshot]) -> Vec<Change> {
     changes
 }
 
-/// Makes `change` say what `next` says as well, if one clause can.
-fn absorbs(change: &mut Change, next: &Change) -> bool {
+/// Merges `next` into `change` if one clause can express both. Returns whether it did.
+fn try_merge(change: &mut Change, next: &Change) -> bool {
     use Change::*;
     match (&mut *change, next) {
-        (Faults(own), Faults(more)) if own[0].kind == more[0].kind => own.extend(more),
-        (NoWinner(own), NoWinner(more)) => own.extend(more),
-        (Lose { nodes, entries, was_final }, Lose { nodes: more, entries: same, was_final: also })
-            if entries == same && was_final == also =>
+        (Faults(events), Faults(more)) if events[0].kind == more[0].kind => events.extend(more),
+        (NoWinner(epochs), NoWinner(more)) => epochs.extend(more),
+        (Lose { nodes, entries, was_final }, Lose { nodes: more, entries: next_entries, was_final: next_final })
+            if entries == next_entries && was_final == next_final =>
         {
             *nodes = nodes.union(*more);
         }
-        (Forget(own), Forget(more)) => *own = own.union(*more),
-        (Round(own), Round(later)) => *own = *later,
-        (Committed(own), Committed(more)) => *own = *own.start()..=*more.end(),
-        (Promised { ballot, nodes, .. }, Promised { ballot: same, nodes: more, .. }) if ballot == same => {
+        (Forget(nodes), Forget(more)) => *nodes = nodes.union(*more),
+        (Round(round), Round(later)) => *round = *later,
+        (Committed(range), Committed(more)) => *range = *range.start()..=*more.end(),
+        (Promised { ballot, nodes, .. }, Promised { ballot: next_ballot, nodes: more, .. })
+            if ballot == next_ballot =>
+        {
             *nodes = nodes.union(*more)
         }
-        (Promised { ballot, .. }, Accepted { ballot: same, .. }) if ballot == same => *change = next.clone(),
-        (Accepted { ballot, nodes, chosen, .. }, Accepted { ballot: same, nodes: more, chosen: now, .. })
-            if ballot == same =>
-        {
-            (*nodes, *chosen) = (nodes.union(*more), *chosen || *now);
+        (Promised { ballot, .. }, Accepted { ballot: next_ballot, .. }) if ballot == next_ballot => {
+            *change = next.clone()
         }
-        (Gain { nodes, values }, Gain { nodes: same, values: more })
-            if nodes == same && !values.is_empty() && !more.is_empty() =>
+        (
+            Accepted { ballot, nodes, chosen, .. },
+            Accepted { ballot: next_ballot, nodes: more, chosen: next_chosen, .. },
+        ) if ballot == next_ballot => {
+            *nodes = nodes.union(*more);
+            *chosen |= *next_chosen;
+        }
+        (Gain { nodes, values }, Gain { nodes: next_nodes, values: more })
+            if nodes == next_nodes && !values.is_empty() && !more.is_empty() =>
         {
             values.extend(more.iter().cloned());
         }
         (Gain { nodes, values }, Gain { nodes: more, values: others }) if values.is_empty() || others.is_empty() => {
-            (*nodes, *values) = (nodes.union(*more), Vec::new());
+            *nodes = nodes.union(*more);
+            values.clear();
         }
-        (Decide { nodes, value }, Decide { nodes: more, value: same }) if value == same => *nodes = nodes.union(*more),
-        (own, next) => return own == next,
+        (Decide { nodes, value }, Decide { nodes: more, value: next_value }) if value == next_value => {
+            *nodes = nodes.union(*more)
+        }
+        (previous, next) => return previous == next,
     }
     true
 }
 
-fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    let (world, events) = (&after.world, before.world.events()..after.world.events());
-    let liars = world.lying().difference(before.world.lying());
-    let mut changes = Vec::from_iter((!liars.is_empty()).then_some(Change::Lie(liars)));
-    let is_cut = |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
-    let last_cut = run::faults(world).rfind(|(_, fault)| is_cut(fault.kind)).map(|(event, _)| event);
-    let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
-    let newest = before.newest_epoch();
-    let was_contested = before.nodes(|node| node.status == Status::Asks && node.epoch == newest);
-    let has_led = world.leaderships().iter().any(|leadership| leadership.epoch == newest);
-    if has_leaders && after.newest_epoch() > newest && newest > 0 && !was_contested.is_empty() && !has_led {
-        let primary = NodeId((newest % u64::from(world.scenario().nodes)) as u8);
-        let takes_turns = after.election() == Some(Election::Turns);
-        let is_down = takes_turns && !before.world.up().contains(primary) && !world.up().contains(primary);
-        changes.push(if is_down { Change::Skipped { epoch: newest, primary } } else { Change::NoWinner(vec![newest]) });
+/// Returns a change if the newest epoch of `previous_snapshot` had a candidate, but a later epoch began before it had a
+/// leader.
+fn failed_election(before: &Snapshot, after: &Snapshot) -> Option<Change> {
+    let world = &after.world;
+    let epoch = before.newest_epoch();
+    let candidates = before.nodes(|node| node.status == Status::Asks && node.epoch == epoch);
+    let had_leader = world.leaderships().iter().any(|leadership| leadership.epoch == epoch);
+    if after.newest_epoch() <= epoch || epoch == 0 || candidates.is_empty() || had_leader {
+        return None;
     }
-    let (mut struck, mut violations) = (NodeSet::default(), Vec::new());
-    // Each of these is a turn, so it comes first.
-    let struck_messages = turns::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
-    changes.extend(struck_messages.map(|(_, event)| Change::Faults(vec![event])));
-    let mut marks = Vec::from_iter(world.trace().milestones.iter().filter(|mark| events.contains(&mark.event)));
-    // The trace marks a restart after what the node does when it starts.
-    marks.sort_by_key(|mark| (mark.event, mark.kind != MilestoneKind::Fault));
-    for mark in marks {
-        let event = world.trace().events[mark.event as usize];
-        match mark.kind {
-            MilestoneKind::Fault if event.kind == EventKind::Partition && last_cut == Some(mark.event) => {
+    let primary = NodeId((epoch % u64::from(world.scenario().nodes)) as u8);
+    let is_round_robin = after.election() == Some(Election::Turns);
+    let is_skipped = is_round_robin && !before.world.up().contains(primary) && !world.up().contains(primary);
+    Some(if is_skipped { Change::Skipped { epoch, primary } } else { Change::NoWinner(vec![epoch]) })
+}
+
+/// Returns the changes between two consecutive snapshots.
+fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    let world = &after.world;
+    let events = before.world.events()..world.events();
+    let mut changes = Vec::new();
+    let newly_byzantine = world.lying().difference(before.world.lying());
+    if !newly_byzantine.is_empty() {
+        changes.push(Change::Lie(newly_byzantine));
+    }
+    let changes_links =
+        |kind| matches!(kind, EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join);
+    let last_link_change = run::faults(world).rfind(|(_, fault)| changes_links(fault.kind)).map(|(event, _)| event);
+    let has_leaders = matches!(after.picture, Picture::Lists) && !world.scenario().protocol.is_leaderless_log();
+    if has_leaders {
+        changes.extend(failed_election(before, after));
+    }
+
+    let mut crashed = NodeSet::default();
+    let mut violations = Vec::new();
+    // A snapshot is taken just before a message fault, so these faults come first.
+    let message_faults = turns::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
+    changes.extend(message_faults.map(|(_, event)| Change::Faults(vec![event])));
+    let mut milestones =
+        Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
+    // The trace records a restart after the actions of the restarted node, so sort faults first within an event.
+    milestones.sort_by_key(|milestone| (milestone.event, milestone.kind != MilestoneKind::Fault));
+    for milestone in milestones {
+        let event = world.trace().events[milestone.event as usize];
+        match milestone.kind {
+            MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
                 changes.push(Change::Partitioned(after.sides()));
             }
             MilestoneKind::Fault if turns::is_shown(&event) => {
-                struck.extend(matches!(event.kind, EventKind::Crash | EventKind::Wipe).then_some(event.node));
+                if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
+                    crashed.insert(event.node);
+                }
                 changes.push(Change::Faults(vec![event]));
             }
             MilestoneKind::Elected { epoch } if has_leaders => {
-                changes.push(Change::Leads { node: mark.node, epoch });
-                changes.extend(proposals_again(before, after, mark.node, epoch));
+                changes.push(Change::Leads { node: milestone.node, epoch });
+                changes.extend(reproposals(before, after, milestone.node, epoch));
             }
             MilestoneKind::Violated { property } if violations.is_empty() => {
                 violations.push(Change::Violated(property))
@@ -225,30 +268,40 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
         }
     }
     changes.extend(last_messages(before, after));
-    // The commit of a command tells its story in a log.
-    let requests = requests::sent(world).filter(|(event, _)| events.contains(event) && after.picture != Picture::Lists);
-    let asked = |(event, value): (u32, &str)| {
-        Some(Change::Asked { node: world.trace().events.get(event as usize)?.node, value: value.into() })
-    };
-    changes.extend(requests.filter_map(asked));
-    let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
-    let deposed = world.up().difference(struck).iter().filter(|node| has_leaders && is_deposed(node));
-    changes.extend(Some(deposed.collect::<NodeSet>()).filter(|nodes| !nodes.is_empty()).map(Change::StepDown));
+
+    // For a log, requests are not reported, because their commits are.
+    if after.picture != Picture::Lists {
+        let requests = requests::sent(world).filter(|(event, _)| events.contains(event));
+        let asked = |(event, value): (u32, &str)| {
+            Some(Change::Asked { node: world.trace().events.get(event as usize)?.node, value: value.into() })
+        };
+        changes.extend(requests.filter_map(asked));
+    }
+    if has_leaders {
+        let is_deposed = |node: &NodeId| before.world.leadership(*node).is_some() && world.leadership(*node).is_none();
+        let deposed: NodeSet = world.up().difference(crashed).iter().filter(is_deposed).collect();
+        if !deposed.is_empty() {
+            changes.push(Change::StepDown(deposed));
+        }
+    }
+
     match (&before.picture, &after.picture) {
         (Picture::Attempts(before), Picture::Attempts(after)) => {
-            changes.extend(after.shown().flat_map(|attempt| of_ballot(before, attempt)));
+            changes.extend(after.shown().flat_map(|attempt| ballot_changes(before, attempt)));
         }
-        (_, Picture::Lists) => changes.extend(of_logs(before, after)),
+        (_, Picture::Lists) => changes.extend(log_changes(before, after)),
         (_, Picture::Orders(_)) => changes.extend(gains(before, after)),
         _ => {
             changes.extend(tosses(before, after));
-            changes.extend((after.newest_epoch() > newest.max(1)).then(|| Change::Round(after.newest_epoch())));
+            if after.newest_epoch() > before.newest_epoch().max(1) {
+                changes.push(Change::Round(after.newest_epoch()));
+            }
             changes.extend(gains(before, after));
         }
     }
     let decided =
-        after.entries().filter(|(node, place, _)| *place == DECISION && before.entry(*node, DECISION).is_none());
-    let decided = grouped(decided.map(|(node, _, entry)| (entry.name.clone(), node)));
+        after.entries().filter(|(node, index, _)| *index == DECISION && before.entry(*node, DECISION).is_none());
+    let decided = group_by_holders(decided.map(|(node, _, entry)| (entry.name.clone(), node)));
     for (nodes, values) in decided {
         changes.extend(values.into_iter().map(|value| Change::Decide { nodes, value }));
     }
@@ -256,16 +309,19 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     changes
 }
 
-/// Returns the fate of the messages of a node that crashes right after `before`, where no retry makes up for them.
+/// Reports which nodes the last messages of a node reach, if it crashes right after `previous_snapshot`. Applies only
+/// to broadcasts and FloodSet, where no retry replaces a lost message.
 fn last_messages(before: &Snapshot, after: &Snapshot) -> Option<Change> {
-    let (world, trace) = (&before.world, after.world.trace());
-    let matters = matches!(after.picture, Picture::Orders(_) | Picture::Knowledge(_));
-    let node =
-        trace.events.get(world.events() as usize).filter(|event| matters && event.kind == EventKind::Crash)?.node;
+    if !matches!(after.picture, Picture::Orders(_) | Picture::Knowledge(_)) {
+        return None;
+    }
+    let world = &before.world;
+    let trace = after.world.trace();
+    let node = trace.events.get(world.events() as usize).filter(|event| event.kind == EventKind::Crash)?.node;
     let receivers = |status: MessageStatus| {
-        let is_so = |id: u32| trace.messages.get(id as usize).is_some_and(|own| own.status == status);
-        let own = world.in_flight().filter(|(_, flight)| flight.from == node && is_so(flight.id));
-        own.map(|(_, flight)| flight.to).collect::<NodeSet>()
+        let has_status = |id: u32| trace.messages.get(id as usize).is_some_and(|record| record.status == status);
+        let sent = world.in_flight().filter(|(_, flight)| flight.from == node && has_status(flight.id));
+        sent.map(|(_, flight)| flight.to).collect::<NodeSet>()
     };
     let unsent = world.outbox(node).filter_map(|effect| match effect {
         Effect::Send { to, .. } => Some(*to),
@@ -276,68 +332,82 @@ fn last_messages(before: &Snapshot, after: &Snapshot) -> Option<Change> {
     (!missed.union(reached).is_empty()).then_some(Change::LastMessages { node, reached, missed })
 }
 
-/// Returns the things that have the same nodes, by those nodes.
-fn grouped<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) -> IndexMap<NodeSet, Vec<T>> {
+/// Groups the items by the set of nodes that hold them.
+fn group_by_holders<T: std::hash::Hash + Eq>(pairs: impl Iterator<Item = (T, NodeId)>) -> IndexMap<NodeSet, Vec<T>> {
     let mut holders: IndexMap<T, NodeSet> = IndexMap::new();
-    for (thing, node) in pairs {
-        holders.entry(thing).or_default().insert(node);
+    for (item, node) in pairs {
+        holders.entry(item).or_default().insert(node);
     }
     let mut groups: IndexMap<NodeSet, Vec<T>> = IndexMap::new();
-    for (thing, nodes) in holders {
-        groups.entry(nodes).or_default().push(thing);
+    for (item, nodes) in holders {
+        groups.entry(nodes).or_default().push(item);
     }
     groups
 }
 
 /// Returns the chosen entries that the new leader of `epoch` has proposed again.
-fn proposals_again(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) -> Option<Change> {
+fn reproposals(before: &Snapshot, after: &Snapshot, leader: NodeId, epoch: u64) -> Option<Change> {
     let chosen = before.entries().filter(|(.., entry)| entry.status == EntryStatus::Chosen && entry.epoch < epoch);
-    let is_proposed = |(_, place, entry): &(NodeId, u64, &Entry)| {
-        after.has(leader, *place, entry) && after.entry(leader, *place).is_some_and(|own| own.epoch == epoch)
+    let is_proposed = |(_, index, entry): &(NodeId, u64, &Entry)| {
+        after.has_entry(leader, *index, entry)
+            && after.entry(leader, *index).is_some_and(|current| current.epoch == epoch)
     };
-    let entries: BTreeSet<Placed> =
-        chosen.filter(is_proposed).map(|(_, place, entry)| (place, entry.name.clone())).collect();
+    let entries: BTreeSet<IndexedEntry> =
+        chosen.filter(is_proposed).map(|(_, index, entry)| (index, entry.name.clone())).collect();
     (!entries.is_empty()).then(|| Change::ProposesAgain { leader, entries: Vec::from_iter(entries) })
 }
 
-fn of_logs(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    // What a liar holds means nothing.
+fn log_changes(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
+    // The log of a Byzantine node is meaningless.
     let is_honest = |node: NodeId| !after.world.lying().contains(node);
-    let gone = || before.entries().filter(|(node, place, entry)| is_honest(*node) && !after.has(*node, *place, entry));
+    let gone =
+        || before.entries().filter(|(node, index, entry)| is_honest(*node) && !after.has_entry(*node, *index, entry));
     let is_in_memory = after.world.scenario().protocol.liveness_condition == LivenessCondition::RecoveredMajority;
-    let forgetful: NodeSet =
+    let lost_memory: NodeSet =
         gone().map(|(node, ..)| node).filter(|node| is_in_memory && !after.world.up().contains(*node)).collect();
-    let mut changes = Vec::from_iter((!forgetful.is_empty()).then_some(Change::Forget(forgetful)));
+    let mut changes = Vec::new();
+    if !lost_memory.is_empty() {
+        changes.push(Change::Forget(lost_memory));
+    }
     for was_final in [true, false] {
         let lost = gone().filter(|(node, _, entry)| {
-            !forgetful.contains(*node) && (entry.status >= EntryStatus::Chosen) == was_final
+            !lost_memory.contains(*node) && (entry.status >= EntryStatus::Chosen) == was_final
         });
-        let groups = grouped(lost.map(|(node, place, entry)| ((place, entry.name.clone()), node)));
+        let groups = group_by_holders(lost.map(|(node, index, entry)| ((index, entry.name.clone()), node)));
         changes.extend(groups.into_iter().map(|(nodes, entries)| Change::Lose { nodes, entries, was_final }));
     }
-    let (old, new) = (before.committed(), after.committed());
-    let lacking = |snapshot: &Snapshot, node| {
-        (1..=old).filter(|place| snapshot.entry(node, *place).is_none_or(|entry| !entry.is_committed())).count()
+    let (old_commit, new_commit) = (before.committed(), after.committed());
+    let count_missing = |snapshot: &Snapshot, node| {
+        (1..=old_commit).filter(|index| snapshot.entry(node, *index).is_none_or(|entry| !entry.is_committed())).count()
     };
-    let caught_up = after.nodes(|node| lacking(before, node.id) > 1 && lacking(after, node.id) == 0);
-    changes.extend((!caught_up.is_empty()).then_some(Change::CatchUp(caught_up)));
-    changes.extend((new > old).then(|| Change::Committed(old + 1..=new)));
+    let caught_up = after.nodes(|node| count_missing(before, node.id) > 1 && count_missing(after, node.id) == 0);
+    if !caught_up.is_empty() {
+        changes.push(Change::CatchUp(caught_up));
+    }
+    if new_commit > old_commit {
+        changes.push(Change::Committed(old_commit + 1..=new_commit));
+    }
     changes
 }
 
-fn of_ballot(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
+/// Returns the progress of one Paxos ballot since `previous_snapshot`.
+fn ballot_changes(before: &Attempts, attempt: &Attempt) -> Vec<Change> {
     let Attempt { proposer, ballot, chosen, .. } = *attempt;
     let earlier = before.shown().find(|earlier| earlier.ballot == ballot);
     // Returns the acceptors that have promised, and those that have accepted.
     let answers = |attempt: &Attempt| {
         let acceptors = || NodeId::all(attempt.acceptors.len()).zip(&attempt.acceptors);
-        let promised: NodeSet = acceptors().filter(|(_, own)| own.promised).map(|(node, _)| node).collect();
-        (promised, acceptors().filter(|(_, own)| own.accepted.is_some()).map(|(node, _)| node).collect::<NodeSet>())
+        let promised: NodeSet = acceptors().filter(|(_, acceptor)| acceptor.promised).map(|(node, _)| node).collect();
+        let accepted: NodeSet =
+            acceptors().filter(|(_, acceptor)| acceptor.accepted.is_some()).map(|(node, _)| node).collect();
+        (promised, accepted)
     };
-    let (now, was) = (answers(attempt), earlier.map(answers).unwrap_or_default());
-    let (promised, accepted) = (now.0.difference(was.0), now.1.difference(was.1));
+    let (promised_now, accepted_now) = answers(attempt);
+    let (promised_before, accepted_before) = earlier.map(answers).unwrap_or_default();
+    let promised = promised_now.difference(promised_before);
+    let accepted = accepted_now.difference(accepted_before);
     let mut changes = Vec::new();
-    // A promise that comes after the proposal changes nothing, and a proposer's own one is part of its beginning.
+    // A promise after the proposal changes nothing, and the proposer's own promise is part of starting the ballot.
     if earlier.is_none_or(|earlier| earlier.proposes.is_none() && promised.iter().any(|node| node != proposer)) {
         changes.push(Change::Promised { proposer, ballot, nodes: promised });
     }
@@ -362,32 +432,45 @@ fn tosses(before: &Snapshot, after: &Snapshot) -> Option<Change> {
     // Returns the last round at whose end a node has tossed a coin.
     let last_toss = |snapshot: &Snapshot, node: NodeId| {
         let Picture::Votes(votes) = &snapshot.picture else { return None };
-        let mut own = votes.rounds.iter().zip(&votes.votes[node.index()]);
-        own.rfind(|(_, vote)| vote.as_ref().is_some_and(|vote| vote.next == Some(Reason::Coin)))
+        let mut rounds = votes.rounds.iter().zip(&votes.votes[node.index()]);
+        rounds
+            .rfind(|(_, vote)| vote.as_ref().is_some_and(|vote| vote.next == Some(Reason::Coin)))
             .map(|(round, _)| round.0)
     };
     let nodes = after.nodes(|node| last_toss(after, node.id) > last_toss(before, node.id));
     (!nodes.is_empty()).then_some(Change::Toss(nodes))
 }
 
+/// Returns the values that the nodes have gained. If there are too many to list, names only the user's commands.
 fn gains(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
-    let all = gained(before, after, &|_| true);
-    if all.len() <= GROUPS + 1 && all.keys().all(|values| values.len() <= NAMED) {
+    let all = group_by_new_values(before, after, &|_| true);
+    if all.len() <= MAX_GROUPS + 1 && all.keys().all(|values| values.len() <= MAX_NAMED_VALUES) {
         return all.into_iter().map(|(values, nodes)| Change::Gain { nodes, values }).collect();
     }
-    let own = after.own_commands();
-    let own = Some(gained(before, after, &|name| own.contains(name))).filter(|groups| groups.len() <= GROUPS);
-    let many = Change::Gain { nodes: all.values().flat_map(|nodes| nodes.iter()).collect(), values: Vec::new() };
-    [many].into_iter().chain(own.into_iter().flatten().map(|(values, nodes)| Change::Among { nodes, values })).collect()
+    let nodes = all.values().flat_map(|nodes| nodes.iter()).collect();
+    let mut changes = vec![Change::Gain { nodes, values: Vec::new() }];
+    let user_commands = after.user_commands();
+    let groups = group_by_new_values(before, after, &|name| user_commands.contains(name));
+    if groups.len() <= MAX_GROUPS {
+        changes.extend(groups.into_iter().map(|(values, nodes)| Change::Among { nodes, values }));
+    }
+    changes
 }
 
-/// Returns the nodes by the `wanted` values that they have got. Those of one group have got them in the same order.
-fn gained(before: &Snapshot, after: &Snapshot, wanted: &dyn Fn(&Rc<str>) -> bool) -> IndexMap<Vec<Rc<str>>, NodeSet> {
+/// Groups the nodes by the sequence of `wanted` values that they have gained.
+fn group_by_new_values(
+    before: &Snapshot,
+    after: &Snapshot,
+    wanted: &dyn Fn(&Rc<str>) -> bool,
+) -> IndexMap<Vec<Rc<str>>, NodeSet> {
     let mut groups: IndexMap<Vec<Rc<str>>, NodeSet> = IndexMap::new();
     for node in run::nodes(&after.world) {
-        let had = values(before, node);
-        let own = after.rows[node.index()].range(..DECISION).map(|(_, entry)| entry.name.clone());
-        groups.entry(own.filter(|name| !had.contains(name) && wanted(name)).collect()).or_default().insert(node);
+        let previous = values(before, node);
+        let current = after.rows[node.index()].range(..DECISION).map(|(_, entry)| entry.name.clone());
+        groups
+            .entry(current.filter(|name| !previous.contains(name) && wanted(name)).collect())
+            .or_default()
+            .insert(node);
     }
     groups.retain(|values, _| !values.is_empty());
     groups

@@ -1,6 +1,10 @@
-//! What is still open at the moment of a panel.
+//! Finds what is still pending at the moment of a storyboard panel, such as uncommitted entries and undelivered
+//! messages. The panel's caption ends with these.
+//!
+//! A storyboard shows a run as a series of panels. Throughout this file, `current` is the snapshot that the panel
+//! shows, and `previous` is the one at which the panel's interval begins.
 
-use super::{Change, GROUPS, Placed, grouped, values};
+use super::{Change, IndexedEntry, MAX_GROUPS, group_by_holders, values};
 use crate::figure::storyboard::snapshot::{Entry, Snapshot};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::colour;
@@ -11,90 +15,104 @@ use consensus_stage::state::run;
 use consensus_stage::state::waiting::is_committed;
 use std::rc::Rc;
 
-/// Returns what is open in `last`, and worth telling after `first`. `is_end`: no panel follows.
-pub fn at_end(first: &Snapshot, last: &Snapshot, is_end: bool) -> Vec<Change> {
-    // The usual clients always have something under way. That is no news unless something holds it up.
-    let is_held_up = last.world.scenario().clients.is_none() || last.stall.is_some() || last.cluster.divided();
-    let own = last.own_commands();
-    let is_news = |entry: &Entry| is_held_up || own.contains(&entry.name);
-    match last.picture {
-        Picture::Lists => match last.equivocation().filter(|_| first.equivocation().is_none()) {
-            Some(position) => vec![equivocation(last, position)],
-            None => spread(first, last, &|entry| !is_end || is_news(entry)).chain(stale(last)).collect(),
+/// Returns what is pending in `current` and worth reporting.
+pub fn at_end(previous: &Snapshot, current: &Snapshot, is_last_panel: bool) -> Vec<Change> {
+    // Background clients always have commands in progress. Report those only during a stall or a partition.
+    let reports_all =
+        current.world.scenario().clients.is_none() || current.stall.is_some() || current.cluster.divided();
+    let user_commands = current.user_commands();
+    let is_notable = |entry: &Entry| reports_all || user_commands.contains(&entry.name);
+    match current.picture {
+        Picture::Lists => match current.equivocation() {
+            Some(position) if previous.equivocation().is_none() => vec![equivocation(current, position)],
+            _ => uncommitted_progress(previous, current, &|entry| !is_last_panel || is_notable(entry))
+                .chain(stale(current))
+                .collect(),
         },
         Picture::Orders(_) => {
-            let is_old = |entry: &Entry| first.entries().any(|(.., old)| old.name == entry.name);
-            let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&last.world, node)?));
-            let held_back = run::running(&last.world).iter().find_map(holds_back);
-            lacks(last, &|entry| is_news(entry) || is_old(entry)).chain(held_back).chain(undelivered(last)).collect()
+            let is_old = |entry: &Entry| previous.entries().any(|(.., old)| old.name == entry.name);
+            let holds_back = |node| Some(Change::HoldsBack(node, held_back::note(&current.world, node)?));
+            let held_back = run::running(&current.world).iter().find_map(holds_back);
+            missing_deliveries(current, &|entry| is_notable(entry) || is_old(entry))
+                .chain(held_back)
+                .chain(undelivered(current))
+                .collect()
         }
         _ => Vec::new(),
     }
 }
 
-fn equivocation(last: &Snapshot, position: u64) -> Change {
-    let honest = last.entries().filter(|(node, place, _)| *place == position && !last.world.lying().contains(*node));
-    let groups = grouped(honest.map(|(node, _, entry)| (entry.name.clone(), node)));
+/// Returns the conflicting commands that honest nodes hold at the log index `position`.
+fn equivocation(current: &Snapshot, position: u64) -> Change {
+    let honest =
+        current.entries().filter(|(node, index, _)| *index == position && !current.world.lying().contains(*node));
+    let groups = group_by_holders(honest.map(|(node, _, entry)| (entry.name.clone(), node)));
     Change::Equivocation {
         position,
         versions: groups.into_iter().map(|(nodes, names)| (names[0].clone(), nodes)).collect(),
     }
 }
 
-fn placed((node, place, entry): (NodeId, u64, &Entry)) -> (Placed, NodeId) {
-    ((place, entry.name.clone()), node)
+fn with_holder((node, index, entry): (NodeId, u64, &Entry)) -> (IndexedEntry, NodeId) {
+    ((index, entry.name.clone()), node)
 }
 
-/// Returns the uncommitted entries that have reached more nodes or have been chosen since `first`, and are `wanted`.
-fn spread(first: &Snapshot, last: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> impl Iterator<Item = Change> + use<> {
+/// Returns the uncommitted entries that have reached more nodes or have been chosen since `previous`, and are `wanted`.
+fn uncommitted_progress(
+    previous: &Snapshot,
+    current: &Snapshot,
+    wanted: &dyn Fn(&Entry) -> bool,
+) -> impl Iterator<Item = Change> + use<> {
     let mut changes = Vec::new();
     for status in [EntryStatus::Chosen, EntryStatus::Stored] {
-        let open = last.entries().filter(|(.., entry)| entry.status == status && wanted(entry));
-        // The same command in another epoch may be another entry.
-        let identified = |(node, place, entry): (NodeId, u64, &Entry)| {
-            ((place, entry.name.clone(), last.has_lasting_epochs().then_some(entry.epoch)), node)
+        let uncommitted = current.entries().filter(|(.., entry)| entry.status == status && wanted(entry));
+        // In protocols such as Raft, the same command in another term is a different entry.
+        let with_identity = |(node, index, entry): (NodeId, u64, &Entry)| {
+            ((index, entry.name.clone(), current.epoch_identifies_entry().then_some(entry.epoch)), node)
         };
-        let is_new = |node: NodeId, place: u64| {
-            let was_so = |now: &Entry| {
-                first.has(node, place, now) && first.entry(node, place).is_some_and(|old| old.status == status)
+        let is_new = |node: NodeId, index: u64| {
+            let is_unchanged = |entry: &Entry| {
+                previous.has_entry(node, index, entry)
+                    && previous.entry(node, index).is_some_and(|old| old.status == status)
             };
-            !last.entry(node, place).is_some_and(was_so)
+            !current.entry(node, index).is_some_and(is_unchanged)
         };
-        for (nodes, entries) in grouped(open.map(identified)) {
-            if entries.iter().any(|(place, ..)| nodes.iter().any(|node| is_new(node, *place))) {
-                let entries = entries.into_iter().map(|(place, name, _)| (place, name)).collect();
+        for (nodes, entries) in group_by_holders(uncommitted.map(with_identity)) {
+            if entries.iter().any(|(index, ..)| nodes.iter().any(|node| is_new(node, *index))) {
+                let entries = entries.into_iter().map(|(index, name, _)| (index, name)).collect();
                 changes.push(Change::Open { nodes, entries, chosen: status == EntryStatus::Chosen });
             }
         }
     }
-    changes.into_iter().take(GROUPS)
+    changes.into_iter().take(MAX_GROUPS)
 }
 
 /// Returns entries of honest nodes that conflict with the chosen log.
-fn stale(last: &Snapshot) -> Option<Change> {
+fn stale(current: &Snapshot) -> Option<Change> {
     let is_stale = |(node, _, entry): &(NodeId, u64, &Entry)| {
-        entry.status == EntryStatus::Superseded && !last.world.lying().contains(*node)
+        entry.status == EntryStatus::Superseded && !current.world.lying().contains(*node)
     };
-    let (nodes, entries) = grouped(last.entries().filter(is_stale).map(placed)).into_iter().next()?;
+    let (nodes, entries) = group_by_holders(current.entries().filter(is_stale).map(with_holder)).into_iter().next()?;
     Some(Change::Stale { nodes, entries })
 }
 
 /// Returns the `wanted` messages that some node has delivered and a running one has not, the largest groups first.
-fn lacks(last: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> impl Iterator<Item = Change> + use<> {
-    let delivered: Vec<_> = run::nodes(&last.world).map(|node| values(last, node)).collect();
-    let running = run::running(&last.world);
-    let lacking = last.entries().filter(|(.., entry)| wanted(entry)).flat_map(|(.., entry)| {
+fn missing_deliveries(current: &Snapshot, wanted: &dyn Fn(&Entry) -> bool) -> impl Iterator<Item = Change> + use<> {
+    let delivered: Vec<_> = run::nodes(&current.world).map(|node| values(current, node)).collect();
+    let running = run::running(&current.world);
+    let lacking = current.entries().filter(|(.., entry)| wanted(entry)).flat_map(|(.., entry)| {
         let nodes = running.iter().filter(|node| !delivered[node.index()].contains(&entry.name));
         nodes.map(|node| (entry.name.clone(), node))
     });
-    let mut groups: Vec<_> = grouped(lacking).into_iter().collect();
+    let mut groups: Vec<_> = group_by_holders(lacking).into_iter().collect();
     groups.sort_by_key(|(_, values)| std::cmp::Reverse(values.len()));
-    groups.into_iter().take(GROUPS).map(|(nodes, values)| Change::Lack { nodes, values })
+    groups.into_iter().take(MAX_GROUPS).map(|(nodes, values)| Change::Lack { nodes, values })
 }
 
-fn undelivered(last: &Snapshot) -> Option<Change> {
-    let world = &last.world;
-    let is_over = last.stall.is_some() || world.ended().is_some();
+/// Returns the clients' commands that no node has delivered, if the run has stalled or ended.
+fn undelivered(current: &Snapshot) -> Option<Change> {
+    let world = &current.world;
+    let is_over = current.stall.is_some() || world.ended().is_some();
     let waiting = run::pending_operations(world).filter(|operation| !is_committed(world, operation.command));
     let mut names: Vec<Rc<str>> =
         waiting.map(|operation| colour::name(operation.command, world.values()).into()).collect();

@@ -1,7 +1,10 @@
-//! A change in words.
+//! Phrases each [`Change`] as an English clause, such as "n1 becomes leader of term 2".
+//!
+//! The clauses make up the captions of a storyboard, a figure that shows a run as a series of panels. `\u{a0}` is a
+//! non-breaking space.
 
-use super::names::{doing, entries, name, nodes, quoted, span, values};
-use crate::figure::storyboard::change::{Change, NAMED, Placed};
+use super::names::{entries, entry_range, name, nodes, quoted, values, with_verb};
+use crate::figure::storyboard::change::{Change, IndexedEntry, MAX_NAMED_VALUES};
 use crate::figure::storyboard::snapshot::Snapshot;
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::session::describe;
@@ -17,42 +20,44 @@ use std::collections::BTreeMap;
 use std::ops::RangeInclusive;
 use std::rc::Rc;
 
-/// Returns the commands of a person that are committed at these positions.
-pub fn among(positions: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<Placed> {
-    let own = snapshot.own_commands();
-    let found = snapshot
-        .entries()
-        .filter(|(_, place, entry)| positions.contains(place) && entry.is_committed() && own.contains(&entry.name));
-    let found: BTreeMap<u64, &Rc<str>> = found.map(|(_, place, entry)| (place, &entry.name)).collect();
-    found.into_iter().map(|(place, own)| (place, own.clone())).collect()
+/// Returns the user's commands that are committed at these log indices.
+pub fn committed_user_commands(indices: &RangeInclusive<u64>, snapshot: &Snapshot) -> Vec<IndexedEntry> {
+    let user_commands = snapshot.user_commands();
+    let found = snapshot.entries().filter(|(_, index, entry)| {
+        indices.contains(index) && entry.is_committed() && user_commands.contains(&entry.name)
+    });
+    let found: BTreeMap<u64, &Rc<str>> = found.map(|(_, index, entry)| (index, &entry.name)).collect();
+    found.into_iter().map(|(index, name)| (index, name.clone())).collect()
 }
 
-/// Names the commands of a person after a stretch of entries.
-fn with(own: &[Placed]) -> String {
-    let named: Vec<String> = own.iter().map(|(place, own)| format!("{} as entry\u{a0}{place}", quoted(own))).collect();
+/// Returns a suffix for a range of entries, such as ", with x=1 as entry 4". It is empty if `commands` is.
+fn user_commands_suffix(commands: &[IndexedEntry]) -> String {
+    let named: Vec<String> =
+        commands.iter().map(|(index, name)| format!("{} as entry\u{a0}{index}", quoted(name))).collect();
     if named.is_empty() { String::new() } else { format!(", with {}", joined(&named)) }
 }
 
+/// Describes a change that led to `snapshot`.
 pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, .. } = snapshot;
     let protocol = world.scenario().protocol;
-    let doing = |who: &NodeSet, verb| doing(*who, verb, world);
+    let with_verb = |subject: &NodeSet, verb| with_verb(*subject, verb, world);
     let is_or_are = |many: bool| if many { "are" } else { "is" };
     match change {
-        Change::Faults(events) => faults(events, world),
+        Change::Faults(events) => describe_faults(events, world),
         Change::Partitioned(sides) => match sides[..] {
             [_] => "the network is whole".to_owned(),
             [_, smaller] => format!("{} {} cut off from the rest", english::nodes(smaller), are(smaller)),
             _ => format!("the network splits into {} sides", number(sides.len())),
         },
-        Change::Lie(liars) => doing(liars, ["turns Byzantine", "turn Byzantine"]),
+        Change::Lie(nodes) => with_verb(nodes, ["turns Byzantine", "turn Byzantine"]),
         Change::Leads { node, .. } if cluster.epoch_word.is_empty() => {
             format!("{node} becomes {}", protocol.leader_word())
         }
         Change::Leads { node, epoch } => {
             format!("{node} becomes {} of {}\u{a0}{epoch}", protocol.leader_word(), cluster.epoch_word)
         }
-        Change::StepDown(leaders) => doing(leaders, ["steps down", "step down"]),
+        Change::StepDown(leaders) => with_verb(leaders, ["steps down", "step down"]),
         Change::NoWinner(epochs) => match epochs[..] {
             [epoch] => format!("nobody wins {}\u{a0}{epoch}", cluster.epoch_word),
             [one, other] => format!("nobody wins {}s {one} and\u{a0}{other}", cluster.epoch_word),
@@ -71,7 +76,7 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             (reached, missed) => format!("{node}’s last messages reach {reached}, but not {missed}"),
         },
         Change::Asked { node, value }
-            if matches!(picture, Picture::Orders(_)) && snapshot.entries().any(|(.., own)| own.name == *value) =>
+            if matches!(picture, Picture::Orders(_)) && snapshot.entries().any(|(.., entry)| entry.name == *value) =>
         {
             format!("{node} broadcasts {}", quoted(value))
         }
@@ -84,76 +89,85 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
                 versions.iter().map(version).collect::<Vec<_>>().join(", but ")
             )
         }
-        Change::Among { nodes, values: own } => {
-            let own: Vec<String> = own.iter().map(|own| quoted(own)).collect();
-            format!("{} {}", doing(nodes, ["delivers", "deliver"]), own.join(" before "))
+        Change::Among { nodes, values: delivered } => {
+            let names: Vec<String> = delivered.iter().map(|value| quoted(value)).collect();
+            format!("{} {}", with_verb(nodes, ["delivers", "deliver"]), names.join(" before "))
         }
         Change::Round(round) => format!("{}\u{a0}{round} begins", cluster.epoch_word),
-        Change::Toss(nodes) => doing(nodes, ["tosses a coin", "toss coins"]),
-        Change::Stale { nodes, entries: own } => {
-            format!("{} the uncommitted {}", doing(nodes, ["still has", "still have"]), entries(own))
+        Change::Toss(nodes) => with_verb(nodes, ["tosses a coin", "toss coins"]),
+        Change::Stale { nodes, entries: stale } => {
+            format!("{} the uncommitted {}", with_verb(nodes, ["still has", "still have"]), entries(stale))
         }
-        Change::Undelivered(own) => format!("no node has delivered {}", values(own, "waiting messages")),
-        Change::Committed(own) => match &among(own, snapshot)[..] {
-            [entry] if own.start() == own.end() => format!("{} is committed", entries(std::slice::from_ref(entry))),
-            named => {
-                let verb = is_or_are(own.start() < own.end());
-                format!("{} {verb} committed{}", span(*own.start(), *own.end()), with(named))
+        Change::Undelivered(waiting) => format!("no node has delivered {}", values(waiting, "waiting messages")),
+        Change::Committed(range) => match &committed_user_commands(range, snapshot)[..] {
+            [entry] if range.start() == range.end() => format!("{} is committed", entries(std::slice::from_ref(entry))),
+            user_commands => {
+                let verb = is_or_are(range.start() < range.end());
+                format!(
+                    "{} {verb} committed{}",
+                    entry_range(*range.start(), *range.end()),
+                    user_commands_suffix(user_commands)
+                )
             }
         },
         Change::Forget(nodes) => {
-            doing(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
+            with_verb(nodes, ["loses its log, which was only in memory", "lose their logs, which were only in memory"])
         }
-        // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from those.
-        Change::Lose { nodes, entries: own, was_final: true }
+        // In a view change, a replica keeps only what it is prepared for. The new view restores a chosen entry from
+        // those.
+        Change::Lose { nodes, entries: lost, was_final: true }
             if protocol.tolerates_liars() && keeps_chosen_entries(world) =>
         {
             let verb = ["drops its unprepared copy", "drop their unprepared copies"];
-            format!("{} of {}", doing(nodes, verb), entries(own))
+            format!("{} of {}", with_verb(nodes, verb), entries(lost))
         }
-        Change::ProposesAgain { leader, entries: own } => {
-            format!("{leader} must propose the chosen {} again", entries(own))
+        Change::ProposesAgain { leader, entries: chosen } => {
+            format!("{leader} must propose the chosen {} again", entries(chosen))
         }
-        Change::Lose { nodes, entries: own, was_final } => {
-            let which = if *was_final { "" } else { "the uncommitted " };
+        Change::Lose { nodes, entries: lost, was_final } => {
+            let qualifier = if *was_final { "" } else { "the uncommitted " };
             let is_down = nodes.iter().all(|node| !world.up().contains(node));
             format!(
-                "{} {which}{}",
-                doing(nodes, if is_down { ["loses", "lose"] } else { ["drops", "drop"] }),
-                entries(own)
+                "{} {qualifier}{}",
+                with_verb(nodes, if is_down { ["loses", "lose"] } else { ["drops", "drop"] }),
+                entries(lost)
             )
         }
-        Change::CatchUp(nodes) => doing(nodes, ["catches up", "catch up"]),
+        Change::CatchUp(nodes) => with_verb(nodes, ["catches up", "catch up"]),
         Change::Promised { proposer, ballot, nodes } if nodes.iter().all(|node| node == *proposer) => {
             format!("{proposer} begins ballot\u{a0}{ballot}")
         }
         Change::Promised { proposer, ballot, nodes } => {
-            format!("{} {proposer}’s ballot\u{a0}{ballot}", doing(nodes, ["promises", "promise"]))
+            format!("{} {proposer}’s ballot\u{a0}{ballot}", with_verb(nodes, ["promises", "promise"]))
         }
         Change::Adopts { proposer, value, wanted } => {
             format!("{proposer} wanted {} but proposes {}, which a promise reported", name(wanted), name(value))
         }
         Change::Accepted { proposer, ballot, nodes, value, chosen } => {
             let outcome = if *chosen { ", so it is chosen" } else { "" };
-            format!("{} {} in {proposer}’s ballot {ballot}{outcome}", doing(nodes, ["accepts", "accept"]), name(value))
+            format!(
+                "{} {} in {proposer}’s ballot {ballot}{outcome}",
+                with_verb(nodes, ["accepts", "accept"]),
+                name(value)
+            )
         }
-        Change::Gain { nodes, values: own } => {
+        Change::Gain { nodes, values: gained } => {
             let (verb, noun) = match picture {
                 Picture::Orders(_) => (["delivers", "deliver"], "messages"),
                 Picture::Votes(_) => (["takes", "take"], "estimates"),
                 Picture::Lists => (["gets", "get"], "entries"),
                 _ => (["gets", "get"], "values"),
             };
-            let what = match picture {
-                _ if own.is_empty() => {
+            let object = match picture {
+                _ if gained.is_empty() => {
                     format!("{} {noun}", if matches!(picture, Picture::Orders(_)) { "several" } else { "new" })
                 }
-                Picture::Votes(_) => format!("the estimate {}", own.join(", then ")),
-                _ => values(own, noun),
+                Picture::Votes(_) => format!("the estimate {}", gained.join(", then ")),
+                _ => values(gained, noun),
             };
-            format!("{} {what}", doing(nodes, verb))
+            format!("{} {object}", with_verb(nodes, verb))
         }
-        Change::Decide { nodes, value } => format!("{} {}", doing(nodes, ["decides", "decide"]), name(value)),
+        Change::Decide { nodes, value } => format!("{} {}", with_verb(nodes, ["decides", "decide"]), name(value)),
         Change::Violated(property) => match BrokenGuarantee::of(world).and_then(|broken| broken.disagreement) {
             Some(Disagreement { place, sides: [(one, first), (other, second)], .. }) if *picture == Picture::Lists => {
                 format!(
@@ -164,24 +178,30 @@ pub fn clause(change: &Change, snapshot: &Snapshot) -> String {
             }
             _ => format!("{property} is violated"),
         },
-        Change::Open { nodes: holders, entries: own, chosen } => {
-            let (verb, only) = (is_or_are(own.len() > 1), if holders.len() == 1 { "only " } else { "" });
-            let commands = snapshot.own_commands();
-            let named: Vec<Placed> =
-                own.iter().filter(|(_, name)| own.len() > 1 && commands.contains(name)).cloned().collect();
-            let named = with(&named) + if named.is_empty() { "" } else { "," };
-            let status = open_status(*chosen, *holders, own.len(), snapshot);
-            format!("{}{named} {verb} {only}on {}, {status}", entries(own), nodes(*holders, world))
+        Change::Open { nodes: holders, entries: pending, chosen } => {
+            let verb = is_or_are(pending.len() > 1);
+            let only = if holders.len() == 1 { "only " } else { "" };
+            let mut named = String::new();
+            if pending.len() > 1 {
+                let commands = snapshot.user_commands();
+                let from_user: Vec<IndexedEntry> =
+                    pending.iter().filter(|(_, name)| commands.contains(name)).cloned().collect();
+                if !from_user.is_empty() {
+                    named = user_commands_suffix(&from_user) + ",";
+                }
+            }
+            let status = uncommitted_status(*chosen, *holders, pending.len(), snapshot);
+            format!("{}{named} {verb} {only}on {}, {status}", entries(pending), nodes(*holders, world))
         }
-        Change::Lack { nodes: who, values: own } => {
-            format!("{} {} not delivered {}", nodes(*who, world), have(*who), values(own, "messages"))
+        Change::Lack { nodes: subject, values: missing } => {
+            format!("{} {} not delivered {}", nodes(*subject, world), have(*subject), values(missing, "messages"))
         }
         Change::HoldsBack(node, note) => format!("{node} {}", english::lower(note.trim_end_matches('.'))),
     }
 }
 
 /// Describes `count` entries that `holders` have and no node has committed.
-fn open_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot: &Snapshot) -> String {
+fn uncommitted_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, .. } = snapshot;
     let protocol = world.scenario().protocol;
     if is_chosen {
@@ -206,42 +226,44 @@ fn open_status(is_chosen: bool, holders: NodeSet, count: usize, snapshot: &Snaps
     format!("but not chosen ({reason})")
 }
 
-/// Names faults of one kind.
-fn faults(events: &[Event], world: &World) -> String {
-    let struck: NodeSet = events.iter().map(|event| event.node).collect();
+/// Describes one or more faults of the same kind in one clause.
+fn describe_faults(events: &[Event], world: &World) -> String {
+    let affected: NodeSet = events.iter().map(|event| event.node).collect();
     let messages = |fate: &str| format!("{} {fate}", count(events.len(), "message is", "messages are"));
-    let one = |event: &Event| match event.kind {
+    let describe_one = |event: &Event| match event.kind {
         EventKind::Slow if event.data == 0 && event.node == event.peer => format!("{} is no longer slow", event.node),
         EventKind::Slow if event.data == 0 => {
             format!("the link from {} to {} is no longer slow", event.node, event.peer)
         }
         _ => describe(world, event),
     };
-    let each: Vec<String> = events.iter().map(one).collect::<IndexSet<_>>().into_iter().collect();
+    let descriptions: Vec<String> = events.iter().map(describe_one).collect::<IndexSet<_>>().into_iter().collect();
     match (events[0].kind, events) {
-        (EventKind::Crash, _) => doing(struck, ["crashes", "crash"], world),
-        (EventKind::Start, _) => doing(struck, ["restarts", "restart"], world),
-        (EventKind::Pause, _) => doing(struck, ["is paused", "are paused"], world),
-        (EventKind::Resume, _) => doing(struck, ["resumes", "resume"], world),
+        (EventKind::Crash, _) => with_verb(affected, ["crashes", "crash"], world),
+        (EventKind::Start, _) => with_verb(affected, ["restarts", "restart"], world),
+        (EventKind::Pause, _) => with_verb(affected, ["is paused", "are paused"], world),
+        (EventKind::Resume, _) => with_verb(affected, ["resumes", "resume"], world),
         (EventKind::Heal, _) => "the network heals".to_owned(),
         (EventKind::Cut, [one, back]) if (one.node, one.peer) == (back.peer, back.node) => {
-            format!("the link between {} is cut", english::nodes(struck))
+            format!("the link between {} is cut", english::nodes(affected))
         }
         (EventKind::Drop, [first, _, ..])
-            if events.iter().all(|own| (own.peer, own.aux) == (first.peer, first.aux)) =>
+            if events.iter().all(|event| (event.peer, event.aux) == (first.peer, first.aux)) =>
         {
             format!(
                 "{}’s {} to {} is dropped",
                 first.peer,
                 run::message_kind(world, first.aux).name,
-                english::nodes(struck)
+                english::nodes(affected)
             )
         }
         (EventKind::Drop, [_, _, _, ..]) => messages("dropped"),
         (EventKind::Delay, [_, _, _, ..]) => messages("delayed"),
         (EventKind::Duplicate, [_, _, _, ..]) => messages("duplicated"),
-        (EventKind::Cut, [_, _, _, ..]) => format!("{} one-way links are cut", number(each.len())),
-        _ if each.len() > NAMED => format!("{}, and {} more of that kind", each[0], number(each.len() - 1)),
-        _ => joined(&each),
+        (EventKind::Cut, [_, _, _, ..]) => format!("{} one-way links are cut", number(descriptions.len())),
+        _ if descriptions.len() > MAX_NAMED_VALUES => {
+            format!("{}, and {} more of that kind", descriptions[0], number(descriptions.len() - 1))
+        }
+        _ => joined(&descriptions),
     }
 }

@@ -1,4 +1,7 @@
-//! The words of a storyboard.
+//! The text of a storyboard, a figure that shows a run as a series of panels with one row per node.
+//!
+//! This file has the column headings, the legend and the description for screen readers. The submodules have the
+//! titles, captions and notes. *Epoch* is the general name for a term, ballot or view.
 
 mod clause;
 mod names;
@@ -24,37 +27,46 @@ use names::name;
 use std::fmt::Display;
 use std::ops::RangeInclusive;
 
+/// The text in a cell that represents several entries.
 pub const SEVERAL: &str = "…";
+
+// Entries of the legend.
 pub const DIFFERS: &str = "committed, but the nodes disagree";
 pub const NEW: &str = "new in this panel";
 pub const LOST: &str = "the earlier one is gone";
 pub const MERGED: &str = "several entries";
 pub const OMITTED: &str = "more, not drawn";
 
-pub fn too_long(most: u64) -> String {
-    format!("a storyboard shows up to {} entries; choose an earlier end", thousands(most as usize))
+pub fn too_long(max_entries: u64) -> String {
+    format!("a storyboard shows up to {} entries; choose an earlier end", thousands(max_entries as usize))
 }
 
+/// Returns the label of a panel: "(a)", "(b)", and so on.
 pub fn letter(index: usize) -> String {
     format!("({})", char::from(b'a' + index as u8))
 }
 
-/// Says which moments the panels show. Under a manual scheduler, times say nothing.
-pub fn when(board: &Storyboard) -> String {
+/// Lists the times of the panels. Under a manual scheduler times are meaningless, so it only counts the panels.
+pub fn when(storyboard: &Storyboard) -> String {
     let moment = |panel: &Panel| short_seconds(settled_at(&panel.snapshot.world));
-    if board.panels[0].snapshot.world.network().manual() {
-        return format!("in {}", count(board.panels.len(), "moment", "moments"));
+    if storyboard.panels[0].snapshot.world.network().manual() {
+        return format!("in {}", count(storyboard.panels.len(), "moment", "moments"));
     }
-    format!("at {}", joined(&board.panels.iter().map(moment).collect::<Vec<_>>()))
+    format!("at {}", joined(&storyboard.panels.iter().map(moment).collect::<Vec<_>>()))
 }
 
-/// Returns the time of a moment, µs. After a decision, that is the time of the last decision or fault: the run idles on.
+/// Returns the time to print for a panel, µs. After a decision the run only idles, so this is then the time of the last
+/// decision or fault.
 fn settled_at(world: &World) -> u64 {
+    if !run::has_decided(world) {
+        return world.now();
+    }
     let deliveries = run::nodes(world).filter_map(|node| Some(world.application(node).delivered.last()?.event));
-    let last = deliveries.chain(run::faults(world).map(|(event, _)| event)).max().filter(|_| run::has_decided(world));
+    let last = deliveries.chain(run::faults(world).map(|(event, _)| event)).max();
     last.and_then(|event| world.trace().events.get(event as usize)).map_or(world.now(), |event| event.at)
 }
 
+/// Returns the heading above the nodes' epochs, which is empty if they are not shown.
 pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
     match snapshot.picture {
         Picture::Attempts(_) => "promised",
@@ -63,18 +75,19 @@ pub fn epoch_heading(snapshot: &Snapshot) -> &'static str {
     }
 }
 
-/// Returns the epoch of a node. In a log, 0 is an epoch like any other; elsewhere it means that nothing has begun.
+/// Formats the epoch of a node. In a log, 0 is an epoch like any other; elsewhere it means that nothing has begun.
 pub fn epoch(snapshot: &Snapshot, epoch: u64) -> String {
     if epoch > 0 || snapshot.picture == Picture::Lists { epoch.to_string() } else { "–".to_owned() }
 }
 
-/// Returns an epoch as it stands beside a name, as in "t3".
-pub fn corner(snapshot: &Snapshot, epoch: impl Display) -> String {
+/// Abbreviates an epoch for a cell, as in "t3" for term 3.
+pub fn epoch_tag(snapshot: &Snapshot, epoch: impl Display) -> String {
     snapshot.cluster.epoch_word.chars().take(1).chain(epoch.to_string().chars()).collect()
 }
 
-pub fn heading(picture: &Picture, places: &RangeInclusive<u64>) -> String {
-    match (picture, *places.start(), *places.end()) {
+/// Returns the heading of the column for `indices`.
+pub fn heading(picture: &Picture, indices: &RangeInclusive<u64>) -> String {
+    match (picture, *indices.start(), *indices.end()) {
         (_, DECISION, _) => "decided".to_owned(),
         (Picture::Attempts(_), ..) => "accepted".to_owned(),
         (Picture::Votes(_), ..) => "estimate".to_owned(),
@@ -84,8 +97,8 @@ pub fn heading(picture: &Picture, places: &RangeInclusive<u64>) -> String {
     }
 }
 
-/// Returns what a dashed cell means, an outlined one, and a filled one.
-pub fn statuses(snapshot: &Snapshot) -> [&'static str; 3] {
+/// Returns the labels for a stored (dashed), a chosen (outlined) and a committed (filled) cell.
+pub fn entry_status_labels(snapshot: &Snapshot) -> [&'static str; 3] {
     match snapshot.picture {
         Picture::Lists if has_chosen_step(snapshot.world.scenario().protocol) => {
             ["stored, not chosen", "chosen; no node knows yet", "committed: some node knows"]
@@ -110,70 +123,88 @@ pub fn status(snapshot: &Snapshot, status: Status) -> &'static str {
 }
 
 /// Says what the numbers in and above the cells mean.
-pub fn reading(snapshot: &Snapshot, shows_epochs: bool, has_corners: bool) -> Option<String> {
-    let (position, epoch) = (snapshot.world.scenario().protocol.position_word, snapshot.cluster.epoch_word);
+pub fn reading_hint(snapshot: &Snapshot, shows_epochs: bool, has_epoch_tags: bool) -> Option<String> {
+    let index_word = snapshot.world.scenario().protocol.position_word;
+    let epoch = snapshot.cluster.epoch_word;
     match snapshot.picture {
-        Picture::Lists if shows_epochs => Some(format!("A cell shows its entry’s {epoch}, under its {position}.")),
-        Picture::Lists if has_corners => {
-            Some(format!("Each command is under its {position}. {}: of {epoch} N.", corner(snapshot, "N")))
+        Picture::Lists if shows_epochs => Some(format!("A cell shows its entry’s {epoch}, under its {index_word}.")),
+        Picture::Lists if has_epoch_tags => {
+            Some(format!("Each command is under its {index_word}. {}: of {epoch} N.", epoch_tag(snapshot, "N")))
         }
-        Picture::Lists => Some(format!("Each command is under its {position}.")),
+        Picture::Lists => Some(format!("Each command is under its {index_word}.")),
         Picture::Orders(_) => Some("Each row is in the order of delivery.".to_owned()),
-        Picture::Attempts(_) => Some(format!("{}: accepted in {epoch} N.", corner(snapshot, "N"))),
+        Picture::Attempts(_) => Some(format!("{}: accepted in {epoch} N.", epoch_tag(snapshot, "N"))),
         Picture::Knowledge(_) | Picture::Votes(_) => None,
     }
 }
 
-/// Returns what stands behind a row: the lasting faults that neither its disc nor its shade shows.
+/// Returns the remark after a node's row: the active faults that neither its icon nor its shading shows.
 pub fn remark(snapshot: &Snapshot, node: NodeId) -> String {
-    let (own, sides) = (&snapshot.cluster.nodes[node.index()], snapshot.sides());
-    let side = sides.iter().position(|side| side.contains(node)).filter(|side| *side > 0 && sides.len() > 2);
-    let remarks = [
-        snapshot.world.lying().contains(node).then(|| "Byzantine".to_owned()),
-        (own.status == Status::Recovers).then(|| "recovering".to_owned()),
-        (own.slow_ms > 0).then(|| "slow".to_owned()),
-        own.reaches.map(|_| "link cut".to_owned()),
-        side.map(|side| format!("side {}", side + 1)),
-    ];
-    remarks.into_iter().flatten().collect::<Vec<_>>().join(", ")
+    let state = &snapshot.cluster.nodes[node.index()];
+    let mut remarks = Vec::new();
+    if snapshot.world.lying().contains(node) {
+        remarks.push("Byzantine".to_owned());
+    }
+    if state.status == Status::Recovers {
+        remarks.push("recovering".to_owned());
+    }
+    if state.slow_ms > 0 {
+        remarks.push("slow".to_owned());
+    }
+    if state.reaches.is_some() {
+        remarks.push("link cut".to_owned());
+    }
+    // Shading distinguishes only two sides of a partition.
+    let sides = snapshot.sides();
+    if sides.len() > 2
+        && let Some(side @ 1..) = sides.iter().position(|side| side.contains(node))
+    {
+        remarks.push(format!("side {}", side + 1));
+    }
+    remarks.join(", ")
 }
 
 /// Names the shaded rows: all but the largest side of a partition.
-pub fn cut_off(has_equal_sides: bool) -> &'static str {
+pub fn shaded_side_label(has_equal_sides: bool) -> &'static str {
     if has_equal_sides { "other side of the partition" } else { "smaller side of the partition" }
 }
 
-/// Returns a panel in words, for screen readers.
-pub fn description(board: &Storyboard, index: usize) -> String {
-    /// The most entries at the end of a row that are read out.
-    const READ: usize = 6;
-    let panel = &board.panels[index];
+/// Describes a panel for screen readers.
+pub fn description(storyboard: &Storyboard, index: usize) -> String {
+    /// Only this many entries at the end of a row are read out.
+    const MAX_DESCRIBED_ENTRIES: usize = 6;
+    let panel = &storyboard.panels[index];
     let snapshot = &panel.snapshot;
-    let mut text = format!("{}. {} ", title(board, index), sentence(panel));
+    let mut text = format!("{}. {} ", title(storyboard, index), sentence(panel));
     for (node, row) in snapshot.cluster.nodes.iter().zip(&snapshot.rows) {
-        let (heading, is_cut_off) = (epoch_heading(snapshot), !snapshot.sides()[0].contains(node.id));
+        let heading = epoch_heading(snapshot);
         let mut parts = vec![node.id.to_string(), status(snapshot, node.status).to_owned(), remark(snapshot, node.id)];
         if let Some(epoch @ 1..) = snapshot.epoch(node)
             && !heading.is_empty()
         {
             parts.push(format!("{heading} {epoch}{}", if node.up() { "" } else { " on disk" }));
         }
-        parts.extend(is_cut_off.then(|| format!("on the {}", cut_off(snapshot.has_equal_sides()))));
-        parts.extend((row.len() > READ).then(|| count(row.len() - READ, "earlier entry", "earlier entries")));
-        for (place, entry) in row.iter().skip(row.len().saturating_sub(READ)) {
+        if !snapshot.sides()[0].contains(node.id) {
+            parts.push(format!("on the {}", shaded_side_label(snapshot.has_equal_sides())));
+        }
+        let skipped = row.len().saturating_sub(MAX_DESCRIBED_ENTRIES);
+        if skipped > 0 {
+            parts.push(count(skipped, "earlier entry", "earlier entries"));
+        }
+        for (&log_index, entry) in row.iter().skip(skipped) {
             let epoch = if entry.epoch > 0 {
                 format!(" of {} {}", snapshot.cluster.epoch_word, entry.epoch)
             } else {
                 String::new()
             };
-            let [stored, chosen, committed] = statuses(snapshot);
+            let [stored, chosen, committed] = entry_status_labels(snapshot);
             let status = match entry.status {
                 EntryStatus::Superseded | EntryStatus::Stored => stored,
                 EntryStatus::Chosen => chosen,
                 EntryStatus::Committed | EntryStatus::Known => committed,
             };
-            let place = self::heading(&snapshot.picture, &(*place..=*place));
-            parts.push(format!("{place} {}{epoch} ({status})", name(&entry.name)).trim().to_owned());
+            let column = self::heading(&snapshot.picture, &(log_index..=log_index));
+            parts.push(format!("{column} {}{epoch} ({status})", name(&entry.name)).trim().to_owned());
         }
         parts.retain(|part| !part.is_empty());
         text += &format!("{}. ", parts.join(", "));

@@ -1,6 +1,6 @@
-//! Nodes, entries and values as they stand in a sentence.
+//! Formats nodes, log entries and values for the captions of a storyboard (a run as a series of panels).
 
-use crate::figure::storyboard::change::{NAMED, Placed};
+use crate::figure::storyboard::change::{IndexedEntry, MAX_NAMED_VALUES};
 use consensus_engine::protocol::NodeSet;
 use consensus_engine::simulation::World;
 use consensus_stage::english::{self, NO_OP, joined, number};
@@ -9,10 +9,12 @@ use consensus_stage::text::shortened;
 use std::collections::BTreeSet;
 use std::rc::Rc;
 
+/// Shortens the name of a command, and makes its spaces non-breaking. An empty name is a no-op.
 pub fn name(name: &str) -> String {
     if name.is_empty() { NO_OP.to_owned() } else { shortened(name).replace(' ', "\u{a0}") }
 }
 
+/// Lists the nodes, or says "all nodes" for a whole cluster of more than two.
 pub fn nodes(nodes: NodeSet, world: &World) -> String {
     if nodes.len() > 2 && nodes.len() == run::nodes(world).count() {
         "all nodes".to_owned()
@@ -21,12 +23,12 @@ pub fn nodes(nodes: NodeSet, world: &World) -> String {
     }
 }
 
-/// Returns the nodes with a verb, which is given for one node and for several.
-pub fn doing(who: NodeSet, [one, many]: [&str; 2], world: &World) -> String {
-    format!("{} {}", nodes(who, world), if who.len() == 1 { one } else { many })
+/// Returns the nodes followed by the matching form of a verb, as in "n1 crashes".
+pub fn with_verb(subject: NodeSet, [singular, plural]: [&str; 2], world: &World) -> String {
+    format!("{} {}", nodes(subject, world), if subject.len() == 1 { singular } else { plural })
 }
 
-pub fn span(first: u64, last: u64) -> String {
+pub fn entry_range(first: u64, last: u64) -> String {
     match last - first {
         0 => format!("entry\u{a0}{first}"),
         1 => format!("entries {first} and {last}"),
@@ -34,15 +36,16 @@ pub fn span(first: u64, last: u64) -> String {
     }
 }
 
-pub fn entries(entries: &[Placed]) -> String {
-    let places = || entries.iter().map(|(place, _)| *place);
-    let (first, last) = (places().min().unwrap_or(0), places().max().unwrap_or(0));
+/// Names a single entry with its command, and several entries by their indices.
+pub fn entries(entries: &[IndexedEntry]) -> String {
+    let indices = || entries.iter().map(|(index, _)| *index);
+    let (first, last) = (indices().min().unwrap_or(0), indices().max().unwrap_or(0));
     match entries {
-        [(place, own)] => format!("entry\u{a0}{place} ({})", name(own)),
-        _ if last - first + 1 == entries.len() as u64 => span(first, last),
-        _ if entries.len() <= NAMED + 1 => {
-            let places: BTreeSet<u64> = places().collect();
-            format!("entries {}", joined(&places.iter().map(u64::to_string).collect::<Vec<_>>()))
+        [(index, command)] => format!("entry\u{a0}{index} ({})", name(command)),
+        _ if last - first + 1 == entries.len() as u64 => entry_range(first, last),
+        _ if entries.len() <= MAX_NAMED_VALUES + 1 => {
+            let indices: BTreeSet<u64> = indices().collect();
+            format!("entries {}", joined(&indices.iter().map(u64::to_string).collect::<Vec<_>>()))
         }
         _ => format!("entries between {first} and {last}"),
     }
@@ -53,9 +56,10 @@ pub fn quoted(value: &str) -> String {
     if value.ends_with(char::is_alphabetic) { format!("“{}”", name(value)) } else { name(value) }
 }
 
+/// Lists a few values by name, or else counts them with the plural `noun`.
 pub fn values(values: &[Rc<str>], noun: &str) -> String {
     match values.len() {
-        1..=NAMED => joined(&values.iter().map(|value| quoted(value)).collect::<Vec<_>>()),
-        many => format!("{} {noun}", number(many)),
+        1..=MAX_NAMED_VALUES => joined(&values.iter().map(|value| quoted(value)).collect::<Vec<_>>()),
+        count => format!("{} {noun}", number(count)),
     }
 }

@@ -1,4 +1,5 @@
-//! What needs more than a clause: a violation, the outcome of a broadcast, Byzantine nodes, and the reason for a stall.
+//! Writes the notes below a storyboard (a run as a series of panels). They explain what is too long for a panel's
+//! caption: a violation, Byzantine nodes, the outcome of a broadcast, and the reason for a stall.
 
 use super::letter;
 use super::names::quoted;
@@ -11,28 +12,32 @@ use consensus_stage::protocols::picture::Picture;
 use consensus_stage::state::names::name_commands;
 use consensus_stage::state::violation::BrokenGuarantee;
 
-/// Returns the paragraphs below the key.
-pub fn notes(board: &Storyboard) -> Vec<String> {
-    let snapshots = || board.panels.iter().map(|panel| &panel.snapshot);
+/// Returns the paragraphs below the legend.
+pub fn notes(storyboard: &Storyboard) -> Vec<String> {
+    let snapshots = || storyboard.panels.iter().map(|panel| &panel.snapshot);
     let Some(last) = snapshots().next_back() else { return Vec::new() };
-    let stall = snapshots().enumerate().rev().find_map(|(index, snapshot)| stall(index, snapshot));
-    [snapshots().rev().find_map(violation), liars(last), broadcast(last), stall].into_iter().flatten().collect()
+    let stall = snapshots().enumerate().rev().find_map(|(index, snapshot)| stall_note(index, snapshot));
+    let violation = snapshots().rev().find_map(violation_note);
+    [violation, byzantine_note(last), broadcast_note(last), stall].into_iter().flatten().collect()
 }
 
-fn violation(Snapshot { world, .. }: &Snapshot) -> Option<String> {
+fn violation_note(Snapshot { world, .. }: &Snapshot) -> Option<String> {
     let broken = BrokenGuarantee::of(world)?;
-    let outside = match broken.outside {
+    let caveat = match broken.outside {
         _ if world.too_many_liars().is_some() => {
             " The protocol does not tolerate this many Byzantine nodes.".to_owned()
         }
         Some(assumption) => format!(" The run is outside the protocol’s model: {}.", breach(assumption)),
         None => String::new(),
     };
-    Some(format!("{} is violated: {}.{outside}", broken.name, broken.why.trim_end_matches('.')))
+    Some(format!("{} is violated: {}.{caveat}", broken.name, broken.why.trim_end_matches('.')))
 }
 
-fn liars(snapshot: &Snapshot) -> Option<String> {
-    let world = Some(&snapshot.world).filter(|world| !world.lying().is_empty())?;
+fn byzantine_note(snapshot: &Snapshot) -> Option<String> {
+    let world = &snapshot.world;
+    if world.lying().is_empty() {
+        return None;
+    }
     let [one, other] = world.liars().audiences.map(english::nodes);
     let agree = world.monitor().violated().is_none() && snapshot.entries().all(|(.., entry)| !entry.differs);
     let outcome = if agree && snapshot.picture == Picture::Lists {
@@ -45,28 +50,45 @@ fn liars(snapshot: &Snapshot) -> Option<String> {
     ))
 }
 
-fn broadcast(snapshot: &Snapshot) -> Option<String> {
-    let (world, Picture::Orders(orders)) = (&snapshot.world, &snapshot.picture) else { return None };
-    let is_kept = |name: &str| snapshot.entries().any(|(node, _, own)| *own.name == *name && world.up().contains(node));
-    let lost = snapshot.entries().find(|(node, _, own)| !world.up().contains(*node) && !is_kept(&own.name));
-    let lost = lost.map(|(node, _, own)| {
-        format!("{node} delivered {} before it crashed, and no running node has.", quoted(&own.name))
-    });
+/// Reports a message that only crashed nodes have delivered, and which ordering properties hold.
+fn broadcast_note(snapshot: &Snapshot) -> Option<String> {
+    let Picture::Orders(orders) = &snapshot.picture else { return None };
+    let world = &snapshot.world;
+    let mut sentences = Vec::new();
+
+    let survives =
+        |name: &str| snapshot.entries().any(|(node, _, entry)| *entry.name == *name && world.up().contains(node));
+    let lost = snapshot.entries().find(|(node, _, entry)| !world.up().contains(*node) && !survives(&entry.name));
+    if let Some((node, _, entry)) = lost {
+        sentences.push(format!("{node} delivered {} before it crashed, and no running node has.", quoted(&entry.name)));
+    }
+
     let properties = world.properties(None);
-    let is_order = |own: &Property| {
-        [Name::FifoOrder, Name::CausalOrder, Name::TotalOrder].iter().any(|name| name.text() == own.name)
+    let is_ordering = |property: &Property| {
+        [Name::FifoOrder, Name::CausalOrder, Name::TotalOrder].iter().any(|name| name.text() == property.name)
     };
-    let held = properties.iter().rfind(|own| is_order(own) && own.status == Status::Holds && orders.total > 1);
-    let held = held.map(|own| format!("{} holds, as promised.", own.name));
-    let missed = properties.iter().filter(|own| matches!(own.status, Status::NotPromised { counterexample: Some(_) }));
-    let missed: Vec<String> = missed.map(|own| own.name.to_owned()).collect();
-    let missed = (!missed.is_empty()).then(|| format!("Not promised, and violated here: {}.", joined(&missed)));
-    let inversion = broadcast::words::order(orders).filter(|_| orders.inversion.is_some());
-    let sentences: Vec<String> = [lost, held, missed, inversion].into_iter().flatten().collect();
+    let held = properties.iter().rfind(|property| is_ordering(property) && property.status == Status::Holds);
+    if orders.total > 1
+        && let Some(property) = held
+    {
+        sentences.push(format!("{} holds, as promised.", property.name));
+    }
+
+    let violated: Vec<String> = properties
+        .iter()
+        .filter(|property| matches!(property.status, Status::NotPromised { counterexample: Some(_) }))
+        .map(|property| property.name.to_owned())
+        .collect();
+    if !violated.is_empty() {
+        sentences.push(format!("Not promised, and violated here: {}.", joined(&violated)));
+    }
+    if orders.inversion.is_some() {
+        sentences.extend(broadcast::words::order(orders));
+    }
     (!sentences.is_empty()).then(|| sentences.join(" "))
 }
 
-fn stall(index: usize, snapshot: &Snapshot) -> Option<String> {
-    let why = name_commands(&snapshot.stall.as_ref()?.why, &snapshot.world);
-    Some(format!("The stall in {}: {}.", letter(index), lower(why.trim_end_matches('.'))))
+fn stall_note(panel_index: usize, snapshot: &Snapshot) -> Option<String> {
+    let reason = name_commands(&snapshot.stall.as_ref()?.why, &snapshot.world);
+    Some(format!("The stall in {}: {}.", letter(panel_index), lower(reason.trim_end_matches('.'))))
 }

@@ -1,17 +1,22 @@
-//! The sentence under a panel.
+//! Writes the caption under a panel of a storyboard (a run as a series of panels). The caption is one sentence, with a
+//! clause for each change since the previous panel.
 
-use super::clause::{among, clause};
+use super::clause::{clause, committed_user_commands};
 use crate::figure::storyboard::{Change, Panel};
 use consensus_stage::english::{count, upper};
 use consensus_stage::protocols::picture::Picture;
 
-/// The most clauses of a sentence with routine in it, and of any sentence.
-const CLAUSES: (usize, usize) = (4, 7);
+/// Above this many clauses, routine changes are omitted.
+const MAX_CLAUSES_WITH_ROUTINE: usize = 4;
+/// Above this many clauses, new entries and commits are omitted too.
+const MAX_CLAUSES_WITH_PROGRESS: usize = 6;
+/// Above this many clauses, the middle ones are replaced by their number.
+const MAX_CLAUSES: usize = 7;
 
-/// Returns the sentence under a panel. If it would be too long, routine goes first, and then the middle, which is marked.
-pub fn sentence(panel: &Panel) -> String {
+/// Returns the changes of `panel`, without the less important ones if there are too many.
+fn notable_changes(panel: &Panel) -> Vec<&Change> {
     let mut changes: Vec<&Change> = panel.changes.iter().collect();
-    // That the usual clients' messages are delivered goes without saying, if there is anything else to say.
+    // Omit "delivers several messages" if there is something more specific to say about deliveries.
     let is_filler = |change: &&Change| {
         matches!(change, Change::Gain { values, .. } if values.is_empty())
             && matches!(panel.snapshot.picture, Picture::Orders(_))
@@ -19,29 +24,35 @@ pub fn sentence(panel: &Panel) -> String {
     if changes.iter().any(|change| matches!(change, Change::Among { .. } | Change::Lack { .. })) {
         changes.retain(|change| !is_filler(change));
     }
-    // The panel shows these by itself. They go kind by kind, since half of a kind would mislead.
     let is_first = panel.follows.is_none();
-    let names_command =
-        |change: &&Change| matches!(change, Change::Committed(own) if !among(own, &panel.snapshot).is_empty());
-    let commits_are_routine = !changes.iter().any(names_command);
-    let routine: [&dyn Fn(&Change) -> bool; 4] = [
-        &|change| {
-            matches!(change, Change::Round(_) | Change::StepDown(_))
-                || is_first && matches!(change, Change::NoWinner(_))
-        },
-        &|change| matches!(change, Change::CatchUp(_)),
-        &|change| matches!(change, Change::Gain { .. }),
-        &|change| commits_are_routine && matches!(change, Change::Committed(_)),
-    ];
-    for (kind, is_routine) in routine.iter().enumerate() {
-        // Whether the log grows is worth one more clause.
-        if changes.len() > CLAUSES.0 + kind / 2 * 2 {
+    let commits_user_command = |change: &&Change| match change {
+        Change::Committed(range) => !committed_user_commands(range, &panel.snapshot).is_empty(),
+        _ => false,
+    };
+    let commits_are_routine = !changes.iter().any(commits_user_command);
+    // The picture already shows these changes. Omit each kind completely, since a partial list would mislead.
+    let mut omit_above = |limit: usize, is_routine: &dyn Fn(&Change) -> bool| {
+        if changes.len() > limit {
             changes.retain(|change| !is_routine(change));
         }
+    };
+    omit_above(MAX_CLAUSES_WITH_ROUTINE, &|change| {
+        matches!(change, Change::Round(_) | Change::StepDown(_)) || (is_first && matches!(change, Change::NoWinner(_)))
+    });
+    omit_above(MAX_CLAUSES_WITH_ROUTINE, &|change| matches!(change, Change::CatchUp(_)));
+    omit_above(MAX_CLAUSES_WITH_PROGRESS, &|change| matches!(change, Change::Gain { .. }));
+    if commits_are_routine {
+        omit_above(MAX_CLAUSES_WITH_PROGRESS, &|change| matches!(change, Change::Committed(_)));
     }
+    changes
+}
+
+/// Returns the caption of `panel`.
+pub fn sentence(panel: &Panel) -> String {
+    let changes = notable_changes(panel);
     let mut clauses: Vec<String> = changes.iter().map(|change| clause(change, &panel.snapshot)).collect();
-    if clauses.len() > CLAUSES.1 {
-        let middle = CLAUSES.1 / 2..clauses.len() - CLAUSES.1 / 2;
+    if clauses.len() > MAX_CLAUSES {
+        let middle = MAX_CLAUSES / 2..clauses.len() - MAX_CLAUSES / 2;
         let more = format!("{} follow", count(middle.len(), "change", "other changes"));
         clauses.splice(middle, [more]);
     }

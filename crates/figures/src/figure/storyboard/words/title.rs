@@ -1,8 +1,8 @@
-//! The titles of a storyboard and of its panels.
+//! Writes the title of a storyboard (a run as a series of panels), and the title of each panel.
 
 use super::clause::clause;
 use super::letter;
-use super::names::{doing, name};
+use super::names::{name, with_verb};
 use crate::figure::storyboard::snapshot::{DECISION, Snapshot};
 use crate::figure::storyboard::{Change, Storyboard};
 use consensus_engine::protocol::NodeId;
@@ -11,14 +11,15 @@ use consensus_stage::english::{self, count, joined, number, upper};
 use consensus_stage::protocols::picture::Picture;
 use indexmap::{IndexMap, IndexSet};
 
-/// The most letters of a fault that serves as a title.
-const TITLE: usize = 48;
+/// The description of a fault can serve as a title if it has at most this many bytes.
+const MAX_FAULT_TITLE_LEN: usize = 48;
 const STALLED: &str = "Stalled";
 
 /// Names the protocol and the kinds of its faults, as in "Raft with two crashes and a partition".
-pub fn title_of_run(board: &Storyboard) -> String {
+pub fn title_of_run(storyboard: &Storyboard) -> String {
+    // Counts by singular and plural noun. Faults that are only named, and not counted, add 0.
     let mut faults: IndexMap<[&str; 2], usize> = IndexMap::new();
-    for change in board.panels.iter().flat_map(|panel| &panel.changes) {
+    for change in storyboard.panels.iter().flat_map(|panel| &panel.changes) {
         let (noun, times) = match change {
             Change::Lie(nodes) => (["a Byzantine node", "Byzantine nodes"], nodes.len()),
             Change::Partitioned(_) => (["a partition", "partitions"], 1),
@@ -37,54 +38,67 @@ pub fn title_of_run(board: &Storyboard) -> String {
         };
         *faults.entry(noun).or_default() += times;
     }
-    let named = |([one, many], times): ([&str; 2], usize)| {
-        if times > 1 { format!("{} {many}", number(times)) } else { one.to_owned() }
+    let count_phrase = |([singular, plural], times): ([&str; 2], usize)| {
+        if times > 1 { format!("{} {plural}", number(times)) } else { singular.to_owned() }
     };
-    let (protocol, faults) =
-        (board.panels[0].snapshot.world.scenario().protocol.title, Vec::from_iter(faults.into_iter().map(named)));
+    let protocol = storyboard.panels[0].snapshot.world.scenario().protocol.title;
+    let faults = Vec::from_iter(faults.into_iter().map(count_phrase));
     if faults.is_empty() { protocol.to_owned() } else { format!("{protocol} with {}", joined(&faults)) }
 }
 
-pub fn title(board: &Storyboard, index: usize) -> String {
-    let panel = &board.panels[index];
-    let own = state(&panel.snapshot);
-    let is_turn = |change: &&Change| matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_));
-    let fault = panel.changes.iter().rfind(is_turn).map(|change| upper(&clause(change, &panel.snapshot)));
+/// Returns the title of the panel at `index`, as in "(b) n1 leads term 2". An alternative ending also names the panel
+/// from which it diverges.
+pub fn title(storyboard: &Storyboard, index: usize) -> String {
+    let text = title_text(storyboard, index);
+    match storyboard.panels[index].follows.filter(|before| before + 1 < index) {
+        Some(before) => format!("{} Or, after {}: {}", letter(index), letter(before), english::lower(&text)),
+        None => format!("{} {text}", letter(index)),
+    }
+}
+
+/// Returns a summary of the panel's state, or its last fault if that is more informative.
+fn title_text(storyboard: &Storyboard, index: usize) -> String {
+    let panel = &storyboard.panels[index];
+    let summary = summarise_state(&panel.snapshot);
+    let repeats = storyboard.previous_snapshot(panel).is_some_and(|before| summarise_state(before) == summary);
+    if repeats && summary.starts_with(STALLED) {
+        return format!("Still {}", english::lower(&summary));
+    }
     let equivocation = |change: &Change| match change {
         Change::Equivocation { position, .. } => Some(*position),
         _ => None,
     };
-    // A title should not repeat the one before. Most states of a broadcast say less than its faults do.
-    let repeats = board.before(panel).is_some_and(|before| state(before) == own);
-    let is_weak = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
-    let state = match fault.filter(|fault| fault.len() <= TITLE) {
-        _ if repeats && own.starts_with(STALLED) => format!("Still {}", english::lower(&own)),
-        _ if let Some(position) = panel.changes.iter().find_map(equivocation) => {
-            format!("Two commands for entry\u{a0}{position}")
-        }
-        Some(fault) if (repeats || is_weak) && panel.follows.is_none_or(|before| before + 1 == index) => fault,
-        None if is_weak
-            && index == 0
-            && board.panels.iter().any(|panel| panel.changes.iter().any(|change| is_turn(&change)))
-            && !panel.changes.iter().any(|change| is_turn(&change)) =>
-        {
-            "Before the first fault".to_owned()
-        }
-        _ => own,
-    };
-    match panel.follows.filter(|before| before + 1 < index) {
-        Some(before) => format!("{} Or, after {}: {}", letter(index), letter(before), english::lower(&state)),
-        None => format!("{} {state}", letter(index)),
+    if let Some(position) = panel.changes.iter().find_map(equivocation) {
+        return format!("Two commands for entry\u{a0}{position}");
     }
+
+    // A title should not repeat the previous one, and most states of a broadcast say less than its faults do.
+    let is_uninformative = matches!(panel.snapshot.picture, Picture::Orders(_)) && panel.snapshot.stall.is_none();
+    if let Some(fault) = panel.changes.iter().rfind(|change| is_fault(change)) {
+        let text = upper(&clause(fault, &panel.snapshot));
+        let follows_directly = panel.follows.is_none_or(|before| before + 1 == index);
+        if (repeats || is_uninformative) && follows_directly && text.len() <= MAX_FAULT_TITLE_LEN {
+            return text;
+        }
+    } else if is_uninformative && index == 0 && storyboard.panels.iter().any(|panel| panel.changes.iter().any(is_fault))
+    {
+        return "Before the first fault".to_owned();
+    }
+    summary
+}
+
+fn is_fault(change: &Change) -> bool {
+    matches!(change, Change::Faults(_) | Change::Partitioned(_) | Change::Lie(_))
 }
 
 /// Sums up a moment in a few words.
-fn state(snapshot: &Snapshot) -> String {
+fn summarise_state(snapshot: &Snapshot) -> String {
     let Snapshot { world, cluster, picture, stall, .. } = snapshot;
     let decisions: IndexSet<String> =
-        snapshot.entries().filter(|(_, place, _)| *place == DECISION).map(|(.., entry)| name(&entry.name)).collect();
+        snapshot.entries().filter(|(_, index, _)| *index == DECISION).map(|(.., entry)| name(&entry.name)).collect();
     let epoch = |epoch: u64| format!("{}\u{a0}{epoch}", cluster.epoch_word);
-    let (leaders, newest) = (snapshot.leaders(), snapshot.newest_epoch());
+    let leaders = snapshot.leaders();
+    let newest = snapshot.newest_epoch();
     let leads = |node: NodeId| format!("{node} leads {}", epoch(cluster.nodes[node.index()].epoch));
     match (stall, picture) {
         _ if decisions.len() > 1 || snapshot.entries().any(|(.., entry)| entry.differs) => {
@@ -103,7 +117,7 @@ fn state(snapshot: &Snapshot) -> String {
             match snapshot.nodes(|node| node.up() && orders.sequences[node.id.index()].missing > 0) {
                 _ if orders.total == 0 => "Nothing is delivered".to_owned(),
                 lacking if lacking.is_empty() => "No running node lacks a delivery".to_owned(),
-                lacking => upper(&doing(lacking, ["lacks deliveries", "lack deliveries"], world)),
+                lacking => upper(&with_verb(lacking, ["lacks deliveries", "lack deliveries"], world)),
             }
         }
         _ if cluster.has_no_roles() || world.scenario().protocol.is_leaderless_log() => match world.frontier() {
