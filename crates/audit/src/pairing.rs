@@ -2,7 +2,6 @@
 //!
 //! That happens when an RPC's caller fills in a part of the reply before the call.
 
-use super::message::Message;
 use super::{Kind, Line, Log};
 use std::collections::BTreeMap;
 

@@ -34,7 +34,7 @@
 //! 5. In a broadcast, [`words::distinguish_identical_deliveries`] marks deliveries that have the same text.
 
 use super::beat::{Beat, BeatMessage, Fate};
-use super::claim::{BeatClaim, Fold, Reason, Vote};
+use super::claim::{BeatClaim, Fold, Vote};
 use super::folds::fold;
 use super::item::{Item, Note, ThreadKind, VoteRecord};
 use super::selection::{Choice, Context};

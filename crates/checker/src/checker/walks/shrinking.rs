@@ -13,12 +13,12 @@ use std::ops::Range;
 
 /// A change that would make a path simpler.
 #[derive(Clone, Copy)]
-enum Edit {
-    RemoveSteps,
+enum Removal {
+    Steps,
     /// Removes the crash that interrupts a step.
-    RemoveCrash,
+    Crash,
     /// Removes a node, and renumbers the nodes after it.
-    RemoveNode,
+    Node,
 }
 
 /// A failing walk that is being shrunk.
@@ -28,13 +28,13 @@ pub(super) struct Shrinking {
     pub property: &'static str,
     /// The number of steps of the original walk.
     pub original_length: usize,
-    shrinker: Shrinker<Edit>,
+    shrinker: Shrinker<Removal>,
 }
 
 /// Returns one round of passes: crashes first, then nodes, then ever smaller ranges of steps.
-fn passes(path: &Path) -> impl Iterator<Item = Pass<Edit>> + use<> {
-    let removals = halvings((path.steps.len() / 2).max(1)).map(|width| Pass::backward(Edit::RemoveSteps, width));
-    [Pass::backward(Edit::RemoveCrash, 1), Pass::backward(Edit::RemoveNode, 1)].into_iter().chain(removals)
+fn passes(path: &Path) -> impl Iterator<Item = Pass<Removal>> + use<> {
+    let removals = halvings((path.steps.len() / 2).max(1)).map(|width| Pass::backward(Removal::Steps, width));
+    [Pass::backward(Removal::Crash, 1), Pass::backward(Removal::Node, 1)].into_iter().chain(removals)
 }
 
 /// Renumbers the nodes in `step` for a cluster without `removed`. Returns `None` if the step involves that node.
@@ -58,7 +58,7 @@ impl Shrinking {
     /// Tries one edit. Returns its approximate cost in replayed steps, or `None` if no edit is left.
     pub fn attempt(&mut self, config: &WalkConfig) -> Option<u64> {
         let path = &self.path;
-        let count = |edit| if let Edit::RemoveNode = edit { path.nodes.into() } else { path.steps.len() };
+        let count = |edit| if let Removal::Node = edit { path.nodes.into() } else { path.steps.len() };
         let (edit, indices) = self.shrinker.next(count, || passes(path))?;
         let Some(candidate) = self.edited(config, edit, indices) else { return Some(0) };
         let replay = |allow_substitutes| self.replay(config, &candidate, allow_substitutes);
@@ -71,16 +71,16 @@ impl Shrinking {
     }
 
     /// Returns the path after an edit, or `None` if the edit does not apply to it.
-    fn edited(&self, config: &WalkConfig, edit: Edit, indices: Range<usize>) -> Option<Path> {
+    fn edited(&self, config: &WalkConfig, edit: Removal, indices: Range<usize>) -> Option<Path> {
         let mut path = self.path.clone();
         match edit {
-            Edit::RemoveSteps => {
+            Removal::Steps => {
                 path.steps.drain(indices);
             }
-            Edit::RemoveCrash => {
+            Removal::Crash => {
                 path.steps[indices.start].cut.take()?;
             }
-            Edit::RemoveNode => {
+            Removal::Node => {
                 path.nodes = config.sizes.iter().copied().find(|nodes| nodes + 1 == path.nodes)?;
                 let removed = NodeId(indices.start as u8);
                 path.steps = path.steps.into_iter().filter_map(|step| without_node(step, removed)).collect();

@@ -5,7 +5,7 @@
 use super::Reader;
 use super::rounds::Round;
 use crate::beats::beat::{BeatMessage, Fate};
-use crate::beats::claim::{Answer, BeatClaim, Support, Tally};
+use crate::beats::claim::{Answer, BeatClaim, Support};
 use crate::beats::item::{Item, Note, ThreadKind};
 use crate::beats::reasons;
 use crate::protocols::narration::{Part, Use};

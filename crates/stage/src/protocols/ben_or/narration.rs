@@ -51,7 +51,7 @@ pub const NARRATION: Narration = Narration {
         told(rule::TOSS_SHARED, SHARED_COIN_STEP, SHARED_COIN_TEXT),
         told(
             rule::TOSS,
-            TOSSES,
+            LOCAL_COIN_STEP,
             "{from} {has} seen no value among the proposals. So {each} tosses a coin of its own for the next round.",
         ),
         told(rule::DECIDE, Use::Delivery, "{it} {has} received proposals for that value from {1}"),
