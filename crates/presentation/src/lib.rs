@@ -1,7 +1,8 @@
-//! What the consensus playground shows and says about a run, as plain data. The crate needs no browser.
+//! Turns a simulated run of a consensus protocol into views, narration and figures. The results are plain data, so the
+//! crate needs no browser.
 //!
-//! It re-exports `consensus-stage` and `consensus-figures`. Its own code is for teaching: start in `teaching/` for courses,
-//! practice questions and marking.
+//! It re-exports `consensus-stage` and `consensus-figures`, and adds the teaching features: start in `teaching/` for
+//! courses, practice questions and marking.
 //!
 //! ```
 //! use consensus_engine::{scenario::Scenario, session::Session};
@@ -33,7 +34,7 @@
 //! | [`view`] | Everything that the page shows at one moment. |
 //! | [`glossary`] | The terms of the field, with their definitions. |
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. This crate's tests are native only, so that build is left empty.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 #[doc(inline)]
@@ -46,7 +47,7 @@ mod position;
 mod released;
 mod teaching;
 
-/// Items for the playground's own crates and tests. They are not offered to programs.
+/// Items for the playground's own crates and tests. They are not part of the supported API.
 #[doc(hidden)]
 pub mod internal {
     pub use consensus_stage::blame::Culprit;
@@ -90,12 +91,12 @@ pub mod internal {
         pub use consensus_figures::drawing::*;
     }
 
-    /// Returns the names of the episodes among which a figure can choose. The first one has the number 1.
+    /// Returns the names of the episodes (sections of the run) that a figure can show. Episodes are numbered from 1.
     pub fn episodes(figure: &consensus_figures::figure::Figure<'_>) -> Vec<String> {
         consensus_figures::figure::episode_names(figure)
     }
 
-    /// Returns the advice on a diagram for a dialog whose menu lists the episodes.
+    /// Returns advice for the author of a diagram, worded for a dialog that already lists the episodes in a menu.
     pub fn advice_beside_menu(figure: &consensus_figures::figure::Figure<'_>) -> String {
         figure.advice_beside_menu()
     }
@@ -109,8 +110,8 @@ pub mod internal {
     }
 }
 
-// These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them to
-// `cargo-semver-checks`, which skips hidden items.
+// These paths are released, so they keep working, but the documentation hides them. The feature `internals` shows them
+// to `cargo-semver-checks`, which skips hidden items.
 #[cfg_attr(not(feature = "internals"), doc(hidden))]
 pub mod scenarios;
 #[cfg_attr(not(feature = "internals"), doc(hidden))]

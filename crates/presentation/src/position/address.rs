@@ -1,26 +1,30 @@
-//! The text of a position in an address, where it stays legible: `#position=raft/n0:+1+1/n1:+1`.
+//! Encodes a position (a cluster state that the user types) as a readable URL fragment, and decodes it again. For
+//! example: `#position=raft/n0:+1+1/n1:+1`.
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const PREFIX: &str = "#position=";
 
-/// Spaces and line breaks are left for `+` and `/` to replace.
+/// The characters to percent-encode. Spaces and line breaks are excluded, because they become `+` and `/`.
 const ESCAPED: &AsciiSet =
     &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b':').remove(b',').remove(b' ').remove(b'\n');
 
-/// Returns the fragment of the address that opens a text, which may have a mistake.
+/// Encodes `text` as a URL fragment. The text need not be a valid position.
 pub fn fragment(text: &str) -> String {
-    format!("{PREFIX}{}", utf8_percent_encode(text, ESCAPED).to_string().replace(' ', "+").replace('\n', "/"))
+    let encoded = utf8_percent_encode(text, ESCAPED).to_string().replace(' ', "+").replace('\n', "/");
+    format!("{PREFIX}{encoded}")
 }
 
-/// Returns the text in a link or a fragment, or `None` if it has no position. A mail program may have escaped the link again.
+/// Extracts the text of a position from a URL or a fragment. Returns `None` if it contains no position.
 pub fn text(link: &str) -> Option<String> {
-    let decoded = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
-    let behind = |link: &str| Some(link.split_once(PREFIX)?.1.to_owned());
-    let rest =
-        behind(link).or_else(|| behind(&link.replace("%23position=", PREFIX))).or_else(|| behind(&decoded(link)))?;
-    let value = rest.split(|letter: char| letter.is_whitespace() || "&<>\"".contains(letter)).next()?;
-    // In Markdown, a bracket ends the link.
+    let decode = |text: &str| percent_decode_str(text).decode_utf8_lossy().into_owned();
+    let after_prefix = |link: &str| Some(link.split_once(PREFIX)?.1.to_owned());
+    // A mail client may have percent-encoded the `#`, or the whole link a second time.
+    let rest = after_prefix(link)
+        .or_else(|| after_prefix(&link.replace("%23position=", PREFIX)))
+        .or_else(|| after_prefix(&decode(link)))?;
+    let value = rest.split(|character: char| character.is_whitespace() || "&<>\"".contains(character)).next()?;
+    // An unmatched closing parenthesis is the end of a Markdown link.
     let value = if value.contains('(') { value } else { value.split(')').next()? };
-    Some(decoded(&value.replace('+', " ").replace('/', "\n")))
+    Some(decode(&value.replace('+', " ").replace('/', "\n")))
 }

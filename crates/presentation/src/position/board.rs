@@ -1,31 +1,32 @@
-//! The rows of logs or of acceptors, as the page shows them.
+//! The view model of the board: the editable grid that shows a position (a cluster state that the user types), with one
+//! row per Raft log or Paxos acceptor.
 
 use super::choices::current_term;
 use super::figure::{term_colour, value_colour};
 use super::words;
 use consensus_position::internal::{Acceptor, Entry, Logs, MAX_ENTRIES, Position, Promised};
 
-/// A node with its cells.
+/// One node and its cells.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Row {
     pub name: String,
     pub leads: bool,
     pub down: bool,
-    /// What else is known, such as "leader, term 4". It may be empty.
+    /// The node's role and status, such as "leader, term 4". May be empty.
     pub note: String,
     pub squares: Vec<Square>,
     /// Whether an entry can be added.
     pub has_room: bool,
 }
 
-/// An entry, a promise or a proposal.
+/// A cell of the board: a log entry, a promise or an accepted proposal.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Square {
     pub text: String,
     /// The command of an entry.
     pub command: Option<String>,
     pub colour: Option<u8>,
-    /// What a screen reader says.
+    /// The label for screen readers.
     pub label: String,
 }
 
@@ -35,11 +36,11 @@ impl Square {
     }
 }
 
-/// Returns the rows. A diagram has none, because it is drawn.
+/// Returns one row per node. A broadcast position has no rows, because it is drawn as a diagram.
 pub fn rows(position: &Position) -> Vec<Row> {
     match position {
-        Position::Raft(logs) => (0..logs.nodes.len()).map(|row| of_server(logs, row)).collect(),
-        Position::Paxos(acceptors) => acceptors.nodes.iter().map(of_acceptor).collect(),
+        Position::Raft(logs) => (0..logs.nodes.len()).map(|row| server_row(logs, row)).collect(),
+        Position::Paxos(acceptors) => acceptors.nodes.iter().map(acceptor_row).collect(),
         Position::Broadcast(_) => Vec::new(),
     }
 }
@@ -56,20 +57,23 @@ pub fn headings(position: &Position) -> Vec<String> {
     }
 }
 
-fn note(leads: bool, term: Option<String>, down: bool) -> String {
+fn status_note(leads: bool, term: Option<String>, down: bool) -> String {
     let parts = [leads.then_some(words::LEADER), term.as_deref(), down.then_some(words::DOWN)];
     Vec::from_iter(parts.into_iter().flatten()).join(", ").to_lowercase()
 }
 
-fn of_server(logs: &Logs, row: usize) -> Row {
-    let (node, leads) = (&logs.nodes[row], logs.leader.is_some_and(|leader| leader.node == row));
+fn server_row(logs: &Logs, row: usize) -> Row {
+    let node = &logs.nodes[row];
+    let leads = logs.leader.is_some_and(|leader| leader.node == row);
     let square = |(index, entry): (usize, &Option<Entry>)| match entry {
         Some(Entry { term, command }) => Square {
             text: term.to_string(),
             command: command.clone(),
             colour: Some(term_colour(*term)),
-            label: format!("index {index}: term {term}")
-                + &command.as_ref().map(|it| format!(", {it}")).unwrap_or_default(),
+            label: match command {
+                Some(command) => format!("index {index}: term {term}, {command}"),
+                None => format!("index {index}: term {term}"),
+            },
         },
         None => Square::plain("_", format!("index {index}: a hole")),
     };
@@ -77,7 +81,7 @@ fn of_server(logs: &Logs, row: usize) -> Row {
         name: node.name.clone(),
         leads,
         down: node.down,
-        note: note(leads, current_term(logs, row).map(|term| format!("term {term}")), node.down),
+        note: status_note(leads, current_term(logs, row).map(|term| format!("term {term}")), node.down),
         squares: match &node.log {
             Some(log) => (1..).zip(log).map(square).collect(),
             None => vec![Square::plain("?", "log unknown")],
@@ -86,7 +90,7 @@ fn of_server(logs: &Logs, row: usize) -> Row {
     }
 }
 
-fn of_acceptor(node: &Acceptor) -> Row {
+fn acceptor_row(node: &Acceptor) -> Row {
     let promise = match node.state.as_ref().map_or(Promised::Unknown, |state| state.promised) {
         Promised::Unknown => Square::plain("?", "promise unknown"),
         Promised::Nothing => Square::plain("–", "promised nothing"),
@@ -101,6 +105,12 @@ fn of_acceptor(node: &Acceptor) -> Row {
             Square { colour, ..Square::plain(&text, format!("accepted {text}")) }
         }
     };
-    let (name, down, squares) = (node.name.clone(), node.down, vec![promise, proposal]);
-    Row { name, leads: false, down, note: note(false, None, down), squares, has_room: false }
+    Row {
+        name: node.name.clone(),
+        leads: false,
+        down: node.down,
+        note: status_note(false, None, node.down),
+        squares: vec![promise, proposal],
+        has_room: false,
+    }
 }

@@ -1,4 +1,5 @@
-//! The edits that the board offers for the selected node or cell.
+//! Lists the edit buttons for the selected node or cell of the board, the grid in which the user edits Raft logs or
+//! Paxos acceptors.
 
 use super::edit::{Edit, Spot, VALUES, proposals};
 use super::words;
@@ -12,23 +13,27 @@ pub struct Group {
     pub choices: Vec<Choice>,
 }
 
-/// A button.
+/// A button that applies an edit.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Choice {
     pub label: String,
-    /// Whether the position has what it sets, or `None` if it only acts.
+    /// Whether this toggle button is on, or `None` for a one-off action such as removing an entry.
     pub is_set: Option<bool>,
     pub edit: Edit,
 }
 
-/// The numbers up to this one are offered without gaps.
-const ALL_UP_TO: u32 = 9;
+/// Up to this value, terms and rounds are offered even if the position skips them.
+const MAX_CONSECUTIVE_NUMBER: u32 = 9;
 
-/// Returns the buttons for a spot.
+/// The columns of an acceptor's row.
+pub(super) const PROMISE_COLUMN: usize = 0;
+const PROPOSAL_COLUMN: usize = 1;
+
+/// Returns the buttons for the node or cell at `spot`.
 pub fn choices(position: &Position, spot: Spot) -> Vec<Group> {
     let mut groups = match position {
-        Position::Raft(logs) => of_logs(logs, spot),
-        Position::Paxos(acceptors) => of_acceptors(acceptors, spot),
+        Position::Raft(logs) => raft_groups(logs, spot),
+        Position::Paxos(acceptors) => paxos_groups(acceptors, spot),
         Position::Broadcast(_) => Vec::new(),
     };
     if spot.column.is_none() && position.names().len() > 1 {
@@ -41,7 +46,7 @@ fn group(label: &'static str, choices: impl IntoIterator<Item = Choice>) -> Grou
     Group { label, choices: choices.into_iter().collect() }
 }
 
-fn setting(label: impl ToString, is_set: bool, edit: Edit) -> Choice {
+fn toggle(label: impl ToString, is_set: bool, edit: Edit) -> Choice {
     Choice { label: label.to_string(), is_set: Some(is_set), edit }
 }
 
@@ -49,12 +54,13 @@ fn action(label: &str, edit: Edit) -> Choice {
     Choice { label: label.to_owned(), is_set: None, edit }
 }
 
-/// Returns the numbers on offer: the small ones, those in use, the next higher one, and the neighbours of the present one.
-fn offered(used: impl Iterator<Item = u32>, present: Option<u32>) -> BTreeSet<u32> {
+/// Returns the terms or rounds to offer: those in use, the next higher one, the small numbers below it, and the
+/// neighbours of the `current` one.
+fn offered_numbers(used: impl Iterator<Item = u32>, current: Option<u32>) -> BTreeSet<u32> {
     let mut numbers: BTreeSet<u32> = used.collect();
     let next = numbers.last().map_or(1, |last| last.saturating_add(1));
-    numbers.extend((1..=next.min(ALL_UP_TO)).chain([next]));
-    numbers.extend(present.into_iter().flat_map(|present| [present.saturating_sub(1), present.saturating_add(1)]));
+    numbers.extend((1..=next.min(MAX_CONSECUTIVE_NUMBER)).chain([next]));
+    numbers.extend(current.into_iter().flat_map(|current| [current.saturating_sub(1), current.saturating_add(1)]));
     numbers.remove(&0);
     numbers
 }
@@ -64,83 +70,103 @@ pub(super) fn current_term(logs: &Logs, row: usize) -> Option<Term> {
     logs.nodes[row].term.or(logs.leader.filter(|leader| leader.node == row).and_then(|leader| leader.term))
 }
 
-fn of_logs(logs: &Logs, Spot { row, column }: Spot) -> Vec<Group> {
-    let terms = |present: Option<Term>, edit: fn(Term) -> Edit| {
-        let entries = logs.nodes.iter().flat_map(|node| node.log.iter().flatten().flatten()).map(|entry| entry.term);
-        let used = entries.chain((0..logs.nodes.len()).filter_map(|row| current_term(logs, row)));
-        let terms = offered(used.map(u32::from), present.map(u32::from)).into_iter().flat_map(Term::try_from);
-        terms.filter(|term| *term <= MAX_TERM).map(move |term| setting(term, present == Some(term), edit(term)))
-    };
+/// Returns one button for each term on offer. `edit` builds the edit that sets a term.
+fn term_choices(logs: &Logs, current: Option<Term>, edit: fn(Term) -> Edit) -> Vec<Choice> {
+    let entries = logs.nodes.iter().flat_map(|node| node.log.iter().flatten().flatten());
+    let node_terms = (0..logs.nodes.len()).filter_map(|row| current_term(logs, row));
+    let used = entries.map(|entry| entry.term).chain(node_terms);
+    let numbers = offered_numbers(used.map(u32::from), current.map(u32::from));
+    let terms = numbers.into_iter().flat_map(Term::try_from).filter(|term| *term <= MAX_TERM);
+    terms.map(|term| toggle(term, current == Some(term), edit(term))).collect()
+}
+
+fn raft_groups(logs: &Logs, Spot { row, column }: Spot) -> Vec<Group> {
+    match column {
+        None => server_groups(logs, row),
+        Some(column) => entry_groups(logs, row, column),
+    }
+}
+
+fn server_groups(logs: &Logs, row: usize) -> Vec<Group> {
     let node = &logs.nodes[row];
-    let unknown = setting(words::UNKNOWN, node.log.is_none(), Edit::ToggleUnknown);
-    let Some(column) = column else {
-        let (term, leads) = (current_term(logs, row), logs.leader.is_some_and(|leader| leader.node == row));
-        let any = setting("?", term.is_none(), Edit::CurrentTerm(None));
-        let states = [
-            setting(words::LEADER, leads, Edit::ToggleLeader),
-            setting(words::DOWN, node.down, Edit::ToggleDown),
-            unknown,
-        ];
-        let terms = terms(term, |term| Edit::CurrentTerm(Some(term)));
-        return vec![group("", states), group(words::CURRENT_TERM, [any].into_iter().chain(terms))];
-    };
+    let is_leader = logs.leader.is_some_and(|leader| leader.node == row);
+    let states = [
+        toggle(words::LEADER, is_leader, Edit::ToggleLeader),
+        toggle(words::DOWN, node.down, Edit::ToggleDown),
+        toggle(words::UNKNOWN, node.log.is_none(), Edit::ToggleUnknown),
+    ];
+    let term = current_term(logs, row);
+    let mut terms = vec![toggle("?", term.is_none(), Edit::CurrentTerm(None))];
+    terms.extend(term_choices(logs, term, |term| Edit::CurrentTerm(Some(term))));
+    vec![group("", states), group(words::CURRENT_TERM, terms)]
+}
+
+fn entry_groups(logs: &Logs, row: usize, column: usize) -> Vec<Group> {
+    let node = &logs.nodes[row];
     let log = node.log.as_deref().unwrap_or_default();
     let term = log.get(column).and_then(Option::as_ref).map(|entry| entry.term);
-    let others = [
-        (column + 1 < log.len()).then(|| setting(words::HOLE, term.is_none(), Edit::Hole)),
-        (column < log.len()).then(|| action(words::REMOVE, Edit::RemoveEntry)),
-        log.is_empty().then_some(unknown),
-    ];
-    vec![group(words::TERM, terms(term, Edit::Term)), group("", others.into_iter().flatten())]
+    let mut other_choices = Vec::new();
+    if column + 1 < log.len() {
+        other_choices.push(toggle(words::HOLE, term.is_none(), Edit::Hole));
+    }
+    if column < log.len() {
+        other_choices.push(action(words::REMOVE, Edit::RemoveEntry));
+    }
+    if log.is_empty() {
+        other_choices.push(toggle(words::UNKNOWN, node.log.is_none(), Edit::ToggleUnknown));
+    }
+    vec![group(words::TERM, term_choices(logs, term, Edit::Term)), group("", other_choices)]
 }
 
 /// Returns the ballot of a row's promise or proposal.
 pub(super) fn ballot_at(acceptors: &Acceptors, row: usize, column: usize) -> Option<Ballot> {
     let state = acceptors.nodes[row].state.as_ref()?;
     match (column, state.promised) {
-        (0, Promised::Ballot(ballot)) => Some(ballot),
-        (0, _) => None,
+        (PROMISE_COLUMN, Promised::Ballot(ballot)) => Some(ballot),
+        (PROMISE_COLUMN, _) => None,
         _ => state.accepted.as_ref().map(|proposal| proposal.ballot),
     }
 }
 
 fn ballots(acceptors: &Acceptors) -> impl Iterator<Item = Ballot> {
-    (0..acceptors.nodes.len()).flat_map(move |row| (0..2).filter_map(move |column| ballot_at(acceptors, row, column)))
+    let ballots_in_row = move |row| [PROMISE_COLUMN, PROPOSAL_COLUMN].map(|column| ballot_at(acceptors, row, column));
+    (0..acceptors.nodes.len()).flat_map(ballots_in_row).flatten()
 }
 
-/// Returns a ballot of this round, in the form that the others have.
+/// Returns a ballot for `round`. Copies the proposer, if any, from an existing ballot, preferably of the same round.
 pub(super) fn ballot_of_round(acceptors: &Acceptors, round: u32) -> Ballot {
-    let model = ballots(acceptors).max_by_key(|ballot| ballot.round == round);
-    Ballot { round, proposer: model.and_then(|model| model.proposer) }
+    let template = ballots(acceptors).max_by_key(|ballot| ballot.round == round);
+    Ballot { round, proposer: template.and_then(|template| template.proposer) }
 }
 
-fn of_acceptors(acceptors: &Acceptors, Spot { row, column }: Spot) -> Vec<Group> {
+fn paxos_groups(acceptors: &Acceptors, Spot { row, column }: Spot) -> Vec<Group> {
     let node = &acceptors.nodes[row];
     let Some(column) = column else {
-        let unknown = setting(words::UNKNOWN, node.state.is_none(), Edit::ToggleUnknown);
-        return vec![group("", [setting(words::DOWN, node.down, Edit::ToggleDown), unknown])];
+        let unknown = toggle(words::UNKNOWN, node.state.is_none(), Edit::ToggleUnknown);
+        return vec![group("", [toggle(words::DOWN, node.down, Edit::ToggleDown), unknown])];
     };
-    let present = ballot_at(acceptors, row, column);
-    let rounds = offered(ballots(acceptors).map(|ballot| ballot.round), present.map(|ballot| ballot.round));
-    let all: BTreeSet<Ballot> =
+    let current = ballot_at(acceptors, row, column);
+    let rounds = offered_numbers(ballots(acceptors).map(|ballot| ballot.round), current.map(|ballot| ballot.round));
+    let offered: BTreeSet<Ballot> =
         rounds.into_iter().map(|round| ballot_of_round(acceptors, round)).chain(ballots(acceptors)).collect();
-    let each = |edit: fn(Ballot) -> Edit| all.iter().map(move |own| setting(own, present == Some(*own), edit(*own)));
-    if column == 0 {
+    let ballot_choices = |edit: fn(Ballot) -> Edit| {
+        offered.iter().map(move |ballot| toggle(ballot, current == Some(*ballot), edit(*ballot)))
+    };
+    if column == PROMISE_COLUMN {
         let promised = node.state.as_ref().map(|state| state.promised);
-        let others = [("?", Promised::Unknown), (words::NOTHING, Promised::Nothing)]
-            .map(|(label, own)| setting(label, promised == Some(own), Edit::Promise(own)));
-        return vec![group(
-            words::PROMISED,
-            others.into_iter().chain(each(|own| Edit::Promise(Promised::Ballot(own)))),
-        )];
+        let without_ballot = [("?", Promised::Unknown), (words::NOTHING, Promised::Nothing)]
+            .map(|(label, promise)| toggle(label, promised == Some(promise), Edit::Promise(promise)));
+        let with_ballot = ballot_choices(|ballot| Edit::Promise(Promised::Ballot(ballot)));
+        return vec![group(words::PROMISED, without_ballot.into_iter().chain(with_ballot))];
     }
-    let nothing = setting(words::NOTHING, node.state.is_some() && present.is_none(), Edit::Accept(None));
-    let mut groups = vec![group(words::ACCEPTED, [nothing].into_iter().chain(each(|own| Edit::Accept(Some(own)))))];
-    if let Some(own) = node.state.as_ref().and_then(|state| state.accepted.as_ref()) {
-        let typed: BTreeSet<&str> =
-            proposals(acceptors).map(|it| &*it.value).filter(|it| !VALUES.contains(it)).collect();
-        let value = |value: &str| setting(value, own.value == value, Edit::Value(value.to_owned()));
-        groups.push(group(words::VALUE, typed.into_iter().chain(VALUES).map(value)));
+    let nothing = toggle(words::NOTHING, node.state.is_some() && current.is_none(), Edit::Accept(None));
+    let with_ballot = ballot_choices(|ballot| Edit::Accept(Some(ballot)));
+    let mut groups = vec![group(words::ACCEPTED, [nothing].into_iter().chain(with_ballot))];
+    if let Some(accepted) = node.state.as_ref().and_then(|state| state.accepted.as_ref()) {
+        let custom_values: BTreeSet<&str> =
+            proposals(acceptors).map(|proposal| &*proposal.value).filter(|value| !VALUES.contains(value)).collect();
+        let value_choice = |value: &str| toggle(value, accepted.value == value, Edit::Value(value.to_owned()));
+        groups.push(group(words::VALUE, custom_values.into_iter().chain(VALUES).map(value_choice)));
     }
     groups
 }

@@ -1,18 +1,20 @@
-//! The changes that the board can make to a position.
+//! Applies edits to a position: Raft logs or Paxos acceptor states that the user has entered. The edits come from the
+//! board, a grid with one row per node.
 
 use super::words;
 use consensus_position::internal::{
     Acceptor, AcceptorState, Acceptors, Ballot, Entry, Leader, Logs, Position, Promised, Proposal, Server, Term,
 };
 
-/// A node, or a cell in its row. The column after a log's last entry is the place for a new one.
+/// A selected cell, or a whole node if `column` is `None`. The column after a log's last entry is the slot for a new
+/// entry.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Spot {
     pub row: usize,
     pub column: Option<usize>,
 }
 
-/// A change at a [`Spot`]. One that does not apply there changes nothing.
+/// A change at a [`Spot`]. An edit that does not apply to the spot has no effect.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Edit {
     /// Adds a row at the end.
@@ -26,7 +28,9 @@ pub enum Edit {
     CurrentTerm(Option<Term>),
     /// Adds an entry with the term of the last one.
     Append,
+    /// Sets the term of the selected entry.
     Term(Term),
+    /// Replaces the selected entry with a gap in the log.
     Hole,
     RemoveEntry,
     Promise(Promised),
@@ -38,7 +42,7 @@ pub enum Edit {
 pub(super) const VALUES: [&str; 4] = ["red", "blue", "green", "orange"];
 
 impl Edit {
-    /// Returns the changed position. An error is one sentence.
+    /// Returns the edited position, or a one-sentence error if it would be invalid.
     pub fn apply(&self, position: &Position, spot: Spot) -> Result<Position, String> {
         let mut changed = position.clone();
         match &mut changed {
@@ -46,13 +50,13 @@ impl Edit {
             Position::Paxos(acceptors) => self.change_acceptors(acceptors, spot),
             Position::Broadcast(_) => {}
         }
-        // The reader knows the limits.
+        // Print and reparse the result, because the parser enforces the size limits.
         Position::read(&changed.to_string()).map_err(|mistake| mistake.message)
     }
 
     fn change_logs(&self, logs: &mut Logs, Spot { row, column }: Spot) -> Result<(), String> {
         let empty = |name| Server { name, log: Some(Vec::new()), ..Server::default() };
-        let leader = logs.leader.filter(|leader| leader.node == row);
+        let is_leader = logs.leader.is_some_and(|leader| leader.node == row);
         let node = &mut logs.nodes[row];
         match (self, column) {
             (Edit::AddNode, _) => {
@@ -61,24 +65,28 @@ impl Edit {
             }
             (Edit::RemoveNode, _) => {
                 remove_row(&mut logs.nodes, row, |node| &mut node.name);
-                let moved = |leader: Leader| Leader { node: leader.node - usize::from(leader.node > row), ..leader };
-                logs.leader = logs.leader.filter(|leader| leader.node != row).map(moved);
+                logs.leader = match logs.leader {
+                    Some(leader) if leader.node == row => None,
+                    Some(leader) if leader.node > row => Some(Leader { node: leader.node - 1, ..leader }),
+                    unchanged => unchanged,
+                };
             }
             (Edit::Clear, _) => {
                 *logs = Logs { nodes: logs.nodes.drain(..).map(|node| empty(node.name)).collect(), ..Logs::default() };
             }
-            (Edit::ToggleUnknown, _) => node.log = node.log.is_none().then(Vec::new),
-            (Edit::ToggleDown, _) => node.down ^= true,
-            (Edit::ToggleLeader, _) => {
-                logs.leader = leader.is_none().then(|| Leader { node: row, term: node.term.take() });
-            }
-            (Edit::CurrentTerm(term), _) if leader.is_some() => {
-                (logs.leader, node.term) = (Some(Leader { node: row, term: *term }), None);
+            (Edit::ToggleUnknown, _) => node.log = if node.log.is_some() { None } else { Some(Vec::new()) },
+            (Edit::ToggleDown, _) => node.down = !node.down,
+            (Edit::ToggleLeader, _) if is_leader => logs.leader = None,
+            (Edit::ToggleLeader, _) => logs.leader = Some(Leader { node: row, term: node.term.take() }),
+            (Edit::CurrentTerm(term), _) if is_leader => {
+                logs.leader = Some(Leader { node: row, term: *term });
+                node.term = None;
             }
             (Edit::CurrentTerm(term), _) => node.term = *term,
             (Edit::Append, _) => {
                 let log = node.log.get_or_insert_default();
-                log.push(Some(Entry::of(log.iter().flatten().next_back().map_or(1, |entry| entry.term))));
+                let last_term = log.iter().flatten().next_back().map_or(1, |entry| entry.term);
+                log.push(Some(Entry::of(last_term)));
             }
             (Edit::Term(term), Some(column)) => {
                 let log = node.log.get_or_insert_default();
@@ -88,11 +96,13 @@ impl Edit {
                 }
             }
             (Edit::Hole, Some(column)) => {
-                node.log.as_mut().filter(|log| column + 1 < log.len()).ok_or(words::HOLE_AT_END)?[column] = None;
+                let log = node.log.as_mut().filter(|log| column + 1 < log.len()).ok_or(words::HOLE_AT_END)?;
+                log[column] = None;
             }
             (Edit::RemoveEntry, Some(column)) => {
                 if let Some(log) = node.log.as_mut().filter(|log| column < log.len()) {
                     log.remove(column);
+                    // A log cannot end in a hole.
                     log.truncate(log.iter().rposition(Option::is_some).map_or(0, |last| last + 1));
                 }
             }
@@ -105,7 +115,7 @@ impl Edit {
         const EMPTY: AcceptorState = AcceptorState::new(Promised::Nothing, None);
         let node = &mut acceptors.nodes[row];
         if let (Edit::Promise(_) | Edit::Accept(_) | Edit::Value(_), Some(state)) = (self, &mut node.state) {
-            // The typed messages do not lead to the edited state.
+            // The message history that the user typed no longer explains the edited state.
             state.history.clear();
         }
         match self {
@@ -114,15 +124,20 @@ impl Edit {
                 acceptors.nodes.push(Acceptor { name, state: Some(EMPTY), down: false });
             }
             Edit::RemoveNode => remove_row(&mut acceptors.nodes, row, |node| &mut node.name),
-            Edit::Clear => acceptors.nodes.iter_mut().for_each(|node| (node.state, node.down) = (Some(EMPTY), false)),
-            Edit::ToggleUnknown => node.state = node.state.is_none().then_some(EMPTY),
-            Edit::ToggleDown => node.down ^= true,
+            Edit::Clear => {
+                for node in &mut acceptors.nodes {
+                    node.state = Some(EMPTY);
+                    node.down = false;
+                }
+            }
+            Edit::ToggleUnknown => node.state = if node.state.is_some() { None } else { Some(EMPTY) },
+            Edit::ToggleDown => node.down = !node.down,
             Edit::Promise(promised) => node.state.get_or_insert(EMPTY).promised = *promised,
             Edit::Accept(ballot) => {
-                let own = node.state.as_ref().and_then(|state| state.accepted.clone());
-                // A ballot has one value, so the proposal of another acceptor is the best guess.
-                let model = proposals(acceptors).find(|other| Some(other.ballot) == *ballot).cloned().or(own);
-                let value = model.map_or_else(|| VALUES[0].to_owned(), |model| model.value);
+                let previous = node.state.as_ref().and_then(|state| state.accepted.clone());
+                // A ballot has only one value, so prefer the value that another acceptor has accepted in it.
+                let template = proposals(acceptors).find(|other| Some(other.ballot) == *ballot).cloned().or(previous);
+                let value = template.map_or_else(|| VALUES[0].to_owned(), |template| template.value);
                 let state = acceptors.nodes[row].state.get_or_insert(EMPTY);
                 state.accepted = ballot.map(|ballot| Proposal { ballot, value });
                 if let (Some(ballot), Promised::Nothing) = (ballot, state.promised) {
@@ -144,21 +159,21 @@ pub(super) fn proposals(acceptors: &Acceptors) -> impl Iterator<Item = &Proposal
     acceptors.nodes.iter().filter_map(|node| node.state.as_ref()?.accepted.as_ref())
 }
 
-/// Removes a row, unless it is the only one. Rows that have the names of a run's nodes keep that numbering.
+/// Removes a row, unless it is the only one. If the rows are named n0, n1, …, renumbers them to close the gap.
 fn remove_row<T>(rows: &mut Vec<T>, row: usize, name: fn(&mut T) -> &mut String) {
-    let is_numbered = rows.iter_mut().enumerate().all(|(place, own)| *name(own) == format!("n{place}"));
+    let is_numbered = rows.iter_mut().enumerate().all(|(index, node)| *name(node) == format!("n{index}"));
     if rows.len() > 1 {
         rows.remove(row);
     }
     if is_numbered {
-        rows.iter_mut().enumerate().for_each(|(place, own)| *name(own) = format!("n{place}"));
+        rows.iter_mut().enumerate().for_each(|(index, node)| *name(node) = format!("n{index}"));
     }
 }
 
-/// Returns a new name that continues the others: S4 after S3, and (d) after (c).
+/// Returns an unused name that continues the sequence: S4 after S3, and (d) after (c).
 fn next_name(names: Vec<&str>) -> String {
     let last = names.last().copied().unwrap_or_default();
-    let stem = last.trim_end_matches(|letter: char| letter.is_ascii_digit());
+    let stem = last.trim_end_matches(|character: char| character.is_ascii_digit());
     let by_number = last[stem.len()..].parse::<u16>().ok().map(|number| format!("{stem}{}", u32::from(number) + 1));
     let by_letter = match last.trim_matches(['(', ')']).as_bytes() {
         [letter @ (b'a'..=b'y' | b'A'..=b'Y')] => {

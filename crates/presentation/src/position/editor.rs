@@ -1,51 +1,55 @@
-//! What the visitor has typed for each kind of position, and the selection on the board. It keeps text and board in step.
+//! The state of the editor for positions: cluster states that the user enters, such as the Raft logs from an exam.
+//!
+//! A position can be edited as text or on the board, a grid with one row per node. The editor keeps the two in sync,
+//! and holds a separate draft for each kind of position.
 
 use super::board::{self, Row};
-use super::choices::{ballot_at, ballot_of_round};
+use super::choices::{PROMISE_COLUMN, ballot_at, ballot_of_round};
 use super::edit::{Edit, Spot};
 use super::examples::example;
 use consensus_position::internal::{Kind, Mistake, Position, Promised, Reading, Term};
 
-/// The kinds, in the order of the switch.
+/// The kinds of position, in the order in which the page lists them.
 pub const KINDS: [Kind; 3] = [Kind::Raft, Kind::Paxos, Kind::Broadcast];
 
-/// The text of one kind.
+/// The text entered for one kind of position, and the result of parsing it.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Draft {
     pub text: String,
-    /// The position of the last text without a mistake.
+    /// The last position that parsed successfully.
     pub position: Option<Position>,
-    /// What was assumed to read the text.
+    /// The assumptions that the parser made.
     pub assumptions: Vec<String>,
     pub mistake: Option<Mistake>,
-    /// The texts before the board's edits, since the visitor last typed.
-    earlier: Vec<String>,
+    /// The text before each edit on the board. Typing clears this stack.
+    undo_stack: Vec<String>,
 }
 
 impl Draft {
-    /// Returns the readings of an ambiguous text, or none for any other text.
+    /// Returns the possible interpretations of the text if it is ambiguous, and an empty slice otherwise.
     pub fn readings(&self) -> &[Reading] {
         self.mistake.as_ref().map_or(&[], |mistake| &mistake.readings)
     }
 
-    /// Returns the text before the word with the mistake, that word, and the rest.
+    /// Splits the text into the part before the parse error, the offending word, and the rest.
     pub fn around_mistake(&self) -> [&str; 3] {
         let Some(Mistake { line, column, .. }) = &self.mistake else { return [&self.text, "", ""] };
-        let start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
-        let letters = self.text[start..].chars().take_while(|letter| *letter != '\n').take(column.saturating_sub(1));
-        let (before, rest) = self.text.split_at(start + letters.map(char::len_utf8).sum::<usize>());
+        let line_start: usize = self.text.split_inclusive('\n').take(line.saturating_sub(1)).map(str::len).sum();
+        let line_prefix =
+            self.text[line_start..].chars().take_while(|character| *character != '\n').take(column.saturating_sub(1));
+        let (before, rest) = self.text.split_at(line_start + line_prefix.map(char::len_utf8).sum::<usize>());
         let (word, after) = rest.split_at(rest.find(char::is_whitespace).unwrap_or(rest.len()));
         [before, word, after]
     }
 }
 
-/// The state of the screen.
+/// The drafts, the active kind of position and the selection on the board.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Editor {
     drafts: [Draft; 3],
     kind: Kind,
-    spot: Option<Spot>,
-    /// Why the last edit was not made.
+    selection: Option<Spot>,
+    /// Why the last edit was rejected.
     refusal: Option<String>,
     /// Whether the last key typed a term.
     has_typed_term: bool,
@@ -60,10 +64,10 @@ impl Default for Editor {
                 text,
                 assumptions: Vec::new(),
                 mistake: None,
-                earlier: Vec::new(),
+                undo_stack: Vec::new(),
             }
         };
-        Editor { drafts: KINDS.map(draft), kind: Kind::Raft, spot: None, refusal: None, has_typed_term: false }
+        Editor { drafts: KINDS.map(draft), kind: Kind::Raft, selection: None, refusal: None, has_typed_term: false }
     }
 }
 
@@ -80,20 +84,24 @@ impl Editor {
         &mut self.drafts[self.kind as usize]
     }
 
+    /// Returns the selected node or cell.
     pub fn spot(&self) -> Option<Spot> {
-        self.spot
+        self.selection
     }
 
+    /// Returns why the last edit was rejected, if it was.
     pub fn refusal(&self) -> Option<&str> {
         self.refusal.as_deref()
     }
 
-    /// Returns the position, unless the text has a mistake.
+    /// Returns the position, or `None` if the text does not parse.
     pub fn current(&self) -> Option<&Position> {
-        self.draft().position.as_ref().filter(|_| self.draft().mistake.is_none())
+        let draft = self.draft();
+        if draft.mistake.is_some() { None } else { draft.position.as_ref() }
     }
 
-    /// Returns the text for the address. It names its kind if it would otherwise be read as another one.
+    /// Returns the text to put in the URL. Uses the standard notation, which names the kind, if the typed text alone
+    /// would parse differently.
     pub fn text_for_address(&self) -> String {
         match self.current() {
             Some(position) if Position::read(&self.draft().text).ok().as_ref() != Some(position) => {
@@ -103,13 +111,15 @@ impl Editor {
         }
     }
 
-    /// Shows the text of an address. The other kinds keep their texts.
+    /// Loads a text from a URL. The drafts of the other kinds are kept.
     pub fn open(&mut self, text: &str) {
         if text != self.text_for_address() {
-            let named = || KINDS.into_iter().find(|kind| example(*kind).lines().next() == text.lines().next());
-            self.switch(Position::read(text).map(|it| it.kind()).ok().or_else(named).unwrap_or(Kind::Raft));
+            // The first line of each example is the name of its kind.
+            let kind_in_header = || KINDS.into_iter().find(|kind| example(*kind).lines().next() == text.lines().next());
+            let parsed_kind = Position::read(text).ok().map(|position| position.kind());
+            self.switch(parsed_kind.or_else(kind_in_header).unwrap_or(Kind::Raft));
             self.draft_mut().position = None;
-            self.read(text.to_owned(), None);
+            self.parse(text.to_owned(), None);
         }
         self.select(None);
     }
@@ -119,78 +129,84 @@ impl Editor {
         self.select(None);
     }
 
-    /// Takes the text as it is typed. A text of another kind switches to that kind.
+    /// Replaces the text with what the user has typed. If it describes another kind of position, switches to that kind.
     pub fn type_text(&mut self, text: String) {
-        self.read(text, Some(self.kind));
+        self.parse(text, Some(self.kind));
     }
 
-    fn read(&mut self, text: String, expected: Option<Kind>) {
+    fn parse(&mut self, text: String, expected: Option<Kind>) {
         let (position, assumptions, mistake) = match Reading::of(&text, expected) {
             Ok(reading) => (Some(reading.position), reading.assumptions, None),
             Err(mistake) => (self.draft_mut().position.take(), Vec::new(), Some(mistake)),
         };
         self.switch(position.as_ref().map_or(self.kind, Position::kind));
-        *self.draft_mut() = Draft { text, position, assumptions, mistake, earlier: Vec::new() };
+        *self.draft_mut() = Draft { text, position, assumptions, mistake, undo_stack: Vec::new() };
     }
 
     /// Replaces an ambiguous text by the standard notation of one of its readings. Undo restores the text.
     pub fn choose_reading(&mut self, reading: &Reading) {
         let ambiguous = self.draft().text.clone();
         self.type_text(reading.position.to_string());
-        self.draft_mut().earlier.push(ambiguous);
+        self.draft_mut().undo_stack.push(ambiguous);
     }
 
-    /// Selects the spot of the board that is nearest to `spot`, or none.
+    /// Selects `spot`, clamped to the board. `None` clears the selection.
     pub fn select(&mut self, spot: Option<Spot>) {
         let rows = self.current().map(board::rows).unwrap_or_default();
         self.refusal = None;
-        self.spot = spot.filter(|_| !rows.is_empty()).map(|spot| {
+        self.selection = None;
+        if let Some(spot) = spot
+            && !rows.is_empty()
+        {
             let row = spot.row.min(rows.len() - 1);
             let Row { squares, has_room, .. } = &rows[row];
-            Spot { row, column: spot.column.map(|column| column.min(squares.len() + usize::from(*has_room) - 1)) }
-        });
+            let column_count = squares.len() + usize::from(*has_room);
+            self.selection = Some(Spot { row, column: spot.column.map(|column| column.min(column_count - 1)) });
+        }
     }
 
-    /// Changes the position at the selected spot, and writes its text. A text with a mistake stays as it is.
+    /// Applies `edit` at the selection, and regenerates the text. Does nothing while the text has a parse error.
     pub fn edit(&mut self, edit: &Edit) {
         let Some(position) = self.current() else { return };
-        match edit.apply(position, self.spot.unwrap_or(Spot { row: 0, column: None })) {
+        match edit.apply(position, self.selection.unwrap_or(Spot { row: 0, column: None })) {
             Ok(changed) if changed == *position => {}
             Ok(changed) => {
                 let draft = self.draft_mut();
-                draft.earlier.push(std::mem::replace(&mut draft.text, changed.to_string()));
+                draft.undo_stack.push(std::mem::replace(&mut draft.text, changed.to_string()));
                 draft.position = Some(changed);
                 draft.assumptions.clear();
                 self.select(match edit {
+                    // `select` clamps this to the last row, which is the new one.
                     Edit::AddNode => Some(Spot { row: usize::MAX, column: Some(0) }),
                     Edit::Clear => Some(Spot { row: 0, column: Some(0) }),
-                    _ => self.spot,
+                    _ => self.selection,
                 });
             }
-            Err(sentence) => self.refusal = Some(sentence),
+            Err(message) => self.refusal = Some(message),
         }
     }
 
     pub fn can_undo(&self) -> bool {
-        !self.draft().earlier.is_empty()
+        !self.draft().undo_stack.is_empty()
     }
 
-    /// Takes back the board's last edit.
+    /// Reverts the last edit on the board.
     pub fn undo(&mut self) {
-        let mut earlier = std::mem::take(&mut self.draft_mut().earlier);
-        if let Some(text) = earlier.pop() {
+        let mut undo_stack = std::mem::take(&mut self.draft_mut().undo_stack);
+        if let Some(text) = undo_stack.pop() {
             self.type_text(text);
-            self.draft_mut().earlier = earlier;
+            self.draft_mut().undo_stack = undo_stack;
         }
     }
 
-    /// Reacts to a key on the board, named as a browser names it. Returns whether the key has a meaning there.
+    /// Handles a key press on the board. `key` is a `KeyboardEvent.key` value. Returns whether the key was handled.
     pub fn press(&mut self, key: &str) -> bool {
-        let Some(Spot { row, column }) = self.spot else { return false };
+        let Some(Spot { row, column }) = self.selection else { return false };
         let follows_term = std::mem::take(&mut self.has_typed_term);
         let left = Spot { row, column: column.and_then(|column| column.checked_sub(1)) };
         let right = Spot { row, column: Some(column.map_or(0, |column| column + 1)) };
-        let (is_log, number) = (self.kind == Kind::Raft, self.number());
+        let is_log = self.kind == Kind::Raft;
+        let number = self.selected_number();
         match (key, column) {
             ("ArrowUp", _) => self.select(Some(Spot { row: row.saturating_sub(1), column })),
             ("ArrowDown", _) => self.select(Some(Spot { row: row + 1, column })),
@@ -198,12 +214,16 @@ impl Editor {
             ("ArrowRight", _) => self.select(Some(right)),
             ("?", _) => self.edit(&Edit::ToggleUnknown),
             (_, None) => return false,
-            // People type a log with spaces, and a space would press the button that adds an entry.
+            // Ignore separators between terms. A space would otherwise activate the button that adds an entry.
             (" " | ",", _) if follows_term => {}
             ("+", _) => self.set_number(number.map_or(1, |number| number.saturating_add(1))),
-            ("-", _) => number.into_iter().filter(|number| *number > 1).for_each(|number| self.set_number(number - 1)),
+            ("-", _) => {
+                if let Some(number @ 2..) = number {
+                    self.set_number(number - 1);
+                }
+            }
             ("_", _) => self.edit(&Edit::Hole),
-            ("Backspace" | "Delete", Some(0)) if !is_log => self.edit(&Edit::Promise(Promised::Nothing)),
+            ("Backspace" | "Delete", Some(PROMISE_COLUMN)) if !is_log => self.edit(&Edit::Promise(Promised::Nothing)),
             ("Backspace" | "Delete", _) if !is_log => self.edit(&Edit::Accept(None)),
             ("Backspace", Some(1..)) if self.is_past_log() => {
                 self.select(Some(left));
@@ -222,14 +242,15 @@ impl Editor {
         true
     }
 
+    /// Returns whether the empty slot after a log's last entry is selected.
     fn is_past_log(&self) -> bool {
-        let (Some(position), Some(Spot { row, column })) = (self.current(), self.spot) else { return false };
+        let (Some(position), Some(Spot { row, column })) = (self.current(), self.selection) else { return false };
         column == Some(board::rows(position)[row].squares.len())
     }
 
     /// Returns the term or the round in the selected cell.
-    fn number(&self) -> Option<u32> {
-        let (row, column) = (self.spot?.row, self.spot?.column?);
+    fn selected_number(&self) -> Option<u32> {
+        let (row, column) = (self.selection?.row, self.selection?.column?);
         match self.current()? {
             Position::Raft(logs) => Some(logs.nodes[row].log.as_ref()?.get(column)?.as_ref()?.term.into()),
             Position::Paxos(acceptors) => Some(ballot_at(acceptors, row, column)?.round),
@@ -238,9 +259,11 @@ impl Editor {
     }
 
     fn set_number(&mut self, number: u32) {
-        let edit = match (self.current(), self.spot.and_then(|spot| spot.column)) {
-            (Some(Position::Paxos(all)), Some(0)) => Edit::Promise(Promised::Ballot(ballot_of_round(all, number))),
-            (Some(Position::Paxos(all)), _) => Edit::Accept(Some(ballot_of_round(all, number))),
+        let edit = match (self.current(), self.selection.and_then(|selection| selection.column)) {
+            (Some(Position::Paxos(acceptors)), Some(PROMISE_COLUMN)) => {
+                Edit::Promise(Promised::Ballot(ballot_of_round(acceptors, number)))
+            }
+            (Some(Position::Paxos(acceptors)), _) => Edit::Accept(Some(ballot_of_round(acceptors, number))),
             _ => Edit::Term(number.try_into().unwrap_or(Term::MAX)),
         };
         self.edit(&edit);

@@ -1,8 +1,8 @@
-//! The position with which each kind opens.
+//! The examples that the position editor starts with. A position is a cluster state that the user types.
 
 use consensus_position::internal::Kind;
 
-/// Returns the text of the example.
+/// Returns the initial text for a kind of position.
 pub const fn example(kind: Kind) -> &'static str {
     match kind {
         Kind::Raft => "raft\nn0: 1 1 2 3\nn1: 1 1 2\nn2: 1 1\nn3: 1 1 2 2 2\nn4: 1",

@@ -1,4 +1,5 @@
-//! Positions on the page and on paper. The crate `consensus-position` reads and answers them.
+//! The editor, figures and reports for positions. A position is a cluster state that the user types, such as the Raft
+//! logs from an exam. The crate `consensus-position` parses it and decides whether it can occur.
 
 pub mod address;
 pub mod board;

@@ -1,4 +1,5 @@
-//! The words of the screen of positions. The answer brings its own sentences.
+//! UI text for the Positions screen, where the user enters a cluster state as text or on a grid (the board) and learns
+//! whether it can occur. The text of the answer comes from `consensus-position`.
 
 use consensus_position::internal::{Kind, Mistake};
 
@@ -11,6 +12,7 @@ pub const CHECK_QUESTION: &str = "Check an exam question";
 pub const ABOUT_ACCEPTORS: &str = "Type promises and proposals. Can they occur, and is a value chosen?";
 pub const ABOUT_DIAGRAM: &str = "Type who sends and delivers what. Is it FIFO, causal, totally ordered?";
 
+// The text field and the answer.
 pub const KINDS: &str = "Kind of position";
 pub const ORIGIN: &str = "from a slide or an exam";
 pub const NOTATION: &str = "Notation";
@@ -25,6 +27,7 @@ pub const CLOCKS: &str = "Show vector clocks";
 pub const OPENS_RUN: &str = "Open the run that shows it";
 pub const PLAY_ON: &str = "Play on from here";
 
+// The board, its edit buttons and its legend.
 pub const BOARD: &str = "The position";
 pub const CHOICES: &str = "Change the selection";
 pub const ADD_NODE: &str = "Add a node";
@@ -49,6 +52,7 @@ pub const AT_RISK: &str = "can still be lost";
 pub const LOOK_AT_FAULT: &str = "Exclamation mark";
 pub const LOOK_AT_RISK: &str = "Dashed";
 
+// Presenting and printing a position as a question.
 pub const ASK: &str = "Ask my students";
 pub const ASK_LINK: &str = "The link shows the question, and a button that reveals the answer.";
 pub const ASK_HERE: &str = "Ask on this screen";
@@ -58,7 +62,7 @@ pub const PRINT: &str = "Print";
 pub const PRINT_ANSWER: &str = "With the answer on a page of its own";
 pub const FIGURE_OF_ANSWER: &str = "The position with its answer";
 
-/// Returns the name of a kind in the switch.
+/// Returns the display name of a kind of position.
 pub const fn kind(kind: Kind) -> &'static str {
     match kind {
         Kind::Raft => "Raft logs",
@@ -67,12 +71,12 @@ pub const fn kind(kind: Kind) -> &'static str {
     }
 }
 
-/// Returns the label of the text.
+/// Returns the label of the text field.
 pub fn text_label(kind: Kind) -> &'static str {
     if kind == Kind::Broadcast { "Type the events of each node" } else { "Or type it" }
 }
 
-/// Says how the board is edited.
+/// Returns the instructions for editing the board.
 pub fn hint(kind: Kind) -> &'static str {
     match kind {
         Kind::Raft => "Select an entry or a node to change it. Arrow keys move, and digits type terms.",
@@ -81,7 +85,7 @@ pub fn hint(kind: Kind) -> &'static str {
     }
 }
 
-/// Returns a mistake with its line.
+/// Formats a parse error with its line number.
 pub fn mistake(mistake: &Mistake) -> String {
     format!("Line {}: {}", mistake.line, mistake.message)
 }

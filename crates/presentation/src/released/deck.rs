@@ -1,26 +1,28 @@
-//! A deck on the page: its runs, and the slide that is shown.
+//! The public `deck` module. It re-exports the current slide deck code, and keeps two types from an earlier release, in
+//! which every slide showed a simulated run.
 
 pub use crate::teaching::deck::*;
 
 use consensus_engine::learning::deck::Run;
 use std::rc::Rc;
 
-/// A deck whose files are loaded.
+/// A slide deck whose files have been loaded.
 #[derive(Debug, PartialEq, Eq)]
 pub struct Slides {
     pub title: String,
-    /// At least one run.
+    /// The run of each slide. Never empty.
     pub runs: Vec<Run>,
-    /// The address of the collection. It is empty for a file that the visitor has opened.
+    /// The URL of the deck's file, or empty if the user opened a local file.
     pub source: String,
 }
 
-/// The slide that is shown.
+/// The current slide of a deck.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Place {
     pub slides: Rc<Slides>,
-    /// Its number, from 0.
+    /// The zero-based index of the slide.
     pub slide: usize,
+    /// The point at which the slide opens, such as its beginning.
     pub entry: Entry,
 }
 

@@ -1,4 +1,3 @@
-//! The types of earlier releases that the core has outgrown, with the conversions to them. Each is re-exported at its
-//! released path.
+//! Types that are kept only for compatibility with earlier releases. Each is re-exported at its original path.
 
 pub mod deck;

@@ -1,4 +1,4 @@
-//! The scenarios that come with the playground: their pictures, and the moment at which each one opens.
+//! Support for the list of built-in scenarios: their thumbnails, the time at which each opens, and the UI text.
 
 pub use consensus_figures::thumbnail;
 pub use consensus_stage::moment;

@@ -1,12 +1,13 @@
-//! The words of the list of scenarios.
+//! UI text for the list of built-in scenarios.
 
 pub const TITLE: &str = "Scenarios";
 pub const NOTE: &str = "Each one opens shortly before the moment that matters.";
 pub const OPEN_FILE: &str = "Open a file";
+/// Labels the scenarios whose protocol is deliberately broken by omitting a rule.
 pub const BROKEN: &str = "Without one rule";
 pub const BACK: &str = "Back to the run";
 
-/// The button that lists all scenarios.
+/// Returns the label of the button that lists all scenarios.
 pub fn all(count: usize) -> String {
     format!("All {count}, by protocol")
 }

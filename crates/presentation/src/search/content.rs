@@ -1,4 +1,4 @@
-//! What goes into the index.
+//! Fills the search index with the playground's content: glossary terms, protocols, scenarios, lessons and the manual.
 
 use super::item::{Item, Kind, Target};
 use super::{Index, words};
@@ -27,29 +27,32 @@ impl Index {
         for entry in ENTRIES {
             let names: Vec<&str> = entry.other_names().chain([entry.term]).collect();
             let item = Item::new(Kind::Term, Target::Term(entry.id), entry.term, entry.meaning);
-            let item = item.within(if entry.further_reading().is_some() { words::NOT_SIMULATED } else { "" });
-            index.add(item.named(short(entry.term)).also_called(&names));
+            let item = item.with_context(if entry.further_reading().is_some() { words::NOT_SIMULATED } else { "" });
+            index.add(item.with_name(without_parenthetical(entry.term)).with_aliases(&names));
         }
         for kind in KINDS {
             let item = Item::new(Kind::Practice, Target::Practice(kind.id), kind.title, kind.about);
-            index.add(item.within(kind.topic).keywords(&format!("{} {}", kind.id, words::PRACTICE_KEYWORDS)));
+            let keywords = format!("{} {}", kind.id, words::PRACTICE_KEYWORDS);
+            index.add(item.with_context(kind.topic).with_keywords(&keywords));
         }
         for (label, about) in words::RUN_SETTINGS {
             let target = Target::Setting { protocol: None, label: (*label).to_owned() };
-            index.add(Item::new(Kind::Setting, target, label, about).within(setting_words::TITLE));
+            index.add(Item::new(Kind::Setting, target, label, about).with_context(setting_words::TITLE));
         }
         registry::ALL.iter().for_each(|protocol| index.add_protocol(protocol));
         library::all().chain(library::BUGS).for_each(|shipped| index.add_scenario(shipped));
         index
     }
 
+    /// Adds a protocol, its settings and each line of its pseudocode.
     fn add_protocol(&mut self, protocol: &'static AnyProtocol) {
         let (id, title) = (protocol.id, protocol.title);
-        self.add(Item::new(Kind::Protocol, Target::Protocol(id), title, protocol.about).keywords(id));
+        self.add(Item::new(Kind::Protocol, Target::Protocol(id), title, protocol.about).with_keywords(id));
         for setting in protocol.settings {
             let label = setting_words::label(setting.name);
             let target = Target::Setting { protocol: Some(id), label: label.clone() };
-            self.add(Item::new(Kind::Setting, target, &label, setting.about).named(setting.name).within(title));
+            let item = Item::new(Kind::Setting, target, &label, setting.about);
+            self.add(item.with_name(setting.name).with_context(title));
         }
         for (block, line) in protocol.pseudocode().into_iter().flat_map(|code| code.lines()) {
             let needs = match (block.part, line.switch) {
@@ -59,11 +62,11 @@ impl Index {
             let text = line.text.split_whitespace().collect::<Vec<_>>().join(" ");
             let item =
                 Item::new(Kind::Line, Target::Line { protocol: id, line: line.id(), needs }, block.heading, &text);
-            self.add(item.named("").keywords(block.heading).within(title));
+            self.add(item.without_name().with_keywords(block.heading).with_context(title));
         }
     }
 
-    /// Adds a scenario under its own title, and once more under each term that it shows.
+    /// Adds a scenario under its own title, and again under each glossary term that uses it as an example.
     fn add_scenario(&mut self, shipped: &library::Shipped) {
         let Ok(scenario) = shipped.scenario() else { return };
         let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
@@ -78,47 +81,55 @@ impl Index {
             let example = entry.example();
             if example.scenario == Some(shipped.stem) && example.tool.is_none() {
                 let item = item(Target::Example(entry.id), if example.note.is_empty() { &text } else { example.note });
-                self.add(item.named(short(entry.term)).within(&words::shows(entry.term)));
+                self.add(
+                    item.with_name(without_parenthetical(entry.term)).with_context(&words::example_of(entry.term)),
+                );
             }
         }
-        self.add(item(Target::Scenario(shipped.stem), &text).keywords(shipped.stem).within(scenario.protocol.title));
+        let item = item(Target::Scenario(shipped.stem), &text);
+        self.add(item.with_keywords(shipped.stem).with_context(scenario.protocol.title));
     }
 
-    /// Adds a lesson with its steps and with what it says to remember. The replies to its questions stay out.
+    /// Adds a lesson with its steps and takeaways. The feedback on its questions is not indexed.
     pub fn add_lesson(&mut self, lesson: &Lesson) {
         let item = |page, text: &str| {
             Item::new(Kind::Lesson, Target::Lesson { id: lesson.id.clone(), page }, &lesson.title, text)
         };
         let terms: Vec<&str> = lesson.remember.iter().map(|takeaway| takeaway.term.as_str()).collect();
-        self.add(item(0, &lesson.summary).also_called(&terms).keywords(&format!("{} {}", lesson.id, terms.join(" "))));
+        let keywords = format!("{} {}", lesson.id, terms.join(" "));
+        self.add(item(0, &lesson.summary).with_aliases(&terms).with_keywords(&keywords));
         for (page, step) in lesson.steps.iter().enumerate() {
             let exercise = match &step.exercise {
                 Exercise::Question(question) => question.ask.clone(),
                 Exercise::Tasks { tasks, .. } => tasks.iter().map(|task| format!("{}. ", task.text)).collect(),
                 Exercise::Read | Exercise::Challenges(_) => String::new(),
             };
-            self.add(item(page, format!("{} {exercise}", step.text).trim()).named("").within(&words::step(page)));
+            let text = format!("{} {exercise}", step.text);
+            self.add(item(page, text.trim()).without_name().with_context(&words::step(page)));
         }
         for takeaway in &lesson.remember {
             let item = item(pages(lesson) - 1, &format!("{}: {}", takeaway.term, takeaway.statement));
-            self.add(item.named("").keywords(&takeaway.term).within(crate::teaching::learning::words::REMEMBER));
+            let context = crate::teaching::learning::words::REMEMBER;
+            self.add(item.without_name().with_keywords(&takeaway.term).with_context(context));
         }
     }
 
-    /// Adds a challenge with its mission. Its hints and its variant stay out, because they give the solution away.
+    /// Adds a challenge with its mission. Its hints and protocol variant are omitted, as they reveal the solution.
     pub fn add_challenge(&mut self, Challenge { id, title, mission, scenario, .. }: &Challenge) {
         let item = Item::new(Kind::Challenge, Target::Challenge(id.clone()), title, mission);
-        self.add(item.within(scenario.protocol.title));
+        self.add(item.with_context(scenario.protocol.title));
     }
 
-    /// Adds a place or a feature of the page.
+    /// Adds a screen or a feature of the app, which the URL `address` opens.
     pub fn add_place(&mut self, title: &str, description: &str, keywords: &str, address: &str) {
-        self.add(Item::new(Kind::Place, Target::Address(address.to_owned()), title, description).keywords(keywords));
+        let item = Item::new(Kind::Place, Target::Address(address.to_owned()), title, description);
+        self.add(item.with_keywords(keywords));
     }
 
-    /// Adds an exercise of the workbench.
+    /// Adds a programming exercise.
     pub fn add_exercise(&mut self, title: &str, description: &str, keywords: &str, address: &str) {
-        self.add(Item::new(Kind::Exercise, Target::Address(address.to_owned()), title, description).keywords(keywords));
+        let item = Item::new(Kind::Exercise, Target::Address(address.to_owned()), title, description);
+        self.add(item.with_keywords(keywords));
     }
 
     /// Adds the manual: an array of sections, each with `page`, `heading`, `address` and `text`. A section with
@@ -130,13 +141,13 @@ impl Index {
             if !address.is_empty() {
                 let (title, context) = if heading.is_empty() || heading == page { (page, "") } else { (heading, page) };
                 let item = Item::new(Kind::Manual, Target::Address(address.to_owned()), title, field("text"));
-                self.add(Item { for_contributors: section["contributors"] == true, ..item.within(context) });
+                self.add(Item { for_contributors: section["contributors"] == true, ..item.with_context(context) });
             }
         }
     }
 }
 
-/// Returns a term without what follows it in brackets.
-fn short(term: &str) -> &str {
+/// Strips a trailing parenthetical from a glossary term.
+fn without_parenthetical(term: &str) -> &str {
     term.split_once(" (").map_or(term, |(term, _)| term)
 }

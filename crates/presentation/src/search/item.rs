@@ -1,12 +1,14 @@
-//! What can be found, and what a hit opens.
+//! The entries of the search index, their ranking by kind, and the targets that search results open.
 
 use super::tokens;
 
-/// A kind of hit.
+/// The category of a search result.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Kind {
+    /// A screen or a feature of the app.
     Place,
+    /// A glossary term.
     Term,
     Lesson,
     Protocol,
@@ -16,11 +18,12 @@ pub enum Kind {
     Challenge,
     Exercise,
     Manual,
+    /// A line of pseudocode.
     Line,
 }
 
 impl Kind {
-    /// Returns what a hit of this kind adds to its score. Of two equal matches, the more general one comes first.
+    /// Returns the score bonus for this kind, which ranks the more general of two equal matches first.
     pub(super) fn bonus(self) -> u32 {
         match self {
             Kind::Place => 400,
@@ -39,11 +42,11 @@ impl Kind {
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Target {
-    /// The address of a place, an exercise or a section of the manual, as it was added.
+    /// The URL of a screen, an exercise or a section of the manual.
     Address(String),
     /// The id of an entry of the glossary.
     Term(&'static str),
-    /// A lesson at a page, from 0.
+    /// A lesson and the zero-based index of one of its pages.
     Lesson { id: String, page: usize },
     /// The id of a protocol.
     Protocol(&'static str),
@@ -51,85 +54,112 @@ pub enum Target {
     Practice(&'static str),
     /// The name of a shipped scenario.
     Scenario(&'static str),
-    /// The id of an entry of the glossary, for the run that shows its term.
+    /// The id of a glossary entry whose example run is opened.
     Example(&'static str),
     /// The id of a challenge.
     Challenge(String),
-    /// A field of the settings, by its label. A setting of the run has no protocol.
+    /// A field of the settings, identified by its label. `protocol` is `None` if all protocols have the setting.
     Setting { protocol: Option<&'static str>, label: String },
-    /// A line of pseudocode, by its id. It is shown only in a run in which `needs`, a setting, is switched on.
+    /// A line of pseudocode, identified by its id. `needs` names a setting that must be on for the line to appear.
     Line { protocol: &'static str, line: &'static str, needs: Option<&'static str> },
 }
 
-/// One thing that can be found.
+/// A coarse rank that takes precedence over the score. Earlier variants rank higher.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+pub(super) enum Tier {
+    /// Lessons, scenarios, and items with the query in their name or keywords.
+    Primary,
+    /// The manual, pseudocode, and items that only mention the query in their text.
+    Mention,
+    /// Matches only within longer words.
+    Incidental,
+    /// The manual's pages for contributors.
+    Contributors,
+}
+
+/// An entry of the search index.
 #[derive(Clone, Debug)]
 pub(super) struct Item {
     pub kind: Kind,
     pub target: Target,
     pub title: String,
-    /// Where it belongs: its protocol, its lesson, its page of the manual.
+    /// Where the item belongs, such as its protocol or its page of the manual.
     pub context: String,
     pub text: String,
-    /// The words that weigh most. They are those of the title, unless that is not its own.
+    /// The text with the highest search weight. Defaults to the title, and is empty if the title is that of a parent,
+    /// as for a step of a lesson.
     pub name: String,
     /// The stems of the name.
     pub stems: Vec<String>,
-    /// Its other names, each as its stems in one word.
+    /// Alternative names, each stored as its concatenated stems.
     pub aliases: Vec<String>,
     pub keywords: String,
-    /// Whether it is on a page of the manual for people who change the playground.
+    /// Whether the item is on one of the manual's pages for contributors.
     pub for_contributors: bool,
 }
 
 impl Item {
     pub fn new(kind: Kind, target: Target, title: &str, text: &str) -> Item {
-        let (name, stems, aliases, context, keywords, for_contributors) = Default::default();
-        let text = text.to_owned();
-        Item { kind, target, title: title.to_owned(), context, text, name, stems, aliases, keywords, for_contributors }
-            .named(title)
-    }
-
-    pub fn named(self, name: &str) -> Item {
-        Item { name: name.to_owned(), stems: tokens::stems(name), ..self }
-    }
-
-    pub fn also_called(self, names: &[&str]) -> Item {
-        let aliases = names.iter().map(|name| tokens::stems(name).concat()).collect();
-        Item { aliases, ..self.keywords(&names.join(" ")) }
-    }
-
-    pub fn within(self, context: &str) -> Item {
-        Item { context: context.to_owned(), ..self }
-    }
-
-    pub fn keywords(self, keywords: &str) -> Item {
-        Item { keywords: keywords.to_owned(), ..self }
-    }
-
-    /// Returns the tier of a hit, which counts before its score. Lessons, runs and whatever has the query in its name or its
-    /// keywords come first. The manual and other mentions in a text follow, then the incidental matches within longer
-    /// words, and the pages for contributors come last.
-    pub fn tier(&self, is_about_query: bool, is_incidental: bool) -> u32 {
-        match self.kind {
-            _ if self.for_contributors => 3,
-            _ if is_incidental => 2,
-            Kind::Lesson | Kind::Scenario => 0,
-            Kind::Manual | Kind::Line => 1,
-            _ => u32::from(!is_about_query),
+        Item {
+            kind,
+            target,
+            title: title.to_owned(),
+            context: String::new(),
+            text: text.to_owned(),
+            name: title.to_owned(),
+            stems: tokens::stems(title),
+            aliases: Vec::new(),
+            keywords: String::new(),
+            for_contributors: false,
         }
     }
 
-    /// Returns whether one of the two is enough among the hits of a query.
-    pub fn repeats(&self, other: &Item) -> bool {
+    pub fn with_name(self, name: &str) -> Item {
+        Item { name: name.to_owned(), stems: tokens::stems(name), ..self }
+    }
+
+    /// Clears the name, so that the title is displayed but not searched.
+    pub fn without_name(self) -> Item {
+        self.with_name("")
+    }
+
+    /// Sets the alternative names, and uses them as the keywords too.
+    pub fn with_aliases(self, names: &[&str]) -> Item {
+        let aliases = names.iter().map(|name| tokens::stems(name).concat()).collect();
+        Item { aliases, ..self.with_keywords(&names.join(" ")) }
+    }
+
+    pub fn with_context(self, context: &str) -> Item {
+        Item { context: context.to_owned(), ..self }
+    }
+
+    pub fn with_keywords(self, keywords: &str) -> Item {
+        Item { keywords: keywords.to_owned(), ..self }
+    }
+
+    /// Returns the item's tier. `is_about_query` means that the query matches its name or keywords.
+    pub fn tier(&self, is_about_query: bool, is_incidental: bool) -> Tier {
+        match self.kind {
+            _ if self.for_contributors => Tier::Contributors,
+            _ if is_incidental => Tier::Incidental,
+            Kind::Lesson | Kind::Scenario => Tier::Primary,
+            Kind::Manual | Kind::Line => Tier::Mention,
+            _ if is_about_query => Tier::Primary,
+            _ => Tier::Mention,
+        }
+    }
+
+    /// Returns whether the two items are so similar that the results should list only one.
+    pub fn duplicates(&self, other: &Item) -> bool {
         match (&self.target, &other.target) {
             (Target::Lesson { id, .. }, Target::Lesson { id: other, .. }) => id == other,
             // One scenario is the example of several terms.
             (Target::Example(_) | Target::Scenario(_), Target::Example(_) | Target::Scenario(_)) => {
                 self.title == other.title
             }
-            // Protocols share their lower layers.
+            // Protocols that share a lower layer have identical lines of pseudocode.
             (Target::Line { .. }, Target::Line { .. }) => self.text == other.text,
-            (own, target) => own == target && (self.kind != Kind::Place || self.title == other.title),
+            (target, other_target) => target == other_target && (self.kind != Kind::Place || self.title == other.title),
         }
     }
 }

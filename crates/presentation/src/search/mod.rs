@@ -1,7 +1,7 @@
-//! Search through everything that the playground holds: terms, lessons, practice, runs, settings, algorithms and the manual.
+//! Full-text search over the glossary, lessons, practice questions, scenarios, settings, pseudocode and the manual.
 //!
-//! An [`Index`] knows the items in which each word occurs. A query compares its words with this vocabulary, so it reads no
-//! text apart from the excerpts of its hits.
+//! [`Index`] is an inverted index from word stems to items. A query is matched against this vocabulary, and an item's
+//! text is read only to build the excerpt of a result.
 
 mod content;
 mod item;
@@ -15,78 +15,81 @@ pub use query::{Hit, Marked};
 use indexmap::IndexMap;
 use item::Item;
 
-/// The weight of a word by its place in an item.
-const IN_NAME: u32 = 1000;
-const IN_KEYWORDS: u32 = 700;
-const IN_TEXT: u32 = 200;
-/// What each repetition in a text adds, up to [`OFTEN_IN_TEXT`].
-const REPEATED: u32 = 15;
-const OFTEN_IN_TEXT: u32 = 290;
+/// The weight of a word, by the field of the item in which it occurs.
+const NAME_WEIGHT: u32 = 1000;
+const KEYWORD_WEIGHT: u32 = 700;
+const TEXT_WEIGHT: u32 = 200;
+/// The weight that each repetition in a text adds, up to a total of [`MAX_TEXT_WEIGHT`].
+const REPETITION_BONUS: u32 = 15;
+const MAX_TEXT_WEIGHT: u32 = 290;
 
-/// All that can be found. [`Index::new`] has what is built into the program, and the methods `add_…` take the rest.
+/// The search index. [`Index::new`] indexes the compiled-in content, and the `add_…` methods add the rest.
 #[derive(Clone, Debug)]
 pub struct Index {
     items: Vec<Item>,
-    /// By stem.
+    /// The indexed words, keyed by stem.
     vocabulary: IndexMap<String, Word>,
 }
 
-/// The forms of one stem.
+/// The vocabulary entry for one stem.
 #[derive(Clone, Debug, Default)]
 struct Word {
     /// The longest form, which is the plural if one occurs.
     longest: String,
-    /// One for each item that has the word.
+    /// One occurrence for each item that contains the word.
     occurrences: Vec<Occurrence>,
 }
 
 impl Word {
-    /// Returns whether a name or a keyword has it.
+    /// Returns whether the word occurs in the name or the keywords of any item.
     fn is_topic(&self) -> bool {
-        self.occurrences.iter().any(|occurrence| occurrence.weight >= IN_KEYWORDS)
+        self.occurrences.iter().any(|occurrence| occurrence.weight >= KEYWORD_WEIGHT)
     }
 }
 
 #[derive(Clone, Copy, Debug)]
 struct Occurrence {
+    /// An index into `Index::items`.
     item: usize,
     weight: u32,
-    /// The first byte of the word in the item's text, if it occurs there.
-    at: Option<usize>,
+    /// The byte offset of the word's first occurrence in the item's text, if any.
+    offset: Option<usize>,
 }
 
 impl Index {
     fn add(&mut self, item: Item) {
-        let number = self.items.len();
-        let mut note = |form: &str, weight: u32, at: Option<usize>| {
+        let item_index = self.items.len();
+        let mut record = |form: &str, weight: u32, offset: Option<usize>| {
             let word = self.vocabulary.entry(tokens::stem(form)).or_default();
             if form.len() > word.longest.len() {
                 word.longest = form.to_owned();
             }
-            match word.occurrences.last_mut().filter(|last| last.item == number) {
+            match word.occurrences.last_mut().filter(|last| last.item == item_index) {
                 Some(last) => {
-                    last.weight = last.weight.max(weight).max((last.weight + REPEATED).min(OFTEN_IN_TEXT));
-                    last.at = last.at.or(at);
+                    let repeated_weight = (last.weight + REPETITION_BONUS).min(MAX_TEXT_WEIGHT);
+                    last.weight = last.weight.max(weight).max(repeated_weight);
+                    last.offset = last.offset.or(offset);
                 }
-                None => word.occurrences.push(Occurrence { item: number, weight, at }),
+                None => word.occurrences.push(Occurrence { item: item_index, weight, offset }),
             }
         };
         for token in tokens::with_compounds(&item.name) {
-            // "Pre-vote" is not about votes as much as "Grant the vote?" is.
-            note(&token.form, if token.is_part { IN_KEYWORDS } else { IN_NAME }, None);
+            // Part of a compound weighs less: for "vote", "Pre-vote" should rank below "Grant the vote?".
+            record(&token.form, if token.is_in_compound { KEYWORD_WEIGHT } else { NAME_WEIGHT }, None);
         }
+        // A two-word name also matches when it is typed as one word.
         if let [first, second] = &tokens::split(&item.name)[..] {
-            note(&format!("{}{}", first.form, second.form), IN_NAME, None);
+            record(&format!("{}{}", first.form, second.form), NAME_WEIGHT, None);
         }
         for token in tokens::with_compounds(&item.keywords) {
-            note(&token.form, IN_KEYWORDS, None);
+            record(&token.form, KEYWORD_WEIGHT, None);
         }
-        // The context of an example is a label before its name.
+        // The context of an example only repeats its name after "Example:", so it is not indexed.
         if !matches!(item.target, Target::Example(_)) {
-            tokens::with_compounds(&item.context).iter().for_each(|token| note(&token.form, IN_TEXT, None));
+            tokens::with_compounds(&item.context).iter().for_each(|token| record(&token.form, TEXT_WEIGHT, None));
         }
         for token in tokens::with_compounds(&item.text) {
-            note(&token.form, IN_TEXT, Some(token.range.start));
+            record(&token.form, TEXT_WEIGHT, Some(token.range.start));
         }
         self.items.push(item);
     }

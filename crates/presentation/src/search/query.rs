@@ -1,49 +1,51 @@
-//! The answer to a query: matching its words, ranking the items, and marking the excerpts.
+//! Runs a search query: matches its words against the vocabulary, ranks the items, and highlights the matches.
 
 use super::item::{Item, Kind, Target};
-use super::{Index, OFTEN_IN_TEXT, Word, tokens, words};
+use super::{Index, MAX_TEXT_WEIGHT, Word, tokens, words};
 use std::cmp::Reverse;
 use std::ops::Range;
 
-/// The greatest number of hits of one kind. The pages for contributors count as a kind of their own.
-const HITS_PER_KIND: usize = 6;
-/// The number of words that are read of a query.
-const MOST_WORDS: usize = 8;
+/// The maximum number of hits of one kind. The pages for contributors count as a separate kind.
+const MAX_HITS_PER_KIND: usize = 6;
+/// Any further words of a query are ignored.
+const MAX_QUERY_WORDS: usize = 8;
 
-/// How well a word matches, in tenths.
-const EQUAL: u32 = 10;
-const BEGINS: u32 = 8;
+/// The quality of a match between two words, in tenths.
+const EXACT: u32 = 10;
+const PREFIX: u32 = 8;
 const BASE_FORM: u32 = 8;
 const TYPO: u32 = 7;
-/// Replaces [`BEGINS`] if the query's word is complete, because a name or a keyword has it: "term" in "termination".
-const CONTAINS: u32 = 4;
+/// Replaces [`PREFIX`] if the query word is itself a name or keyword, and so probably complete: "term" is only a weak
+/// match for "termination".
+const INCIDENTAL_PREFIX: u32 = 4;
 /// A complete word of at most this many bytes does not match longer words: "lab" is unrelated to "label".
-const SHORT: usize = 3;
-/// A word that fewer items have may be a typo, if it has at least [`TYPO_LETTERS`] letters.
-const RARE: usize = 3;
-const TYPO_LETTERS: usize = 4;
+const SHORT_WORD_BYTES: usize = 3;
+/// A word with fewer occurrences than this may be a typo, if it has at least [`MIN_TYPO_BYTES`] bytes.
+const RARE_WORD_THRESHOLD: usize = 3;
+const MIN_TYPO_BYTES: usize = 4;
 
-/// What an item gains if the query is its name. It gains a share of [`WHOLE_NAME`] for a share of the words of its name.
-const IS_NAME: u32 = 1000;
-const WHOLE_NAME: u32 = 200;
+/// The bonus for an item whose name or alias equals the query.
+const EXACT_NAME_BONUS: u32 = 1000;
+/// The bonus for matching every word of an item's name. A partial match earns a proportional share.
+const NAME_COVERAGE_BONUS: u32 = 200;
 
 /// The length of an excerpt, and of its part before the first match, in bytes.
-const EXCERPT: usize = 170;
-const LEAD: usize = 50;
+const EXCERPT_BYTES: usize = 170;
+const LEAD_BYTES: usize = 50;
 
-/// One result.
+/// A search result.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Hit {
     pub kind: Kind,
     pub title: Marked,
-    /// Where it belongs: "Raft", "step 3", a page of the manual. It can be empty.
+    /// Where the result belongs, such as "Raft", "Step 3" or a page of the manual. May be empty.
     pub context: String,
     pub excerpt: Marked,
     pub target: Target,
 }
 
-/// A text with the words that match a query.
+/// A text in which the words that match a query are highlighted.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Marked {
@@ -53,174 +55,277 @@ pub struct Marked {
 }
 
 impl Marked {
-    /// Returns the text in pieces, each with whether it is marked.
+    /// Splits the text into pieces, each paired with whether it is highlighted.
     pub fn pieces(&self) -> Vec<(&str, bool)> {
-        let (mut pieces, mut done) = (Vec::new(), 0);
+        let mut pieces = Vec::new();
+        let mut consumed = 0;
         for mark in &self.marks {
-            pieces.extend([(&self.text[done..mark.start], false), (&self.text[mark.clone()], true)]);
-            done = mark.end;
+            pieces.extend([(&self.text[consumed..mark.start], false), (&self.text[mark.clone()], true)]);
+            consumed = mark.end;
         }
-        pieces.push((&self.text[done..], false));
+        pieces.push((&self.text[consumed..], false));
         pieces.retain(|(piece, _)| !piece.is_empty());
         pieces
     }
 }
 
-/// How one item matches a query.
-#[derive(Clone, Copy, Default)]
-struct Match {
-    /// The score of each word of the query; 0 if the item lacks it.
-    scores: [u32; MOST_WORDS],
-    /// Where the excerpt is, with the number of items that have the word there. The rarest word says most.
-    excerpt: Option<(usize, usize)>,
-    /// How well its best word matches.
+/// A vocabulary word that matches a word of the query.
+struct WordMatch {
+    vocabulary_index: usize,
     quality: u32,
 }
 
-impl Match {
-    /// Returns whether the item has only longer words than those of the query: "example" for "exam".
+/// A match around which an excerpt can be built. The rarest word sorts first, because it is the most informative.
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
+struct ExcerptAnchor {
+    /// The number of items that contain the word.
+    frequency: usize,
+    /// The word's byte offset in the item's text.
+    offset: usize,
+}
+
+/// How one item matches a query.
+#[derive(Clone, Copy, Default)]
+struct ItemMatch {
+    /// The score of each word of the query; 0 if the item lacks it.
+    scores: [u32; MAX_QUERY_WORDS],
+    anchor: Option<ExcerptAnchor>,
+    /// The quality of the best word match.
+    quality: u32,
+}
+
+impl ItemMatch {
+    /// Returns whether the query matches only within longer words, as "exam" does in "example".
     fn is_incidental(&self) -> bool {
-        self.quality <= CONTAINS
+        self.quality <= INCIDENTAL_PREFIX
     }
 
-    fn words(&self) -> usize {
+    fn matched_word_count(&self) -> usize {
         self.scores.iter().filter(|score| **score > 0).count()
     }
 }
 
-impl Index {
-    /// Returns the hits of a query, the best one first. If no item has all its words, those with the most words are hits.
-    pub fn search(&self, query: &str) -> Vec<Hit> {
-        let all: Vec<String> = tokens::with_formulas(query).into_iter().map(|token| token.form).collect();
-        let mut forms: Vec<&String> = all.iter().filter(|form| !words::FILLERS.contains(&form.as_str())).collect();
-        if forms.is_empty() {
-            forms = all.iter().collect();
-        }
-        forms.truncate(MOST_WORDS);
-        let mut matches = vec![Match::default(); self.items.len()];
-        let mut matched = vec![false; self.vocabulary.len()];
-        let mut note = |similar: Vec<(usize, u32)>, places: Range<usize>| {
-            for (word, quality) in similar {
-                matched[word] = true;
-                let occurrences = &self.vocabulary[word].occurrences;
-                for occurrence in occurrences {
-                    let Match { scores, excerpt, quality: best_quality } = &mut matches[occurrence.item];
-                    *best_quality = quality.max(*best_quality);
-                    scores[places.clone()]
-                        .iter_mut()
-                        .for_each(|best| *best = (occurrence.weight * quality / EQUAL).max(*best));
-                    *excerpt = excerpt.iter().copied().chain(occurrence.at.map(|at| (occurrences.len(), at))).min();
+/// How the whole index matches a query.
+struct Matches<'a> {
+    index: &'a Index,
+    /// One element per item of the index.
+    by_item: Vec<ItemMatch>,
+    /// For each word of the vocabulary, whether the query matches it.
+    by_word: Vec<bool>,
+}
+
+impl Matches<'_> {
+    /// Records `word_matches` as matches for the query words whose indexes are in `query_words`.
+    fn record(&mut self, word_matches: Vec<WordMatch>, query_words: Range<usize>) {
+        for WordMatch { vocabulary_index, quality } in word_matches {
+            self.by_word[vocabulary_index] = true;
+            let occurrences = &self.index.vocabulary[vocabulary_index].occurrences;
+            for occurrence in occurrences {
+                let found = &mut self.by_item[occurrence.item];
+                found.quality = found.quality.max(quality);
+                let score = occurrence.weight * quality / EXACT;
+                for best in &mut found.scores[query_words.clone()] {
+                    *best = score.max(*best);
+                }
+                if let Some(offset) = occurrence.offset {
+                    let anchor = ExcerptAnchor { frequency: occurrences.len(), offset };
+                    found.anchor = Some(found.anchor.map_or(anchor, |best| best.min(anchor)));
                 }
             }
+        }
+    }
+
+    fn contains_stem(&self, stem: &str) -> bool {
+        self.index.vocabulary.get_index_of(stem).is_some_and(|word| self.by_word[word])
+    }
+
+    /// Returns the bonus for how well the query matches an item's name. `joined_query` is its concatenated stems.
+    fn name_bonus(&self, Item { stems, aliases, .. }: &Item, joined_query: &str) -> u32 {
+        let joined_name = stems.concat();
+        let matched_stems = if self.contains_stem(&joined_name) {
+            stems.len()
+        } else {
+            stems.iter().filter(|stem| self.contains_stem(stem)).count()
         };
-        for (place, form) in forms.iter().enumerate() {
-            note(self.similar(form), place..place + 1);
-            if let Some(next) = forms.get(place + 1) {
-                note(self.beginning_with(&format!("{form}{next}")), place..place + 2);
+        let coverage_bonus = NAME_COVERAGE_BONUS * matched_stems as u32 / stems.len().max(1) as u32;
+        let is_exact = joined_name == joined_query || aliases.iter().any(|alias| alias == joined_query);
+        coverage_bonus + if is_exact { EXACT_NAME_BONUS } else { 0 }
+    }
+
+    /// Returns the indexes of the matching items, best first.
+    fn rank(&self, query: &str) -> Vec<usize> {
+        let max_matched = self.by_item.iter().map(ItemMatch::matched_word_count).max().unwrap_or(0).max(1);
+        let query_stems = tokens::stems(query);
+        let joined_query = query_stems.concat();
+        let mut ranked = Vec::new();
+        for (item_index, found) in self.by_item.iter().enumerate() {
+            let matched = found.matched_word_count();
+            if 2 * matched < max_matched {
+                continue;
+            }
+            let item = &self.index.items[item_index];
+            // "Set homework" should find the page "Homework", even if that page lacks the word "set".
+            let query_has_name = !item.stems.is_empty() && item.stems.iter().all(|stem| query_stems.contains(stem));
+            if matched == max_matched || query_has_name {
+                let weight = found.scores.iter().sum::<u32>() / max_matched as u32;
+                let score = weight + item.kind.bonus() + self.name_bonus(item, &joined_query);
+                let tier = item.tier(weight > MAX_TEXT_WEIGHT, found.is_incidental());
+                ranked.push((tier, Reverse(score), item_index));
             }
         }
-        let is_matched = |stem: &str| self.vocabulary.get_index_of(stem).is_some_and(|word| matched[word]);
-        let most = matches.iter().map(Match::words).max().unwrap_or(0).max(1);
-        let asked = tokens::stems(query);
-        let name = asked.concat();
-        let rank = |(number, found): (usize, &Match)| {
-            let item @ Item { kind, stems, aliases, .. } = &self.items[number];
-            let whole = stems.concat();
-            let named =
-                if is_matched(&whole) { stems.len() } else { stems.iter().filter(|own| is_matched(own)).count() };
-            let weight = found.scores.iter().sum::<u32>() / most as u32;
-            let score = weight
-                + kind.bonus()
-                + WHOLE_NAME * named as u32 / stems.len().max(1) as u32
-                + if whole == name || aliases.contains(&name) { IS_NAME } else { 0 };
-            // "Set homework" means the page "Homework", even if that lacks the word "set".
-            let is_named = !stems.is_empty() && stems.iter().all(|stem| asked.contains(stem));
-            let tier = item.tier(weight > OFTEN_IN_TEXT, found.is_incidental());
-            (found.words() == most || is_named).then_some((tier, Reverse(score), number))
-        };
-        let candidates = matches.iter().enumerate().filter(|(_, found)| 2 * found.words() >= most);
-        let mut ranked: Vec<_> = candidates.filter_map(rank).collect();
         ranked.sort();
-        let mut best: Vec<(&Item, usize)> = Vec::new();
-        for (.., number) in ranked {
-            let (item, found) = (&self.items[number], &matches[number]);
-            let is_alike = |other: &Item| (other.kind, other.for_contributors) == (item.kind, item.for_contributors);
-            let alike = || best.iter().filter(|(other, _)| is_alike(other));
-            let before = alike().count();
-            if before < HITS_PER_KIND && !alike().any(|(other, _)| item.repeats(other)) {
-                // The best lesson on a topic is at least the second hit, however many terms and runs have the topic's name.
-                let teaches = item.kind == Kind::Lesson
-                    && !found.is_incidental()
-                    && found.scores[..forms.len()].iter().all(|own| *own > OFTEN_IN_TEXT);
-                let place = if teaches && before == 0 { best.len().min(1) } else { best.len() };
-                best.insert(place, (item, found.excerpt.map_or(0, |(_, at)| at)));
+        ranked.into_iter().map(|(.., item_index)| item_index).collect()
+    }
+
+    /// Picks the items to show from `ranked`, without duplicates and with a limit for each kind.
+    fn select(&self, ranked: Vec<usize>, query_word_count: usize) -> Vec<usize> {
+        let items = &self.index.items;
+        let mut selected: Vec<usize> = Vec::new();
+        for item_index in ranked {
+            let item = &items[item_index];
+            let is_same_kind =
+                |other: &&Item| other.kind == item.kind && other.for_contributors == item.for_contributors;
+            let mut same_kind = selected.iter().map(|&other| &items[other]).filter(is_same_kind);
+            let same_kind_count = same_kind.clone().count();
+            if same_kind_count >= MAX_HITS_PER_KIND || same_kind.any(|other| item.duplicates(other)) {
+                continue;
             }
-        }
-        let hit = |(item, at): (&Item, usize)| Hit {
-            kind: item.kind,
-            title: mark(item.title.clone(), &is_matched),
-            context: item.context.clone(),
-            excerpt: mark(excerpt(&item.text, at), &is_matched),
-            target: item.target.clone(),
-        };
-        best.into_iter().map(hit).collect()
-    }
-
-    /// Returns the words of the vocabulary that `form` may mean, each by its number and with the quality of the match.
-    fn similar(&self, form: &str) -> Vec<(usize, u32)> {
-        let mut similar = self.beginning_with(form);
-        let topic = |form: &str| self.vocabulary.get_full(&tokens::stem(form)).filter(|(.., word)| word.is_topic());
-        if topic(form).is_none() {
-            similar.extend(tokens::bases(form).iter().filter_map(|base| Some((topic(base)?.0, BASE_FORM))));
-        }
-        let items: usize = similar.iter().map(|(word, _)| self.vocabulary[*word].occurrences.len()).sum();
-        // One edit makes another formula, and not a typo.
-        if items < RARE && form.len() >= TYPO_LETTERS && form.chars().all(char::is_alphanumeric) {
-            let stem = tokens::stem(form);
-            // One edit leaves the first or the last letter as it is, and this test is much cheaper.
-            let may_be_near = |own: &str| {
-                own.len().abs_diff(stem.len()) <= 1
-                    && (own.bytes().next() == stem.bytes().next() || own.bytes().last() == stem.bytes().last())
-            };
-            let near = self.vocabulary.keys().enumerate().filter(|(_, own)| may_be_near(own));
-            similar.extend(near.filter(|(_, own)| strsim::osa_distance(own, &stem) == 1).map(|(word, _)| (word, TYPO)));
-        }
-        similar
-    }
-
-    fn beginning_with(&self, form: &str) -> Vec<(usize, u32)> {
-        let stem = tokens::stem(form);
-        let is_complete = self.vocabulary.get(&stem).is_some_and(Word::is_topic);
-        let longer = if is_complete { (form.len() > SHORT).then_some(CONTAINS) } else { Some(BEGINS) };
-        let quality = |own: &String, word: &Word| {
-            if *own == stem {
-                Some(EQUAL)
+            let found = &self.by_item[item_index];
+            let is_lesson_on_topic = item.kind == Kind::Lesson
+                && !found.is_incidental()
+                && found.scores[..query_word_count].iter().all(|score| *score > MAX_TEXT_WEIGHT);
+            if is_lesson_on_topic && same_kind_count == 0 {
+                // The best lesson on a topic ranks at least second, however many terms and scenarios share its name.
+                selected.insert(selected.len().min(1), item_index);
             } else {
-                longer.filter(|_| own.starts_with(form) || word.longest.starts_with(form))
+                selected.push(item_index);
             }
-        };
-        let words = self.vocabulary.iter().enumerate();
-        words.filter_map(|(number, (own, word))| Some((number, quality(own, word)?))).collect()
+        }
+        selected
+    }
+
+    fn hit(&self, item_index: usize) -> Hit {
+        let item = &self.index.items[item_index];
+        let offset = self.by_item[item_index].anchor.map_or(0, |anchor| anchor.offset);
+        let is_matched = |stem: &str| self.contains_stem(stem);
+        Hit {
+            kind: item.kind,
+            title: highlight(item.title.clone(), &is_matched),
+            context: item.context.clone(),
+            excerpt: highlight(excerpt(&item.text, offset), &is_matched),
+            target: item.target.clone(),
+        }
     }
 }
 
-/// Returns whole words of `text` around the byte `at`.
-fn excerpt(text: &str, at: usize) -> String {
+impl Index {
+    /// Returns the hits for `query`, best first. If no item contains all its words, returns those that contain the
+    /// most.
+    pub fn search(&self, query: &str) -> Vec<Hit> {
+        let forms = significant_words(query);
+        let mut matches = Matches {
+            index: self,
+            by_item: vec![ItemMatch::default(); self.items.len()],
+            by_word: vec![false; self.vocabulary.len()],
+        };
+        for (index, form) in forms.iter().enumerate() {
+            matches.record(self.fuzzy_matches(form), index..index + 1);
+            // Two adjacent words may be indexed as one, as "pre vote" is.
+            if let Some(next) = forms.get(index + 1) {
+                matches.record(self.prefix_matches(&format!("{form}{next}")), index..index + 2);
+            }
+        }
+        let selected = matches.select(matches.rank(query), forms.len());
+        selected.into_iter().map(|item_index| matches.hit(item_index)).collect()
+    }
+
+    /// Returns the vocabulary words that match `form` exactly, by prefix, as its base form, or with one typo.
+    fn fuzzy_matches(&self, form: &str) -> Vec<WordMatch> {
+        let mut matches = self.prefix_matches(form);
+        if self.find_topic(form).is_none() {
+            let bases = tokens::base_forms(form).into_iter().filter_map(|base| self.find_topic(&base));
+            matches.extend(bases.map(|vocabulary_index| WordMatch { vocabulary_index, quality: BASE_FORM }));
+        }
+        let count: usize = matches.iter().map(|found| self.vocabulary[found.vocabulary_index].occurrences.len()).sum();
+        // Formulas are not corrected, because changing one character gives a different formula.
+        if count < RARE_WORD_THRESHOLD && form.len() >= MIN_TYPO_BYTES && form.chars().all(char::is_alphanumeric) {
+            let query_stem = tokens::stem(form);
+            for (vocabulary_index, stem) in self.vocabulary.keys().enumerate() {
+                if differ_by_one_edit(stem, &query_stem) {
+                    matches.push(WordMatch { vocabulary_index, quality: TYPO });
+                }
+            }
+        }
+        matches
+    }
+
+    /// Returns the vocabulary words that have the same stem as `form`, or start with `form`.
+    fn prefix_matches(&self, form: &str) -> Vec<WordMatch> {
+        let query_stem = tokens::stem(form);
+        let is_complete = self.vocabulary.get(&query_stem).is_some_and(Word::is_topic);
+        let allows_prefix = !is_complete || form.len() > SHORT_WORD_BYTES;
+        let prefix_quality = if is_complete { INCIDENTAL_PREFIX } else { PREFIX };
+        let mut matches = Vec::new();
+        for (vocabulary_index, (stem, word)) in self.vocabulary.iter().enumerate() {
+            if *stem == query_stem {
+                matches.push(WordMatch { vocabulary_index, quality: EXACT });
+            } else if allows_prefix && (stem.starts_with(form) || word.longest.starts_with(form)) {
+                matches.push(WordMatch { vocabulary_index, quality: prefix_quality });
+            }
+        }
+        matches
+    }
+
+    /// Returns the vocabulary index of `form`, if it occurs in the name or the keywords of any item.
+    fn find_topic(&self, form: &str) -> Option<usize> {
+        let (vocabulary_index, _, word) = self.vocabulary.get_full(&tokens::stem(form))?;
+        word.is_topic().then_some(vocabulary_index)
+    }
+}
+
+/// Returns the normalised words of `query`. Drops stop words, unless the query has no others.
+fn significant_words(query: &str) -> Vec<String> {
+    let mut forms: Vec<String> = tokens::with_formulas(query).into_iter().map(|token| token.form).collect();
+    let is_significant = |form: &String| !words::STOP_WORDS.contains(&form.as_str());
+    if forms.iter().any(is_significant) {
+        forms.retain(is_significant);
+    }
+    forms.truncate(MAX_QUERY_WORDS);
+    forms
+}
+
+fn differ_by_one_edit(left: &str, right: &str) -> bool {
+    // One edit leaves the first or the last character unchanged, which is much cheaper to test than the distance.
+    left.len().abs_diff(right.len()) <= 1
+        && (left.bytes().next() == right.bytes().next() || left.bytes().last() == right.bytes().last())
+        && strsim::osa_distance(left, right) == 1
+}
+
+/// Returns the part of `text` around the byte `offset`, cut at word boundaries.
+fn excerpt(text: &str, offset: usize) -> String {
     let space_before = |byte: usize| text.as_bytes()[..byte].iter().rposition(|byte| *byte == b' ');
-    let start = if at < EXCERPT - LEAD { 0 } else { space_before(at - LEAD).map_or(0, |space| space + 1) };
-    let least = (start + EXCERPT).max(at).min(text.len());
-    let end = text.as_bytes()[least..].iter().position(|byte| *byte == b' ').map_or(text.len(), |more| least + more);
+    let start = if offset < EXCERPT_BYTES - LEAD_BYTES {
+        0
+    } else {
+        space_before(offset - LEAD_BYTES).map_or(0, |space| space + 1)
+    };
+    let min_end = (start + EXCERPT_BYTES).max(offset).min(text.len());
+    let end =
+        text.as_bytes()[min_end..].iter().position(|byte| *byte == b' ').map_or(text.len(), |more| min_end + more);
     format!("{}{}{}", if start > 0 { "… " } else { "" }, &text[start..end], if end < text.len() { " …" } else { "" })
 }
 
-fn mark(text: String, is_matched: &dyn Fn(&str) -> bool) -> Marked {
+fn highlight(text: String, is_matched: &dyn Fn(&str) -> bool) -> Marked {
     let mut marked = vec![false; text.len()];
     for token in tokens::with_compounds(&text).into_iter().filter(|token| is_matched(&tokens::stem(&token.form))) {
         marked[token.range].fill(true);
     }
-    let (mut marks, mut start) = (Vec::new(), 0);
+    let mut marks = Vec::new();
+    let mut start = 0;
     for run in marked.chunk_by(bool::eq) {
-        marks.extend(run[0].then_some(start..start + run.len()));
+        if run[0] {
+            marks.push(start..start + run.len());
+        }
         start += run.len();
     }
     Marked { text, marks }

@@ -1,4 +1,4 @@
-//! The words of the search.
+//! UI text for the search, and the word lists that the search index uses.
 
 use super::Kind;
 use consensus_stage::setup::setting_words as settings;
@@ -13,8 +13,8 @@ pub const MANUAL_MISSING: &str = "The manual could not be loaded, so these resul
 pub const TRY: &str = "For example:";
 pub const EXAMPLES: [&str; 4] = ["quorum", "split brain", "pre-vote", "homework"];
 
-/// The words of a query that are ignored if it has others.
-pub(super) const FILLERS: &[&str] = &[
+/// Common words that a query ignores, unless it has no others.
+pub(super) const STOP_WORDS: &[&str] = &[
     "a", "an", "and", "are", "can", "do", "does", "for", "how", "i", "in", "is", "my", "of", "on", "the", "to", "what",
     "why", "with",
 ];
@@ -22,7 +22,7 @@ pub(super) const FILLERS: &[&str] = &[
 pub(super) const NOT_SIMULATED: &str = "Not simulated here";
 pub(super) const PRACTICE_KEYWORDS: &str = "drill quiz exam";
 
-/// The settings that every run has, by their labels.
+/// The label and description of each setting that all protocols share.
 pub(super) const RUN_SETTINGS: &[(&str, &str)] = &[
     (settings::DELTA, "The bound delta on the latency of a message."),
     (settings::MIN, "The least latency of a message."),
@@ -56,7 +56,7 @@ pub fn kind(kind: Kind) -> &'static str {
     }
 }
 
-/// Says how many hits a query has. They are the best ones of each kind, and there may be more.
+/// Reports the number of results shown. Only the best of each kind are shown, so more items may match.
 pub fn found(hits: usize, query: &str) -> String {
     match hits {
         0 => format!("No results for “{}”. Try a shorter or another word.", query.trim()),
@@ -65,7 +65,7 @@ pub fn found(hits: usize, query: &str) -> String {
     }
 }
 
-pub(super) fn shows(term: &str) -> String {
+pub(super) fn example_of(term: &str) -> String {
     format!("Example: {term}")
 }
 

@@ -1,193 +1,217 @@
-//! Places the events of a diagram, each as far to the left as its causes and its label allow.
+//! Computes the coordinates of a broadcast space–time diagram, which has one horizontal line per process.
+//!
+//! Events are placed in causal order, each as far left as its causes and its label allow. An event then shifts right if
+//! that keeps arrows from crossing symbols and labels. A [`Cell`] identifies an event by process (row) and index
+//! (column).
 
 use consensus_figures::drawing::{Align, Text, line_height};
 use consensus_figures::spacetime::layout::space::crossing;
 use consensus_position::internal::{Cell, Event, Execution};
 use consensus_stage::geometry::{Point, Rect, point};
 use consensus_stage::text::{BOLD, SMALL, shortened};
+use std::ops::Range;
 
 /// The empty space around the picture.
 pub const MARGIN: f64 = 8.0;
-/// The distance of a label from its line. It clears the ring of an event at fault.
-const CLEAR: f64 = 13.0;
-/// The least distance from an event to the edge of the space that it has on its line.
-const REACH: f64 = 20.0;
-/// The least horizontal length of an arrow, and what each line that it crosses adds.
-const SLANT: f64 = 36.0;
-const SLANT_PER_LINE: f64 = 14.0;
+/// The distance from a label to its line. It leaves room for the ring that highlights an event.
+const LABEL_OFFSET: f64 = 13.0;
+/// The minimum space that an event reserves on each side.
+const EVENT_PADDING: f64 = 20.0;
+/// The minimum horizontal length of an arrow, and the extra length for each line that it crosses.
+const MIN_ARROW_SPAN: f64 = 36.0;
+const ARROW_SPAN_PER_LINE: f64 = 14.0;
 /// To keep clear of arrows, an event moves to the right by up to this many steps of this length.
-const STEPS: usize = 16;
-const STEP: f64 = 7.0;
-/// How many steps it is worth to keep an arrow off a sign, which it would seem to come from, and off a label.
-const SIGN_COST: usize = 40;
+const MAX_SHIFT_STEPS: usize = 16;
+const SHIFT_STEP: f64 = 7.0;
+/// The penalties, in shift steps, for an arrow that crosses an event's symbol or label. Crossing a symbol is worse,
+/// because the arrow would appear to start there.
+const SYMBOL_COST: usize = 40;
 const LABEL_COST: usize = 5;
-/// The least length of a process's line.
-const SHORTEST: f64 = 290.0;
+/// The minimum length of a process's line.
+const MIN_LINE_LENGTH: f64 = 290.0;
+/// The vertical gap between the labels of neighbouring lines.
+const LABEL_GAP: f64 = 14.0;
+/// The gap between the process names and their lines.
+const NAME_GAP: f64 = 8.0;
 
-/// The places of everything but the key. It does not depend on the answer, so a question and its answer look alike.
+/// The coordinates of everything except the legend. They do not depend on the answer, so the figures of a question and
+/// of its answer match.
 pub struct Layout {
-    /// The ends of the lines.
+    /// The x coordinates at which the lines start and end.
     pub left: f64,
     pub right: f64,
     pub bottom: f64,
-    pub places: Vec<Vec<Point>>,
-    /// The send and the arrival of each arrow. A process's own message has none.
+    /// The location of each event, indexed by row and column.
+    pub locations: Vec<Vec<Point>>,
+    /// The send and arrival events of each arrow. A message from a process to itself has no arrow.
     pub arrows: Vec<(Cell, Cell)>,
     pub labels: Vec<Text>,
     /// The distance between two lines.
-    lane: f64,
+    row_height: f64,
 }
 
-/// A place for an event, with its label.
+/// The location of an event and of its label.
 #[derive(Clone)]
-struct Spot {
+struct Placement {
     at: Point,
     label: Vec<Text>,
     /// Whether an arrow ends here. Its label must then stay on the other side, where it hides no arrowhead.
     is_arrival: bool,
 }
 
-/// What is placed so far.
+/// The events and arrows that have been placed so far.
 #[derive(Default)]
-struct Taken {
-    spots: Vec<Spot>,
+struct Occupied {
+    placements: Vec<Placement>,
     arrows: Vec<(Point, Point)>,
 }
 
 impl Layout {
-    pub fn of(execution: &Execution<'_>, clocks: bool) -> Layout {
+    pub fn of(execution: &Execution<'_>, show_clocks: bool) -> Layout {
         let nodes = &execution.diagram.nodes;
-        let clock = |cell: Cell| clocks.then(|| execution.clock(cell)).flatten();
+        let clock = |cell: Cell| if show_clocks { execution.clock(cell) } else { None };
         let has_clocks = execution.order.iter().any(|cell| clock(*cell).is_some());
-        let lane = 2.0 * (CLEAR + line_height(BOLD) + if has_clocks { line_height(SMALL) } else { 0.0 }) + 14.0;
-        let names = nodes.iter().map(|node| BOLD.width(&shortened(&node.name))).max().unwrap_or(0);
-        let left = MARGIN + f64::from(names) + 8.0;
+        let clock_height = if has_clocks { line_height(SMALL) } else { 0.0 };
+        let row_height = 2.0 * (LABEL_OFFSET + line_height(BOLD) + clock_height) + LABEL_GAP;
+        let name_width = nodes.iter().map(|node| BOLD.width(&shortened(&node.name))).max().unwrap_or(0);
+        let left = MARGIN + f64::from(name_width) + NAME_GAP;
         let mut layout = Layout {
             left,
-            right: left + SHORTEST,
-            bottom: lane * nodes.len() as f64,
-            places: vec![Vec::new(); nodes.len()],
+            right: left + MIN_LINE_LENGTH,
+            bottom: row_height * nodes.len() as f64,
+            locations: vec![Vec::new(); nodes.len()],
             arrows: Vec::new(),
             labels: Vec::new(),
-            lane,
+            row_height,
         };
-        // For each row, where its free part begins.
-        let mut free = vec![left; nodes.len()];
-        let mut taken = Taken::default();
+        // The first unoccupied x coordinate in each row.
+        let mut free_x = vec![left; nodes.len()];
+        let mut occupied = Occupied::default();
         for &cell in &execution.order {
-            let send = arrow_to(execution, cell);
+            let send = arrow_source(execution, cell);
             layout.arrows.extend(send.map(|send| (send, cell)));
-            // In a cycle, a send has no place yet.
-            let from = send.and_then(|send| layout.places[send.row].get(send.column).copied());
+            // If the diagram has a causal cycle, the send may not have been placed yet.
+            let from = send.and_then(|send| layout.locations[send.row].get(send.column).copied());
             let name = execution.message_at(cell).map(|message| shortened(execution.messages[message].name));
-            // A send's label stands to its left, where none of its arrows go.
+            // A send is labelled on its left, because its arrows leave to the right.
             let align = if matches!(execution.event(cell), Event::Send(_)) { Align::Right } else { Align::Middle };
-            let above = Spot::new(point(0.0, layout.y(cell.row)), align, name.as_deref(), clock(cell).as_deref());
-            let above = Spot { is_arrival: send.is_some(), ..above };
-            let spot = if send.is_some_and(|send| send.row < cell.row) { above.mirrored() } else { above };
+            let above = Placement::new(point(0.0, layout.y(cell.row)), align, name.as_deref(), clock(cell).as_deref());
+            let above = Placement { is_arrival: send.is_some(), ..above };
+            let placement = if send.is_some_and(|send| send.row < cell.row) { above.mirrored() } else { above };
             let lines_crossed = send.map_or(0, |send| send.row.abs_diff(cell.row) - 1) as f64;
-            let after_send = from.map_or(0.0, |from| from.x + SLANT + SLANT_PER_LINE * lines_crossed);
-            let spot = taken.place(&spot.moved(after_send.max(free[cell.row] - spot.extent().0)), from);
-            free[cell.row] = spot.extent().1;
-            layout.right = layout.right.max(free[cell.row] + REACH);
-            layout.places[cell.row].push(spot.at);
+            let after_send = from.map_or(0.0, |from| from.x + MIN_ARROW_SPAN + ARROW_SPAN_PER_LINE * lines_crossed);
+            let min_x = after_send.max(free_x[cell.row] - placement.extent().start);
+            let placement = occupied.place(&placement.shifted_right(min_x), from);
+            free_x[cell.row] = placement.extent().end;
+            layout.right = layout.right.max(free_x[cell.row] + EVENT_PADDING);
+            layout.locations[cell.row].push(placement.at);
         }
-        layout.labels = taken.spots.iter().flat_map(|spot| spot.on_clearer_side(&taken.arrows).label).collect();
+        layout.labels = occupied
+            .placements
+            .iter()
+            .flat_map(|placement| placement.on_clearer_side(&occupied.arrows).label)
+            .collect();
         layout
     }
 
-    /// Returns the height of a row's line.
+    /// Returns the y coordinate of a row's line.
     pub fn y(&self, row: usize) -> f64 {
-        self.lane * (row as f64 + 0.5)
+        self.row_height * (row as f64 + 0.5)
     }
 
-    pub fn place(&self, cell: Cell) -> Point {
-        self.places[cell.row][cell.column]
+    pub fn location(&self, cell: Cell) -> Point {
+        self.locations[cell.row][cell.column]
     }
 }
 
-/// Returns the send from which an arrow leads to an event. Each receive has one, and a delivery has one if nothing is received.
-fn arrow_to(execution: &Execution<'_>, cell: Cell) -> Option<Cell> {
+/// Returns the send event whose arrow ends at `cell`. An arrow ends at each receive event, or at the delivery if no
+/// receive event precedes it.
+fn arrow_source(execution: &Execution<'_>, cell: Cell) -> Option<Cell> {
     let message = execution.message_at(cell)?;
     let is_receive = |cell: Cell| matches!(execution.event(cell), Event::Receive(_));
     let arrives = is_receive(cell) || execution.arrival(cell.row, message) == Some(cell);
     execution.messages[message].send.filter(|send| arrives && send.row != cell.row)
 }
 
-impl Taken {
-    /// Takes the best spot at `earliest` or to its right. The arrow to it begins at `from`.
-    fn place(&mut self, earliest: &Spot, from: Option<Point>) -> Spot {
-        let left = earliest.extent().0;
+impl Occupied {
+    /// Adds and returns the cheapest placement at `earliest` or to its right. `from` is the start of the incoming
+    /// arrow.
+    fn place(&mut self, earliest: &Placement, from: Option<Point>) -> Placement {
+        let left = earliest.extent().start;
         let arrows = Vec::from_iter(self.arrows.iter().copied().filter(|(_, to)| to.x > left));
-        let in_the_way = Vec::from_iter(self.spots.iter().filter(|other| {
+        let obstacles = Vec::from_iter(self.placements.iter().filter(|other| {
             let is_between = |from: Point| (other.at.y - from.y) * (other.at.y - earliest.at.y) <= 0.0;
-            from.is_some_and(|from| from != other.at && is_between(from) && other.extent().1 > from.x)
+            from.is_some_and(|from| from != other.at && is_between(from) && other.extent().end > from.x)
         }));
-        let (mut best, mut least) = (earliest.clone(), usize::MAX);
-        for step in 0..=STEPS {
-            if least <= step {
+        let mut best = earliest.clone();
+        let mut best_cost = usize::MAX;
+        for step in 0..=MAX_SHIFT_STEPS {
+            if best_cost <= step {
                 break;
             }
-            let spot = earliest.moved(STEP * step as f64).on_clearer_side(&arrows);
-            let own = from.map(|from| (from, spot.at));
-            let cost =
-                step + spot.cost(&arrows) + in_the_way.iter().map(|other| other.cost(own.as_slice())).sum::<usize>();
-            if cost < least {
-                (best, least) = (spot, cost);
+            let placement = earliest.shifted_right(SHIFT_STEP * step as f64).on_clearer_side(&arrows);
+            let incoming_arrow = from.map(|from| (from, placement.at));
+            let incoming_cost: usize = obstacles.iter().map(|other| other.cost(incoming_arrow.as_slice())).sum();
+            let cost = step + placement.cost(&arrows) + incoming_cost;
+            if cost < best_cost {
+                best = placement;
+                best_cost = cost;
             }
         }
         self.arrows.extend(from.map(|from| (from, best.at)));
-        self.spots.push(best.clone());
+        self.placements.push(best.clone());
         best
     }
 }
 
-impl Spot {
-    /// Returns a spot with its label above it.
-    fn new(at: Point, align: Align, name: Option<&str>, clock: Option<&str>) -> Spot {
+impl Placement {
+    /// Creates a placement with the label above the line.
+    fn new(at: Point, align: Align, name: Option<&str>, clock: Option<&str>) -> Placement {
         let x = if align == Align::Right { at.x - 2.0 } else { at.x };
-        let line = |words, font, distance: f64| {
-            Text::new(words, point(x, at.y - distance - line_height(font) / 2.0), align, font)
+        let line = |text, font, distance: f64| {
+            Text::new(text, point(x, at.y - distance - line_height(font) / 2.0), align, font)
         };
-        let name = name.map(|name| line(name, BOLD, CLEAR));
-        let clock = clock.map(|clock| line(clock, SMALL, CLEAR + line_height(BOLD)));
-        Spot { at, label: name.into_iter().chain(clock).collect(), is_arrival: false }
+        let name = name.map(|name| line(name, BOLD, LABEL_OFFSET));
+        let clock = clock.map(|clock| line(clock, SMALL, LABEL_OFFSET + line_height(BOLD)));
+        Placement { at, label: name.into_iter().chain(clock).collect(), is_arrival: false }
     }
 
-    /// Returns it further to the right.
-    fn moved(&self, by: f64) -> Spot {
-        let mut spot = self.clone();
-        spot.at.x += by;
-        spot.label.iter_mut().for_each(|text| text.area.x += by);
-        spot
+    fn shifted_right(&self, distance: f64) -> Placement {
+        let mut placement = self.clone();
+        placement.at.x += distance;
+        placement.label.iter_mut().for_each(|text| text.area.x += distance);
+        placement
     }
 
-    /// Returns it with its label on the other side of the line.
-    fn mirrored(&self) -> Spot {
-        let mut spot = self.clone();
-        spot.label.iter_mut().for_each(|text| text.area.y = 2.0 * self.at.y - text.area.bottom());
-        spot
+    /// Returns a copy with the label on the other side of the line.
+    fn mirrored(&self) -> Placement {
+        let mut placement = self.clone();
+        placement.label.iter_mut().for_each(|text| text.area.y = 2.0 * self.at.y - text.area.bottom());
+        placement
     }
 
-    /// Returns it with its label on the side where it hides fewer arrows, if it has the choice.
-    fn on_clearer_side(&self, arrows: &[(Point, Point)]) -> Spot {
+    /// Returns a copy with the label on the side where it hides fewer arrows. The label of an arrival never moves.
+    fn on_clearer_side(&self, arrows: &[(Point, Point)]) -> Placement {
         if self.is_arrival {
             return self.clone();
         }
-        std::cmp::min_by_key(self.clone(), self.mirrored(), |spot| spot.cost(arrows))
+        std::cmp::min_by_key(self.clone(), self.mirrored(), |placement| placement.cost(arrows))
     }
 
-    /// Returns the ends of the part of the line that it takes.
-    fn extent(&self) -> (f64, f64) {
-        let labels = self.label.iter().map(|text| text.area.widened(4.0));
-        labels.fold((self.at.x - REACH, self.at.x + REACH), |(left, right), area| {
-            (left.min(area.x), right.max(area.right()))
-        })
+    /// Returns the range of x coordinates that the event and its label occupy.
+    fn extent(&self) -> Range<f64> {
+        let mut extent = self.at.x - EVENT_PADDING..self.at.x + EVENT_PADDING;
+        for text in &self.label {
+            let area = text.area.widened(4.0);
+            extent.start = extent.start.min(area.x);
+            extent.end = extent.end.max(area.right());
+        }
+        extent
     }
 
-    /// Returns the cost of the arrows that pass through its sign or its label.
+    /// Returns the penalty for the `arrows` that cross the event's symbol or label.
     fn cost(&self, arrows: &[(Point, Point)]) -> usize {
         let labels = self.label.iter().map(|text| crossing(arrows, text.area.widened(1.0)));
-        SIGN_COST * crossing(arrows, Rect::around(self.at, 16.0, 12.0)) + LABEL_COST * labels.sum::<usize>()
+        SYMBOL_COST * crossing(arrows, Rect::around(self.at, 16.0, 12.0)) + LABEL_COST * labels.sum::<usize>()
     }
 }

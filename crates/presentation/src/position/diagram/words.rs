@@ -1,20 +1,26 @@
-//! The text alternative of a diagram of broadcasts.
+//! Builds the alt text of a broadcast space–time diagram, for screen readers.
 
 use consensus_position::internal::{Cell, Execution};
 use consensus_stage::english::count;
 use std::collections::BTreeSet;
 
-/// Returns what each process does, with the marks and the clocks that the picture shows.
-pub fn description(execution: &Execution<'_>, at_fault: &BTreeSet<Cell>, clocks: bool) -> String {
-    let event = |cell: Cell| {
+/// Lists the events of each process, and notes which are highlighted (`at_fault`). `show_clocks` adds vector clocks.
+pub fn description(execution: &Execution<'_>, at_fault: &BTreeSet<Cell>, show_clocks: bool) -> String {
+    let describe_event = |cell: Cell| {
         let action = execution.action(cell);
-        let clock = execution.clock(cell).filter(|_| clocks).map(|clock| format!(" at {clock}"));
-        format!("{action}{}{}", clock.unwrap_or_default(), if at_fault.contains(&cell) { " (marked)" } else { "" })
+        let clock = match execution.clock(cell) {
+            Some(clock) if show_clocks => format!(" at {clock}"),
+            _ => String::new(),
+        };
+        let mark = if at_fault.contains(&cell) { " (marked)" } else { "" };
+        format!("{action}{clock}{mark}")
     };
     let nodes = &execution.diagram.nodes;
-    let rows = nodes.iter().enumerate().map(|(row, node)| match Vec::from_iter(execution.cells(row).map(event)) {
-        events if events.is_empty() => format!(" {} does nothing.", node.name),
-        events => format!(" {} {}.", node.name, events.join(", then ")),
-    });
-    format!("A space–time diagram of {}.{}", count(nodes.len(), "process", "processes"), String::from_iter(rows))
+    let mut text = format!("A space–time diagram of {}.", count(nodes.len(), "process", "processes"));
+    for (row, node) in nodes.iter().enumerate() {
+        let events: Vec<String> = execution.cells(row).map(describe_event).collect();
+        let activity = if events.is_empty() { "does nothing".to_owned() } else { events.join(", then ") };
+        text += &format!(" {} {activity}.", node.name);
+    }
+    text
 }

@@ -1,69 +1,76 @@
-//! Places the rows and columns of a table. The panels of a storyboard share one layout.
+//! Lays out and draws a table of Raft logs or Paxos acceptors. Each row has a node symbol, the node's current term and
+//! its cells. Several tables can share one layout, so that the panels of a storyboard line up. Sizes are in pixels.
 
-use super::symbols::{self, COMMAND, Look, NAME};
+use super::symbols::{self, COMMAND_HEIGHT, Highlight, NAME_FONT};
 use super::table::Table;
 use super::words;
 use consensus_figures::drawing::{Drawing, Ink};
 use consensus_figures::figure::pixels::{self, At};
 use consensus_stage::text::{Font, SMALL};
 
-/// The height of the headings, and the space beside the nodes and their terms.
-const HEADINGS: i32 = 17;
-const APART: i32 = 4;
+const HEADER_HEIGHT: i32 = 17;
+/// The gap after the node symbols, and after the column of current terms.
+const NODE_GAP: i32 = 4;
 
 /// The size of the cells.
 #[derive(Clone, Copy)]
 pub struct Scale {
     font: Font,
-    /// The least width and the height of a cell.
-    cell: At,
-    /// The width that a cell has beyond its text, and the distance of two cells.
+    min_width: i32,
+    height: i32,
+    /// The horizontal space around a cell's text, on both sides together.
     padding: i32,
+    /// The gap between two cells.
     gap: i32,
 }
 
-pub const LARGE: Scale = Scale { font: Font(14, true), cell: (30, 26), padding: 10, gap: 4 };
-pub const MEDIUM: Scale = Scale { font: Font(12, true), cell: (22, 20), padding: 5, gap: 3 };
-pub const TIGHT: Scale = Scale { font: Font(11, true), cell: (15, 20), padding: 2, gap: 1 };
+pub const LARGE: Scale = Scale { font: Font(14, true), min_width: 30, height: 26, padding: 10, gap: 4 };
+pub const MEDIUM: Scale = Scale { font: Font(12, true), min_width: 22, height: 20, padding: 5, gap: 3 };
+pub const TIGHT: Scale = Scale { font: Font(11, true), min_width: 15, height: 20, padding: 2, gap: 1 };
 
-/// The measures of a table.
+/// The dimensions of a table.
 pub struct Layout {
     font: Font,
-    /// The size of a node.
-    node: At,
-    /// The width of the column of current terms; 0 if none is known.
-    term: i32,
-    /// The left edge of the cells, and the left edge and the width of each column.
+    /// The width and height of a node symbol.
+    node_size: At,
+    /// The width of the column of current terms, or 0 if no term is known.
+    term_width: i32,
+    /// The left edge of the first cell.
     left: i32,
+    /// The left edge and the width of each column.
     columns: Vec<(i32, i32)>,
     pub cell_height: i32,
-    /// The least height of a row.
-    pub row: i32,
+    min_row_height: i32,
     pub width: i32,
 }
 
 impl Layout {
-    /// Returns a layout that holds each of `tables`.
-    pub fn of(tables: &[Table], Scale { font, cell, padding, gap }: Scale) -> Layout {
+    /// Computes a layout that is large enough for each of `tables`.
+    pub fn of(tables: &[Table], Scale { font, min_width, height, padding, gap }: Scale) -> Layout {
         let rows = || tables.iter().flat_map(|table| &table.rows);
         let has_commands = tables.iter().any(Table::has_commands);
-        let node = (rows().map(|row| NAME.width(&row.name) + 5).fold(cell.1 + 2, i32::max), cell.1 + 2);
-        let term = if rows().any(|row| !row.term.is_empty()) { SMALL.width(words::TERM) + APART } else { 0 };
-        let left = node.0 + APART + gap + term;
-        let headings = tables.iter().map(|table| &table.headings[..]).max_by_key(|own| own.len()).unwrap_or_default();
-        let needed = |(column, heading): (usize, &String)| {
+        let node_height = height + 2;
+        let node_width = rows().map(|row| NAME_FONT.width(&row.name) + 5).fold(node_height, i32::max);
+        let has_terms = rows().any(|row| !row.term.is_empty());
+        let term_width = if has_terms { SMALL.width(words::TERM) + NODE_GAP } else { 0 };
+        let left = node_width + NODE_GAP + gap + term_width;
+
+        let all_headings = tables.iter().map(|table| &table.headings[..]);
+        let headings = all_headings.max_by_key(|headings| headings.len()).unwrap_or_default();
+        let mut columns = Vec::new();
+        let mut right = left;
+        for (column, heading) in headings.iter().enumerate() {
             let cells = rows().filter_map(|row| row.cells.get(column)?.as_ref());
-            let widths = cells.map(|own| font.width(&own.text).max(SMALL.width(&own.command)) + padding);
-            widths.fold(cell.0.max(SMALL.width(heading) + 2 * gap - 2), i32::max)
-        };
-        let (mut columns, mut right) = (Vec::new(), left);
-        for width in headings.iter().enumerate().map(needed) {
+            let cell_widths = cells.map(|cell| font.width(&cell.text).max(SMALL.width(&cell.command)) + padding);
+            let heading_width = SMALL.width(heading) + 2 * gap - 2;
+            let width = cell_widths.fold(min_width.max(heading_width), i32::max);
             columns.push((right, width));
             right += width + gap;
         }
-        let width = rows().map(|row| left + SMALL.width(row.blank)).fold(right - gap, i32::max);
-        let cell_height = cell.1 + if has_commands { COMMAND } else { 0 };
-        Layout { font, node, term, left, columns, cell_height, row: cell_height + 5, width }
+        let width = rows().map(|row| left + SMALL.width(row.placeholder)).fold(right - gap, i32::max);
+        let cell_height = height + if has_commands { COMMAND_HEIGHT } else { 0 };
+        let node_size = (node_width, node_height);
+        Layout { font, node_size, term_width, left, columns, cell_height, min_row_height: cell_height + 5, width }
     }
 
     /// Returns the left edge and the width of each column.
@@ -71,36 +78,38 @@ impl Layout {
         &self.columns
     }
 
-    /// Returns the middle of each row, and the height of the table. A row is at least as high as `heights` asks.
-    pub fn middles(&self, heights: impl Iterator<Item = i32>) -> (Vec<i32>, i32) {
-        let (mut middles, mut bottom) = (Vec::new(), HEADINGS);
-        for height in heights.map(|height| height.max(self.row)) {
-            middles.push(bottom + height / 2);
+    /// Returns the y coordinate of each row's centre, and the table's height. `heights` has a minimum for each row.
+    pub fn row_centres(&self, heights: impl Iterator<Item = i32>) -> (Vec<i32>, i32) {
+        let mut row_centres = Vec::new();
+        let mut bottom = HEADER_HEIGHT;
+        for height in heights.map(|height| height.max(self.min_row_height)) {
+            row_centres.push(bottom + height / 2);
             bottom += height;
         }
-        (middles, bottom)
+        (row_centres, bottom)
     }
 
-    /// Draws a table whose rows have these `middles`. `look` takes a row and a column.
-    pub fn draw(&self, table: &Table, middles: &[i32], look: impl Fn(usize, usize) -> Look) -> Drawing {
+    /// Draws `table`. `highlight` maps a row and a column to the highlight of that cell.
+    pub fn draw(&self, table: &Table, row_centres: &[i32], highlight: impl Fn(usize, usize) -> Highlight) -> Drawing {
         let mut drawing = Drawing::default();
-        let (term_x, heading_y) = (self.node.0 + (APART + self.term) / 2, HEADINGS / 2 - 1);
-        if self.term > 0 {
+        let term_x = self.node_size.0 + (NODE_GAP + self.term_width) / 2;
+        let heading_y = HEADER_HEIGHT / 2 - 1;
+        if self.term_width > 0 {
             pixels::centred(&mut drawing, (term_x, heading_y), words::TERM, SMALL, Ink::Soft);
         }
         for (column, (heading, (x, width))) in table.headings.iter().zip(&self.columns).enumerate() {
-            // Over tight cells, indexes of two digits would run together, so only the even ones are written.
+            // Two-digit indexes would run together above narrow cells, so only the even ones are drawn there.
             if !table.has_logs || column % 2 == 1 || SMALL.width(heading) + 2 < *width {
                 pixels::centred(&mut drawing, (x + width / 2, heading_y), heading, SMALL, Ink::Soft);
             }
         }
-        for (index, (row, &y)) in table.rows.iter().zip(middles).enumerate() {
-            symbols::node(&mut drawing, row, (0, y), self.node);
+        for (index, (row, &y)) in table.rows.iter().zip(row_centres).enumerate() {
+            symbols::node(&mut drawing, row, (0, y), self.node_size);
             pixels::centred(&mut drawing, (term_x, y), &row.term, SMALL, Ink::Text);
-            pixels::text(&mut drawing, (self.left, y), row.blank, SMALL, Ink::Soft);
+            pixels::text(&mut drawing, (self.left, y), row.placeholder, SMALL, Ink::Soft);
             for (column, (cell, &(x, width))) in row.cells.iter().zip(&self.columns).enumerate() {
                 let size = (width, self.cell_height);
-                symbols::cell(&mut drawing, cell.as_ref(), look(index, column), (x, y), size, self.font);
+                symbols::cell(&mut drawing, cell.as_ref(), highlight(index, column), (x, y), size, self.font);
             }
         }
         drawing

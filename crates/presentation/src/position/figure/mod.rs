@@ -1,4 +1,5 @@
-//! The figures of a position, for paper and for slides: the question, its answer, and the storyboard of a run that reaches it.
+//! Draws a position (a cluster state that the user types) for paper or for a slide: as an exam question, with its
+//! answer, or as a storyboard, a sequence of panels that shows a run which reaches it.
 //!
 //! ```text
 //! logs, acceptors → table → layout ─┬─ panels → grid ─┬─ sheet or slide → document → SVG
@@ -6,8 +7,8 @@
 //! broadcasts → diagram ───────────────────────────────┘
 //! ```
 //!
-//! The sheet, the slide, the grid of panels and the writer are those of [`consensus_figures::figure`]. A question is made from the position
-//! alone, so it cannot reveal the answer.
+//! Page layout and SVG output come from [`consensus_figures::figure`]. A question is drawn from the position alone, so
+//! it cannot reveal the answer.
 
 mod layout;
 mod panels;
@@ -23,10 +24,10 @@ use consensus_figures::figure::slide::{self, Slide};
 use consensus_figures::figure::{sheet as frame, svg};
 use consensus_position::internal::{Answer, Position};
 
-/// The width of a drawing for paper. With its margins, it is as wide as the other figures at 160 mm.
-const WIDTH: i32 = 672;
-/// The factor by which a drawing can be wider and still be legible on a page.
-const LEGIBLE_EXCESS: f64 = 1.1;
+/// The width of a drawing for paper, in pixels. With its margins, it matches the other figures at 160 mm.
+const PAPER_WIDTH: i32 = 672;
+/// The factor by which a drawing can exceed that width and stay legible when it is scaled to fit the page.
+const MAX_LEGIBLE_OVERSIZE: f64 = 1.1;
 
 /// What a figure shows.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -40,7 +41,7 @@ pub enum Shows {
 }
 
 impl Shows {
-    /// Returns whether an answer has this figure. Only a run with panels has a storyboard.
+    /// Returns whether this figure is available for `answer`. A storyboard needs a witness run with panels.
     pub fn is_offered(self, answer: &Answer) -> bool {
         self != Shows::Storyboard || answer.witness.as_ref().is_some_and(|run| !run.panels.is_empty())
     }
@@ -58,7 +59,7 @@ impl Sheet {
         svg::write(&self.document)
     }
 
-    /// Returns the whole figure in words, beginning with its title.
+    /// Returns the alt text, which starts with the title and describes the whole figure.
     pub fn alt(&self) -> &str {
         &self.document.description
     }
@@ -68,55 +69,65 @@ impl Sheet {
         &self.document
     }
 
-    /// Returns what the author should know about the figure, as sentences. The figure itself says none of it.
+    /// Returns warnings for the author, such as that the figure is too wide. They do not appear in the figure.
     pub fn advice(&self) -> &[String] {
         &self.advice
     }
 }
 
-/// Draws a position for paper, or as a slide of 16:9. A storyboard that is not [offered](Shows::is_offered) gives way to the
-/// answer, and the advice says so.
+/// Draws a position for paper, or as a 16:9 slide. If a storyboard is requested but not [available](Shows::is_offered),
+/// draws the answer instead, and adds a warning.
 pub fn sheet(position: &Position, answer: &Answer, shows: Shows, slide: bool) -> Sheet {
-    let set = if slide { on_slide } else { on_paper };
+    let compose = if slide { on_slide } else { on_paper };
     match (shows, &answer.witness) {
         (Shows::Question, _) => {
-            set(&words::subject(position), &words::questions(position), &|width| single::question(position, width))
+            compose(&words::subject(position), &words::questions(position), &|width| single::question(position, width))
         }
         (Shows::Storyboard, Some(run)) if shows.is_offered(answer) => {
-            set(words::history(position), &[], &|width| panels::draw(position, &run.panels, width))
+            compose(words::storyboard_title(position), &[], &|width| panels::draw(position, &run.panels, width))
         }
         _ => {
-            // A diagram sets its own findings, and its details, such as vector clocks, answer none of the questions.
-            let (findings, details) = match position {
-                Position::Broadcast(_) => (&[][..], &[][..]),
-                _ => (&answer.findings[..], &answer.details[..]),
-            };
-            let argument = Vec::from_iter(findings.iter().map(|finding| finding.text.clone()));
-            let with =
-                |details| set(&answer.headline, &argument, &|width| single::answer(position, answer, details, width));
-            let mut sheet = with(details);
-            if slide && !sheet.advice.is_empty() && !details.is_empty() {
-                sheet = with(&[]);
-                sheet.advice.push(words::without_details(details));
+            let mut sheet = answer_sheet(position, answer, slide);
+            if shows == Shows::Storyboard {
+                sheet.advice.push(words::NO_STORYBOARD.to_owned());
             }
-            sheet.advice.extend((shows == Shows::Storyboard).then(|| words::NO_STORYBOARD.to_owned()));
             sheet
         }
     }
 }
 
-/// Sets a title and the paragraphs of `lead` above what `draw` makes for a width.
-fn on_paper(title: &str, lead: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -> Sheet {
-    let drawn = draw(WIDTH);
-    let factor = f64::from(drawn.width) / f64::from(WIDTH);
-    let advice = Vec::from_iter((factor > LEGIBLE_EXCESS).then(|| words::too_wide(factor)));
-    Sheet { document: drawn.under(title, "", lead), advice }
+/// Draws a position with its answer. Omits the answer's details if they do not fit on a slide.
+fn answer_sheet(position: &Position, answer: &Answer, is_slide: bool) -> Sheet {
+    let compose = if is_slide { on_slide } else { on_paper };
+    // A broadcast diagram lays out its own findings. Its details, such as vector clocks, answer none of the questions.
+    let (findings, details) = match position {
+        Position::Broadcast(_) => (&[][..], &[][..]),
+        _ => (&answer.findings[..], &answer.details[..]),
+    };
+    let argument = Vec::from_iter(findings.iter().map(|finding| finding.text.clone()));
+    let with_details =
+        |details| compose(&answer.headline, &argument, &|width| single::answer(position, answer, details, width));
+    let mut sheet = with_details(details);
+    if is_slide && !sheet.advice.is_empty() && !details.is_empty() {
+        sheet = with_details(&[]);
+        sheet.advice.push(words::without_details(details));
+    }
+    sheet
 }
 
-/// Does the same as [`on_paper`] on the slide with the largest type.
-fn on_slide(title: &str, lead: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -> Sheet {
+/// Composes a figure for paper from a title, introductory paragraphs and a drawing. `draw` takes the available width.
+fn on_paper(title: &str, intro: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -> Sheet {
+    let drawn = draw(PAPER_WIDTH);
+    let factor = f64::from(drawn.width) / f64::from(PAPER_WIDTH);
+    let advice = if factor > MAX_LEGIBLE_OVERSIZE { vec![words::too_wide(factor)] } else { Vec::new() };
+    Sheet { document: drawn.under(title, "", intro), advice }
+}
+
+/// Composes a slide from the same parts as [`on_paper`]. Tries several drawing widths to keep the text large.
+fn on_slide(title: &str, intro: &[String], draw: &dyn Fn(i32) -> frame::Sheet) -> Sheet {
     let widths = [slide::LEAST_WIDTH].into_iter().chain(slide::WIDTHS_MM.map(frame::width_of));
-    let drafts = widths.map(|width| (vec![Slide::whole(draw(width), title, lead, words::LARGER_TYPE)], Vec::new()));
+    let drafts =
+        widths.map(|width| (vec![Slide::whole(draw(width), title, intro, words::SMALL_TEXT_ADVICE)], Vec::new()));
     let (mut documents, advice) = slide::fit(drafts);
     Sheet { document: documents.pop().expect("each draft has one slide"), advice }
 }

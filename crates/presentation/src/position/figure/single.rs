@@ -1,7 +1,8 @@
-//! Draws one position: bare for a question, and with marks and remarks for an answer.
+//! Draws a single position (a cluster state that the user types). As a question it is unannotated. As an answer it has
+//! highlighted cells, and a remark beside each row.
 
 use super::layout::{LARGE, Layout, MEDIUM};
-use super::symbols::{self, Look, SAMPLE};
+use super::symbols::{self, Highlight, LEGEND_SYMBOL_SIZE};
 use super::table::{Cell, Table};
 use super::words;
 use crate::position::diagram::{self, Picture};
@@ -12,15 +13,18 @@ use consensus_figures::figure::storyboard::grid::LINE;
 use consensus_position::internal::{self as position, Answer, Detail, Finding, Position};
 use consensus_stage::text::Font;
 
-/// The fonts of the words beside a row: those that were given, and those of the answer.
-const STATUS: Font = Font(12, true);
-const REMARK: Font = Font(12, false);
-/// The space before those words.
-const BESIDE: i32 = 16;
-/// The least width to which they are wrapped, and the one that they get before the cells may be large.
-const WRAPPED: (i32, i32) = (140, 260);
-/// The least width of an argument beside a diagram.
-const ARGUMENT: i32 = 300;
+/// The font of facts that the position states, such as "leader".
+const STATUS_FONT: Font = Font(12, true);
+/// The font of the answer's remarks and findings.
+const REMARK_FONT: Font = Font(12, false);
+/// The gap between a table or diagram and the text beside it.
+const TEXT_GAP: i32 = 16;
+/// The minimum width at which the text beside a row wraps.
+const MIN_TEXT_WIDTH: i32 = 140;
+/// Large cells are used only if they leave this much width for the text beside a row.
+const PREFERRED_TEXT_WIDTH: i32 = 260;
+/// The minimum width of the findings beside a diagram.
+const MIN_FINDINGS_WIDTH: i32 = 300;
 
 /// Draws a position for a sheet of this width, with the assumptions that a student needs.
 pub fn question(position: &Position, width: i32) -> Sheet {
@@ -29,7 +33,7 @@ pub fn question(position: &Position, width: i32) -> Sheet {
     sheet
 }
 
-/// Draws a position with what `answer` says about its rows and cells, and with these of its `details`.
+/// Draws a position with the highlights and remarks of `answer`, and adds `details` as notes.
 pub fn answer(position: &Position, answer: &Answer, details: &[Detail], width: i32) -> Sheet {
     let mut sheet = draw(position, Some(answer), width);
     sheet.notes.extend(details.iter().map(words::detail));
@@ -41,33 +45,37 @@ fn draw(position: &Position, answer: Option<&Answer>, width: i32) -> Sheet {
     let table = match position {
         Position::Raft(logs) => Table::of_logs(logs),
         Position::Paxos(acceptors) => Table::of_acceptors(acceptors),
-        Position::Broadcast(typed) => return of_diagram(diagram::draw(typed, answer, false), answer, width),
+        Position::Broadcast(broadcasts) => {
+            return diagram_sheet(diagram::draw(broadcasts, answer, false), answer, width);
+        }
     };
-    let mut sheet = of_table(&table, answer, width);
-    let describe = |(index, row)| {
-        let remark = Some(remark(answer, index)).filter(|text| !text.is_empty());
-        let row = table.describe(row, |column| look(answer, index, column).meaning());
-        row + &remark.map(|text| sheet::said(&format!("{}: {text}", table.rows[index].name))).unwrap_or_default()
-    };
-    sheet.description = table.rows.iter().enumerate().map(describe).collect();
-    if let Some(given) = words::latest_term(position) {
-        pixels::text(&mut sheet.drawing, (0, sheet.height + LINE), &given, STATUS, Ink::Text);
-        sheet.height += 2 * LINE - 4;
-        sheet.description += &sheet::said(&given);
+    let mut sheet = table_sheet(&table, answer, width);
+    for (index, row) in table.rows.iter().enumerate() {
+        sheet.description += &table.describe(row, |column| highlight(answer, index, column).meaning());
+        let text = remark(answer, index);
+        if !text.is_empty() {
+            sheet.description += &sheet::said(&format!("{}: {text}", row.name));
+        }
     }
-    sheet.notes.extend(words::reading(position, table.has_commands()));
+    if let Some(term_note) = words::latest_term(position) {
+        pixels::text(&mut sheet.drawing, (0, sheet.height + LINE), &term_note, STATUS_FONT, Ink::Text);
+        sheet.height += 2 * LINE - 4;
+        sheet.description += &sheet::said(&term_note);
+    }
+    sheet.notes.extend(words::notation_note(position, table.has_commands()));
     sheet
 }
 
-/// Sets the findings of an answer beside a diagram, which is high and often narrow, or else below it.
-fn of_diagram(picture: Picture, answer: Option<&Answer>, width: i32) -> Sheet {
+/// Places the answer's findings beside a diagram, which is often tall and narrow, or below it if there is no room.
+fn diagram_sheet(picture: Picture, answer: Option<&Answer>, width: i32) -> Sheet {
     let Picture { mut drawing, description, .. } = picture;
     let (right, bottom) = (picture.width as i32, picture.height as i32);
     let width = width.max(right);
-    let (x, y) = if right + BESIDE + ARGUMENT <= width { (right + BESIDE, 0) } else { (0, bottom) };
-    let (mut page, mut description) = (Page::new(0, width - x), sheet::said(&description));
+    let (x, y) = if right + TEXT_GAP + MIN_FINDINGS_WIDTH <= width { (right + TEXT_GAP, 0) } else { (0, bottom) };
+    let mut page = Page::new(0, width - x);
+    let mut description = sheet::said(&description);
     for Finding { text, .. } in answer.iter().flat_map(|answer| &answer.findings) {
-        page.paragraph(text, REMARK, Ink::Text);
+        page.paragraph(text, REMARK_FONT, Ink::Text);
         description += &sheet::said(text);
     }
     let height = bottom.max(y + page.y);
@@ -75,12 +83,12 @@ fn of_diagram(picture: Picture, answer: Option<&Answer>, width: i32) -> Sheet {
     Sheet { drawing, width, height, description, ..Sheet::default() }
 }
 
-fn look(answer: Option<&Answer>, row: usize, column: usize) -> Look {
+fn highlight(answer: Option<&Answer>, row: usize, column: usize) -> Highlight {
     let cell = position::Cell { row, column };
     match answer {
-        Some(answer) if answer.at_fault.contains(&cell) => Look::AtFault,
-        Some(answer) if answer.at_risk.contains(&cell) => Look::AtRisk,
-        _ => Look::Plain,
+        Some(answer) if answer.at_fault.contains(&cell) => Highlight::AtFault,
+        Some(answer) if answer.at_risk.contains(&cell) => Highlight::AtRisk,
+        _ => Highlight::Plain,
     }
 }
 
@@ -88,37 +96,52 @@ fn remark(answer: Option<&Answer>, row: usize) -> &str {
     answer.and_then(|answer| answer.remarks.get(row)).map_or("", |remark| &remark.text)
 }
 
-/// Draws a table with the words beside its rows. The sheet is wider than `width` if the table needs that.
-fn of_table(table: &Table, answer: Option<&Answer>, width: i32) -> Sheet {
-    let beside = |row: usize| [(table.rows[row].status.as_str(), STATUS), (remark(answer, row), REMARK)];
+/// Draws a table with a status and a remark beside each row. The sheet grows beyond `width` if necessary.
+fn table_sheet(table: &Table, answer: Option<&Answer>, width: i32) -> Sheet {
+    let side_texts = |row: usize| [(table.rows[row].status.as_str(), STATUS_FONT), (remark(answer, row), REMARK_FONT)];
     let rows = 0..table.rows.len();
-    let widest = rows.clone().flat_map(beside).map(|(text, font)| font.width(text)).max().unwrap_or(0);
-    let needed =
-        |layout: &Layout, wrapped: i32| layout.width + if widest > 0 { BESIDE + widest.min(wrapped) } else { 0 };
+    let widest = rows.clone().flat_map(side_texts).map(|(text, font)| font.width(text)).max().unwrap_or(0);
+    let required_width = |layout: &Layout, wrap_width: i32| {
+        layout.width + if widest > 0 { TEXT_GAP + widest.min(wrap_width) } else { 0 }
+    };
     let [large, medium] = [LARGE, MEDIUM].map(|scale| Layout::of(std::slice::from_ref(table), scale));
-    // Only a slide that lacks height asks for more width than paper has.
-    let layout = if needed(&large, WRAPPED.1) <= width && width <= super::WIDTH { large } else { medium };
-    let (width, left) = (width.max(needed(&layout, WRAPPED.0)), layout.width + BESIDE);
+    // A width above that of paper means a slide that is short of height, so large cells would not help.
+    let fits_large = required_width(&large, PREFERRED_TEXT_WIDTH) <= width && width <= super::PAPER_WIDTH;
+    let layout = if fits_large { large } else { medium };
+    let width = width.max(required_width(&layout, MIN_TEXT_WIDTH));
+
+    let left = layout.width + TEXT_GAP;
     let wrap = |(text, font): (&str, Font)| font.wrap(text, width - left).into_iter().map(move |line| (line, font));
-    let lines = Vec::from_iter(rows.clone().map(|row| Vec::from_iter(beside(row).into_iter().flat_map(wrap))));
-    let (middles, height) = layout.middles(lines.iter().map(|own| LINE * own.len() as i32 + 4));
-    let mut drawing = layout.draw(table, &middles, |row, column| look(answer, row, column));
-    for (own, middle) in lines.iter().zip(middles) {
-        for ((line, font), number) in own.iter().zip(0..) {
-            let y = middle + LINE * number - LINE * (own.len() as i32 - 1) / 2;
+    let wrap_row = |row: usize| Vec::from_iter(side_texts(row).into_iter().flat_map(wrap));
+    let lines_by_row = Vec::from_iter(rows.map(wrap_row));
+    let (row_centres, height) = layout.row_centres(lines_by_row.iter().map(|lines| LINE * lines.len() as i32 + 4));
+    let mut drawing = layout.draw(table, &row_centres, |row, column| highlight(answer, row, column));
+    for (lines, centre_y) in lines_by_row.iter().zip(row_centres) {
+        for ((line, font), number) in lines.iter().zip(0..) {
+            let y = centre_y + LINE * number - LINE * (lines.len() as i32 - 1) / 2;
             pixels::text(&mut drawing, (left, y), line, *font, Ink::Text);
         }
     }
     let mut sheet = Sheet { drawing, width, height, ..Sheet::default() };
-    let sample = |cell, look| symbols::sample(|it| symbols::cell(it, cell, look, (0, 0), (SAMPLE, SAMPLE), STATUS));
+    add_legend(&mut sheet, table, answer);
+    sheet
+}
+
+/// Adds the cell styles that occur in the table to the legend.
+fn add_legend(sheet: &mut Sheet, table: &Table, answer: Option<&Answer>) {
+    let size = (LEGEND_SYMBOL_SIZE, LEGEND_SYMBOL_SIZE);
+    let legend_symbol =
+        |cell, style| symbols::legend_symbol(|drawing| symbols::cell(drawing, cell, style, (0, 0), size, STATUS_FONT));
     let filled = Cell::default();
     if table.has_holes() {
-        sheet.explain(sample(None, Look::Plain), words::HOLE);
+        sheet.explain(legend_symbol(None, Highlight::Plain), words::HOLE);
     }
-    for look in rows.flat_map(|row| (0..table.rows[row].cells.len()).map(move |column| look(answer, row, column))) {
-        if let Some(meaning) = look.meaning() {
-            sheet.explain(sample(Some(&filled), look), meaning);
+    for (index, row) in table.rows.iter().enumerate() {
+        for column in 0..row.cells.len() {
+            let style = highlight(answer, index, column);
+            if let Some(meaning) = style.meaning() {
+                sheet.explain(legend_symbol(Some(&filled), style), meaning);
+            }
         }
     }
-    sheet
 }

@@ -1,17 +1,18 @@
-//! Logs and acceptors in one form: rows of cells under headings.
+//! Converts a position (Raft logs or Paxos acceptor states that the user has typed) to a table with one row per node,
+//! so that figures and text reports can treat both protocols alike.
 
 use super::words;
 use consensus_figures::figure::storyboard::Mark;
 use consensus_position::internal::{Acceptor, Acceptors, Entry, Logs, Position, Promised, Server, Term};
 use consensus_stage::colour::{self, COLOURS};
 
-/// Returns the colour of a term's entries, as in the style sheet's `own-0` to `own-5`. It depends on no other term, so an edit
-/// leaves the colours of the other cells alone.
+/// Returns the colour index of a term's entries, matching the CSS classes `own-0` to `own-5`. It depends only on the
+/// term, so editing one cell never recolours the others.
 pub fn term_colour(term: Term) -> u8 {
     term.saturating_sub(1) % COLOURS as u8
 }
 
-/// Returns the colour of a proposed value. It is the one that the value has in a run.
+/// Returns the colour index of a proposed value, which is the same as in a simulated run.
 pub fn value_colour(value: &str) -> u8 {
     colour::of_text(value)
 }
@@ -30,13 +31,13 @@ pub struct Row {
     pub name: String,
     pub leads: bool,
     pub down: bool,
-    /// Its current term; empty if that is unknown.
+    /// The node's current term, or empty if it is unknown.
     pub term: String,
-    /// That it leads or has crashed, in words.
+    /// A label such as "leader" or "crashed". May be empty.
     pub status: String,
-    /// What is written in place of its cells, if it has none.
-    pub blank: &'static str,
-    /// `None` is a hole.
+    /// The text for a row without cells, such as "empty log".
+    pub placeholder: &'static str,
+    /// `None` is a hole in a log.
     pub cells: Vec<Option<Cell>>,
 }
 
@@ -52,7 +53,7 @@ pub struct Cell {
 }
 
 impl Table {
-    /// Returns the table of a position, or `None` for a diagram.
+    /// Returns the table of a position, or `None` for a broadcast diagram.
     pub fn of(position: &Position) -> Option<Table> {
         match position {
             Position::Raft(logs) => Some(Table::of_logs(logs)),
@@ -76,10 +77,11 @@ impl Table {
                 down: node.down,
                 term: node.term.map(|term| term.to_string()).unwrap_or_default(),
                 status: words::status(leader, node.down),
-                blank: node
-                    .log
-                    .as_ref()
-                    .map_or(words::UNKNOWN_LOG, |log| if log.is_empty() { words::EMPTY } else { "" }),
+                placeholder: match &node.log {
+                    None => words::UNKNOWN_LOG,
+                    Some(log) if log.is_empty() => words::EMPTY,
+                    Some(_) => "",
+                },
                 cells: node.log.iter().flatten().map(|entry| entry.as_ref().map(cell)).collect(),
             }
         };
@@ -108,12 +110,12 @@ impl Table {
                 name: node.name.clone(),
                 down: node.down,
                 status: words::status(None, node.down),
-                blank: if node.state.is_none() { words::UNKNOWN } else { "" },
+                placeholder: if node.state.is_none() { words::UNKNOWN } else { "" },
                 cells: cells.collect(),
                 ..Row::default()
             }
         };
-        let headings = words::ACCEPTOR.map(str::to_owned).to_vec();
+        let headings = words::ACCEPTOR_HEADINGS.map(str::to_owned).to_vec();
         Table { headings, has_logs: false, rows: acceptors.nodes.iter().map(row).collect() }
     }
 
@@ -129,7 +131,8 @@ impl Table {
         self.rows.iter().any(|row| row.cells.contains(&None))
     }
 
-    /// Returns how a place differs from the table `before`. A promise or a proposal is meant to change, and an entry is not.
+    /// Returns how a cell has changed since `before`. An overwritten log entry counts as lost, whereas a replaced
+    /// promise or proposal counts as new, because replacing those is normal.
     pub fn change(&self, before: &Table, row: usize, column: usize) -> Option<Mark> {
         match (before.cell(row, column), self.cell(row, column)) {
             (old, new) if old == new => None,
@@ -138,7 +141,7 @@ impl Table {
         }
     }
 
-    /// Returns a row in words. `mark` names the mark of a column, if it has one.
+    /// Describes a row for the alt text. `mark` returns the label of a column's highlight, if any.
     pub fn describe(&self, row: &Row, mark: impl Fn(usize) -> Option<&'static str>) -> String {
         let cell = |(column, cell): (usize, &Option<Cell>)| {
             let heading = if self.has_logs { "" } else { &self.headings[column] };
@@ -148,7 +151,9 @@ impl Table {
         };
         let cells = Vec::from_iter(row.cells.iter().enumerate().map(cell)).join(", ");
         let term = if row.term.is_empty() { String::new() } else { words::current_term(&row.term) };
-        let label = if self.has_logs && row.blank.is_empty() { words::TERMS_OF_ENTRIES } else { row.blank };
-        format!("{}: {}. ", words::joined(&[&row.name, &row.status, &term], ", "), words::joined(&[label, &cells], " "))
+        let label = if self.has_logs && row.placeholder.is_empty() { words::TERMS_OF_ENTRIES } else { row.placeholder };
+        let node = words::joined(&[&row.name, &row.status, &term], ", ");
+        let contents = words::joined(&[label, &cells], " ");
+        format!("{node}: {contents}. ")
     }
 }

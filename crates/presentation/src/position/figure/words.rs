@@ -1,4 +1,4 @@
-//! The words in the figures of a position, and the advice about them.
+//! Labels, exam questions and warnings for the figures of a position (a cluster state that the user types).
 
 use consensus_figures::figure::sheet::said;
 use consensus_figures::figure::storyboard::letter;
@@ -6,7 +6,7 @@ use consensus_position::internal::{Detail, Leader, Position, Proposal};
 use consensus_stage::english::{count, joined as listed};
 
 pub(super) const TERM: &str = "term";
-pub(super) const ACCEPTOR: [&str; 2] = ["promised", "accepted"];
+pub(super) const ACCEPTOR_HEADINGS: [&str; 2] = ["promised", "accepted"];
 pub(super) const UNKNOWN: &str = "unknown";
 pub(super) const UNKNOWN_LOG: &str = "unknown log";
 pub(super) const EMPTY: &str = "empty log";
@@ -18,10 +18,13 @@ pub(super) const PROPOSER: &str = "proposer";
 pub(super) const CRASHED: &str = "crashed";
 pub(crate) use crate::position::words::{AT_FAULT, AT_RISK};
 
-pub(super) const LARGER_TYPE: &str = "Hand it out on paper, or use a smaller position.";
+/// Panels are lettered from (a) to (z).
+const MAX_LETTERED_PANELS: usize = 26;
+
+pub(super) const SMALL_TEXT_ADVICE: &str = "Hand it out on paper, or use a smaller position.";
 pub(super) const NO_STORYBOARD: &str = "The answer has no run to tell, so the figure shows the answer.";
 
-/// Returns the title of a question. It says that the rows are the whole cluster, on which every majority depends.
+/// Returns the title of a question. It states the cluster size, which determines the majority.
 pub fn subject(position: &Position) -> String {
     let rows = position.names().len();
     match position {
@@ -53,7 +56,8 @@ pub fn questions(position: &Position) -> Vec<String> {
     questions.iter().zip(1..).map(|(question, number)| format!("{number}. {question}")).collect()
 }
 
-/// Returns what a student must assume to reach the same answer. It depends only on the kinds of things that were typed.
+/// Returns the assumptions that a student needs to reach the same answer. They depend only on which facts the position
+/// states, not on their values.
 pub fn assumptions(position: &Position) -> String {
     match position {
         Position::Raft(logs) => {
@@ -80,12 +84,12 @@ pub fn assumptions(position: &Position) -> String {
     }
 }
 
-pub(crate) fn history(position: &Position) -> &'static str {
+pub(crate) fn storyboard_title(position: &Position) -> &'static str {
     if matches!(position, Position::Raft(_)) { "One way to reach these logs" } else { "One way to reach this state" }
 }
 
-/// Says what the cells mean.
-pub(super) fn reading(position: &Position, has_commands: bool) -> Option<String> {
+/// Explains how to read the cells.
+pub(super) fn notation_note(position: &Position, has_commands: bool) -> Option<String> {
     let command = if has_commands { " and its command" } else { "" };
     match position {
         Position::Raft(_) => Some(format!("A cell shows its entry’s term{command}, under its index.")),
@@ -94,7 +98,7 @@ pub(super) fn reading(position: &Position, has_commands: bool) -> Option<String>
     }
 }
 
-/// Says which term is the latest one, if that was typed.
+/// States the highest current term, if the position specifies it.
 pub fn latest_term(position: &Position) -> Option<String> {
     let Position::Raft(logs) = position else { return None };
     logs.latest_term.map(|term| format!("The highest current term of any node is {term}."))
@@ -113,19 +117,21 @@ pub(super) fn proposal(proposal: &Proposal) -> String {
     format!("({}, {})", proposal.ballot, proposal.value)
 }
 
-/// Returns the letter of one of `count` panels, or its number if letters run out or name the rows.
+/// Returns the label of panel `index` out of `count`. Uses a letter, or a number if there are too many panels or the
+/// nodes are already named by letters.
 pub fn label(position: &Position, index: usize, count: usize) -> String {
     let is_letter = |name: &&str| matches!(name.trim_matches(['(', ')']).as_bytes(), [b'a'..=b'z']);
-    if count > 26 || position.names().iter().any(is_letter) { format!("{}.", index + 1) } else { letter(index) }
+    let use_numbers = count > MAX_LETTERED_PANELS || position.names().iter().any(is_letter);
+    if use_numbers { format!("{}.", index + 1) } else { letter(index) }
 }
 
-/// Returns findings as one paragraph that begins with their title.
+/// Joins the title and the findings of `detail` into one paragraph.
 pub(super) fn detail(detail: &Detail) -> String {
     let texts = [&detail.title].into_iter().chain(detail.findings.iter().map(|finding| &finding.text));
     texts.map(|text| said(text)).collect::<String>().trim_end().to_owned()
 }
 
-/// Says that a figure for paper is wider than a page, by this `factor`.
+/// Warns that a figure is `factor` times as wide as a page.
 pub(super) fn too_wide(factor: f64) -> String {
     format!(
         "The figure is {factor:.1} times as wide as a page, so its type shrinks there. Print it sideways, or use shorter rows."

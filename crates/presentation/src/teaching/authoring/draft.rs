@@ -1,4 +1,4 @@
-//! A file that is being edited.
+//! A draft: the JSON file of a challenge, lesson, slide deck or course while a lecturer edits it.
 
 use super::files::{Fields, Header};
 use super::words;
@@ -8,7 +8,7 @@ use consensus_engine::scenario::json;
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
 
-/// What a draft will be.
+/// The kind of file that a draft holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 #[serde(rename_all = "lowercase")]
 #[non_exhaustive]
@@ -19,13 +19,13 @@ pub enum Kind {
     Course,
 }
 
-/// A file that need not be valid yet. It stays JSON, so an editor keeps the fields that it does not know.
+/// A file that need not be valid yet. It is stored as JSON, so that fields unknown to the editor are preserved.
 #[derive(Clone, Debug, PartialEq, Serialize, Deserialize)]
 #[non_exhaustive]
 pub struct Draft {
     pub kind: Kind,
     pub file: Value,
-    /// What only its editor needs. No saved file has it.
+    /// Editor state that is not written to the saved file.
     pub notes: Value,
 }
 
@@ -34,18 +34,18 @@ impl Draft {
         Draft { kind, file, notes: Value::Null }
     }
 
-    /// Reads a challenge, a lesson or a collection for editing. An error is one sentence.
+    /// Parses and validates a file, and infers its kind from its fields. The error is a message for the user.
     pub fn from_file(text: &str) -> Result<Draft, String> {
         let file = json::parse(text.as_bytes())?;
-        let has = |field: &str| file.get(field).is_some();
+        let has_field = |field: &str| file.get(field).is_some();
         if Header::read(&file).handout {
             return Err(words::HANDOUT.to_owned());
         }
-        let kind = if has("mission") {
+        let kind = if has_field("mission") {
             Kind::Challenge
-        } else if has("steps") {
+        } else if has_field("steps") {
             Kind::Lesson
-        } else if has("protocol") || has("starter") || has("questions") || !has("title") {
+        } else if has_field("protocol") || has_field("starter") || has_field("questions") || !has_field("title") {
             return Err(words::NO_EDITOR.to_owned());
         } else if file.as_object().is_some_and(is_deck) {
             Kind::Slides
@@ -53,18 +53,19 @@ impl Draft {
             Kind::Course
         };
         let draft = Draft::new(kind, file);
-        draft.text().map(|_| draft)
+        draft.text()?;
+        Ok(draft)
     }
 
     pub fn title(&self) -> &str {
         self.file["title"].as_str().filter(|title| !title.trim().is_empty()).unwrap_or(words::UNTITLED)
     }
 
-    /// Returns the name under which it is saved.
+    /// Returns the file name under which the draft is saved.
     pub fn file_name(&self) -> String {
         let title = self.title().to_lowercase();
         let words: Vec<&str> =
-            title.split(|letter: char| !letter.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
+            title.split(|character: char| !character.is_alphanumeric()).filter(|word| !word.is_empty()).collect();
         let name = match (self.kind, Header::read(&self.file).id) {
             (Kind::Challenge, _) => format!("{}-with-solution", words.join("-")),
             (_, Some(id)) => id,
@@ -73,7 +74,7 @@ impl Draft {
         format!("{}.json", if name.is_empty() { "untitled" } else { &name })
     }
 
-    /// Returns the text of the file, if the reader of its format accepts it. An error is one sentence.
+    /// Serialises the file, and validates it with the parser of its format. The error is a message for the user.
     pub fn text(&self) -> Result<String, String> {
         let text = self.file.as_object().map(json::file).unwrap_or_default();
         match self.kind {
@@ -91,8 +92,8 @@ impl Draft {
         match (self.file.pointer_mut(parent), name.parse::<usize>()) {
             (Some(Value::Object(fields)), _) if value.is_null() => _ = fields.shift_remove(name),
             (Some(Value::Object(fields)), _) => _ = fields.insert(name.to_owned(), value),
-            (Some(Value::Array(items)), Ok(at)) if at < items.len() && value.is_null() => _ = items.remove(at),
-            (Some(Value::Array(items)), Ok(at)) if at < items.len() => items[at] = value,
+            (Some(Value::Array(items)), Ok(index)) if index < items.len() && value.is_null() => _ = items.remove(index),
+            (Some(Value::Array(items)), Ok(index)) if index < items.len() => items[index] = value,
             (Some(Value::Array(items)), Ok(_)) if !value.is_null() => items.push(value),
             _ => {}
         }

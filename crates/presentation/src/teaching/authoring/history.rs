@@ -1,15 +1,15 @@
-//! Undo and redo for a draft.
+//! Undo and redo for a draft, the file that a lecturer is editing.
 
 use super::Draft;
 use serde::{Deserialize, Serialize};
 
-/// The greatest number of changes that can be undone.
-const MOST_CHANGES: usize = 50;
+/// The maximum number of changes that can be undone.
+const MAX_CHANGES: usize = 50;
 
-/// The most that the earlier versions of a draft may take, in bytes. The last one is kept whatever its size.
-const MOST_BYTES: usize = 300_000;
+/// The maximum total size of the undo stack. The most recent version is kept even if it is larger.
+const MAX_BYTES: usize = 300_000;
 
-/// The other versions of a draft.
+/// The undo and redo stacks, which hold complete versions of the draft.
 #[derive(Clone, Debug, Default, PartialEq, Serialize, Deserialize)]
 pub struct History {
     past: Vec<Draft>,
@@ -19,18 +19,23 @@ pub struct History {
 }
 
 impl History {
-    /// Notes a change. All that is typed in one field at a time counts as one change.
+    /// Records the version `before` a change. Consecutive typing in the same field counts as one change.
     pub fn record(&mut self, before: Draft, typed_in: Option<&str>) {
         if typed_in.is_none() || typed_in != self.typed_in.as_deref() {
             self.past.push(before);
         }
-        (self.future, self.typed_in) = (Vec::new(), typed_in.map(str::to_owned));
+        self.future = Vec::new();
+        self.typed_in = typed_in.map(str::to_owned);
+        self.drop_oldest_over_limit();
+    }
+
+    fn drop_oldest_over_limit(&mut self) {
         let mut bytes = 0;
         let fits = |draft: &&Draft| {
             bytes += draft.file.to_string().len() + draft.notes.to_string().len();
-            bytes <= MOST_BYTES
+            bytes <= MAX_BYTES
         };
-        let kept = self.past.iter().rev().take(MOST_CHANGES).take_while(fits).count().max(1);
+        let kept = self.past.iter().rev().take(MAX_CHANGES).take_while(fits).count().max(1);
         self.past.drain(..self.past.len().saturating_sub(kept));
     }
 
@@ -42,15 +47,19 @@ impl History {
         !self.future.is_empty()
     }
 
-    /// Takes back the last change of `draft`, if there is one.
+    /// Reverts the last change to `draft`, if there is one.
     pub fn undo(&mut self, draft: &mut Draft) {
         self.typed_in = None;
-        self.future.extend(self.past.pop().map(|earlier| std::mem::replace(draft, earlier)));
+        if let Some(earlier) = self.past.pop() {
+            self.future.push(std::mem::replace(draft, earlier));
+        }
     }
 
-    /// Makes the change again that was last taken back.
+    /// Reapplies the last change that was undone, if there is one.
     pub fn redo(&mut self, draft: &mut Draft) {
         self.typed_in = None;
-        self.past.extend(self.future.pop().map(|later| std::mem::replace(draft, later)));
+        if let Some(later) = self.future.pop() {
+            self.past.push(std::mem::replace(draft, later));
+        }
     }
 }

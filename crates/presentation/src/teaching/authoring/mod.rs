@@ -1,4 +1,5 @@
-//! What a lecturer makes on the page. Each [`Draft`] is a file in a documented format.
+//! The logic of the editors in which a lecturer creates challenges, lessons, slide decks and courses. Each editor works
+//! on a [`Draft`], a JSON file in a documented format.
 
 pub mod challenge;
 mod draft;
@@ -10,7 +11,7 @@ pub mod words;
 pub use draft::{Draft, Kind};
 pub use history::History;
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the playground's web page. They are not part of the supported API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub use super::files::{
@@ -19,7 +20,7 @@ pub mod internal {
     pub use super::steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
 }
 
-/// Returns the text of a draft's file, or says in the words of its editor why it has none.
+/// Validates a draft, and returns the JSON text to save. An error names the invalid field as the editor labels it.
 pub fn saved(draft: &Draft) -> Result<String, String> {
     let mistake = match draft.kind {
         Kind::Challenge => challenge::text_fault(draft),

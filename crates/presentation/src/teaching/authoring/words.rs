@@ -1,4 +1,4 @@
-//! The words around a lecturer's drafts.
+//! UI text that all editors share, for listing, saving and previewing a lecturer's drafts of teaching material.
 
 use super::Kind;
 
@@ -18,6 +18,7 @@ pub const HANDOUT: &str =
     "This is a students’ copy, which has no solution. Open your own copy of the challenge to edit it.";
 pub const NO_EDITOR: &str = "Only a challenge, a lesson, slides or a course can be edited here.";
 
+/// The label of the lecturer's toolbar.
 pub const BAR: &str = "Make something from this run";
 pub const CLOSE_BAR: &str = "Close the lecturer’s tools";
 pub const AS_STUDENT: &str = "This is what your students see.";
@@ -38,7 +39,7 @@ pub fn removed(title: &str) -> String {
     format!("Removed: {title}.")
 }
 
-/// How much of a field is used.
-pub fn characters(used: usize, most: usize) -> String {
-    format!("{used} of {most} characters")
+/// Returns the character counter of a text field.
+pub fn characters(used: usize, max: usize) -> String {
+    format!("{used} of {max} characters")
 }

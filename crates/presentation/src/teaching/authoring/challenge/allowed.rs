@@ -1,15 +1,16 @@
-//! The moves that a challenge allows, as a lecturer chooses them.
+//! The groups of moves that a lecturer can allow in a challenge, a puzzle in which students steer a run to a goal. A
+//! move is an intervention such as a crash, and a challenge file names it by a verb such as `crash`.
 
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::verb;
 use consensus_engine::scenario::{Action, Scenario, Scheduler, Step, Verb};
 use serde_json::Value;
 
-/// Moves that are allowed together: whoever may divide the network may heal it.
+/// Moves that are allowed together. For example, a student who may partition the network may also heal it.
 #[derive(Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Group {
-    /// What completes "You may".
+    /// A label that completes the sentence "You may …".
     pub words: &'static str,
     pub verbs: &'static [&'static str],
 }
@@ -44,16 +45,17 @@ impl Group {
         file.allow.iter().flatten().any(|verb| self.verbs.contains(&verb.as_str()))
     }
 
-    /// Returns whether a student could make such a move in a scenario.
+    /// Returns whether these moves are available in `scenario`. The random scheduler delivers messages and fires timers
+    /// itself.
     pub fn fits(&self, scenario: &Scenario) -> bool {
         !matches!(self.verbs[0], "deliver" | "fire") || scenario.network.scheduler != Scheduler::Random
     }
 }
 
-/// Returns whether a challenge can allow a step.
+/// Returns whether a script step belongs to one of the groups, so that a student could perform it.
 pub(super) fn is_move(step: &Verb) -> bool {
-    let word = verb(&Action::Step(step.clone()));
-    GROUPS.iter().any(|group| group.verbs.contains(&word))
+    let name = verb(&Action::Step(step.clone()));
+    GROUPS.iter().any(|group| group.verbs.contains(&name))
 }
 
 /// Returns the verbs of the groups that a solution uses.

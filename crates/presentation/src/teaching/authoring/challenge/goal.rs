@@ -1,73 +1,83 @@
-//! The goals that a lecturer can choose.
+//! The goals that a lecturer can set in a challenge (a puzzle in which students steer a run), and their conversion to
+//! and from the JSON conditions in a challenge file.
 
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::{Scenario, Scheduler};
 use serde_json::{Value, json};
 
-/// A goal. Durations are in milliseconds.
+/// An outcome that students must bring about. Durations are in milliseconds.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Goal {
+    /// The named property is violated.
     Violated(Name),
-    /// A property of liveness is not met, and nothing is left that could meet it.
+    /// The named liveness property is not met, and no pending event could meet it.
     Stuck(Name),
-    /// Two nodes have delivered different commands at one position.
+    /// Two nodes have delivered different commands at the same log index.
     Differ,
-    /// So many nodes believe that they lead.
+    /// At least this many nodes consider themselves leader at once.
     Leaders(u64),
+    /// There is no leader for this long.
     NoLeader(u64),
-    /// The first delivery or decision is held off, from the moment at which students take over.
+    /// Nothing is delivered or decided until this long after students take control.
     NoDelivery(u64),
+    /// The run makes no progress for this long.
     Stalled(u64),
-    /// The nodes that are up have not all delivered the same.
+    /// The running nodes' lists of delivered messages differ for this long.
     Apart(u64),
+    /// A node decides this value.
     Decided(String),
+    /// A node reaches this epoch (term, view or ballot).
     Epoch(u64),
+    /// At least this many commands are delivered.
     Delivered(u64),
+    /// This node becomes leader.
     Leads(NodeId),
 }
 
 impl Goal {
-    /// Returns the goal as the file of a challenge with this scenario has it.
+    /// Returns the goal as a JSON condition for a challenge with this scenario.
     pub fn condition(&self, scenario: &Scenario) -> Value {
         self.within(scenario.opens_at_us.unwrap_or(0) / 1000, self.deadline_ms(scenario))
     }
 
-    /// Returns the time by which it must be reached. Numbers grow and leaders change by themselves if one waits for long enough.
+    /// Returns the goal's deadline, if it needs one: counters grow and leaders change anyway if a student waits long
+    /// enough.
     pub fn deadline_ms(&self, scenario: &Scenario) -> Option<u64> {
         let comes_by_waiting = matches!(self, Goal::Leaders(_) | Goal::Epoch(_) | Goal::Delivered(_) | Goal::Leads(_));
-        let timed = scenario.network.scheduler != Scheduler::Manual;
-        if comes_by_waiting && timed { scenario.stop.at_us.map(|us| us / 1000) } else { None }
+        let is_timed = scenario.network.scheduler != Scheduler::Manual;
+        if comes_by_waiting && is_timed { scenario.stop.at_us.map(|us| us / 1000) } else { None }
     }
 
-    /// Returns what it asks of one moment. A goal with a duration asks for that, or rules it out, at each.
+    /// Returns the goal's condition on a single state. A goal with a duration requires or forbids it throughout.
     pub(super) fn state(&self) -> Value {
         match self {
             Goal::Violated(name) => json!({"property": name.text(), "is": "violated"}),
             Goal::Stuck(name) => json!({"property": name.text(), "is": "stalled"}),
             Goal::Differ => json!({"lists": "differ"}),
-            Goal::Leaders(least) => json!({"leaders": {"at_least": least}}),
+            Goal::Leaders(min) => json!({"leaders": {"at_least": min}}),
             Goal::NoLeader(_) => json!({"leader": "any"}),
             Goal::NoDelivery(_) => json!({"commands_delivered": {"at_least": 1}}),
             Goal::Stalled(_) => json!({"stalled": "any"}),
             Goal::Apart(_) => json!({"lists": "equal"}),
             Goal::Decided(value) => json!({"node": "any", "decided": value}),
-            Goal::Epoch(least) => json!({"epoch": {"at_least": least}}),
-            Goal::Delivered(least) => json!({"commands_delivered": {"at_least": least}}),
+            Goal::Epoch(min) => json!({"epoch": {"at_least": min}}),
+            Goal::Delivered(min) => json!({"commands_delivered": {"at_least": min}}),
             Goal::Leads(node) => json!({"leader": node.0}),
         }
     }
 
-    /// Each window begins when students take over, so that they cannot go back and change the scene.
+    /// Returns the JSON condition for a time window. `from_ms` is when students take control, so that they cannot win
+    /// by rewinding and changing the setup.
     fn within(&self, from_ms: u64, to_ms: Option<u64>) -> Value {
-        let (time, for_ms, to_ms) = match *self {
+        let (quantifier, for_ms, to_ms) = match *self {
             Goal::NoLeader(ms) | Goal::Apart(ms) => ("never", Some(ms), None),
             Goal::Stalled(ms) => ("always", Some(ms), None),
             Goal::NoDelivery(ms) => ("never", None, Some(from_ms.saturating_add(ms))),
             _ => ("once", None, to_ms),
         };
-        let mut condition = json!({time: self.state()});
+        let mut condition = json!({quantifier: self.state()});
         for (field, ms) in [("for_ms", for_ms), ("from_ms", (from_ms > 0).then_some(from_ms)), ("to_ms", to_ms)] {
             if let Some(ms) = ms {
                 condition[field] = ms.into();
@@ -76,12 +86,12 @@ impl Goal {
         condition
     }
 
-    /// Returns the goal that a condition states, if it is one of these.
+    /// Parses a JSON condition. Returns `None` if no goal corresponds to it exactly.
     pub fn of(condition: &Value) -> Option<Goal> {
         let (from_ms, to_ms) = (condition["from_ms"].as_u64().unwrap_or(0), condition["to_ms"].as_u64());
         let for_ms = condition["for_ms"].as_u64();
         let goal = match (condition.get("never"), condition.get("always")) {
-            (Some(state), _) => match subject(state)? {
+            (Some(state), _) => match first_key(state)? {
                 "leader" => Goal::NoLeader(for_ms?),
                 "lists" => Goal::Apart(for_ms?),
                 "commands_delivered" => Goal::NoDelivery(to_ms?.checked_sub(from_ms)?),
@@ -107,19 +117,19 @@ impl Goal {
         if let Some(value) = state["decided"].as_str() {
             return Some(Goal::Decided(value.to_owned()));
         }
-        let field = subject(state)?;
-        let least = state[field]["at_least"].as_u64();
+        let field = first_key(state)?;
+        let min = state[field]["at_least"].as_u64();
         match field {
             "lists" => Some(Goal::Differ),
-            "leaders" => least.map(Goal::Leaders),
-            "epoch" => least.map(Goal::Epoch),
-            "commands_delivered" => least.map(Goal::Delivered),
+            "leaders" => min.map(Goal::Leaders),
+            "epoch" => min.map(Goal::Epoch),
+            "commands_delivered" => min.map(Goal::Delivered),
             "leader" => Some(Goal::Leads(NodeId(state[field].as_u64()?.try_into().ok()?))),
             _ => None,
         }
     }
 
-    /// Returns the number that the lecturer can change.
+    /// Returns the goal's count or duration, which the lecturer can adjust.
     pub fn number(&self) -> Option<u64> {
         use Goal::{Apart, Delivered, Epoch, Leaders, NoDelivery, NoLeader, Stalled};
         match self {
@@ -138,14 +148,14 @@ impl Goal {
         goal
     }
 
-    /// Returns whether its number is a duration.
+    /// Returns whether [`Goal::number`] is a duration.
     pub fn lasts(&self) -> bool {
         matches!(self, Goal::NoLeader(_) | Goal::NoDelivery(_) | Goal::Stalled(_) | Goal::Apart(_))
     }
 }
 
 /// Returns the first field of a condition, such as `leader`.
-fn subject(state: &Value) -> Option<&str> {
+fn first_key(state: &Value) -> Option<&str> {
     state.as_object()?.keys().next().map(String::as_str)
 }
 

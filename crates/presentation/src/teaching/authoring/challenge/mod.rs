@@ -1,12 +1,13 @@
-//! A challenge that is made from a lecturer's run.
+//! Builds a challenge from a lecturer's run. In a challenge, students take control of a run at some point (the
+//! takeover), and must reach a goal with moves such as crashing a node.
 //!
-//! `moves` divides the run into a scenario and a solution, [`proposals`](proposals()) says what that solution achieves, and [`Review`] plays
-//! the result as students would. The functions here write all that into a [`Draft`].
+//! `moves` splits the run into a scenario and a solution, [`proposals`](proposals()) lists the goals that this solution
+//! reaches, and [`Review`] test-plays the result. The functions here store all of that in a [`Draft`].
 //!
-//! The page follows the lecturer's run for 10 s of virtual time after the last move, or for as long as it was watched,
-//! up to 60 s and 50,000 events. Students get twice that time, and each of their moves leaves them at least 10 s more.
-//! A goal that could come by waiting, such as a term or a leader, has that time as its deadline, and the task says so.
-//! Students cannot intervene before they take over.
+//! The lecturer's run is simulated for 10 s after the last move, or for as long as the lecturer watched it, up to 60 s
+//! and 50,000 events. Students get twice that time, and at least 10 s after each of their moves. A goal that waiting
+//! alone could reach, such as a given term or leader, has that time as its deadline, which the task states. Students
+//! cannot intervene before the takeover.
 
 mod allowed;
 mod goal;
@@ -31,55 +32,62 @@ use consensus_engine::scenario::{Condition, Recording, Scenario, json, library, 
 use consensus_engine::session::Session;
 use serde_json::{Value, json};
 
-/// The greatest number of moments at which a script is divided in search of its violation.
-const MOST_DIVISIONS: usize = 40;
+/// The maximum number of takeover points to try when looking for one that reproduces a script's violation.
+const MAX_TAKEOVER_ATTEMPTS: usize = 40;
 
-/// The greatest limit on the number of moves.
-const MOST_MOVES: u16 = 1000;
+/// The highest move limit that a lecturer can set.
+const MAX_MOVE_LIMIT: u16 = 1000;
 
-/// The number of rules from which a student chooses.
-const RULES: usize = 4;
+/// The number of choices when a student is asked which rule a broken protocol variant omits.
+const RULE_CHOICES: usize = 4;
 
-/// Makes a challenge from a run in which students take over after `takeover` events, or else before the lecturer's first
-/// move. `tag` tells its id from those of other challenges. An error is one sentence.
+/// Two rules count as the same if the Sørensen–Dice similarity of their texts reaches this value.
+const SAME_RULE_SIMILARITY: f64 = 0.5;
+
+/// Creates a challenge from a run. Students take over after `takeover` events, by default just before the lecturer's
+/// first move. `tag` makes the challenge's id unique.
 pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, String> {
     let id = format!("{}-challenge-{tag:04x}", run.scenario.protocol.id);
     let mut draft = Draft::new(Kind::Challenge, json!({"version": 1, "id": id, "title": "", "mission": ""}));
     give_hints(&mut draft, true);
-    let made = |takeover: Option<u32>| {
+    let with_takeover = |takeover: Option<u32>| {
         let mut draft = draft.clone();
         set_run(&mut draft, run, takeover).map(|()| draft)
     };
-    let first = made(takeover);
-    let repeats = |draft: &Draft| not_repeated(draft).is_none();
+    let first_attempt = with_takeover(takeover);
+    let reproduces_violation = |draft: &Draft| not_repeated(draft).is_none();
     if takeover.is_some()
         || !run.interventions.is_empty()
-        || first.as_ref().is_ok_and(repeats)
+        || first_attempt.as_ref().is_ok_and(reproduces_violation)
         || violated_in(run).is_empty()
     {
-        return first;
+        return first_attempt;
     }
-    // A script can be quicker than any student. Then that part of it sets the scene.
-    let violates = |draft: &Draft| matches!(Goal::of(&ChallengeFile::read(&draft.file).goal), Some(Goal::Violated(_)));
-    let later = moves::before_steps(run).into_iter().take(MOST_DIVISIONS);
-    later.filter_map(|event| made(Some(event)).ok()).find(violates).map_or(first, Ok)
+    // A script can act faster than a student can. Try later takeovers, which leave the fast part in the setup.
+    let has_violation_goal =
+        |draft: &Draft| matches!(Goal::of(&ChallengeFile::read(&draft.file).goal), Some(Goal::Violated(_)));
+    let later_takeovers = moves::script_step_events(run).into_iter().take(MAX_TAKEOVER_ATTEMPTS);
+    later_takeovers
+        .filter_map(|event| with_takeover(Some(event)).ok())
+        .find(has_violation_goal)
+        .map_or(first_attempt, Ok)
 }
 
 /// Returns the properties that a run violates, up to its cursor or to the end of its script.
 fn violated_in(run: &Recording) -> Vec<Name> {
     let Ok(mut world) = Session::start(run.clone()) else { return Vec::new() };
-    let seen = run.cursor.unwrap_or(u64::MAX);
-    let by_hand = world.network().manual();
-    while (u64::from(world.events()) < seen || by_hand || world.scripted()) && world.step() {}
+    let cursor = run.cursor.unwrap_or(u64::MAX);
+    let is_manual = world.network().manual();
+    while (u64::from(world.events()) < cursor || is_manual || world.scripted()) && world.step() {}
     proposals::violated(&world)
 }
 
-/// Says so if the lecturer's run violates a property and the solution does not.
+/// Returns a warning if the lecturer's run violates a property but replaying the solution does not.
 pub fn not_repeated(draft: &Draft) -> Option<String> {
     ChallengeNotes::read(&draft.notes).not_repeated.as_deref().map(words::not_repeated)
 }
 
-/// Makes a draft from the file of a shipped challenge. It gets an id of its own, so that marks and progress tell them apart.
+/// Creates a draft from a built-in challenge. The copy gets a new id, to keep its marks and progress separate.
 pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
     let mut draft = Draft::new(Kind::Challenge, json::parse(text.as_bytes())?);
     let id = format!("{}-{tag:04x}", Challenge::from_json(text)?.id);
@@ -87,40 +95,47 @@ pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
     Ok(draft)
 }
 
-/// Gives a draft another run. Its texts stay, and so does its goal if this run reaches it. After an error it is unchanged.
+/// Replaces the run of a draft. Keeps the lecturer's texts, and the goal if the new run reaches it. On error, the draft
+/// is unchanged.
 pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), String> {
-    let played = moves::divide(run, takeover)?;
+    let split = moves::split_run(run, takeover)?;
     let mut next = draft.clone();
     let variant = |Header { protocol, variant, .. }| (protocol, variant);
     ChallengeFile::edit(&mut next.file, |file| {
-        let scenario = played.scenario.to_value();
+        let scenario = split.scenario.to_value();
         if variant(Header::read(&scenario)) != variant(Header::read(&file.scenario)) {
-            file.rules = rules(&played.scenario);
+            file.rules = rule_choices(&split.scenario);
         }
-        (file.scenario, file.allow) = (scenario, Some(allowed::for_solution(&played.solution)));
-        file.solution = Scenario { script: played.solution, ..played.scenario }.to_value()["script"].take();
-        // They speak of the former run.
+        file.scenario = scenario;
+        file.allow = Some(allowed::for_solution(&split.solution));
+        file.solution = Scenario { script: split.solution, ..split.scenario }.to_value()["script"].take();
+        // These fields describe the previous run.
         (file.impossible, file.why, file.twin, file.dead_ends) = Default::default();
     });
     let proposed = proposals(&next);
-    let repeats = proposed.iter().any(|proposal| matches!(proposal.goal, Goal::Violated(_)));
-    let by_waiting = |name: &Name| scenario(&next).is_some_and(|own| violated_in(&Recording::new(own)).contains(name));
-    let lost = violated_in(run).into_iter().find(|name| !repeats && !by_waiting(name));
+    let reproduces_violation = proposed.iter().any(|proposal| matches!(proposal.goal, Goal::Violated(_)));
+    let happens_without_moves =
+        |name: &Name| scenario(&next).is_some_and(|setup| violated_in(&Recording::new(setup)).contains(name));
+    let lost_violation =
+        violated_in(run).into_iter().find(|name| !reproduces_violation && !happens_without_moves(name));
     ChallengeNotes::edit(&mut next.notes, |notes| {
-        (notes.run, notes.takeover) = (link::carry(run).ok(), Some(played.takeover));
-        notes.not_repeated = lost.map(|name| name.text().to_owned());
+        notes.run = link::carry(run).ok();
+        notes.takeover = Some(split.takeover);
+        notes.not_repeated = lost_violation.map(|name| name.text().to_owned());
     });
+
+    // Use the first goal that passes the review, starting with the current one.
     let goal = Goal::of(&ChallengeFile::read(&next.file).goal);
     let kept = goal.map_or_else(|| next.clone(), |goal| with_goal(&next, &goal));
     let mut candidates = std::iter::once(kept).chain(proposed.iter().map(|proposal| with_goal(&next, &proposal.goal)));
     let mut next = candidates.find(|next| Review::begin(next).is_ok()).ok_or(words::NOTHING_ACHIEVED)?;
-    next.file = draft_texts(draft, next.file);
+    next.file = refresh_default_texts(draft, next.file);
     *draft = next;
     Ok(())
 }
 
-/// Returns the run from which a draft was made, or else that of its solution, and the number of events after which students
-/// take over in it.
+/// Returns the run that a draft was made from, and the number of events before the takeover. If that run was not
+/// stored, replays the solution.
 pub fn run_of(draft: &Draft) -> Result<(Recording, u32), String> {
     if let ChallengeNotes { run: Some(run), takeover: Some(takeover), .. } = ChallengeNotes::read(&draft.notes) {
         return Ok((link::carried(&run)?.0, takeover));
@@ -129,16 +144,16 @@ pub fn run_of(draft: &Draft) -> Result<(Recording, u32), String> {
     Ok((challenge.solved()?, challenge.open()?.world().events()))
 }
 
-/// Returns the goal of a draft as a clause.
+/// Describes the goal of a draft as an English clause.
 pub fn goal_in_words(draft: &Draft) -> Option<String> {
     let file = ChallengeFile::read(&draft.file);
     Some(Condition::from_json(&file.goal.to_string(), scenario_of(&file)?.nodes).ok()?.in_words())
 }
 
-/// Sets the greatest number of moves, or removes that limit.
-pub fn limit_moves(draft: &mut Draft, most: Option<u16>) {
+/// Sets the maximum number of moves. `None` removes the limit.
+pub fn limit_moves(draft: &mut Draft, max: Option<u16>) {
     ChallengeFile::edit(&mut draft.file, |file| {
-        Limits::edit(&mut file.limits, |limits| limits.interventions = most.map(|most| most.clamp(1, MOST_MOVES)));
+        Limits::edit(&mut file.limits, |limits| limits.interventions = max.map(|max| max.clamp(1, MAX_MOVE_LIMIT)));
         if file.limits == json!({}) {
             file.limits = Value::Null;
         }
@@ -151,16 +166,17 @@ pub fn hints(draft: &Draft) -> Vec<String> {
     hint.into_iter().chain(hints).collect()
 }
 
-/// Changes a hint, or adds one behind the last. Empty hints at the end are removed.
-pub fn set_hint(draft: &mut Draft, place: usize, text: String) {
+/// Sets the hint at `index`, extending the list if necessary. Removes trailing empty hints.
+pub fn set_hint(draft: &mut Draft, index: usize, text: String) {
     let mut hints = hints(draft);
-    hints.resize(hints.len().max(place + 1), String::new());
-    hints[place] = text;
+    hints.resize(hints.len().max(index + 1), String::new());
+    hints[index] = text;
     while hints.pop_if(|hint| hint.is_empty()).is_some() {}
     ChallengeFile::edit(&mut draft.file, |file| (file.hint, file.hints) = (None, hints));
 }
 
-/// Returns whether students get the hints. Those of a file may give its solution away, so the lecturer has to ask for them.
+/// Returns whether students get the hints. An imported file's hints may reveal the solution, so the lecturer must opt
+/// in.
 pub fn gives_hints(draft: &Draft) -> bool {
     ChallengeNotes::read(&draft.notes).gives_hints
 }
@@ -169,19 +185,19 @@ pub fn give_hints(draft: &mut Draft, gives: bool) {
     ChallengeNotes::edit(&mut draft.notes, |notes| notes.gives_hints = gives);
 }
 
-/// Returns whether a link could get other marks under two versions of a challenge.
+/// Returns whether the same submission could be marked differently under two versions of a challenge.
 pub fn marks_differ(one: &Draft, other: &Draft) -> bool {
     let rules = |draft: &Draft| (without_texts(draft), ChallengeFile::read(&draft.file).personal);
     rules(one) != rules(other)
 }
 
-/// Gives a draft another goal.
+/// Replaces the goal of a draft, and updates the generated texts to match.
 pub fn set_goal(draft: &mut Draft, goal: &Goal) {
-    draft.file = draft_texts(draft, with_goal(draft, goal).file);
+    draft.file = refresh_default_texts(draft, with_goal(draft, goal).file);
 }
 
-/// Where "no leader" is out of reach only because a leader that is cut off never steps down, returns the draft with the
-/// quorum check and with that goal.
+/// Returns a copy of the draft with `check_quorum` on and the goal "no leader", if that goal is unreachable only
+/// because an isolated leader never steps down.
 pub fn with_quorum_check(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> {
     let is_wanted = |proposal: &Proposal| matches!(proposal.goal, Goal::NoLeader(_));
     let setting = "/scenario/settings/check_quorum";
@@ -190,7 +206,7 @@ pub fn with_quorum_check(draft: &Draft, proposed: &[Proposal]) -> Option<Draft> 
     }
     let mut next = draft.clone();
     next.set(setting, true.into());
-    // The lecturer's own run had the other setting.
+    // The stored run was recorded without `check_quorum`, so it no longer applies.
     ChallengeNotes::edit(&mut next.notes, |notes| notes.run = None);
     let goal = proposals(&next).into_iter().find(is_wanted)?.goal;
     set_goal(&mut next, &goal);
@@ -207,7 +223,7 @@ pub fn allow(draft: &mut Draft, group: &Group, on: bool) {
             allowed.extend(group.verbs.iter().map(|verb| (*verb).to_owned()));
         }
     });
-    draft.file = draft_texts(draft, file);
+    draft.file = refresh_default_texts(draft, file);
 }
 
 /// Returns the scenario of a draft.
@@ -231,38 +247,42 @@ fn with_goal(draft: &Draft, goal: &Goal) -> Draft {
     next
 }
 
-/// Returns `file` with the texts that fit its goal and its moves, where the lecturer has not written others in `before`.
-fn draft_texts(before: &Draft, mut file: Value) -> Value {
-    let proposed = |file: &ChallengeFile| Some(words::texts(&Goal::of(&file.goal)?, &scenario_of(file)?, file));
+/// Regenerates the title, mission and closing text of `file` from its goal and allowed moves. Keeps any text that the
+/// lecturer had customised in `before`.
+fn refresh_default_texts(before: &Draft, mut file: Value) -> Value {
+    let defaults = |file: &ChallengeFile| Some(words::default_texts(&Goal::of(&file.goal)?, &scenario_of(file)?, file));
     let before = ChallengeFile::read(&before.file);
-    let earlier = proposed(&before).unwrap_or_default();
+    let old_defaults = defaults(&before).unwrap_or_default();
+    let old_texts = [before.title, before.mission, before.after];
     ChallengeFile::edit(&mut file, |file| {
-        let texts = proposed(file).into_iter().flatten().zip([&mut file.title, &mut file.mission, &mut file.after]);
-        for (((text, field), own), earlier) in texts.zip([before.title, before.mission, before.after]).zip(earlier) {
-            if own.is_empty() || own == earlier {
-                *field = text;
+        let Some(new_defaults) = defaults(file) else { return };
+        let fields = [&mut file.title, &mut file.mission, &mut file.after];
+        for (index, (field, new_default)) in fields.into_iter().zip(new_defaults).enumerate() {
+            if old_texts[index].is_empty() || old_texts[index] == old_defaults[index] {
+                *field = new_default;
             }
         }
     });
     file
 }
 
-/// Returns the rules from which a student chooses the one that a broken variant lacks: that rule, and three that it has not
-/// dropped. A correct protocol has none.
-fn rules(scenario: &Scenario) -> Vec<String> {
-    let Some(own) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
+/// Returns the choices for the question of which rule a broken variant omits: the right answer, then three distractors.
+/// Returns an empty list for a correct protocol.
+fn rule_choices(scenario: &Scenario) -> Vec<String> {
+    let Some(broken) = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant) else {
         return Vec::new();
     };
     // `P5a` and `P5b` are parts of one rule.
-    let number = |code: &'static str| code.trim_end_matches(|letter: char| letter.is_ascii_lowercase());
+    let rule_number = |code: &'static str| code.trim_end_matches(|character: char| character.is_ascii_lowercase());
     // Two variants can break one rule in different ways.
-    let differ = |one: &str, other: &str| strsim::sorensen_dice(one, other) < 0.5;
+    let differ = |one: &str, other: &str| strsim::sorensen_dice(one, other) < SAME_RULE_SIMILARITY;
+    // Prefer distractors from the same protocol, then from protocols that solve the same problem.
     let mut protocols = registry::ALL.to_vec();
     protocols.sort_by_key(|other| (other.id != scenario.protocol.id, other.problem != scenario.protocol.problem));
-    let mut rules = vec![own.rule];
+    let mut rules = vec![broken.rule];
     for other in protocols.iter().flat_map(|protocol| protocol.variants.iter()) {
-        if rules.len() < RULES
-            && number(other.code) != number(own.code)
+        if rules.len() < RULE_CHOICES
+            && rule_number(other.code) != rule_number(broken.code)
             && rules.iter().all(|rule| differ(rule, other.rule))
         {
             rules.push(other.rule);

@@ -1,4 +1,5 @@
-//! Divides a lecturer's run at the moment at which students take over: into a scenario, and the moves of a solution.
+//! Splits a lecturer's run into the two parts of a challenge. Everything before the takeover, the point at which
+//! students take control, becomes the scenario. The moves after it, such as crashes, become the solution.
 
 use super::allowed::is_move;
 use super::words;
@@ -8,16 +9,18 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
 use consensus_stage::interventions;
 
-/// The time for which the run is followed after the last move, even if the lecturer has not watched it, µs.
-const FOLLOWED_US: u64 = 10_000_000;
+/// The range of time for which the run is simulated after the last move. Within it, the time that the lecturer watched
+/// decides.
+const MIN_FOLLOW_UP_US: u64 = 10_000_000;
+const MAX_FOLLOW_UP_US: u64 = 60_000_000;
 
-/// The greatest number of events for which it is followed. Each student's run is replayed for its mark.
-const FOLLOWED_EVENTS: u32 = 50_000;
+/// The maximum number of events after the last move. It bounds the cost of marking, which replays each student's run.
+const MAX_FOLLOW_UP_EVENTS: u32 = 50_000;
 
-/// A run that has been divided.
-pub(super) struct Played {
+/// A run that has been split at the takeover.
+pub(super) struct SplitRun {
     pub scenario: Scenario,
-    /// Each step has an effect.
+    /// The moves after the takeover, without those that have no effect.
     pub solution: Vec<Step>,
     /// The number of events of the lecturer's run after which students take over.
     pub takeover: u32,
@@ -29,79 +32,91 @@ pub(super) struct Played {
 pub struct Takeover {
     /// The number of events before it.
     pub event: u32,
+    /// The label in the editor's menu.
     pub words: String,
 }
 
-/// Returns the moments that the editor offers: the beginning, the `marked` one, and that before each move.
+/// Returns the takeover points to offer: the start of the run, the event that the lecturer `marked`, and the point
+/// before each move.
 pub fn takeovers(run: &Recording, marked: u32) -> Vec<Takeover> {
     let Ok(mut world) = Session::start(run.clone()) else { return Vec::new() };
-    let moves = run.interventions.iter().map(|done| (done.event as u32, Some(&done.action)));
+    let moves = run.interventions.iter().map(|intervention| (intervention.event as u32, Some(&intervention.action)));
     let mut moments: Vec<_> = moves.chain([(0, None), (marked, None)]).collect();
     moments.sort_by_key(|(event, _)| *event);
     moments.dedup_by_key(|(event, _)| *event);
-    let moment = |(event, before): (u32, Option<&Action>)| {
+    let moment = |(event, next_move): (u32, Option<&Action>)| {
         step_to(&mut world, event);
         let at_us = (run.scenario.network.scheduler != Scheduler::Manual).then(|| world.now());
-        Takeover { event, words: words::takeover(event, at_us, before.map(interventions::action)) }
+        Takeover { event, words: words::takeover(event, at_us, next_move.map(interventions::action)) }
     };
-    numbered(&moments.into_iter().map(moment).collect::<Vec<_>>())
+    number_duplicates(&moments.into_iter().map(moment).collect::<Vec<_>>())
 }
 
-/// Numbers the moments that have the same words.
-fn numbered(moments: &[Takeover]) -> Vec<Takeover> {
-    let number = |(place, own): (usize, &Takeover)| {
-        let equal = |moments: &[Takeover]| moments.iter().filter(|other| other.words == own.words).count();
-        match equal(moments) {
-            1 => own.clone(),
-            all => {
-                Takeover { event: own.event, words: format!("{} ({} of {all})", own.words, equal(&moments[..=place])) }
-            }
+/// Appends a suffix such as "(2 of 3)" to labels that occur more than once.
+fn number_duplicates(moments: &[Takeover]) -> Vec<Takeover> {
+    let mut numbered = moments.to_vec();
+    for (index, moment) in numbered.iter_mut().enumerate() {
+        let count_in = |others: &[Takeover]| others.iter().filter(|other| other.words == moment.words).count();
+        let total = count_in(moments);
+        if total > 1 {
+            let ordinal = count_in(&moments[..=index]);
+            moment.words += &format!(" ({ordinal} of {total})");
         }
-    };
-    moments.iter().enumerate().map(number).collect()
+    }
+    numbered
 }
 
-/// Divides a run. Where the lecturer has made no move, the faults of the script are the solution. An error is one sentence.
-pub(super) fn divide(run: &Recording, takeover: Option<u32>) -> Result<Played, String> {
+/// Splits `run` after `takeover` events, by default before the first move. If the lecturer made no move after that
+/// point, the script's remaining faults become the solution.
+pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitRun, String> {
     let takeover = takeover.map_or_else(|| first_move(run), Ok)?;
-    let before = run.interventions.partition_point(|change| change.event < takeover.into());
-    let (mut world, manual) = (Session::start(run.clone())?, run.scenario.network.scheduler == Scheduler::Manual);
-    let scene = own_steps(&mut world, run, before)?;
+    let setup_count = run.interventions.partition_point(|intervention| intervention.event < takeover.into());
+    let mut world = Session::start(run.clone())?;
+    let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
+    let setup_steps = interventions_as_steps(&mut world, run, setup_count)?;
     step_to(&mut world, takeover);
-    // Its texts describe what the students are to bring about.
+
+    // Build the scenario. Drop its title and description, which would reveal what students must bring about.
     let mut scenario = Scenario { title: String::new(), watch: String::new(), ..run.scenario.clone() };
-    scenario.script = with_times(&scenario.script, manual);
+    scenario.script = with_explicit_times(&scenario.script, is_manual);
     let rest = scenario.script.split_off(world.next_step());
-    // On a student's own instance, a step of the scene may find nothing to do.
-    scenario.script.extend(scene.into_iter().map(|step| Step { optional: true, ..step }));
+    // A student's personal instance has another seed, so a setup step may have no effect there.
+    scenario.script.extend(setup_steps.into_iter().map(|step| Step { optional: true, ..step }));
     scenario.script.sort_by_key(|step| step.at_us);
-    if !manual {
-        // Files give whole milliseconds, and all that the lecturer has prepared must have happened by then.
+    if !is_manual {
+        // Files store whole milliseconds, and the whole setup must have happened by the opening time.
         let last = scenario.script.last().and_then(|step| step.at_us).unwrap_or(0);
         scenario.opens_at_us = Some((world.now() / 1000).max(last.div_ceil(1000)) * 1000);
     }
-    let rest = rest.into_iter().filter(|step| !run.interventions.iter().any(|done| done.overrides(&step.verb)));
-    let (mut steps, stays): (Vec<Step>, Vec<Step>) = rest
-        .partition(|step| is_move(&step.verb) && (manual || before == run.interventions.len() && is_fault(&step.verb)));
-    let opens = scenario.opens_at_us.unwrap_or(0);
-    let later = |step: Step| Step { at_us: step.at_us.map(|at| at.max(opens)), ..step };
-    if !manual {
-        scenario.script.extend(stays.into_iter().map(later));
+
+    // Divide the rest of the script between the solution and the scenario.
+    let rest = rest
+        .into_iter()
+        .filter(|step| !run.interventions.iter().any(|intervention| intervention.overrides(&step.verb)));
+    let has_no_moves = setup_count == run.interventions.len();
+    let is_in_solution = |step: &Step| is_move(&step.verb) && (is_manual || (has_no_moves && is_fault(&step.verb)));
+    let (mut steps, background): (Vec<Step>, Vec<Step>) = rest.partition(is_in_solution);
+    let opens_at_us = scenario.opens_at_us.unwrap_or(0);
+    let not_before_opening = |step: Step| Step { at_us: step.at_us.map(|at| at.max(opens_at_us)), ..step };
+    if !is_manual {
+        scenario.script.extend(background.into_iter().map(not_before_opening));
     }
     scenario.script.retain(|step| !matches!(step.verb, Verb::Expect { .. }));
-    steps.extend(own_steps(&mut world, run, usize::MAX)?);
+
+    // Complete the solution with the lecturer's moves.
+    steps.extend(interventions_as_steps(&mut world, run, usize::MAX)?);
     if let Some(step) = steps.iter().find(|step| !is_move(&step.verb)) {
         return Err(words::no_student_can(&interventions::verb(&step.verb)));
     }
     for step in &mut steps {
-        step.at_us = if manual { None } else { step.at_us.map(|at| at.max(opens + 1)) };
+        step.at_us = if is_manual { None } else { step.at_us.map(|at| at.max(opens_at_us + 1)) };
     }
     step_to(&mut world, run.cursor.map_or(u32::MAX, |cursor| cursor as u32));
-    let solution = follow(&mut scenario, steps, world.now())?;
+    let solution = replay_and_set_end(&mut scenario, steps, world.now())?;
     if solution.is_empty() {
         return Err(words::NO_MOVE.to_owned());
     }
-    Ok(Played { scenario: scenario.checked()?, solution, takeover })
+    Ok(SplitRun { scenario: scenario.checked()?, solution, takeover })
 }
 
 fn step_to(world: &mut World, event: u32) {
@@ -112,16 +127,18 @@ fn is_fault(verb: &Verb) -> bool {
     is_move(verb) && !matches!(verb, Verb::Propose { .. } | Verb::ProposeOnce { .. })
 }
 
-/// Returns the number of events before the lecturer's first move, or else before the first fault of the script. What no
-/// student can do, and all before it, sets the scene.
+/// Returns the number of events before the lecturer's first move, or else before the script's first fault. An
+/// intervention that students cannot make belongs to the setup, as does everything before it.
 fn first_move(run: &Recording) -> Result<u32, String> {
-    let sets_scene = |done: &Intervention| matches!(&done.action, Action::Step(verb) if !is_move(verb));
-    let scene = run.interventions.iter().rposition(sets_scene).map_or(0, |last| last + 1);
-    if let Some(first) = run.interventions.get(scene) {
+    let is_setup_only =
+        |intervention: &Intervention| matches!(&intervention.action, Action::Step(verb) if !is_move(verb));
+    let setup_count = run.interventions.iter().rposition(is_setup_only).map_or(0, |last| last + 1);
+    if let Some(first) = run.interventions.get(setup_count) {
         return Ok(first.event as u32);
     }
     let fault = run.scenario.script.iter().position(|step| is_fault(&step.verb)).ok_or(words::NO_MOVE)?;
-    let (mut world, mut before) = (Session::start(run.clone())?, 0);
+    let mut world = Session::start(run.clone())?;
+    let mut before = 0;
     while world.next_step() <= fault {
         before = world.events();
         if !world.step() {
@@ -132,33 +149,41 @@ fn first_move(run: &Recording) -> Result<u32, String> {
 }
 
 /// Returns the number of events before each step of the script, from its first fault on.
-pub(super) fn before_steps(run: &Recording) -> Vec<u32> {
+pub(super) fn script_step_events(run: &Recording) -> Vec<u32> {
     let (Ok(first), Ok(mut world)) = (first_move(run), Session::start(run.clone())) else { return Vec::new() };
     step_to(&mut world, first);
     let mut moments = Vec::new();
     while world.scripted() {
-        let (events, step) = (world.events(), world.next_step());
+        let events = world.events();
+        let step = world.next_step();
         if !world.step() {
             break;
         }
-        moments.extend((world.next_step() > step).then_some(events));
+        if world.next_step() > step {
+            moments.push(events);
+        }
     }
     moments
 }
 
-/// Returns a script in which each step has its time, so that steps can be taken out. By hand, steps need none.
-fn with_times(script: &[Step], manual: bool) -> Vec<Step> {
-    let mut at_us = (!manual).then_some(0);
+/// Gives each step an explicit time, so that removing a step does not shift the following ones. Under the manual
+/// scheduler, steps need no times.
+fn with_explicit_times(script: &[Step], is_manual: bool) -> Vec<Step> {
+    if is_manual {
+        return script.to_vec();
+    }
+    let mut at_us = Some(0);
     let timed = |step: &Step| {
-        at_us = if manual { step.at_us } else { step.at_us.or(at_us) };
+        at_us = step.at_us.or(at_us);
         Step { at_us, ..step.clone() }
     };
     script.iter().map(timed).collect()
 }
 
-/// Returns the first `count` interventions that `world` has yet to see as steps, and moves it on to the last of them.
-fn own_steps(world: &mut World, run: &Recording, count: usize) -> Result<Vec<Step>, String> {
-    let (mut steps, manual) = (Vec::new(), run.scenario.network.scheduler == Scheduler::Manual);
+/// Converts the next `count` interventions of `run` to script steps, and advances `world` to the last of them.
+fn interventions_as_steps(world: &mut World, run: &Recording, count: usize) -> Result<Vec<Step>, String> {
+    let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
+    let mut steps = Vec::new();
     for intervention in run.interventions.iter().skip(world.interventions().len()).take(count) {
         step_to(world, intervention.event as u32);
         let action = match intervention.action {
@@ -167,28 +192,29 @@ fn own_steps(world: &mut World, run: &Recording, count: usize) -> Result<Vec<Ste
             ref other => other.clone(),
         };
         let verb = action.as_verb(world).ok_or_else(|| words::no_step(&interventions::action(&intervention.action)))?;
-        // A step at a whole millisecond would come before the other events of its instant.
-        let at_us = (!manual).then(|| world.now() + u64::from(world.now().is_multiple_of(1000)));
+        // A step at a whole millisecond would run before the other events at that time, so add 1 µs.
+        let at_us = (!is_manual).then(|| world.now() + u64::from(world.now().is_multiple_of(1000)));
         steps.push(Step { at_us, verb, optional: false });
     }
     Ok(steps)
 }
 
-/// Returns for how long a message is held from `world` on, in whole milliseconds, µs.
-fn held_us(world: &World, id: u32, done: &[Intervention]) -> u64 {
-    let releases =
-        |change: &&Intervention| change.event > world.events().into() && change.action == Action::ReleaseMessage { id };
-    let Some(release) = done.iter().find(releases) else { return bounds::DELAY_MS * 1000 };
-    let mut then = world.clone();
-    step_to(&mut then, release.event as u32);
-    (then.now() - world.now()).div_ceil(1000).clamp(1, bounds::DELAY_MS) * 1000
+/// Returns the time from `world` until message `id` is released, in µs, rounded up to a whole millisecond.
+fn held_us(world: &World, id: u32, interventions: &[Intervention]) -> u64 {
+    let releases = |intervention: &&Intervention| {
+        intervention.event > world.events().into() && intervention.action == Action::ReleaseMessage { id }
+    };
+    let Some(release) = interventions.iter().find(releases) else { return bounds::DELAY_MS * 1000 };
+    let mut at_release = world.clone();
+    step_to(&mut at_release, release.event as u32);
+    (at_release.now() - world.now()).div_ceil(1000).clamp(1, bounds::DELAY_MS) * 1000
 }
 
-/// Plays the steps, and returns those that have an effect. A run in real time then ends late enough for a student who needs
-/// twice as long as the lecturer. `watched_us`: the time up to which the lecturer has seen it.
-fn follow(scenario: &mut Scenario, mut steps: Vec<Step>, watched_us: u64) -> Result<Vec<Step>, String> {
-    let timed = scenario.network.scheduler == Scheduler::Random;
-    if timed {
+/// Replays `steps`, and returns those that have an effect. Under the random scheduler, also sets the scenario's end so
+/// that students get twice the lecturer's time. `watched_us` is how far the lecturer watched the run.
+fn replay_and_set_end(scenario: &mut Scenario, mut steps: Vec<Step>, watched_us: u64) -> Result<Vec<Step>, String> {
+    let is_timed = scenario.network.scheduler == Scheduler::Random;
+    if is_timed {
         scenario.stop = Stop { at_us: Some(bounds::AT_MS * 1000), events: None, quiescent: false };
     }
     let mut session = Session::new(scenario.clone())?;
@@ -196,12 +222,13 @@ fn follow(scenario: &mut Scenario, mut steps: Vec<Step>, watched_us: u64) -> Res
         step.optional = false;
         solution::play(&mut session, std::slice::from_ref(step)).is_ok()
     });
-    if timed {
-        let (opens, last) = (scenario.opens_at_us.unwrap_or(0), session.world().now());
-        let wanted = watched_us.min(last + 6 * FOLLOWED_US).max(last + FOLLOWED_US);
-        let goes_on = session.play(wanted, FOLLOWED_EVENTS);
-        let end = if goes_on { session.world().now().min(wanted) } else { wanted };
-        let end = (2 * end).saturating_sub(opens).max(last + 1);
+    if is_timed {
+        let opens_at_us = scenario.opens_at_us.unwrap_or(0);
+        let last_move_us = session.world().now();
+        let target_us = watched_us.clamp(last_move_us + MIN_FOLLOW_UP_US, last_move_us + MAX_FOLLOW_UP_US);
+        let is_running = session.play(target_us, MAX_FOLLOW_UP_EVENTS);
+        let end = if is_running { session.world().now().min(target_us) } else { target_us };
+        let end = (2 * end).saturating_sub(opens_at_us).max(last_move_us + 1);
         scenario.stop.at_us = Some(end.div_ceil(1_000_000).min(bounds::AT_MS / 1000) * 1_000_000);
     }
     Ok(steps)

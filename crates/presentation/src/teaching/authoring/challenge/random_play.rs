@@ -1,4 +1,5 @@
-//! A student who makes allowed moves at random.
+//! Simulates a student who makes random moves, such as crashes and partitions, to estimate how often a challenge's goal
+//! is reached by luck.
 
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade};
@@ -7,33 +8,38 @@ use consensus_engine::scenario::{Action, Scheduler, Verb};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Random, World};
 
-/// Tells these random numbers from those of the run.
-const PURPOSE: u64 = 0x0073_7475_6465_6e74;
+/// Selects a random stream that is independent of the simulation's streams. The value is "student" in ASCII.
+const RANDOM_STREAM: u64 = 0x0073_7475_6465_6e74;
 
-/// The least time over which the moves are spread, µs.
-const SPREAD_US: u64 = 1_000_000;
+/// The minimum time over which the moves are spread.
+const MIN_SPREAD_US: u64 = 1_000_000;
 
-/// Lets the run go on until the goal holds, and returns whether the grader accepts it.
+/// Random delays and clock offsets are multiples of this time.
+const DELAY_UNIT_US: u64 = 200_000;
+
+/// Runs until the goal holds, and returns whether the grader accepts the run.
 pub(super) fn wins(challenge: &Challenge, session: &mut Session) -> bool {
     session.run_until(challenge.goal.clone()) && grade(challenge, &session.recording()).met
 }
 
-/// Returns the run after some random moves: up to twice as many as the solution has, and one more.
+/// Plays between 1 and 2n + 1 random moves, where n is the length of the solution, and returns the run.
 pub(super) fn attempt(challenge: &Challenge, seed: u64) -> Option<Session> {
     let Solution::Steps(steps) = &challenge.solution else { return None };
-    let (mut session, mut random) = (challenge.open().ok()?, Random::stream(seed, PURPOSE));
+    let mut session = challenge.open().ok()?;
+    let mut random = Random::stream(seed, RANDOM_STREAM);
     session.start_nodes();
-    let opens = challenge.scenario.opens_at_us.unwrap_or(0);
-    let spread = steps.iter().filter_map(|step| step.at_us).max().unwrap_or(0).saturating_sub(opens).max(SPREAD_US);
-    let moves = random.within(1, 2 * steps.len() as u64 + 1);
-    for _ in 0..moves {
+    let opens_at_us = challenge.scenario.opens_at_us.unwrap_or(0);
+    let last_step_us = steps.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
+    let spread_us = last_step_us.saturating_sub(opens_at_us).max(MIN_SPREAD_US);
+    let move_count = random.within(1, 2 * steps.len() as u64 + 1);
+    for _ in 0..move_count {
         if challenge.scenario.network.scheduler == Scheduler::Manual {
             session.rest();
         } else {
-            session.advance(session.world().now().max(opens) + random.below(spread / moves + 1));
+            session.advance(session.world().now().max(opens_at_us) + random.below(spread_us / move_count + 1));
         }
         let verb = pick(&challenge.allow, &mut random)?;
-        let action = action(verb, session.world(), &mut random);
+        let action = random_action(verb, session.world(), &mut random);
         if let Some(action) = action.filter(|action| challenge.refuses(action, session.interventions()).is_none()) {
             session.act(action);
         }
@@ -46,14 +52,15 @@ fn pick<T: Copy>(items: &[T], random: &mut Random) -> Option<T> {
     items.get(random.below(items.len().max(1) as u64) as usize).copied()
 }
 
-/// Returns a random move with this verb, if the run has something to which it applies.
-fn action(verb: &str, world: &World, random: &mut Random) -> Option<Action> {
-    let all: Vec<NodeId> = NodeId::all(world.scenario().nodes.into()).collect();
-    let those = |is: &dyn Fn(NodeId) -> bool| all.iter().copied().filter(|node| is(*node)).collect::<Vec<_>>();
-    let node = pick(&those(&|node| world.up().contains(node)), random)?;
-    let other = pick(&those(&|other| other != node), random);
+/// Returns a random move of the kind `verb`, or `None` if there is no node, message or timer to apply it to.
+fn random_action(verb: &str, world: &World, random: &mut Random) -> Option<Action> {
+    let nodes: Vec<NodeId> = NodeId::all(world.scenario().nodes.into()).collect();
+    let nodes_where =
+        |predicate: &dyn Fn(NodeId) -> bool| nodes.iter().copied().filter(|node| predicate(*node)).collect::<Vec<_>>();
+    let node = pick(&nodes_where(&|node| world.up().contains(node)), random)?;
+    let other = pick(&nodes_where(&|other| other != node), random);
     let id = pick(&world.in_flight().map(|(_, message)| message.id).collect::<Vec<_>>(), random);
-    let by_us = random.within(1, 5) * 200_000;
+    let by_us = random.within(1, 5) * DELAY_UNIT_US;
     Some(Action::Step(match verb {
         "deliver" => return Some(Action::DeliverMessage { id: id? }),
         "drop" => return Some(Action::DropMessage { id: id? }),
@@ -61,14 +68,19 @@ fn action(verb: &str, world: &World, random: &mut Random) -> Option<Action> {
         "delay" => return Some(Action::DelayMessage { id: id?, by_us }),
         "hold" => return Some(Action::HoldMessage { id: id? }),
         "crash" => Verb::Crash { node },
-        "restart" => Verb::Restart { node: pick(&those(&|id| !world.up().contains(id)), random)?, disk_lost: false },
+        "restart" => {
+            Verb::Restart { node: pick(&nodes_where(&|id| !world.up().contains(id)), random)?, disk_lost: false }
+        }
         "pause" => Verb::Pause { node },
-        "resume" => Verb::Resume { node: pick(&those(&|candidate| world.paused(candidate)), random)? },
+        "resume" => Verb::Resume { node: pick(&nodes_where(&|candidate| world.paused(candidate)), random)? },
         "slow" => Verb::Slow { node, by_us },
         "skew" => Verb::Skew { node, by_us: by_us as i64, ppm: 0 },
         "partition" => {
-            let (mut groups, count) = (vec![NodeSet::default(); 3], random.within(2, 3));
-            all.iter().for_each(|node| _ = groups[random.below(count) as usize].insert(*node));
+            let mut groups = vec![NodeSet::default(); 3];
+            let group_count = random.within(2, 3);
+            for member in &nodes {
+                _ = groups[random.below(group_count) as usize].insert(*member);
+            }
             groups.retain(|group| !group.is_empty());
             Verb::Partition { groups }
         }

@@ -1,7 +1,8 @@
-//! Plays a draft as students would: with the solution, by doing nothing, and at random.
+//! Validates a draft challenge (a puzzle in which students steer a run to a goal) by playing it: the lecturer's
+//! solution must win, doing nothing must lose, and random moves should rarely win.
 
 use super::super::Draft;
-use super::{RULES, random_play, words};
+use super::{RULE_CHOICES, random_play, words};
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
@@ -10,15 +11,15 @@ use serde_json::{Value, json};
 use std::iter::repeat;
 
 /// The number of random attempts.
-const TRIES: u64 = 100;
+const MAX_ATTEMPTS: u64 = 100;
 
-/// The number of events after which no further attempt begins.
-const MOST_EVENTS: u64 = 1_000_000;
+/// No further attempt starts once all attempts together have executed this many events.
+const MAX_TOTAL_EVENTS: u64 = 1_000_000;
 
-/// The share of the random attempts from which on a challenge counts as easy, in per cent.
-const EASY: u64 = 20;
+/// A challenge counts as easy if at least this percentage of the random attempts wins.
+const EASY_WIN_PERCENT: u64 = 20;
 
-/// A challenge that its solution meets and doing nothing does not, and the random attempts at it so far.
+/// A challenge that has passed the basic checks, with the results of the random attempts so far.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Review {
     challenge: Challenge,
@@ -28,7 +29,8 @@ pub struct Review {
 }
 
 impl Review {
-    /// Checks the solution, and that doing nothing fails. An error says in plain words why students cannot get the challenge.
+    /// Checks that the solution wins and that doing nothing loses. The error tells the lecturer why the challenge
+    /// cannot be handed out.
     pub fn begin(draft: &Draft) -> Result<Review, String> {
         if ChallengeFile::read(&draft.file).allow == Some(Vec::new()) {
             return Err(words::NOTHING_ALLOWED.to_owned());
@@ -61,24 +63,24 @@ impl Review {
     }
 
     pub fn is_done(&self) -> bool {
-        self.tried >= TRIES || self.events >= MOST_EVENTS || self.is_impossible()
+        self.tried >= MAX_ATTEMPTS || self.events >= MAX_TOTAL_EVENTS || self.is_impossible()
     }
 
     /// Returns whether random play wins often.
     pub fn is_easy(&self) -> bool {
-        self.is_done() && self.won > 0 && self.won * 100 >= self.tried * EASY
+        self.is_done() && self.won > 0 && self.won * 100 >= self.tried * EASY_WIN_PERCENT
     }
 
     fn is_impossible(&self) -> bool {
         matches!(self.challenge.solution, Solution::Impossible { .. })
     }
 
-    /// Says what has been checked.
+    /// Returns a summary of the checks that the challenge has passed.
     pub fn verdict(&self) -> &'static str {
         if self.is_impossible() { words::IMPOSSIBLE } else { words::FAIR }
     }
 
-    /// Says how random play has done.
+    /// Reports how often random play has won.
     pub fn chance(&self) -> String {
         if self.is_impossible() {
             return String::new();
@@ -87,30 +89,39 @@ impl Review {
     }
 }
 
-/// Returns the file of a draft with valid texts in place of the lecturer's. What is left decides who wins.
+/// Returns the draft's file with placeholders for its texts, leaving only what determines whether a run wins.
 pub fn without_texts(draft: &Draft) -> Value {
-    let (mut plain, placeholder) = (draft.file.clone(), || "…".to_owned());
-    ChallengeFile::edit(&mut plain, |file| {
-        (file.title, file.mission, file.after) = (placeholder(), placeholder(), placeholder());
-        (file.hint, file.hints, file.personal) = Default::default();
-        file.rules = vec![placeholder(); if file.rules.is_empty() { 0 } else { RULES }];
+    let mut stripped = draft.file.clone();
+    let placeholder = || "…".to_owned();
+    ChallengeFile::edit(&mut stripped, |file| {
+        file.title = placeholder();
+        file.mission = placeholder();
+        file.after = placeholder();
+        file.hint = None;
+        file.hints.clear();
+        file.personal = Value::Null;
+        file.rules = vec![placeholder(); if file.rules.is_empty() { 0 } else { RULE_CHOICES }];
     });
-    plain
+    stripped
 }
 
-/// Returns the file of a draft with nothing but its run and its solution to go wrong.
+/// Returns the draft's file with placeholders for its texts, goal and allowed moves, so that its scenario and solution
+/// can be parsed on their own.
 pub fn without_goal(draft: &Draft) -> Value {
     let mut file = without_texts(draft);
-    ChallengeFile::edit(&mut file, |file| (file.goal, file.allow) = (json!({"all": []}), Some(vec!["crash".into()])));
+    ChallengeFile::edit(&mut file, |file| {
+        file.goal = json!({"all": []});
+        file.allow = Some(vec!["crash".into()]);
+    });
     file
 }
 
-/// Says which text of a draft is missing or too long.
+/// Returns an error message for the first text field that is empty or too long.
 pub fn text_fault(draft: &Draft) -> Option<String> {
     let ChallengeFile { title, mission, after, hints, .. } = ChallengeFile::read(&draft.file);
     let mut texts = words::TEXTS.into_iter().zip([title, mission, after]).chain(repeat(words::HINT).zip(hints));
-    texts.find_map(|(text, value)| match value.chars().count() {
-        0 => Some(words::empty(text.label)),
-        used => (used > text.most).then(|| words::too_long(text.label, used, text.most)),
+    texts.find_map(|(field, value)| match value.chars().count() {
+        0 => Some(words::empty(field.label)),
+        length => (length > field.most).then(|| words::too_long(field.label, length, field.most)),
     })
 }

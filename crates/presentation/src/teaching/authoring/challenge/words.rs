@@ -1,4 +1,5 @@
-//! The words of the editor of a challenge, and the texts that it proposes.
+//! UI text for the challenge editor, and the default title and task that it generates. In a challenge, students take
+//! control of a run and must reach a goal with moves such as crashing a node.
 
 use super::allowed::GROUPS;
 use super::goal::Goal;
@@ -8,6 +9,7 @@ use consensus_engine::protocol::Problem;
 use consensus_engine::scenario::{Scenario, Step, Verb};
 use consensus_stage::{english, interventions};
 
+// Creating a challenge.
 pub const MARK: &str = "Students take over here";
 pub const MAKE: &str = "Turn this run into a challenge";
 pub const REPLACE: &str = "Use this run for the challenge";
@@ -15,6 +17,7 @@ pub const MARK_NOTE: &str = "Without a mark, they take over just before your fir
 pub const START_FROM: &str = "Or start from a shipped challenge";
 pub const COPY: &str = "Edit a copy";
 
+// The editor's form.
 pub const GOAL: &str = "The goal";
 pub const GOAL_NOTE: &str = "Only your actions cause these outcomes.";
 pub const STILL_LEADS: &str = "“No leader” is not among them: in this run, a leader that is cut off goes on believing that \
@@ -33,6 +36,7 @@ pub const RULES: &str = "After solving it, students choose the missing rule. Che
 pub const GIVE_HINTS: &str = "Hand the hints out, too";
 pub const PERSONAL: &str = "Give each student a run of their own";
 
+// Trying the challenge and handing it out.
 pub const OUTCOME: &str = "Is it ready?";
 pub const TRY: &str = "Try it as a student";
 pub const HAND_OUT: &str = "Hand it out:";
@@ -46,6 +50,7 @@ pub const TRIAL_ID: &str = "trial";
 pub const CHANGED: &str =
     "You have changed the challenge since you handed it out. Marking uses the version that you handed out last.";
 
+// Validation results.
 pub const FAIR: &str = "Your solution meets the goal. Waiting alone misses it.";
 pub const IMPOSSIBLE: &str =
     "Students win this challenge by claiming that it is impossible. The checker judges the claim.";
@@ -55,13 +60,14 @@ pub const NOTHING_ALLOWED: &str = "No move is allowed. Allow at least the moves 
 pub const NO_MOVE: &str = "There is no move for students to find. First do it yourself: crash a node, for instance, or partition the network.";
 pub const NOTHING_ACHIEVED: &str = "Your actions cause no outcome that would not happen anyway. Try a stronger fault, or let students take over earlier.";
 
-/// A text of a challenge.
+/// A text field of a challenge.
 #[derive(Clone, Copy, Debug)]
 #[non_exhaustive]
 pub struct Text {
+    /// The key in the JSON file.
     pub field: &'static str,
     pub label: &'static str,
-    /// The greatest number of characters.
+    /// The maximum number of characters.
     pub most: usize,
 }
 
@@ -80,16 +86,17 @@ pub fn rule(number: usize) -> String {
     if number == 0 { "The missing rule".to_owned() } else { format!("Wrong answer {number}") }
 }
 
-fn name(label: &str) -> &str {
+/// Strips the parenthetical from a field's label.
+fn short_label(label: &str) -> &str {
     label.split(" (").next().unwrap_or(label)
 }
 
 pub fn empty(label: &str) -> String {
-    format!("The field “{}” is empty.", name(label))
+    format!("The field “{}” is empty.", short_label(label))
 }
 
-pub fn too_long(label: &str, used: usize, most: usize) -> String {
-    format!("The field “{}” has {used} characters, and at most {most} fit.", name(label))
+pub fn too_long(label: &str, used: usize, max: usize) -> String {
+    format!("The field “{}” has {used} characters, and at most {max} fit.", short_label(label))
 }
 
 pub fn unsolved(reason: &str) -> String {
@@ -123,63 +130,64 @@ pub fn by_chance(won: u64, tried: u64, easy: bool) -> String {
     format!("Random moves met it in {won} of {tried} tries.{advice}")
 }
 
-/// The mark on the bar. A run by hand has no time.
+/// Returns the label of the takeover point that the lecturer has marked. `at_us` is `None` under the manual scheduler.
 pub fn marked(at_us: Option<u64>) -> String {
     at_us.map_or("Students take over at the mark".to_owned(), |at| {
         format!("Students take over at {}", english::short_seconds(at))
     })
 }
 
-/// A moment at which students can take over, and the move that follows it.
-pub fn takeover(event: u32, at_us: Option<u64>, before: Option<String>) -> String {
+/// Describes a point at which students can take over, with the move that follows it.
+pub fn takeover(event: u32, at_us: Option<u64>, next_move: Option<String>) -> String {
     let at = at_us.map_or_else(|| format!("after event {event}"), |at| format!("at {}", english::short_seconds(at)));
-    match before {
+    match next_move {
         Some(next) => format!("{at}, just before “{next}”"),
         None if event == 0 => "at the beginning".to_owned(),
         None => at,
     }
 }
 
-/// A move of the solution.
+/// Describes a move of the solution for the lecturer.
 pub fn step(step: &Step) -> String {
-    let what = match &step.verb {
+    let description = match &step.verb {
         Verb::Partition { groups } => {
             let groups: Vec<String> = groups.iter().map(|group| english::nodes(*group)).collect();
             format!("Partition the network: {}", groups.join(" | "))
         }
         verb => interventions::verb(verb),
     };
-    timed(step, what)
+    with_time(step, description)
 }
 
-/// Describes a move of the solution as students are told it. The move may name a role, such as the leader.
-#[doc(hidden)]
-fn timed(step: &Step, what: String) -> String {
-    step.at_us.map(|at| format!("{}: {what}", english::short_seconds(at))).unwrap_or(what)
+/// Prefixes `description` with the step's time, if it has one.
+fn with_time(step: &Step, description: String) -> String {
+    step.at_us.map(|at| format!("{}: {description}", english::short_seconds(at))).unwrap_or(description)
 }
 
-/// A number of a goal as the lecturer types it: a duration is in seconds.
+/// Formats a goal's count or duration for an input field. Converts a duration from milliseconds to seconds.
 pub fn typed(goal: &Goal, number: u64) -> String {
-    if goal.lasts() {
-        english::seconds(number * 1000).trim_end_matches('0').trim_end_matches('.').to_owned()
-    } else {
-        number.to_string()
-    }
+    if goal.lasts() { format_seconds(number) } else { number.to_string() }
 }
 
-/// What the solution and doing nothing reach.
-pub fn reached(goal: &Goal, (own, idle): (u64, u64)) -> String {
+/// Formats milliseconds as seconds, without trailing zeros.
+fn format_seconds(ms: u64) -> String {
+    english::seconds(ms * 1000).trim_end_matches('0').trim_end_matches('.').to_owned()
+}
+
+/// Compares the count or duration reached by the solution with that reached by doing nothing.
+pub fn reached(goal: &Goal, (solved, idle): (u64, u64)) -> String {
     let show = |number: u64| {
         if goal.lasts() {
-            format!("{} s", typed(goal, if number < 1000 { number } else { number / 100 * 100 }))
+            let rounded_ms = if number < 1000 { number } else { number / 100 * 100 };
+            format!("{} s", format_seconds(rounded_ms))
         } else {
             number.to_string()
         }
     };
-    format!("your moves: {}; doing nothing: {}", show(own), show(idle))
+    format!("your moves: {}; doing nothing: {}", show(solved), show(idle))
 }
 
-/// A goal as a statement, and as a task.
+/// Phrases a goal as a statement ("n1 becomes the leader") and as a task ("Make n1 the leader").
 fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
     let protocol = scenario.protocol;
     let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
@@ -191,20 +199,21 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
             "Two nodes deliver in different orders".to_owned(),
             "Make two nodes deliver different commands at the same position".to_owned(),
         ),
-        Goal::Leaders(least) => {
-            let nodes = english::count(*least as usize, "node", "nodes");
-            let lead = if *least == 1 { "leads" } else { "lead at once" };
+        Goal::Leaders(min) => {
+            let nodes = english::count(*min as usize, "node", "nodes");
+            let lead = if *min == 1 { "leads" } else { "lead at once" };
             (format!("{nodes} {lead}"), format!("Make {nodes} believe at the same time that they lead"))
         }
         Goal::NoLeader(_) => {
             (format!("No {leader} {time}"), format!("Keep the cluster without a {leader} {time} in a row"))
         }
         Goal::NoDelivery(ms) => {
-            let (first, time) = (if decides { "decision" } else { "delivery" }, typed(goal, *ms));
-            let until = typed(goal, scenario.opens_at_us.unwrap_or(0) / 1000 + ms);
+            let outcome = if decides { "decision" } else { "delivery" };
+            let time = format_seconds(*ms);
+            let until = format_seconds(scenario.opens_at_us.unwrap_or(0) / 1000 + ms);
             (
-                format!("The first {first} is delayed for {time} s"),
-                format!("Delay the first {first}: there must be none in the first {until} s of the run"),
+                format!("The first {outcome} is delayed for {time} s"),
+                format!("Delay the first {outcome}: there must be none in the first {until} s of the run"),
             )
         }
         Goal::Stuck(name) => (
@@ -217,41 +226,42 @@ fn statement_and_task(goal: &Goal, scenario: &Scenario) -> (String, String) {
             format!("Keep the running nodes from having the same list of delivered messages {time} in a row"),
         ),
         Goal::Decided(value) => (format!("“{value}” is decided"), format!("Make a node decide “{value}”")),
-        Goal::Epoch(least) => {
-            (format!("A node reaches {epoch} {least}"), format!("Drive a node to {epoch} {least} or beyond"))
+        Goal::Epoch(min) => {
+            (format!("A node reaches {epoch} {min}"), format!("Drive a node to {epoch} {min} or beyond"))
         }
-        Goal::Delivered(least) => {
-            let commands = english::count(*least as usize, "command", "commands");
+        Goal::Delivered(min) => {
+            let commands = english::count(*min as usize, "command", "commands");
             (format!("A node delivers {commands}"), format!("Make a node deliver at least {commands}"))
         }
         Goal::Leads(node) => (format!("{node} becomes the {leader}"), format!("Make {node} the {leader}")),
     };
-    let deadline = goal.deadline_ms(scenario).map(|ms| format!(", by {} s of the run", typed(&Goal::Stalled(0), ms)));
+    let deadline = goal.deadline_ms(scenario).map(|ms| format!(", by {} s of the run", format_seconds(ms)));
     (english::upper(&statement), task + &deadline.unwrap_or_default())
 }
 
-/// A goal as a statement.
+/// Phrases a goal as a statement.
 pub fn goal(goal: &Goal, scenario: &Scenario) -> String {
     statement_and_task(goal, scenario).0
 }
 
-/// What the editor proposes for the [`TEXTS`].
-pub(super) fn texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFile) -> [String; 3] {
+/// Generates a default for each of the [`TEXTS`], truncated to its maximum length.
+pub(super) fn default_texts(goal: &Goal, scenario: &Scenario, file: &ChallengeFile) -> [String; 3] {
     let (statement, task) = statement_and_task(goal, scenario);
     let moves: Vec<String> =
         GROUPS.iter().filter(|group| group.is_in(file)).map(|group| group.words.to_owned()).collect();
     let with_moves = format!("{task}. You may {}.", english::joined(&moves));
     let fits = !moves.is_empty() && with_moves.chars().count() <= TEXTS[1].most;
     let texts = [statement.clone(), if fits { with_moves } else { format!("{task}.") }, format!("{statement}.")];
-    std::array::from_fn(|place| texts[place].chars().take(TEXTS[place].most).collect())
+    std::array::from_fn(|index| texts[index].chars().take(TEXTS[index].most).collect())
 }
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Items for the playground's web page. They are not part of the supported API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     use super::*;
 
+    /// Describes a move of the solution as an instruction to students. It may name a role, such as the leader.
     pub fn step_in(step: &Step, scenario: &Scenario) -> Option<String> {
-        instruction(&step.verb, scenario).map(|what| timed(step, what))
+        instruction(&step.verb, scenario).map(|description| with_time(step, description))
     }
 }

@@ -1,23 +1,24 @@
-//! Reads and changes the JSON of a draft through a struct. A [`Draft`](crate::authoring::Draft) stores JSON, so that a file keeps the fields
-//! that no editor knows, and the order of all fields.
+//! Typed access to part of a JSON object. A [`Draft`](crate::authoring::Draft) stores its file as raw JSON, and editing
+//! it through [`Fields`] preserves unknown fields and the order of all fields.
 
 use serde::Serialize;
 use serde::de::DeserializeOwned;
 use serde_json::{Value, json};
 
-/// Some fields of a JSON object, as a struct with `#[serde(default)]`.
+/// A struct with `#[serde(default)]` that represents a subset of a JSON object's fields.
 pub trait Fields: Default + DeserializeOwned {
-    /// Reads the fields. A field of another type counts as missing.
+    /// Deserialises the fields. A field with the wrong type is treated as missing.
     fn read(json: &Value) -> Self {
         let Some(object) = json.as_object() else { return Self::default() };
         Self::deserialize(json).unwrap_or_else(|_| {
-            let mut fitting = object.clone();
-            fitting.retain(|name, value| Self::deserialize(&json!({name: value})).is_ok());
-            Self::deserialize(&Value::Object(fitting)).unwrap_or_default()
+            let mut valid_fields = object.clone();
+            valid_fields.retain(|name, value| Self::deserialize(&json!({name: value})).is_ok());
+            Self::deserialize(&Value::Object(valid_fields)).unwrap_or_default()
         })
     }
 
-    /// Changes the fields, and writes only those that have changed. One that becomes `null`, or is skipped, is removed.
+    /// Applies `change`, and writes back only the fields that changed. Removes a field that becomes `null` or that
+    /// serde skips.
     fn edit<R>(json: &mut Value, change: impl FnOnce(&mut Self) -> R) -> R
     where
         Self: Serialize,
@@ -32,6 +33,7 @@ pub trait Fields: Default + DeserializeOwned {
 
 impl<T: Default + DeserializeOwned> Fields for T {}
 
+/// Updates each field of `json` that differs between `before` and `after`.
 fn write_changes(json: &mut Value, before: &Value, after: &Value) {
     let names = [after, before].into_iter().filter_map(Value::as_object).flat_map(|object| object.keys());
     for name in names.filter(|name| before[name] != after[name]) {

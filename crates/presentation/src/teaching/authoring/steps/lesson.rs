@@ -1,5 +1,7 @@
-//! The steps of a lesson's file: adds, moves and removes them. A step without a scenario continues the run of the one before
-//! it, so it gets that run for itself when the two are separated.
+//! Adds, reorders and removes the steps in a lesson's JSON file.
+//!
+//! A step without a scenario continues the simulated run of the previous step. If an edit separates the two, the step
+//! gets a copy of that run as its own scenario.
 
 use super::opening::Opening;
 use super::{texts, words};
@@ -12,23 +14,22 @@ use serde_json::{Value, json};
 
 pub use crate::teaching::authoring::files::steps;
 
-/// The most characters of a lesson's id.
-const ID_CHARS: usize = 60;
+const MAX_ID_CHARS: usize = 60;
 
-/// Returns an id that begins with `name`. Learners' progress is kept by id, so `salt` tells it from those of other lessons.
-fn id(name: &str, salt: u64) -> String {
-    let ending = format!("-{:05x}", salt % 0x10_0000);
-    name.chars().take(ID_CHARS - ending.len()).chain(ending.chars()).collect()
+/// Returns an id that starts with `name`. Progress is stored by lesson id, so a suffix from `salt` makes it unique.
+fn unique_id(name: &str, salt: u64) -> String {
+    let suffix = format!("-{:05x}", salt % 0x10_0000);
+    name.chars().take(MAX_ID_CHARS - suffix.len()).chain(suffix.chars()).collect()
 }
 
-/// Returns a lesson with one step, which has a scenario.
+/// Creates a lesson with one step, which must have a scenario.
 pub fn new(step: Value, salt: u64) -> Value {
     let scenario = Header::read(&StepFile::read(&step).scenario.unwrap_or_default());
     let id = scenario.protocol.as_deref().unwrap_or("lesson");
     let protocol = consensus_engine::protocols::registry::find(id).map_or("a protocol", |protocol| protocol.title);
     json!({
         "version": 1,
-        "id": self::id(id, salt),
+        "id": unique_id(id, salt),
         "title": words::lesson_title(protocol),
         "summary": words::DEFAULT_SUMMARY,
         "minutes": 5,
@@ -36,9 +37,9 @@ pub fn new(step: Value, salt: u64) -> Value {
     })
 }
 
-/// Returns a lesson under a new id, so that it can stand beside the original.
+/// Returns the lesson with a new id, so that it can coexist with the original.
 pub fn copy(mut lesson: Value, salt: u64) -> Value {
-    Header::edit(&mut lesson, |header| header.id = Some(id(header.id.as_deref().unwrap_or("lesson"), salt)));
+    Header::edit(&mut lesson, |header| header.id = Some(unique_id(header.id.as_deref().unwrap_or("lesson"), salt)));
     lesson
 }
 
@@ -48,76 +49,87 @@ pub fn continues(step: &Value) -> bool {
     step.scenario.is_none() && !step.leads_on()
 }
 
-/// Adds a step at the end, but before a closing list of challenges. Returns its place.
+/// Appends a step, but before a final step that links to challenges or practice. Returns the new step's index.
 pub fn add(lesson: &mut Value, step: Value) -> usize {
     LessonFile::edit(lesson, |LessonFile { steps, .. }| {
-        let place = steps.len() - usize::from(steps.last().is_some_and(|last| StepFile::read(last).leads_on()));
-        steps.insert(place, step);
-        place
+        let has_closing_step = steps.last().is_some_and(|last| StepFile::read(last).leads_on());
+        let index = if has_closing_step { steps.len() - 1 } else { steps.len() };
+        steps.insert(index, step);
+        index
     })
 }
 
-/// Returns the lesson with placeholders for its texts. It changes only with the runs and the questions, and can be read
-/// while a text is unfinished.
+/// Returns the lesson with placeholders for its texts. The result depends only on the runs and questions, and parses
+/// even while a text is unfinished.
 pub fn skeleton(lesson: &Value) -> Value {
-    let mut bare =
+    let mut skeleton =
         json!({ "version": 1, "id": "a", "title": "A", "summary": "A", "minutes": 1, "steps": steps(lesson) });
-    for field in (0..steps(lesson).len()).flat_map(|place| texts::of_step(lesson, place)) {
-        bare.pointer_mut(&field.pointer).into_iter().for_each(|text| *text = json!("…"));
+    for field in (0..steps(lesson).len()).flat_map(|index| texts::of_step(lesson, index)) {
+        if let Some(text) = skeleton.pointer_mut(&field.pointer) {
+            *text = json!("…");
+        }
     }
-    bare
+    skeleton
 }
 
-fn read(lesson: &Value) -> Result<Lesson, String> {
-    Lesson::from_json(&skeleton(lesson).to_string()).map_err(|sentence| texts::plain(&sentence))
+fn parse_skeleton(lesson: &Value) -> Result<Lesson, String> {
+    Lesson::from_json(&skeleton(lesson).to_string()).map_err(|message| texts::with_readable_location(&message))
 }
 
 /// Returns the right answer to the question of a step.
-pub fn right_answer(lesson: &Value, place: usize) -> Option<RightAnswer> {
-    let lesson = read(lesson).ok()?;
-    let Exercise::Question(question) = &lesson.steps.get(place)?.exercise else { return None };
-    let mut session = lesson.open(place).ok()??;
-    session.run_until(question.until.clone()).then(|| RightAnswer::of(question, session.world()))?
+pub fn right_answer(lesson: &Value, index: usize) -> Option<RightAnswer> {
+    let lesson = parse_skeleton(lesson).ok()?;
+    let Exercise::Question(question) = &lesson.steps.get(index)?.exercise else { return None };
+    let mut session = lesson.open(index).ok()??;
+    if !session.run_until(question.until.clone()) {
+        return None;
+    }
+    RightAnswer::of(question, session.world())
 }
 
-/// Returns the lesson with the steps at these places, in this order. Each one opens the same run as before. An error is
-/// one sentence.
+/// Returns the lesson with only the steps whose indexes are in `order`, in that order. Each step still opens the same
+/// run. Fails if a step cannot be separated from its predecessor.
 pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, String> {
-    let old = steps(lesson);
-    let mut all = Vec::new();
-    // A list of challenges leaves the run as it is.
-    let matters = |place: &usize| continues(&old[*place]) || StepFile::read(&old[*place]).scenario.is_some();
-    for (new_place, &place) in order.iter().enumerate() {
-        let keeps_predecessor = order[..new_place].iter().copied().rfind(matters) == (0..place).rfind(matters);
-        let needs_run = continues(&old[place]) && !keeps_predecessor;
-        all.push(if needs_run { with_own_run(lesson, place)? } else { old[place].clone() });
+    let old_steps = steps(lesson);
+    let mut new_steps = Vec::new();
+    // A step that only links to challenges does not affect the run, so it does not count as a predecessor.
+    let uses_run =
+        |index: &usize| continues(&old_steps[*index]) || StepFile::read(&old_steps[*index]).scenario.is_some();
+    for (new_index, &index) in order.iter().enumerate() {
+        let keeps_predecessor = order[..new_index].iter().copied().rfind(uses_run) == (0..index).rfind(uses_run);
+        let needs_run = continues(&old_steps[index]) && !keeps_predecessor;
+        new_steps.push(if needs_run { with_own_run(lesson, index)? } else { old_steps[index].clone() });
     }
     let mut lesson = lesson.clone();
-    LessonFile::edit(&mut lesson, |lesson| lesson.steps = all);
+    LessonFile::edit(&mut lesson, |lesson| lesson.steps = new_steps);
     Ok(lesson)
 }
 
-/// Returns a step with the run that it continues as its own scenario.
-fn with_own_run(file: &Value, place: usize) -> Result<Value, String> {
-    let lesson = read(file)?;
-    let mut step = steps(file)[place].clone();
-    let (scenario, world) = match lesson.open(place)? {
+/// Returns the step at `index`, with the run that it continues copied into it as a scenario.
+fn with_own_run(file: &Value, index: usize) -> Result<Value, String> {
+    let lesson = parse_skeleton(file)?;
+    let mut step = steps(file)[index].clone();
+    let (scenario, world) = match lesson.open(index)? {
         Some(session) => (session.scenario().clone(), session.world().clone()),
-        // After tasks, it is the run of their solution.
+        // A step that follows tasks continues the run of their solution.
         None => {
-            let Some(solved) = (0..place).rev().find_map(|before| lesson.solved(before).ok()) else { return Ok(step) };
-            let scenario = Session::as_scenario(solved.recording()).map_err(|_| words::inseparable(place))?;
+            let Some(solved) = (0..index).rev().find_map(|earlier| lesson.solved(earlier).ok()) else {
+                return Ok(step);
+            };
+            let scenario = Session::as_scenario(solved.recording()).map_err(|_| words::inseparable(index))?;
             (scenario, solved.world().clone())
         }
     };
     let opening = Opening::after(scenario, world.events(), world.now())?;
     if opening.late_by > 0 {
-        return Err(words::inseparable(place));
+        return Err(words::inseparable(index));
     }
-    let source = (0..place).rfind(|before| lesson.steps[*before].scenario.is_some());
-    let same = source.filter(|source| lesson.steps[*source].scenario.as_ref() == Some(opening.session.scenario()));
-    let written = same.and_then(|source| StepFile::read(&steps(file)[source]).scenario);
-    let scenario = written.unwrap_or_else(|| opening.session.scenario().to_value());
+    // If the scenario is unchanged, reuse the JSON of the earlier step that defines it.
+    let source = (0..index).rfind(|earlier| lesson.steps[*earlier].scenario.is_some());
+    let unchanged_source =
+        source.filter(|source| lesson.steps[*source].scenario.as_ref() == Some(opening.session.scenario()));
+    let original_json = unchanged_source.and_then(|source| StepFile::read(&steps(file)[source]).scenario);
+    let scenario = original_json.unwrap_or_else(|| opening.session.scenario().to_value());
     StepFile::edit(&mut step, |step| (step.scenario, step.opens_at_ms) = (Some(scenario), opening.at_ms()));
     Ok(step)
 }

@@ -1,19 +1,25 @@
-//! The steps of a lesson and the slides of a deck, made from the run on the stage.
+//! Creates lesson steps and slides from the simulated run that the lecturer is viewing.
 //!
-//! - `opening`: the run of a step, at the lecturer's moment.
-//! - [`questions`]: the questions that the rest of this run answers.
-//! - [`lesson`]: adds, moves and removes steps.
-//! - [`slide`]: a slide with its beginning and its stops.
-//! - `plain`: a slide without a run.
-//! - [`texts`]: the texts that a lecturer edits, and their mistakes.
+//! - `opening` converts the run to a scenario that opens at the lecturer's cursor.
+//! - [`questions`] generates questions about what happens next in the run.
+//! - [`lesson`] adds, reorders and removes steps.
+//! - [`slide`] edits where a slide starts and where it pauses.
+//! - `plain` edits slides that have no run.
+//! - [`texts`] lists and validates the editable text fields.
 //!
-//! | case | what happens |
-//! |---|---|
-//! | a long run | The step's run ends 10 s after your moment, your last change or the last step of the script, and at most 20,000 events after the first two; under the scheduler `adversary`, 200 events. |
-//! | a moment between the events of one instant | A step opens at a time, so it opens after all events of that instant. The stage moves there. |
-//! | a change between the events of one instant | The change moves behind that instant, which can alter the rest of the run. The stage shows the new run. |
-//! | delivery by hand | Choose the manual scheduler in the settings, deliver the messages, and step back to ask. Say in the text which messages will arrive. |
-//! | Hold it on a message, or Deliver it now under the random scheduler | A script has no such step, so the page refuses. A slide can show such a run. |
+//! A lesson step stores its run as a script with an opening time, which has these consequences:
+//!
+//! - A long run is cut off 10 s after the cursor, the last intervention or the last script step, whichever is latest.
+//!   It also ends at most 20,000 events after the cursor and the last intervention (200 under the `adversary`
+//!   scheduler).
+//! - If the cursor is between events with the same timestamp, the step opens after all of them. The page moves its
+//!   cursor there.
+//! - An intervention between events with the same timestamp moves after them, which can change the rest of the run. The
+//!   page shows the new run.
+//! - To choose the delivery order, the lecturer selects the manual scheduler, delivers the messages, and steps back to
+//!   ask the question. The step's text should say which messages will arrive.
+//! - A script cannot hold back a single message, or deliver one early under the random scheduler. Such a run is
+//!   rejected as a lesson step, but a slide can show it.
 
 pub mod lesson;
 mod opening;

@@ -1,4 +1,7 @@
-//! The run of a step: a scenario with the lecturer's interventions, and the time at which it opens.
+//! Converts a lecturer's interactive run to what a lesson step stores: a scenario whose script repeats the lecturer's
+//! interventions, and the time at which the step opens.
+//!
+//! Several events can share a timestamp (an instant), and a step can only open after all of them.
 
 use super::words;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
@@ -6,24 +9,25 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, World};
 use serde_json::{Value, json};
 
-/// How far a step's run goes on after the last thing that was done to it: a time, µs, and a number of events. An adversary
-/// takes much longer for an event.
-const FUTURE_US: u64 = 10_000_000;
-const FUTURE_EVENTS: u32 = 20_000;
-const ADVERSARY_EVENTS: u32 = 200;
+/// The maximum time and number of events for which a step's run continues after the cursor and the last intervention.
+const LOOKAHEAD_US: u64 = 10_000_000;
+const LOOKAHEAD_EVENTS: u32 = 20_000;
+/// The lower event limit under the adversary scheduler, whose events take much longer to compute.
+const ADVERSARY_LOOKAHEAD_EVENTS: u32 = 200;
 
 /// A run at the moment at which a step opens.
 pub(super) struct Opening {
-    /// Its cursor is at that moment.
+    /// The run, with its cursor at the opening.
     pub session: Session,
     pub at_us: u64,
-    /// The number of events by which it opens too late.
+    /// The number of events between the requested point and the actual opening.
     pub late_by: u32,
 }
 
 impl Opening {
-    /// Returns the run of `session` at its cursor, with its future. `shown` is the time on the page, µs. An error is one sentence.
-    pub fn of(session: &Session, shown: u64) -> Result<Opening, String> {
+    /// Creates an opening at the cursor of `session`. `shown_us` is the time that the page displays. Fails if a script
+    /// cannot repeat the interventions.
+    pub fn of(session: &Session, shown_us: u64) -> Result<Opening, String> {
         for intervention in session.interventions() {
             match intervention.action {
                 Action::TakeOver { .. } => return Err(words::TAKEN_OVER.to_owned()),
@@ -34,37 +38,46 @@ impl Opening {
                 _ => {}
             }
         }
-        let mut scenario = Session::as_scenario(shortened(session)).map_err(|_| words::NOT_REPEATABLE)?;
+        let mut scenario = Session::as_scenario(truncated_recording(session)).map_err(|_| words::NOT_REPEATABLE)?;
         if !session.interventions().is_empty() {
-            // They were written about the run without the interventions.
+            // The title and description apply to the run without the interventions.
             (scenario.title, scenario.watch) = Default::default();
         }
-        Opening::after(scenario, session.world().events(), shown)
+        Opening::after(scenario, session.world().events(), shown_us)
     }
 
-    /// Returns the run of `scenario` after this number of events, or as soon after them as a time can say.
-    pub fn after(scenario: Scenario, events: u32, shown: u64) -> Result<Opening, String> {
+    /// Opens `scenario` after `events` events, or as soon afterwards as a timestamp can express.
+    pub fn after(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, String> {
+        // The first events start the nodes.
         let events = events.max(scenario.nodes.into());
-        let plain = Opening::at_instant(scenario, events, shown)?;
-        if plain.late_by == 0 {
-            return Ok(plain);
+        let direct = Opening::at_instant(scenario, events, shown_us)?;
+        if direct.late_by == 0 {
+            return Ok(direct);
         }
-        let postponed =
-            with_pause(&plain.session.at(events)).and_then(|paused| Opening::at_instant(paused, events, shown).ok());
-        Ok(postponed.filter(|own| own.late_by == 0 && have_same_events(own.world(), plain.world())).unwrap_or(plain))
+        // Try to split the instant by postponing the rest of the script. This must not change the order of events.
+        if let Some(scenario) = postpone_script(&direct.session.at(events))
+            && let Ok(postponed) = Opening::at_instant(scenario, events, shown_us)
+            && postponed.late_by == 0
+            && have_same_events(postponed.world(), direct.world())
+        {
+            return Ok(postponed);
+        }
+        Ok(direct)
     }
 
     /// Opens the run after all events of the instant that it reaches with `events` events.
-    fn at_instant(scenario: Scenario, events: u32, shown: u64) -> Result<Opening, String> {
+    fn at_instant(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, String> {
         let mut session = Session::new(scenario.checked()?)?;
         session.seek(events);
         let instant = session.world().now();
         session.advance(instant);
-        let (now, next) = (session.world().now(), session.next_at());
+        let now = session.world().now();
+        let next = session.next_at();
+        // Prefer a whole millisecond, if there is one between this instant and the next event.
         let is_between = |at: &u64| now == instant && *at >= now && next.is_none_or(|next| *at < next);
-        let whole = [shown / 1000 * 1000, instant.next_multiple_of(1000)].into_iter().find(is_between);
+        let rounded_us = [shown_us / 1000 * 1000, instant.next_multiple_of(1000)].into_iter().find(is_between);
         let late_by = session.world().events().saturating_sub(events);
-        Ok(Opening { session, at_us: whole.unwrap_or(instant), late_by })
+        Ok(Opening { session, at_us: rounded_us.unwrap_or(instant), late_by })
     }
 
     /// Returns the run at the moment at which it opens.
@@ -72,28 +85,28 @@ impl Opening {
         self.session.world()
     }
 
-    /// Returns the time as a file writes it.
+    /// Returns the opening time in milliseconds, as a JSON integer if possible.
     pub fn at_ms(&self) -> Value {
         if self.at_us.is_multiple_of(1000) { json!(self.at_us / 1000) } else { json!(self.at_us as f64 / 1000.0) }
     }
 
-    /// Returns a step that shows this run with a text.
+    /// Returns the JSON of a lesson step that shows this run with `text`.
     pub fn step(&self, text: &str) -> Value {
-        // The scenario's own moment is where the page draws the messages in flight.
+        // The page draws the messages in flight as of the scenario's own opening time, so set that too.
         let scenario = Scenario { opens_at_us: Some(self.at_us / 1000 * 1000), ..self.session.scenario().clone() };
         json!({ "text": text, "scenario": scenario.to_value(), "opens_at_ms": self.at_ms() })
     }
 }
 
-/// Returns the run with each intervention after the other events of its instant, where a script can put it. The cursor keeps its
-/// time. `None` if an intervention has no effect there, or in a run that time does not move.
+/// Replays the run with each intervention moved after the other events of its instant, where a script can express it.
+/// The cursor keeps its time. Returns `None` if a moved intervention has no effect, or under the manual scheduler.
 pub(super) fn realigned(session: &Session) -> Option<Session> {
     let mut original = Session::start(session.recording()).ok()?;
     if original.network().manual() {
         return None;
     }
     let mut moved = Session::new(session.scenario().clone()).ok()?;
-    let mut repeat = |moved: &mut Session, interventions: &[Intervention]| {
+    let mut replay = |moved: &mut Session, interventions: &[Intervention]| {
         interventions.iter().try_for_each(|intervention| {
             while u64::from(original.events()) < intervention.event && original.step() {}
             moved.advance(original.now());
@@ -101,34 +114,35 @@ pub(super) fn realigned(session: &Session) -> Option<Session> {
         })
     };
     let (past, future) = session.interventions().split_at(session.world().interventions().len());
-    repeat(&mut moved, past)?;
+    replay(&mut moved, past)?;
     moved.advance(session.world().now());
     let cursor = moved.world().events();
-    repeat(&mut moved, future)?;
+    replay(&mut moved, future)?;
     moved.seek(cursor);
     Some(moved)
 }
 
-fn future_events(scenario: &Scenario) -> u32 {
-    if scenario.network.scheduler == Scheduler::Adversary { ADVERSARY_EVENTS } else { FUTURE_EVENTS }
+fn lookahead_events(scenario: &Scenario) -> u32 {
+    if scenario.network.scheduler == Scheduler::Adversary { ADVERSARY_LOOKAHEAD_EVENTS } else { LOOKAHEAD_EVENTS }
 }
 
-/// Returns the recording with an end soon after the cursor, the interventions and the script. The page's runs last an hour.
-fn shortened(session: &Session) -> Recording {
+/// Returns the recording, cut off soon after the cursor, the interventions and the script. An interactive run would
+/// otherwise last an hour.
+fn truncated_recording(session: &Session) -> Recording {
     let mut recording = session.recording();
-    let intervened = session.interventions().last().map_or(0, |last| last.event as u32 + 1);
-    let last = intervened.max(session.world().events());
+    let after_interventions = session.interventions().last().map_or(0, |last| last.event as u32 + 1);
+    let last = after_interventions.max(session.world().events());
     let mut world = session.at(last);
     while world.events() < last && world.step() {}
     let scenario = &mut recording.scenario;
-    let scripted = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
-    let until = (world.now().max(scripted) + FUTURE_US).next_multiple_of(1000).min(bounds::AT_MS * 1000);
+    let script_end_us = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0);
+    let until = (world.now().max(script_end_us) + LOOKAHEAD_US).next_multiple_of(1000).min(bounds::AT_MS * 1000);
     while let Some(next) = world.next_at() {
         if next > until {
             scenario.stop.at_us = Some(until);
             break;
         }
-        if world.events() >= last + future_events(scenario) {
+        if world.events() >= last + lookahead_events(scenario) {
             scenario.stop.events = Some(world.events().into());
             // An expectation that the run no longer reaches would count as missed.
             scenario.script.truncate(world.next_step());
@@ -139,8 +153,8 @@ fn shortened(session: &Session) -> Recording {
     recording
 }
 
-/// Returns the scenario of `world` with the rest of its script a microsecond after the present, if there is a rest.
-fn with_pause(world: &World) -> Option<Scenario> {
+/// Returns the scenario with its remaining script steps at least 1 µs in the future, or `None` if no step remains.
+fn postpone_script(world: &World) -> Option<Scenario> {
     let mut scenario = Scenario::clone(world.scenario());
     let later = world.now() + 1;
     let (next, rest) = scenario.script.get_mut(world.next_step()..)?.split_first_mut()?;
@@ -151,9 +165,9 @@ fn with_pause(world: &World) -> Option<Scenario> {
     Some(scenario)
 }
 
-/// Returns whether two runs have the same events in the same order, as far as a step looks ahead.
+/// Returns whether two runs have the same sequence of events within the lookahead, ignoring timestamps.
 fn have_same_events(one: &World, other: &World) -> bool {
-    let last = one.events() + future_events(one.scenario());
+    let last = one.events() + lookahead_events(one.scenario());
     let events = |world: &World| {
         let mut world = world.clone();
         while world.events() < last && world.step() {}

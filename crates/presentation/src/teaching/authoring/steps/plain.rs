@@ -1,4 +1,5 @@
-//! A slide without a run, as the file of a deck has it: the number of its definitions, and the size of its table.
+//! Creates and resizes plain slides, which show definitions or a table instead of a simulated run. The functions work
+//! on a slide's JSON.
 
 use crate::teaching::authoring::files::{Fields, PlainFile};
 use consensus_engine::learning::internal::PlainSlide;
@@ -6,7 +7,7 @@ use serde_json::{Value, json};
 
 pub const ADD_PLAIN_SLIDE: &str = "Add a slide without a run";
 
-/// A number that the lecturer chooses.
+/// A dimension of a plain slide that the lecturer can change.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Extent {
     Definitions,
@@ -28,7 +29,7 @@ impl Extent {
         }
     }
 
-    /// Returns the numbers to choose from. With 0, the slide has no definitions or no table.
+    /// Returns the allowed sizes. A size of 0 means that the slide has no definitions or no table.
     pub fn choices(self) -> Vec<usize> {
         match self {
             Extent::Definitions => [0].into_iter().chain(PlainSlide::DEFINITIONS).collect(),
@@ -37,7 +38,7 @@ impl Extent {
         }
     }
 
-    /// Returns the number that a slide has.
+    /// Returns the current size of `slide` in this dimension.
     pub fn of(self, slide: &Value) -> usize {
         let PlainFile { definitions, table } = PlainFile::read(slide);
         match self {
@@ -47,14 +48,14 @@ impl Extent {
         }
     }
 
-    /// Returns the slide with this number. It gains empty texts at the end, or loses the last ones.
-    pub fn resized(self, slide: &Value, number: usize) -> Value {
+    /// Returns a copy of `slide` with this dimension set to `size`, by appending empty items or dropping the last ones.
+    pub fn resized(self, slide: &Value, size: usize) -> Value {
         let columns = Extent::Columns.of(slide).max(*PlainSlide::COLUMNS.start());
         let mut resized = slide.clone();
         PlainFile::edit(&mut resized, |PlainFile { definitions, table }| match self {
-            Extent::Definitions => definitions.resize(number, json!({ "term": "", "text": "" })),
-            Extent::Rows => table.resize(number, vec![String::new(); columns]),
-            Extent::Columns => table.iter_mut().for_each(|row| row.resize(number, String::new())),
+            Extent::Definitions => definitions.resize(size, json!({ "term": "", "text": "" })),
+            Extent::Rows => table.resize(size, vec![String::new(); columns]),
+            Extent::Columns => table.iter_mut().for_each(|row| row.resize(size, String::new())),
         });
         resized
     }

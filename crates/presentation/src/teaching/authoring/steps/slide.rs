@@ -1,4 +1,7 @@
-//! A slide with a caption, as the file of a deck has it: where it begins, and the beats at which it stops.
+//! Creates and edits the JSON of slides that show a simulated run.
+//!
+//! A run is narrated in steps called *beats*. A slide begins at some event of its run, and pauses at selected beats,
+//! its *stops*. The last stop is the end of the slide.
 
 use super::words;
 use crate::teaching::authoring::files::{Fields, SlideFile, StopFile};
@@ -14,26 +17,27 @@ use serde_json::{Value, json};
 
 pub use crate::teaching::authoring::files::slides;
 
-/// The most beats that are offered after the beginning, and before it.
-const LATER_BEATS: usize = 40;
-const EARLIER_BEATS: usize = 20;
-/// The number of events in which earlier beats are looked for. An adversary takes much longer for an event.
-const EARLIER_EVENTS: u32 = 3000;
-const ADVERSARY_EVENTS: u32 = 200;
-/// The most stops of a new slide.
-const FIRST_STOPS: usize = 8;
+/// The maximum numbers of beats to offer after and before the beginning of a slide.
+const MAX_LATER_BEATS: usize = 40;
+const MAX_EARLIER_BEATS: usize = 20;
+/// The number of events to search for earlier beats. It is lower under the adversary scheduler, whose events take much
+/// longer to compute.
+const LOOKBACK_EVENTS: u32 = 3000;
+const ADVERSARY_LOOKBACK_EVENTS: u32 = 200;
+/// The maximum number of stops that a new slide gets.
+const MAX_INITIAL_STOPS: usize = 8;
 
 /// A beat at which a slide can begin or stop.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Point {
-    /// The number of events up to it.
+    /// The number of events up to the end of the beat.
     pub event: u32,
-    /// Its number among the beats that end with that event.
+    /// The beat's number, from 1, among those that end at that event.
     beat: u8,
-    /// Its time and its name.
+    /// The beat's time and name.
     pub label: String,
-    /// What the page says below its name.
+    /// The narration shown below the beat's name.
     pub explanation: String,
 }
 
@@ -52,7 +56,7 @@ impl Point {
     }
 }
 
-/// Returns a stop without words of its own.
+/// Returns the JSON of a stop without custom text.
 fn new_stop(stop: StopFile) -> Value {
     let mut json = json!({});
     StopFile::edit(&mut json, |fields| *fields = stop);
@@ -65,83 +69,105 @@ fn new_stop(stop: StopFile) -> Value {
 pub struct Outline {
     /// The number of events at which the slide begins.
     pub beginning: u32,
-    /// Where it can begin: earlier beats, the present beginning, and later beats.
+    /// The possible beginnings: earlier beats, the current beginning, and later beats.
     pub beginnings: Vec<Point>,
-    /// The beats after the beginning, until they only repeat themselves.
+    /// The beats after the beginning, up to where the run becomes repetitive.
     pub beats: Vec<Point>,
 }
 
 impl Outline {
-    /// Returns the outline of a slide with a caption. An error is one sentence.
+    /// Computes the outline by replaying the slide's run. Fails if the slide has no valid link to a run.
     pub fn of(slide: &Value) -> Result<Outline, String> {
         let session = Session::open(recording(slide)?)?;
-        let (world, beginning) = (session.world(), session.world().events());
         let last_stop = SlideFile::read(slide).stops.last().map(StopFile::read);
-        let mut story = Story::new(&session, beginning..u32::MAX);
+        let beats = Outline::later_beats(&session, last_stop);
+        let mut beginnings = Outline::beginnings_up_to_cursor(&session);
+        beginnings.extend(beats.iter().cloned());
+        beginnings.dedup_by_key(|point| point.event);
+        Ok(Outline { beginning: session.world().events(), beginnings, beats })
+    }
+
+    /// Returns the beats after the cursor, at least as far as `last_stop`.
+    fn later_beats(session: &Session, last_stop: Option<StopFile>) -> Vec<Point> {
+        let beginning = session.world().events();
+        let mut story = Story::new(session, beginning..u32::MAX);
         let mut beats: Vec<Point> = Vec::new();
-        for place in 0.. {
-            let Some((event, number)) = story.name_of(place) else { break };
-            let point = Point::of(&story.known()[place], number, story.time(event.saturating_sub(1)));
+        for index in 0.. {
+            let Some((event, number)) = story.name_of(index) else { break };
+            let point = Point::of(&story.known()[index], number, story.time(event.saturating_sub(1)));
             let covers_stops = beats.last().map(Point::stop) >= last_stop;
-            if covers_stops && (beats.len() >= LATER_BEATS || story.known()[place].repeats) {
+            if covers_stops && (beats.len() >= MAX_LATER_BEATS || story.known()[index].repeats) {
                 break;
             }
-            beats.extend((event > beginning).then_some(point));
+            if event > beginning {
+                beats.push(point);
+            }
         }
-        let is_slow = world.scenario().network.scheduler == Scheduler::Adversary;
-        let start = beginning.saturating_sub(if is_slow { ADVERSARY_EVENTS } else { EARLIER_EVENTS });
+        beats
+    }
+
+    /// Returns the start of the run if it is near, the most recent beats, and the cursor itself.
+    fn beginnings_up_to_cursor(session: &Session) -> Vec<Point> {
+        let world = session.world();
+        let beginning = world.events();
+        let has_adversary = world.scenario().network.scheduler == Scheduler::Adversary;
+        let start = beginning.saturating_sub(if has_adversary { ADVERSARY_LOOKBACK_EVENTS } else { LOOKBACK_EVENTS });
+        // The first events start the nodes.
         let start = start.max(world.scenario().nodes.into());
         let time = |event: u32| world.trace().events.get(event.saturating_sub(1) as usize).map_or(0, |event| event.at);
-        let moment = |event: u32, name: &str| Point {
+        let named_point = |event: u32, name: &str| Point {
             event,
             beat: 1,
             label: words::point(time(event), name),
             explanation: String::new(),
         };
-        let earlier = if start < beginning { beats::between(&session, start..beginning) } else { Vec::new() };
-        let earlier =
-            earlier[earlier.len().saturating_sub(EARLIER_BEATS)..].iter().filter(|beat| beat.events.end <= beginning);
+        let earlier = if start < beginning { beats::between(session, start..beginning) } else { Vec::new() };
+        let earlier = earlier[earlier.len().saturating_sub(MAX_EARLIER_BEATS)..]
+            .iter()
+            .filter(|beat| beat.events.end <= beginning);
         let mut beginnings: Vec<_> = earlier.map(|beat| Point::of(beat, 1, time(beat.events.end))).collect();
         if start == u32::from(world.scenario().nodes) {
-            beginnings.insert(0, moment(start, words::START));
+            beginnings.insert(0, named_point(start, words::START));
         }
-        beginnings.push(moment(beginning, words::YOUR_MOMENT));
-        beginnings.extend(beats.iter().cloned());
-        beginnings.dedup_by_key(|point| point.event);
-        Ok(Outline { beginning, beginnings, beats })
+        beginnings.push(named_point(beginning, words::YOUR_MOMENT));
+        beginnings
     }
 
-    /// Returns for each beat up to the end of the slide the place of its stop, if it has one.
+    /// Returns, for each beat up to the end of the slide, the index of the stop at that beat, if any.
     pub fn stops(&self, slide: &Value) -> Vec<Option<usize>> {
-        let place_of = |stop| self.beats.partition_point(|point| point.stop() < stop);
-        let places: Vec<_> = SlideFile::read(slide).stops.iter().map(StopFile::read).map(place_of).collect();
-        let length = places.last().map_or(0, |last| last + 1).min(self.beats.len());
-        (0..length).map(|beat| places.iter().position(|place| *place == beat)).collect()
+        let beat_index_of = |stop| self.beats.partition_point(|point| point.stop() < stop);
+        let beat_indexes: Vec<_> = SlideFile::read(slide).stops.iter().map(StopFile::read).map(beat_index_of).collect();
+        let length = beat_indexes.last().map_or(0, |last| last + 1).min(self.beats.len());
+        (0..length).map(|beat| beat_indexes.iter().position(|index| *index == beat)).collect()
     }
 
-    /// Returns the slide with stops at the first `length` beats, as far as they are `wanted`. A stop keeps its words.
-    fn with_stops(&self, slide: &Value, length: usize, wanted: impl Fn(usize) -> bool) -> Value {
-        let (old, mut changed) = (self.stops(slide), slide.clone());
+    /// Returns the slide with a stop at each of the first `length` beats for which `has_stop` is true. Existing stops
+    /// keep their custom text.
+    fn with_stops(&self, slide: &Value, length: usize, has_stop: impl Fn(usize) -> bool) -> Value {
+        let old_stops = self.stops(slide);
+        let mut changed = slide.clone();
         SlideFile::edit(&mut changed, |slide| {
-            let stop = |place: usize| match old.get(place).copied().flatten() {
-                Some(own) => slide.stops[own].clone(),
-                None => new_stop(self.beats[place].stop()),
+            let stop = |index: usize| match old_stops.get(index).copied().flatten() {
+                Some(stop_index) => slide.stops[stop_index].clone(),
+                None => new_stop(self.beats[index].stop()),
             };
-            slide.stops = (0..length).filter(|place| wanted(*place)).map(stop).collect();
+            slide.stops = (0..length).filter(|index| has_stop(*index)).map(stop).collect();
         });
         changed
     }
 
-    /// Returns the slide with its end after this number of beats. It stops at all beats that it gains.
+    /// Returns the slide shortened or extended to `length` beats. The last beat and every added beat become stops.
     pub fn ending_after(&self, slide: &Value, length: usize) -> Value {
-        let (old, length) = (self.stops(slide), length.min(self.beats.len()));
-        self.with_stops(slide, length, |place| place + 1 == length || old.get(place).is_none_or(Option::is_some))
+        let old_stops = self.stops(slide);
+        let length = length.min(self.beats.len());
+        self.with_stops(slide, length, |index| index + 1 == length || old_stops.get(index).is_none_or(Option::is_some))
     }
 
-    /// Returns the slide with a stop at a beat before its end, or without it if it has one.
+    /// Returns the slide with the stop at `beat` added or removed. The last stop cannot be removed.
     pub fn toggled(&self, slide: &Value, beat: usize) -> Value {
-        let old = self.stops(slide);
-        self.with_stops(slide, old.len(), |place| old[place].is_some() != (place == beat && place + 1 < old.len()))
+        let old_stops = self.stops(slide);
+        let is_toggled = |index: usize| index == beat && index + 1 < old_stops.len();
+        self.with_stops(slide, old_stops.len(), |index| old_stops[index].is_some() != is_toggled(index))
     }
 }
 
@@ -149,38 +175,41 @@ fn recording(slide: &Value) -> Result<Recording, String> {
     link::decode(&SlideFile::read(slide).link.unwrap_or_default()).map(|(recording, _)| recording)
 }
 
-/// Returns a caption that holds wherever a slide begins and ends. A scenario's title is about its run without interventions.
-fn caption(session: &Session) -> String {
+/// Returns a caption that is true for any part of the run. Uses the scenario's title only if there are no
+/// interventions, which could make it wrong.
+fn default_caption(session: &Session) -> String {
     let scenario = session.scenario();
     let fits = (1..=Narration::CAPTION_CHARS).contains(&scenario.title.chars().count());
     if fits && session.interventions().is_empty() { scenario.title.clone() } else { words::cluster(scenario) }
 }
 
-/// Returns a slide that begins at the cursor and stops at up to `most` beats. `shown` is the time on the page, µs.
-fn at_cursor(session: &Session, shown: u64, most: usize) -> Result<Value, String> {
+/// Creates a slide that begins at the cursor, with up to `max_stops` stops. `shown_us` is the time that the page
+/// displays.
+fn at_cursor(session: &Session, shown_us: u64, max_stops: usize) -> Result<Value, String> {
     let world = session.world();
     let cursor = Some(world.events().max(world.scenario().nodes.into()).into());
-    let left_at_us = (shown > world.now() && world.ended().is_none()).then_some(shown);
+    let left_at_us = (shown_us > world.now() && world.ended().is_none()).then_some(shown_us);
     let link = link::encode(&Recording { cursor, left_at_us, ..session.recording() })?;
-    let slide = json!({ "caption": caption(session), "link": link, "stops": [] });
-    Ok(Outline::of(&slide)?.ending_after(&slide, most))
+    let slide = json!({ "caption": default_caption(session), "link": link, "stops": [] });
+    Ok(Outline::of(&slide)?.ending_after(&slide, max_stops))
 }
 
-/// Returns a slide that begins at the cursor and shows the next beats. `shown` is the time on the page, µs. An error is one
-/// sentence.
-pub fn new(session: &Session, shown: u64) -> Result<Value, String> {
-    at_cursor(session, shown, FIRST_STOPS)
+/// Creates a slide that begins at the cursor and stops at the next few beats. `shown_us` is the time that the page
+/// displays.
+pub fn new(session: &Session, shown_us: u64) -> Result<Value, String> {
+    at_cursor(session, shown_us, MAX_INITIAL_STOPS)
 }
 
 /// Returns a deck with one slide.
 pub fn deck(slide: Value) -> Value {
     let title =
-        recording(&slide).map_or(words::SLIDES.to_owned(), |own| words::deck_title(own.scenario.protocol.title));
+        recording(&slide).map_or(words::SLIDES.to_owned(), |run| words::deck_title(run.scenario.protocol.title));
     json!({ "version": 1, "title": title, "scenarios": [slide] })
 }
 
-/// Returns the two ends of a caption that say where a slide begins: by its time, and by its event. A run by hand has no time.
-fn moments(slide: &Value) -> Option<[String; 2]> {
+/// Returns two caption suffixes that say where a slide begins: one by time, and one by event number. Under the manual
+/// scheduler, both use the event number.
+fn caption_suffixes(slide: &Value) -> Option<[String; 2]> {
     let recording = recording(slide).ok()?;
     let left_at_us = recording.left_at_us;
     let session = Session::open(recording).ok()?;
@@ -189,54 +218,55 @@ fn moments(slide: &Value) -> Option<[String; 2]> {
     Some([at_us, None].map(|at_us| words::slide_moment(at_us, world.events())))
 }
 
-/// Returns a caption with one of the [`moments`] at its end. A long caption is cut off to make room.
-fn with_moment(caption: &str, moment: &str) -> String {
-    let space = Narration::CAPTION_CHARS - moment.chars().count();
+/// Appends `suffix` to `caption`, truncating the caption if the result would be too long.
+fn with_suffix(caption: &str, suffix: &str) -> String {
+    let space = Narration::CAPTION_CHARS - suffix.chars().count();
     if caption.chars().count() <= space {
-        format!("{caption}{moment}")
+        format!("{caption}{suffix}")
     } else {
-        format!("{caption:.0$}…{moment}", space - 1)
+        format!("{caption:.0$}…{suffix}", space - 1)
     }
 }
 
-/// Adds a slide at the end of a deck. If another slide has its caption, the caption gets its moment. Returns its place.
+/// Appends a slide to a deck, and returns its index. A duplicate caption gets a suffix that says where the slide
+/// begins.
 pub fn add(deck: &mut Value, mut slide: Value) -> usize {
     let is_taken =
         |caption: &str| slides(deck).iter().any(|other| SlideFile::read(other).caption.as_deref() == Some(caption));
     if let Some(caption) = SlideFile::read(&slide).caption.filter(|caption| is_taken(caption))
-        && let Some(moments) = moments(&slide)
+        && let Some(suffixes) = caption_suffixes(&slide)
     {
-        let [by_time, by_event] = moments.map(|moment| with_moment(&caption, &moment));
+        let [by_time, by_event] = suffixes.map(|suffix| with_suffix(&caption, &suffix));
         SlideFile::edit(&mut slide, |slide| slide.caption = Some(if is_taken(&by_time) { by_event } else { by_time }));
     }
     deck["scenarios"] = slides(deck).iter().cloned().chain([slide]).collect();
     slides(deck).len() - 1
 }
 
-/// Returns the deck with the slides at these places, in this order.
+/// Returns the deck with only the slides whose indexes are in `order`, in that order.
 pub fn arranged(deck: &Value, order: &[usize]) -> Value {
     let mut arranged = deck.clone();
-    arranged["scenarios"] = order.iter().filter_map(|place| slides(deck).get(*place).cloned()).collect();
+    arranged["scenarios"] = order.iter().filter_map(|index| slides(deck).get(*index).cloned()).collect();
     arranged
 }
 
-/// Returns the slide with another beginning. It keeps its end and its stops as far as they lie after that. A moment
-/// in its caption follows.
+/// Returns the slide with its beginning moved to `event`. Keeps the stops after that event, and updates a caption
+/// suffix that names the beginning.
 pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, String> {
     let recording = recording(slide)?;
     let old_beginning = recording.cursor.unwrap_or(0) as u32;
     let mut moved = slide.clone();
     let link = link::encode(&Recording { cursor: Some(event.into()), left_at_us: None, ..recording })?;
     SlideFile::edit(&mut moved, |moved| moved.link = Some(link));
-    let moments = moments(slide).zip(moments(&moved));
+    let suffixes = caption_suffixes(slide).zip(caption_suffixes(&moved));
     SlideFile::edit(&mut moved, |SlideFile { caption, stops, .. }| {
-        if let (Some(caption), Some((old, new))) = (caption, moments)
-            && let Some((start, moment)) =
+        if let (Some(caption), Some((old, new))) = (caption, suffixes)
+            && let Some((base, suffix)) =
                 old.iter().zip(&new).find_map(|(old, new)| Some((caption.strip_suffix(old)?, new)))
         {
-            *caption = with_moment(start, moment);
+            *caption = with_suffix(base, suffix);
         }
-        // A slide that was one picture now leads up to that picture.
+        // A slide without stops showed a single state. Make that state its end.
         if stops.is_empty() {
             stops.push(new_stop(StopFile { event: old_beginning, beat: 1 }));
         }
@@ -245,13 +275,13 @@ pub fn beginning_at(slide: &Value, event: u32) -> Result<Value, String> {
     let outline = Outline::of(&moved)?;
     let kept = outline.stops(&moved);
     if kept.is_empty() {
-        return Ok(outline.ending_after(&moved, FIRST_STOPS));
+        return Ok(outline.ending_after(&moved, MAX_INITIAL_STOPS));
     }
-    let is_gained = |place: usize| outline.beats[place].event <= old_beginning;
-    Ok(outline.with_stops(&moved, kept.len(), |place| kept[place].is_some() || is_gained(place)))
+    let is_added = |index: usize| outline.beats[index].event <= old_beginning;
+    Ok(outline.with_stops(&moved, kept.len(), |index| kept[index].is_some() || is_added(index)))
 }
 
-/// Returns the run of an entry of a deck. `None` if it has none, or has it in another file.
+/// Returns the run of a deck entry, or `None` if the entry has no run or refers to another file.
 fn run(entry: &Value) -> Option<Run> {
     let deck = DeckFile::from_json(&json!({ "version": 1, "title": "A", "scenarios": [entry] }).to_string());
     match deck.ok()??.entries.pop()? {
@@ -260,7 +290,7 @@ fn run(entry: &Value) -> Option<Run> {
     }
 }
 
-/// Returns the name of any entry of a deck.
+/// Returns the display title of a deck entry of any kind.
 pub fn title(entry: &Value) -> String {
     if let Some(caption) = SlideFile::read(entry).caption {
         return caption;
@@ -277,7 +307,7 @@ pub fn title(entry: &Value) -> String {
     }
 }
 
-/// Returns any other entry of a deck as a slide with a caption, which begins at the same moment. An error is one sentence.
+/// Converts a deck entry that is only a scenario or a link to a captioned slide that begins at the same point.
 pub fn with_caption(entry: &Value) -> Result<Value, String> {
     let options = ViewOptions { columns: 1, details: None, top: 0, perspective: None };
     let mut player = Player::new(Session::new(consensus_stage::setup::opening())?, options, || 0.0);
@@ -286,11 +316,11 @@ pub fn with_caption(entry: &Value) -> Result<Value, String> {
         Run::Link(text) => player.open(link::decode(&text)?.0)?,
     }
     player.begin_slide();
-    let mut slide = at_cursor(player.session(), player.shown(), LATER_BEATS)?;
-    let watch =
+    let mut slide = at_cursor(player.session(), player.shown(), MAX_LATER_BEATS)?;
+    let description =
         if player.session().interventions().is_empty() { player.session().scenario().watch.as_str() } else { "" };
-    let fitting = [watch, consensus_stage::moment::first_sentence(watch).0];
-    let text = fitting.into_iter().find(|text| (1..=Narration::TEXT_CHARS).contains(&text.chars().count()));
+    let candidates = [description, consensus_stage::moment::first_sentence(description).0];
+    let text = candidates.into_iter().find(|text| (1..=Narration::TEXT_CHARS).contains(&text.chars().count()));
     SlideFile::edit(&mut slide, |slide| slide.text = text.map(str::to_owned));
     Ok(slide)
 }

@@ -1,4 +1,5 @@
-//! The words of the editors of lessons and slides.
+//! UI text for the lesson and slide editors. The *stage* is the picture of the cluster, a *beat* is one narrated step
+//! of a run, and a *stop* is a beat at which a slide pauses.
 
 use crate::teaching::authoring::files::{Fields, SlideFile, StepFile};
 use consensus_engine::learning::internal::PlainSlide;
@@ -6,6 +7,7 @@ use consensus_engine::scenario::Scenario;
 use consensus_stage::{english, setup};
 use serde_json::Value;
 
+// Adding a step or a slide from a run.
 pub const ASK_HERE: &str = "Ask a question here";
 pub const ADD_SLIDE: &str = "Add a slide";
 pub const PICK: &str = "Pick a question, and then put it in your own words. The run itself marks the students' answers, so \
@@ -29,6 +31,7 @@ pub const NEW_LESSON: &str = "Move it to a new lesson";
 pub const NEW_DECK: &str = "Move it to new slides";
 pub const DISCARD: &str = "Discard it";
 
+// The lesson editor.
 pub const TITLE: &str = "Title";
 pub const SUMMARY: &str = "Summary";
 pub const MINUTES: &str = "Minutes";
@@ -41,7 +44,7 @@ pub const TASK: &str = "Task";
 pub const HINT: &str = "Hint";
 pub const DEAD_END: &str = "Dead end";
 pub const AFTER: &str = "What the tasks have shown";
-/// The fields of `reveal`, and their labels.
+/// The keys of a step's `reveal` object, which holds the feedback on answers, and their labels.
 pub const REPLIES: [(&str, &str); 4] = [
     ("right", "Reply to the right answer"),
     ("wrong", "Reply to a wrong answer"),
@@ -64,6 +67,7 @@ pub const MORE_STEPS: &str = "Add a step from a run";
 pub const COPY_LESSON: &str = "Copy a lesson";
 pub const COPY_NOTE: &str = "Start from a lesson of the playground, and change its steps and words.";
 
+// The slide editor.
 pub const SLIDES: &str = "Slides";
 pub const SLIDE: &str = "Slide";
 pub const CAPTION: &str = "Caption";
@@ -83,6 +87,7 @@ pub const IN_ANOTHER_FILE: &str = "This slide is in another file, which the brow
 pub const NO_SLIDES: &str = "There is no slide yet. Add one from a run.";
 pub const MORE_SLIDES: &str = "Add a slide from a run";
 
+// Buttons for the lists of steps and slides.
 pub const EDIT: &str = "Edit";
 pub const SHOW: &str = "Show";
 pub const UP: &str = "Up";
@@ -91,36 +96,36 @@ pub const REMOVE: &str = "Remove";
 pub const SHOW_LESSON: &str = "Try it as a student";
 pub const SHOW_DECK: &str = "Show the slides";
 
-/// "Step 3". `place` counts from 0.
-pub fn numbered(name: &str, place: usize) -> String {
-    format!("{name} {}", place + 1)
+/// Returns a label such as "Step 3" for a zero-based `index`.
+pub fn numbered(name: &str, index: usize) -> String {
+    format!("{name} {}", index + 1)
 }
 
-/// The name of a button for a screen reader: "Remove: Step 3".
-pub fn button(label: &str, name: &str, place: usize) -> String {
-    format!("{label}: {}", numbered(name, place))
+/// Returns a button's accessible name, such as "Remove: Step 3".
+pub fn button(label: &str, name: &str, index: usize) -> String {
+    format!("{label}: {}", numbered(name, index))
 }
 
-pub fn added(name: &str, place: usize, title: &str) -> String {
-    format!("{} of “{title}”", numbered(name, place))
+pub fn added(name: &str, index: usize, title: &str) -> String {
+    format!("{} of “{title}”", numbered(name, index))
 }
 
 pub fn moved(name: &str, from: usize, to: usize, count: usize) -> String {
     format!("{} is now {} of {count}.", numbered(name, from), english::lower(&numbered(name, to)))
 }
 
-pub fn removed(name: &str, place: usize) -> String {
-    format!("{} is removed. Undo brings it back.", numbered(name, place))
+pub fn removed(name: &str, index: usize) -> String {
+    format!("{} is removed. Undo brings it back.", numbered(name, index))
 }
 
-pub fn inseparable(place: usize) -> String {
+pub fn inseparable(index: usize) -> String {
     format!(
         "{} continues a run at a moment that it cannot open by itself, so it must stay behind the step before it.",
-        numbered(STEP, place)
+        numbered(STEP, index)
     )
 }
 
-/// Says that a step opens a little after the lecturer's moment.
+/// Explains why a step opens a few events after the point that the lecturer chose.
 pub fn late(events: u32) -> String {
     let events = english::count(events as usize, "more event happens", "more events happen");
     format!(
@@ -129,7 +134,7 @@ pub fn late(events: u32) -> String {
     )
 }
 
-/// "Raft on five nodes".
+/// Describes the cluster, as in "Raft on five nodes".
 pub fn cluster(scenario: &Scenario) -> String {
     let title = match scenario.variant {
         "correct" => scenario.protocol.title.to_owned(),
@@ -138,7 +143,7 @@ pub fn cluster(scenario: &Scenario) -> String {
     format!("{title} on {}", english::count(scenario.nodes.into(), "node", "nodes"))
 }
 
-/// The end of a caption that says where its slide begins.
+/// Returns a caption suffix that says where a slide begins.
 pub fn slide_moment(at_us: Option<u64>, event: u32) -> String {
     format!(", from {}", at_us.map_or_else(|| format!("event {event}"), english::short_seconds))
 }
@@ -155,8 +160,8 @@ pub fn deck_title(protocol: &str) -> String {
     format!("{protocol} on the stage")
 }
 
-pub fn choice(place: usize) -> String {
-    numbered("Choice", place)
+pub fn choice(index: usize) -> String {
+    numbered("Choice", index)
 }
 
 /// Marks the label of the right choice.
@@ -164,8 +169,8 @@ pub fn right_choice(label: &str) -> String {
     format!("{label} (right)")
 }
 
-pub fn reply_to_choice(place: usize) -> String {
-    numbered("Reply to choice", place)
+pub fn reply_to_choice(index: usize) -> String {
+    numbered("Reply to choice", index)
 }
 
 pub fn own_words(stop: usize) -> String {
@@ -176,46 +181,46 @@ pub fn point(at_us: u64, name: &str) -> String {
     format!("{} s: {name}", english::seconds(at_us))
 }
 
-pub fn word_count(used: usize, most: usize) -> String {
-    format!("{used} of {most} words")
+pub fn word_count(used: usize, max: usize) -> String {
+    format!("{used} of {max} words")
 }
 
 pub fn empty(label: &str) -> String {
     format!("“{label}” is empty.")
 }
 
-pub fn too_long(label: &str, used: usize, most: usize, unit: &str) -> String {
-    format!("“{label}” has {used} {unit}; shorten it to {most}.")
+pub fn too_long(label: &str, used: usize, max: usize, unit: &str) -> String {
+    format!("“{label}” has {used} {unit}; shorten it to {max}.")
 }
 
 pub fn guessable(label: &str) -> String {
     format!("“{label}” is a yes or a no, which students can guess; say what happens instead.")
 }
 
-/// Returns what a step asks of students, and the words by which a lecturer knows it.
+/// Returns the kind of a step and its main text, for the editor's list of steps.
 pub fn step_summary(step: &Value) -> (String, String) {
     let step = StepFile::read(step);
-    let (kind, words) = match (&step.ask, step.tasks.first()) {
+    let (kind, text) = match (&step.ask, step.tasks.first()) {
         (Some(ask), _) => (QUESTION, ask),
         (_, Some(task)) => ("Tasks", &task.text),
         _ if step.leads_on() => ("Challenges and practice", &step.text),
         _ => (TEXT, &step.text),
     };
-    (kind.to_owned(), words.clone())
+    (kind.to_owned(), text.clone())
 }
 
-/// The label of a cell of a table. Both numbers count from 0, and the first row has the headings.
+/// Returns the label of a table cell. Both indexes are zero-based, and row 0 holds the headings.
 pub(super) fn cell(row: usize, column: usize) -> String {
     if row == 0 { numbered("Heading", column) } else { format!("Row {}, column {}", row + 1, column + 1) }
 }
 
-/// Returns how many stops a slide has.
+/// Summarises a slide for the editor's list, usually by its number of stops.
 pub fn slide_summary(slide: &Value) -> String {
     let SlideFile { link, stops, .. } = SlideFile::read(slide);
-    match link.map(|_| stops.len()) {
+    match link {
         None if PlainSlide::resembles(slide) => "No run".to_owned(),
         None => "All beats".to_owned(),
-        Some(0) => "One picture".to_owned(),
-        Some(stops) => english::upper(&english::count(stops, "stop", "stops")),
+        Some(_) if stops.is_empty() => "One picture".to_owned(),
+        Some(_) => english::upper(&english::count(stops.len(), "stop", "stops")),
     }
 }

@@ -1,60 +1,73 @@
-//! Questions about the leaders of a replicated log.
+//! Generates lesson questions about upcoming leader elections. Each generator reads the right answer from the
+//! [`Continuation`], the run after the point at which the lesson step opens, and returns `None` if its question does
+//! not apply.
 
-use super::future::Future;
-use super::{Answers, Candidate, how_many};
+use super::future::Continuation;
+use super::{Answers, Candidate, count_phrase};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{LeadershipInterval, World};
 use consensus_stage::english;
 use serde_json::json;
 
-/// The periods after which the leaders are counted, ms. The first one that shows a change is taken.
+/// The periods after which to count the leaders. A question uses the first one in which the count changes.
 const PERIODS_MS: [u64; 5] = [1000, 2000, 500, 5000, 100];
 
-/// Returns the next leadership, and the event with which it begins. `None` if the stage shows it already, or if
-/// another one begins at the same instant.
-fn successor(future: &Future<'_>) -> Option<(LeadershipInterval, u32)> {
-    let known = future.now().leaderships().len();
-    let next = *future.end().leaderships().get(known)?;
-    let mut world = future.now().clone();
-    while world.leaderships().len() == known && world.step() {}
+/// The number of consecutive epochs offered as choices.
+const EPOCH_CHOICES: usize = 3;
+
+/// Returns the next leadership and the event that starts it. Returns `None` if students can already see the new leader,
+/// or if two leaders are elected at the same time.
+fn next_leadership(run: &Continuation<'_>) -> Option<(LeadershipInterval, u32)> {
+    let past_count = run.start().leaderships().len();
+    let next = *run.end().leaderships().get(past_count)?;
+    let mut world = run.start().clone();
+    while world.leaderships().len() == past_count && world.step() {}
     let event = world.events() - 1;
     let leads_already =
-        future.now().cluster().summary(next.node).is_some_and(|summary| summary.leads && summary.epoch == next.epoch);
-    let is_tie = future.after(future.last_of_instant(event)).leaderships().len() > known + 1;
-    (!leads_already && !is_tie && !future.is_under_way(event)).then_some((next, event))
+        run.start().cluster().summary(next.node).is_some_and(|summary| summary.leads && summary.epoch == next.epoch);
+    let is_tie = run.world_after(run.last_of_instant(event)).leaderships().len() > past_count + 1;
+    (!leads_already && !is_tie && !run.completes_earlier_write(event)).then_some((next, event))
 }
 
-/// Says who becomes leader, and when.
-fn election(future: &Future<'_>, next: LeadershipInterval, event: u32) -> String {
-    let protocol = future.now().scenario().protocol;
+/// Describes who becomes leader, and when.
+fn describe_election(run: &Continuation<'_>, next: LeadershipInterval, event: u32) -> String {
+    let protocol = run.start().scenario().protocol;
     let (leader, epoch) = (protocol.leader_word(), protocol.epoch_word());
-    format!("{} becomes {leader} in {epoch} {}{}.", next.node, next.epoch, future.delay(event))
+    format!("{} becomes {leader} in {epoch} {}{}.", next.node, next.epoch, run.delay_phrase(event))
 }
 
-/// Which node leads next?
-pub(super) fn next(future: &Future<'_>) -> Option<Candidate> {
-    let (next, event) = successor(future)?;
-    (future.now().up().len() > 1).then(|| Candidate {
-        ask: format!("Which node is the next to become {}?", future.now().scenario().protocol.leader_word()),
+/// Asks which node becomes leader next.
+pub(super) fn next(run: &Continuation<'_>) -> Option<Candidate> {
+    let (next, event) = next_leadership(run)?;
+    if run.start().up().len() <= 1 {
+        return None;
+    }
+    Some(Candidate {
+        ask: format!("Which node is the next to become {}?", run.start().scenario().protocol.leader_word()),
         until: json!({ "leader": "any", "epoch": next.epoch }),
         answers: Answers::Node(next.node, json!({ "leader": "answer", "epoch": next.epoch })),
-        reply: election(future, next, event),
+        reply: describe_election(run, next, event),
     })
 }
 
-/// In which term does the next leader lead?
-pub(super) fn epoch(future: &Future<'_>) -> Option<Candidate> {
-    let now = future.now();
-    let highest = now.up().iter().filter_map(|node| now.cluster().summary(node)).map(|summary| summary.epoch).max()?;
-    let (next, event) = successor(future).filter(|(next, _)| next.epoch > highest)?;
-    let (leader, word) = (now.scenario().protocol.leader_word(), now.scenario().protocol.epoch_word());
-    let place = future.draw(word, 3).min((next.epoch - highest.max(1).min(next.epoch)) as usize);
-    let choice = |epoch| (format!("In {word} {epoch}"), json!({ "leader": next.node.0, "epoch": epoch }));
+/// Asks in which epoch (term, view or ballot) the next leader is elected.
+pub(super) fn epoch(run: &Continuation<'_>) -> Option<Candidate> {
+    let now = run.start();
+    let current_epoch =
+        now.up().iter().filter_map(|node| now.cluster().summary(node)).map(|summary| summary.epoch).max()?;
+    let (next, event) = next_leadership(run).filter(|(next, _)| next.epoch > current_epoch)?;
+    let leader = now.scenario().protocol.leader_word();
+    let epoch_word = now.scenario().protocol.epoch_word();
+    // Put the right answer at a random index, but offer no epoch below the current one or below 1.
+    let max_index = next.epoch.saturating_sub(current_epoch.max(1)) as usize;
+    let right_index = run.random_below(epoch_word, EPOCH_CHOICES).min(max_index);
+    let first_epoch = next.epoch - right_index as u64;
+    let choice = |epoch| (format!("In {epoch_word} {epoch}"), json!({ "leader": next.node.0, "epoch": epoch }));
     Some(Candidate {
-        ask: format!("In which {word} does the next {leader} take over?"),
+        ask: format!("In which {epoch_word} does the next {leader} take over?"),
         until: json!({ "leader": "any", "epoch": next.epoch }),
-        answers: Answers::Choices((next.epoch - place as u64..).take(3).map(choice).collect(), place),
-        reply: election(future, next, event),
+        answers: Answers::Choices((first_epoch..).take(EPOCH_CHOICES).map(choice).collect(), right_index),
+        reply: describe_election(run, next, event),
     })
 }
 
@@ -62,28 +75,28 @@ fn leaders(world: &World) -> NodeSet {
     NodeId::all(world.scenario().nodes.into()).filter(|node| world.leadership(*node).is_some()).collect()
 }
 
-/// How many nodes lead after some time?
-pub(super) fn count(future: &Future<'_>) -> Option<Candidate> {
-    let class = |leaders: NodeSet| leaders.len().min(2);
-    let mut periods = PERIODS_MS.into_iter().filter_map(|ms| future.period(ms));
-    let period = periods.find(|period| class(leaders(&period.world)) != class(leaders(future.now())))?;
-    let later = leaders(&period.world);
-    let word = future.now().scenario().protocol.leader_word();
+/// Asks whether zero, one or several nodes act as leader after some time.
+pub(super) fn count(run: &Continuation<'_>) -> Option<Candidate> {
+    let choice_index = |leaders: NodeSet| leaders.len().min(2);
+    let mut periods = PERIODS_MS.into_iter().filter_map(|ms| run.period(ms));
+    let period = periods.find(|period| choice_index(leaders(&period.world)) != choice_index(leaders(run.start())))?;
+    let final_leaders = leaders(&period.world);
+    let leader = run.start().scenario().protocol.leader_word();
     let mut choices = vec![
-        (how_many(0, "node", "nodes"), json!({ "leaders": 0 })),
-        (how_many(1, "node", "nodes"), json!({ "leaders": 1 })),
+        (count_phrase(0, "node", "nodes"), json!({ "leaders": 0 })),
+        (count_phrase(1, "node", "nodes"), json!({ "leaders": 1 })),
         ("Two or more nodes".to_owned(), json!({ "leaders": { "at_least": 2 } })),
     ];
-    choices.rotate_left(class(later));
-    let who = match later.len() {
-        0 => format!("no node acts as {word}"),
-        1 => format!("only {} acts as {word}", english::nodes(later)),
-        _ => format!("{} each act as {word}", english::nodes(later)),
+    choices.rotate_left(choice_index(final_leaders));
+    let outcome = match final_leaders.len() {
+        0 => format!("no node acts as {leader}"),
+        1 => format!("only {} acts as {leader}", english::nodes(final_leaders)),
+        _ => format!("{} each act as {leader}", english::nodes(final_leaders)),
     };
     Some(Candidate {
-        ask: format!("How many nodes act as {word} {}?", english::lower(&period.after)),
-        reply: format!("{}, {who}.", period.after),
+        ask: format!("How many nodes act as {leader} {}?", english::lower(&period.after_phrase)),
+        reply: format!("{}, {outcome}.", period.after_phrase),
         until: period.until,
-        answers: Answers::shuffled(choices, future),
+        answers: Answers::shuffled(choices, run),
     })
 }

@@ -1,5 +1,7 @@
-//! Questions about what happens after the opening of a step. The run answers them, and the lesson's own judge confirms each
-//! answer before the question is offered.
+//! Generates "what happens next?" questions for a lesson step that opens at the lecturer's cursor.
+//!
+//! The right answers come from simulating the rest of the run. A question is offered only if the code that grades
+//! students accepts exactly that answer.
 
 mod deliveries;
 mod future;
@@ -15,31 +17,33 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_stage::english;
-use future::Future;
+use future::Continuation;
 use serde_json::{Value, json};
 
-/// The steps that the page offers at one moment.
+/// The lesson steps that the lecturer can choose from at one point of a run.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Offer {
-    /// The most telling question comes first.
+    /// The questions, the most instructive first.
     pub questions: Vec<Proposal>,
-    /// The step without a question.
+    /// The JSON of a step that has text but no question.
     pub text_alone: Value,
-    /// The number of events by which the steps open after that moment. A file names a time, and several events can share one.
+    /// The number of events between the cursor and the point at which the steps open. A step opens at a timestamp,
+    /// which several events can share.
     pub late_by: u32,
-    /// The run that the steps show, if it is not the lecturer's: a script cannot act between the events of one instant.
+    /// The adjusted run, if interventions had to move: a script cannot act between events with the same timestamp.
     pub realigned: Option<Recording>,
 }
 
 impl Offer {
-    /// Returns the steps at the cursor. `shown` is the time on the page, µs. An error is one sentence.
-    pub fn at(session: &Session, shown: u64) -> Result<Offer, String> {
-        let (opening, realigned) = match Opening::of(session, shown) {
+    /// Generates the steps for the cursor of `session`. `shown_us` is the time that the page displays. Fails if a
+    /// script cannot reproduce the run.
+    pub fn at(session: &Session, shown_us: u64) -> Result<Offer, String> {
+        let (opening, realigned) = match Opening::of(session, shown_us) {
             Ok(opening) => (opening, None),
-            Err(sentence) => {
-                let moved = opening::realigned(session).ok_or(&sentence)?;
-                (Opening::of(&moved, shown).map_err(|_| sentence)?, Some(moved.recording()))
+            Err(error) => {
+                let moved = opening::realigned(session).ok_or(&error)?;
+                (Opening::of(&moved, shown_us).map_err(|_| error)?, Some(moved.recording()))
             }
         };
         let text_alone = opening.step(&situation::text(opening.world(), opening.world()));
@@ -47,93 +51,101 @@ impl Offer {
     }
 }
 
-/// A question that the page offers.
+/// A generated question with its verified answer.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Proposal {
+    /// The text of the question.
     pub ask: String,
     pub answer: Answer,
-    /// The right answer in words.
+    /// The text of the right answer.
     pub right: String,
-    /// The reply to the right answer.
+    /// The feedback on the right answer.
     pub reply: String,
-    /// The step, as a lesson's file has it.
+    /// The step's JSON for the lesson file.
     pub step: Value,
 }
 
 fn propose(opening: &Opening) -> Vec<Proposal> {
-    use deliveries::{applied, decided_value, first_node, next_message, reach, same_order};
-    let questions: &[fn(&Future<'_>) -> Option<Candidate>] = match opening.world().scenario().protocol.problem {
+    use deliveries::{applied, decided_value, first_node, next_message, receivers, same_order};
+    let generators: &[fn(&Continuation<'_>) -> Option<Candidate>] = match opening.world().scenario().protocol.problem {
         Problem::Replication if opening.world().scenario().protocol.is_leaderless_log() => {
-            &[applied, reach, properties::violated]
+            &[applied, receivers, properties::violated]
         }
-        Problem::Replication => &[leaders::next, leaders::count, leaders::epoch, applied, reach, properties::violated],
-        Problem::Consensus => &[decided_value, first_node, reach, properties::violated],
-        Problem::Broadcast => &[next_message, first_node, reach, same_order, properties::violated],
+        Problem::Replication => {
+            &[leaders::next, leaders::count, leaders::epoch, applied, receivers, properties::violated]
+        }
+        Problem::Consensus => &[decided_value, first_node, receivers, properties::violated],
+        Problem::Broadcast => &[next_message, first_node, receivers, same_order, properties::violated],
     };
-    let Some(future) = Future::of(opening) else { return Vec::new() };
-    questions.iter().filter_map(|question| confirmed(question(&future)?, &future)).collect()
+    let Some(run) = Continuation::of(opening) else { return Vec::new() };
+    generators.iter().filter_map(|generate| verify(generate(&run)?, &run)).collect()
 }
 
-/// A question before the judge has confirmed its answer.
+/// A generated question whose answer has not been verified yet.
 struct Candidate {
+    /// The text of the question.
     ask: String,
+    /// The JSON condition at which the run stops and the answer is graded.
     until: Value,
     answers: Answers,
-    /// What the run shows, in a sentence or two.
+    /// The feedback, which says what happened in the run.
     reply: String,
 }
 
 enum Answers {
-    /// The right node, and the condition in which `answer` stands for it.
+    /// Students click a node. Holds the right node and a JSON condition, in which `answer` is the clicked node.
     Node(NodeId, Value),
-    /// The text and the condition of each choice, and the place of the right one.
+    /// Students pick from a list. Holds each choice's text and JSON condition, and the index of the right choice.
     Choices(Vec<(String, Value)>, usize),
 }
 
 impl Answers {
-    /// Returns choices that have no order of their own, of which the first one is right.
-    fn shuffled(mut choices: Vec<(String, Value)>, future: &Future<'_>) -> Answers {
-        let place = future.draw(&choices[0].0, choices.len());
-        choices.rotate_right(place);
-        Answers::Choices(choices, place)
+    /// Rotates `choices` by a pseudorandom amount. The right choice must be passed first.
+    fn shuffled(mut choices: Vec<(String, Value)>, run: &Continuation<'_>) -> Answers {
+        let index = run.random_below(&choices[0].0, choices.len());
+        choices.rotate_right(index);
+        Answers::Choices(choices, index)
     }
 }
 
-/// Returns the step of a question, if a lesson can hold it and accepts only the expected answer.
-fn confirmed(Candidate { ask, until, answers, reply }: Candidate, future: &Future<'_>) -> Option<Proposal> {
-    let mut step = future.opening.step("…");
+/// Builds the lesson step for a question. Returns `None` unless the step parses and accepts only the expected answer.
+fn verify(Candidate { ask, until, answers, reply }: Candidate, run: &Continuation<'_>) -> Option<Proposal> {
+    let mut step = run.opening.step("…");
     step["ask"] = json!(ask);
     let (answer, right) = match answers {
         Answers::Node(node, condition) => {
-            (step["answer"], step["right"]) = (json!("node"), condition);
+            step["answer"] = json!("node");
+            step["right"] = condition;
             step["reveal"] = json!({ "right": reply, "wrong": reply });
             (Answer::Nodes(vec![node]), node.to_string())
         }
-        Answers::Choices(choices, place) => {
+        Answers::Choices(choices, index) => {
             let choice = |(text, right): &(String, Value)| json!({ "text": text, "right": right, "reveal": reply });
             step["answer"] = choices.iter().map(choice).collect();
-            (Answer::Choice(place), choices[place].0.clone())
+            (Answer::Choice(index), choices[index].0.clone())
         }
     };
     step["until"] = until;
+
+    // Parse the step as part of a minimal lesson, and grade it as the page would.
     let lesson = json!({ "version": 1, "id": "a", "title": "A", "summary": "A", "minutes": 1, "steps": [step] });
     let Exercise::Question(question) = Lesson::from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
         return None;
     };
-    let mut world = future.now().clone();
-    // The page judges an answer after an event, and not where it notices the end of the run.
+    let mut world = run.start().clone();
+    // The page grades only after an event, so the condition must become true before the run is found to have ended.
     let is_reached = evaluation::run_until(question.until.clone(), &mut world)
-        && world.events() > future.now().events()
+        && world.events() > run.start().events()
         && world.ended().is_none();
     if !is_reached || question.right_answers(&world) != std::slice::from_ref(&answer) {
         return None;
     }
-    step["text"] = json!(situation::text(future.now(), &world));
+    step["text"] = json!(situation::text(run.start(), &world));
     Some(Proposal { ask, answer, right, reply, step })
 }
 
-/// Returns a number of things at the beginning of a sentence: "No node", "Two nodes".
-fn how_many(number: usize, one: &str, many: &str) -> String {
-    if number == 0 { format!("No {one}") } else { english::upper(&english::count(number, one, many)) }
+/// Formats a count for the start of a sentence: "No node", "Two nodes".
+fn count_phrase(number: usize, singular: &str, plural: &str) -> String {
+    if number == 0 { format!("No {singular}") } else { english::upper(&english::count(number, singular, plural)) }
 }

@@ -1,4 +1,5 @@
-//! The default text of a step: what students must know to answer.
+//! Generates the default text of a lesson step. It describes the cluster and the upcoming faults, which students must
+//! know to predict what happens next.
 
 use super::super::texts::MOST_WORDS;
 use super::super::words::cluster;
@@ -8,51 +9,63 @@ use consensus_engine::simulation::{Event, EventKind, World};
 use consensus_stage::english;
 use indexmap::IndexSet;
 
-/// Stands for faults that are too many to name.
-const MORE: &str = "More faults or repairs will follow.";
+/// Replaces the list of upcoming faults if it would exceed the word limit.
+const MORE_FAULTS: &str = "More faults or repairs will follow.";
 
-/// Describes the run `now`, and announces the faults up to `judged`.
-pub(super) fn text(now: &World, judged: &World) -> String {
-    let scenario = now.scenario();
-    let those = |is: &dyn Fn(NodeId) -> bool| {
-        Some(NodeId::all(scenario.nodes.into()).filter(|node| is(*node)).collect::<NodeSet>())
-            .filter(|sentence| !sentence.is_empty())
-    };
-    let crashed = those(&|node| !now.up().contains(node));
-    let paused = those(&|node| now.up().contains(node) && now.paused(node));
-    let mut past = now.trace().events.iter().rev().map(|event| event.kind);
-    let stability = past.find(|kind| matches!(kind, EventKind::Destabilize | EventKind::Stabilize));
-    let state = [
-        Some(format!("This is {}.", cluster(scenario))),
-        match scenario.network.scheduler {
-            Scheduler::Manual => Some("A script picks each message.".to_owned()),
-            Scheduler::Adversary => Some("An adversary picks each message.".to_owned()),
-            Scheduler::Random => None,
-        },
-        crashed.map(|nodes| format!("{} {} crashed.", english::nodes(nodes), english::have(nodes))),
-        paused.map(|nodes| format!("{} {} paused.", english::nodes(nodes), english::are(nodes))),
-        (!now.network().whole()).then(|| "Some links are cut.".to_owned()),
-        (stability == Some(EventKind::Destabilize)).then(|| "Messages can be late.".to_owned()),
-    ];
-    let events = (now.events()..judged.events()).map(|event| &judged.trace().events[event as usize]);
-    let coming: Vec<_> = events.filter_map(announce).collect::<IndexSet<_>>().into_iter().collect();
-    let mut sentences: Vec<String> = state.into_iter().flatten().collect();
-    let words = |sentences: &[String]| sentences.iter().map(|sentence| sentence.split(' ').count()).sum::<usize>();
-    if !coming.is_empty() {
-        sentences.push(format!("Next, {}.", english::joined(&coming)));
-        if words(&sentences) > MOST_WORDS {
-            sentences.splice(sentences.len() - 1.., [MORE.to_owned()]);
+/// Describes the state `now`, and the faults between it and `graded`, the state in which the answer is graded.
+pub(super) fn text(now: &World, graded: &World) -> String {
+    let mut sentences = describe_state(now);
+    let events = (now.events()..graded.events()).map(|event| &graded.trace().events[event as usize]);
+    let faults: IndexSet<String> = events.filter_map(describe_fault).collect();
+    if !faults.is_empty() {
+        sentences.push(format!("Next, {}.", english::joined(&Vec::from_iter(faults))));
+        if word_count(&sentences) > MOST_WORDS {
+            sentences.pop();
+            sentences.push(MORE_FAULTS.to_owned());
         }
     }
-    // The stage shows the state of a large cluster, too.
-    while words(&sentences) > MOST_WORDS {
+    // If the text is still too long, drop details after the first sentence. The page also shows the cluster's state.
+    while word_count(&sentences) > MOST_WORDS {
         sentences.remove(1);
     }
     sentences.join(" ")
 }
 
-/// Returns a fault or a repair in the future tense, and `None` for any other event.
-pub(super) fn announce(event: &Event) -> Option<String> {
+fn word_count(sentences: &[String]) -> usize {
+    sentences.iter().map(|sentence| sentence.split(' ').count()).sum()
+}
+
+/// Returns sentences about the protocol, the scheduler and the current faults.
+fn describe_state(world: &World) -> Vec<String> {
+    let scenario = world.scenario();
+    let mut sentences = vec![format!("This is {}.", cluster(scenario))];
+    match scenario.network.scheduler {
+        Scheduler::Manual => sentences.push("A script picks each message.".to_owned()),
+        Scheduler::Adversary => sentences.push("An adversary picks each message.".to_owned()),
+        Scheduler::Random => {}
+    }
+    let nodes = || NodeId::all(scenario.nodes.into());
+    let crashed: NodeSet = nodes().filter(|&node| !world.up().contains(node)).collect();
+    if !crashed.is_empty() {
+        sentences.push(format!("{} {} crashed.", english::nodes(crashed), english::have(crashed)));
+    }
+    let paused: NodeSet = nodes().filter(|&node| world.up().contains(node) && world.paused(node)).collect();
+    if !paused.is_empty() {
+        sentences.push(format!("{} {} paused.", english::nodes(paused), english::are(paused)));
+    }
+    if !world.network().whole() {
+        sentences.push("Some links are cut.".to_owned());
+    }
+    let mut newest_first = world.trace().events.iter().rev().map(|event| event.kind);
+    let last_stability_change = newest_first.find(|kind| matches!(kind, EventKind::Destabilize | EventKind::Stabilize));
+    if last_stability_change == Some(EventKind::Destabilize) {
+        sentences.push("Messages can be late.".to_owned());
+    }
+    sentences
+}
+
+/// Describes a fault or a repair in the future tense. Returns `None` for any other event.
+pub(super) fn describe_fault(event: &Event) -> Option<String> {
     let (node, peer) = (event.node, event.peer);
     Some(match event.kind {
         EventKind::Crash => format!("{node} will crash"),
