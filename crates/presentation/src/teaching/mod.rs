@@ -1,5 +1,5 @@
-//! Teaching: lessons and challenges, practice, topics, the learner's record, slides, homework, its marks, and what a
-//! lecturer makes. It builds on the views, and none of them knows it.
+//! The teaching features: lessons, challenges, practice questions, a learner's progress, slides, homework, marking and
+//! the lecturer's editors. These modules depend on the views of a run; no view depends on them.
 
 pub mod authoring;
 pub mod collection;

@@ -1,5 +1,7 @@
-//! The run of a protocol that a visitor has written. The page knows none of its rules: it tells what has happened, and claims
-//! nothing about quorums or the future. The code and its tests are in `src/browser/workbench/` of the page.
+//! Describes runs in the *workbench*, where users write their own protocols in JavaScript.
+//!
+//! The rules of such a protocol are unknown, so these modules report only what has happened, and make no claims about
+//! quorums or the future. The code editor and the test runner are in the web app, in `src/browser/workbench/`.
 
 pub mod steps;
 pub mod words;
@@ -11,11 +13,13 @@ use consensus_workbench::unmet_goal;
 
 pub use consensus_stage::state::origin::{is_correct_built_in as is_proven, is_script, may_be_leaderless};
 
-/// Says which promise or rule a run has broken, or which goal it has missed.
+/// Describes the guarantee or rule that a run has violated, or the progress or goal that it has missed. Returns `None`
+/// if nothing went wrong.
 pub fn violation(world: &World) -> Option<String> {
-    let broken = BrokenGuarantee::of(world).map(|broken| words::violation(broken.name, &broken.why));
-    broken
-        .or_else(|| program::breach(world))
+    if let Some(broken) = BrokenGuarantee::of(world) {
+        return Some(words::violation(broken.name, &broken.why));
+    }
+    program::breach(world)
         .or_else(|| program::missing_progress(world))
-        .or_else(|| Some(unmet_goal(world)? + "."))
+        .or_else(|| unmet_goal(world).map(|description| description + "."))
 }

@@ -1,7 +1,7 @@
-//! A run as a list of steps, each with the handler that ran and what it has logged.
+//! Lists the steps of a run of a user-written protocol, each with the handler that ran and its log output.
 //!
-//! Steps are counted as the checker counts them. The first start of a node has no number, and a disk write or a message of a
-//! node to itself belongs to the step that caused it.
+//! Steps are numbered as in the model checker: the first start of a node has no number, and a disk write or a message
+//! from a node to itself belongs to the step that caused it. The *cursor* is the point in the run that the user sees.
 
 use super::words;
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
@@ -16,40 +16,42 @@ use consensus_workbench::internal::answers_to_reads;
 use consensus_workbench::{broken_rule, event_that_lost_goal, is_step};
 
 /// A run of at most this many events is listed in full.
-const SHORT: u32 = 150;
-/// Of a longer run, this many events are listed before the cursor, and after it.
-const BEFORE: u32 = 40;
-const AFTER: u32 = 10;
-/// The number of deliveries that one row names.
-const NAMED: usize = 6;
+const MAX_EVENTS_IN_FULL: u32 = 150;
+/// How many events of a longer run are listed before the cursor.
+const EVENTS_BEFORE_CURSOR: u32 = 40;
+/// How many events of a longer run are listed after the cursor.
+const EVENTS_AFTER_CURSOR: u32 = 10;
+/// The maximum number of delivered commands in one row. The latest ones are shown.
+const MAX_COMMANDS_PER_ROW: usize = 6;
 
-/// A row of the list.
+/// A row of the list, which describes one event.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Step {
+    /// The index of the event in the run.
     pub event: u32,
-    /// Its number, from 1. An event that belongs to another step has none.
+    /// The step number, from 1, or `None` if the event is not a step of its own.
     pub number: Option<u32>,
     pub node: NodeId,
     pub text: String,
-    /// The commands that end the text.
+    /// The commands to show after the text.
     pub commands: Vec<Label>,
     /// The handler that ran.
     pub handler: Option<String>,
-    /// What the handler gave to `ctx.log`.
+    /// The lines that the handler passed to `ctx.log`.
     pub logs: Vec<String>,
-    /// Whether it breaks a guarantee or a rule, loses a goal, or the program fails in it.
+    /// Whether the event violates a guarantee or a rule, makes a goal unreachable, or causes an error in the program.
     pub fails: bool,
 }
 
-/// What a row says in addition.
+/// Additional information about a [`Step`].
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct StepDetail {
-    /// The fields of the message that has arrived: `term: 2`.
+    /// The fields of the received message, such as `term: 2`.
     pub message: Vec<String>,
-    /// What the node has reported or lost, as a sentence.
+    /// A sentence about the facts that the node reported, the state that it lost and the reads that it answered.
     pub changes: Option<String>,
-    /// The time of a numbered step. Under the manual scheduler, times mean nothing.
+    /// The time of a numbered step. `None` under the manual scheduler, where times are meaningless.
     pub time: Option<String>,
 }
 
@@ -57,40 +59,48 @@ pub struct StepDetail {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Steps {
     pub rows: Vec<Step>,
-    /// The place of the last row before the cursor.
+    /// The index of the last row before the cursor.
     pub present: Option<usize>,
-    /// The variables of that row's node at the cursor.
+    /// The volatile variables of that row's node at the cursor.
     pub memory: Vec<Variable>,
+    /// The durable variables of that row's node at the cursor.
     pub disk: Vec<Variable>,
 }
 
 impl Steps {
-    /// Returns the steps around the cursor, as far as they are computed.
+    /// Returns the steps around the cursor, as far as the run has been simulated.
     pub fn of(session: &Session) -> Steps {
         Steps::with_details(session).0
     }
 
     /// Returns the steps around the cursor, and the details of each row.
     pub fn with_details(session: &Session) -> (Steps, Vec<StepDetail>) {
-        let lost_goal = event_that_lost_goal(session.head());
-        let (cursor, end) = (session.world().events(), session.head().events());
-        let (from, to) = if end <= SHORT { (0, end) } else { (cursor.saturating_sub(BEFORE), end.min(cursor + AFTER)) };
-        let mut tracer = Tracer::new(session.at(from));
-        let mut taken = count(tracer.world());
-        let (mut rows, mut details) = (Vec::new(), Vec::new());
-        for _ in from..to {
+        let goal_lost_at = event_that_lost_goal(session.head());
+        let cursor = session.world().events();
+        let event_count = session.head().events();
+        let listed_events = if event_count <= MAX_EVENTS_IN_FULL {
+            0..event_count
+        } else {
+            cursor.saturating_sub(EVENTS_BEFORE_CURSOR)..event_count.min(cursor + EVENTS_AFTER_CURSOR)
+        };
+        let mut tracer = Tracer::new(session.at(listed_events.start));
+        let mut step_count = count(tracer.world());
+        let mut rows = Vec::new();
+        let mut details = Vec::new();
+        for _ in listed_events {
             let before = tracer.world();
-            let (failed, writing) =
-                (has_failed(before), before.up().iter().filter(|node| before.writing(*node)).collect());
+            let had_failed = has_failed(before);
+            let writing: NodeSet = before.up().iter().filter(|node| before.writing(*node)).collect();
             let Some(traced) = tracer.next() else { break };
-            let fails = !failed && has_failed(tracer.world()) || lost_goal == Some(traced.number);
-            if let Some((row, detail)) = Step::of(tracer.world(), &traced, &mut taken, fails, writing) {
+            let is_first_failure = !had_failed && has_failed(tracer.world());
+            let fails = is_first_failure || goal_lost_at == Some(traced.number);
+            if let Some((row, detail)) = Step::of(tracer.world(), &traced, &mut step_count, fails, writing) {
                 rows.push(row);
                 details.push(detail);
             }
         }
         let present = rows.iter().rposition(|row| row.event < cursor);
-        let node = present.map(|place| NodeDetail::of(session, rows[place].node, &mut WorldBefore::default()));
+        let node = present.map(|index| NodeDetail::of(session, rows[index].node, &mut WorldBefore::default()));
         let (memory, disk) = node.map(|node| (node.volatile, node.durable)).unwrap_or_default();
         (Steps { rows, present, memory, disk }, details)
     }
@@ -106,46 +116,46 @@ fn has_failed(world: &World) -> bool {
 }
 
 impl Step {
-    /// Returns the row of the last event of `world`, unless there is nothing to say about it. `taken` counts the steps. The
-    /// disks of the nodes in `writing` were busy before the event.
+    /// Returns the row for `traced`, the last event of `world`, or `None` if the event is not worth listing.
+    ///
+    /// Increments `step_count` if the event is a step. `writing` has the nodes with a pending disk write before it.
     fn of(
         world: &World,
         traced: &TraceEvent,
-        taken: &mut u32,
+        step_count: &mut u32,
         fails: bool,
         writing: NodeSet,
     ) -> Option<(Step, StepDetail)> {
         let TraceEvent { event, number, .. } = *traced;
         let activity = consensus_workbench::activity(world);
-        let counted = is_step(&event);
+        let is_numbered = is_step(&event);
         let (message, changes) = activity.clone().map(|call| (call.message, call.changes)).unwrap_or_default();
         let answers = answers_to_reads(world);
         let has_answered = !answers.is_empty();
         let changes = [changes, answers].concat();
-        let detail = StepDetail {
-            message,
-            changes: (!changes.is_empty()).then(|| format!("{} {}.", event.node, changes.join(" and "))),
-            time: (counted && !world.network().manual()).then(|| format!("{} ms", event.at / 1000)),
-        };
+        let mut detail = StepDetail { message, changes: None, time: None };
+        if !changes.is_empty() {
+            detail.changes = Some(format!("{} {}.", event.node, changes.join(" and ")));
+        }
+        if is_numbered && !world.network().manual() {
+            detail.time = Some(format!("{} ms", event.at / 1000));
+        }
         let (handler, logs) = activity.map_or((None, Vec::new()), |call| (Some(call.handler.to_string()), call.logs));
-        let (effect, commands) = effect(world, traced);
-        if !(counted
-            || fails
-            || has_answered
-            || event.kind == EventKind::Arrive
-            || !effect.is_empty()
-            || !logs.is_empty())
-        {
+        let (effect, commands) = describe_effect(world, traced);
+        let has_output = has_answered || !effect.is_empty() || !logs.is_empty();
+        let is_listed = is_numbered || fails || has_output || event.kind == EventKind::Arrive;
+        if !is_listed {
             return None;
         }
-        *taken += u32::from(counted);
-        let detail_of_fault = run::detail(world, number);
-        let cuts_write = detail_of_fault.is_empty() && event.kind == EventKind::Crash && writing.contains(event.node);
-        let text = upper(&describe(world, &event)) + if cuts_write { words::UNWRITTEN } else { &detail_of_fault };
+        *step_count += u32::from(is_numbered);
+        let fault_detail = run::detail(world, number);
+        let interrupts_write =
+            fault_detail.is_empty() && event.kind == EventKind::Crash && writing.contains(event.node);
+        let text = upper(&describe(world, &event)) + if interrupts_write { words::UNWRITTEN } else { &fault_detail };
         let names = Names::new(world.values());
         let row = Step {
             event: number,
-            number: counted.then_some(*taken),
+            number: is_numbered.then_some(*step_count),
             node: event.node,
             text: text + &effect,
             commands: commands.into_iter().map(|command| names.label(command)).collect(),
@@ -157,24 +167,29 @@ impl Step {
     }
 }
 
-/// Returns the words for what the last event has brought, and the commands that follow them.
-fn effect(
-    world: &World,
-    TraceEvent { event, number, delivered, milestones, .. }: &TraceEvent,
-) -> (String, Vec<Command>) {
+/// Returns the ending of a row's text, such as ", and n1 delivers", and the commands to show after it. Both are empty
+/// if the event has no notable effect.
+fn describe_effect(world: &World, traced: &TraceEvent) -> (String, Vec<Command>) {
+    let TraceEvent { event, number, delivered, milestones, .. } = traced;
     if !event.kind.local() {
         return Default::default();
     }
     let mut delivered: Vec<Command> =
         delivered.iter().map(|delivery| delivery.command).filter(|command| !command.is_noop()).collect();
-    delivered.drain(..delivered.len().saturating_sub(NAMED));
-    let asked = world.clients().history().last().filter(|operation| operation.invoked.1 == *number);
-    let and = |verb: &str| format!(", and {} {verb}", event.node);
-    match (run::problem(world), asked) {
-        (Problem::Consensus, _) if !delivered.is_empty() => (and("decides"), delivered),
-        _ if !delivered.is_empty() => (and("delivers"), delivered),
-        (_, Some(operation)) => (" for".to_owned(), vec![operation.command]),
-        _ if milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. })) => (and("leads"), delivered),
-        _ => Default::default(),
+    delivered.drain(..delivered.len().saturating_sub(MAX_COMMANDS_PER_ROW));
+    let clause = |verb: &str| format!(", and {} {verb}", event.node);
+    if !delivered.is_empty() {
+        let verb = if run::problem(world) == Problem::Consensus { "decides" } else { "delivers" };
+        return (clause(verb), delivered);
     }
+    if let Some(request) = world.clients().history().last() {
+        let (_, invoked_in_event) = request.invoked;
+        if invoked_in_event == *number {
+            return (" for".to_owned(), vec![request.command]);
+        }
+    }
+    if milestones.iter().any(|kind| matches!(kind, MilestoneKind::Elected { .. })) {
+        return (clause("leads"), Vec::new());
+    }
+    Default::default()
 }

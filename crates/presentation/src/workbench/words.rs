@@ -1,13 +1,16 @@
-//! The ways into the workbench, and the words beside its stage.
+//! The labels and messages of the workbench, where users write and run their own protocols in JavaScript.
 
 use consensus_engine::protocol::NodeId;
 use consensus_stage::details::node::Variable;
 
+// Opening the workbench.
 pub const YOURS: &str = "Your own";
 pub const WRITE: &str = "Write a protocol";
 pub const ABOUT: &str = "A few handlers in JavaScript. The page runs them, and looks for a run that breaks them.";
 pub const EXERCISES: &str = "Open the exercises";
 pub const LOADING: &str = "Loading the workbench …";
+
+// The list of steps, which is shown with the stage (the picture of the nodes).
 pub const RUN: &str = "The stage and the steps";
 pub const STEPS: &str = "The steps of the run";
 pub const UNWRITTEN: &str = " before its write is done";
@@ -16,25 +19,28 @@ pub const MESSAGE: &str = "fields";
 pub const WENT_WRONG: &str = " (things go wrong here)";
 pub const MEMORY: &str = "state";
 pub const DISK: &str = "disk";
-pub const PROPERTIES_NOTE: &str = "What the program promises, and whether that holds in this run so far. “Pending” means that it has not happened yet.";
+
+// The panel of properties.
+pub const PROPERTIES_NOTE: &str = "What the program promises, and whether that holds in this run so far. \
+    “Pending” means that it has not happened yet.";
 pub const NONE_BROKEN: &str = "None: this run stays within its network model.";
 
-/// Stands beside the handler that is lit.
+/// Labels the highlighted handler in the code editor with the step and the node that ran it.
 pub fn lit(step: Option<u32>, node: NodeId) -> String {
     step.map_or_else(|| node.to_string(), |step| format!("step {step}, {node}"))
 }
 
-/// A variable with its value, under the name by which the program knows it.
+/// Formats a variable as `name: value`, with the name that the user's program uses.
 pub fn variable(variable: &Variable) -> String {
     format!("{}: {}", variable.name.strip_prefix("disk.").unwrap_or(variable.name), variable.value)
 }
 
-/// Says which guarantee is broken, and how.
+/// Reports that the guarantee `name` is violated, and why.
 pub fn violation(name: &str, why: &str) -> String {
     format!("{name} is violated: {}.", why.trim_end_matches('.'))
 }
 
-/// Says that the editor or the interpreter has not arrived. `cause` is a sentence.
+/// Reports that the editor or the interpreter failed to load. `cause` must be a complete sentence.
 pub fn not_loaded(cause: &str) -> String {
     format!("The workbench cannot start. {cause} Reload the page to try again.")
 }

@@ -1,4 +1,5 @@
-//! One item of a course, and the shipped items that a lecturer can choose from.
+//! The items in the course editor. An [`Entry`] is an item that the course contains, such as a lesson or a challenge.
+//! An [`Offer`] is an item that ships with the playground, and that a lecturer can add to the course.
 
 use super::words;
 use crate::teaching::authoring::internal::{Fields, Header, SetFile};
@@ -8,14 +9,16 @@ use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::{library, link};
 use serde_json::Value;
 
-/// A shipped item.
+/// An item that ships with the playground, as the course editor lists it.
 #[derive(Clone, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Offer {
+    /// The kind of item, such as a lesson or a scenario.
     pub part: Part,
+    /// The name by which a course file refers to the item.
     pub name: String,
     pub title: String,
-    /// A line that tells it from similar ones.
+    /// A one-line description that distinguishes the item from similar ones.
     pub about: String,
 }
 
@@ -32,12 +35,13 @@ impl Offer {
         })
     }
 
-    /// Returns whether each word of a filter occurs in it.
+    /// Returns whether every word of `filter` occurs in the item's kind, name, title or description, ignoring case.
     pub fn matches(&self, filter: &str) -> bool {
         let text = [self.part.noun(), &self.name, &self.title, &self.about].join(" ").to_lowercase();
         filter.to_lowercase().split_whitespace().all(|word| text.contains(word))
     }
 
+    /// Returns a course entry that refers to this item by name.
     pub fn entry(&self) -> Entry {
         Entry::new(self.part, self.name.as_str().into())
     }
@@ -47,14 +51,16 @@ impl Offer {
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Entry {
+    /// The kind of item, such as a lesson or a scenario.
     pub part: Part,
-    /// What the collection lists: a name, a link, or the content of a file.
+    /// The item as it appears in the course file: a name or a link as a string, or the whole item as an object.
     pub item: Value,
-    /// The number of the draft whose changes it follows.
+    /// The key of the linked draft, if any. Changes to that draft are copied into this entry.
     pub draft: Option<u32>,
 }
 
-const EDITED: [(Kind, Part); 3] =
+/// The kinds of draft that can be added to a course, each with the kind of item that it becomes.
+const EDITABLE_KINDS: [(Kind, Part); 3] =
     [(Kind::Lesson, Part::Lesson), (Kind::Challenge, Part::Challenge), (Kind::Slides, Part::Deck)];
 
 impl Entry {
@@ -62,63 +68,75 @@ impl Entry {
         Entry { part, item, draft: None }
     }
 
-    /// Returns the entry that follows a draft, unless that is a course.
+    /// Returns an entry that is linked to `draft`, or `None` if the draft is itself a course.
     pub fn of_draft(key: u32, draft: &Draft) -> Option<Entry> {
-        let (_, part) = EDITED.into_iter().find(|(kind, _)| *kind == draft.kind)?;
+        let (_, part) = EDITABLE_KINDS.into_iter().find(|(kind, _)| *kind == draft.kind)?;
         Some(Entry { part, item: draft.file.clone(), draft: Some(key) })
     }
 
-    /// Returns a draft with its content, if an editor can open that.
+    /// Returns a draft with the entry's content, or `None` if no editor can open it.
     pub fn to_draft(&self) -> Option<Draft> {
-        let (kind, _) = EDITED.into_iter().find(|(_, part)| *part == self.part)?;
-        (self.item.is_object() && !self.is_handout()).then(|| Draft::new(kind, self.item.clone()))
+        let (kind, _) = EDITABLE_KINDS.into_iter().find(|(_, part)| *part == self.part)?;
+        if !self.item.is_object() || self.is_handout() {
+            return None;
+        }
+        Some(Draft::new(kind, self.item.clone()))
     }
 
-    /// Returns the name by which addresses and a learner's progress know it.
+    /// Returns the id that identifies the item in URLs and in a learner's progress.
     pub fn id(&self) -> Option<&str> {
         self.item.as_str().or(self.item["id"].as_str())
     }
 
-    /// Returns whether it is a challenge without its solution.
+    /// Returns whether the item is a handout: a challenge whose solution has been removed.
     pub fn is_handout(&self) -> bool {
         Header::read(&self.item).handout
     }
 
-    /// Returns the shipped item that it names.
+    /// Returns the shipped item that this entry refers to, if any.
     pub fn offer<'a>(&self, offers: &'a [Offer]) -> Option<&'a Offer> {
         offers.iter().find(|offer| offer.part == self.part && self.item == *offer.name)
     }
 
+    /// Returns the title under which the editor lists the entry.
     pub fn title(&self, offers: &[Offer]) -> String {
-        match (self.offer(offers), &self.item) {
-            (Some(offer), _) => offer.title.clone(),
-            (_, Value::String(text)) if link::in_file(text) => words::run(&Run::Link(text.clone())).0,
-            (_, Value::String(name)) => name.clone(),
-            (_, item) => {
+        if let Some(offer) = self.offer(offers) {
+            return offer.title.clone();
+        }
+        match &self.item {
+            Value::String(text) if link::in_file(text) => {
+                let (title, _description) = words::run(&Run::Link(text.clone()));
+                title
+            }
+            Value::String(name) => name.clone(),
+            item => {
                 let Header { title, caption, .. } = Header::read(item);
                 [title, caption].into_iter().find(|text| !text.trim().is_empty()).unwrap_or(words::UNTITLED.to_owned())
             }
         }
     }
 
-    /// Returns whether it is another copy of `earlier`. Two drafts are never copies of each other.
+    /// Returns whether this entry is another version of `earlier`. Entries linked to different drafts never are.
     pub(super) fn replaces(&self, earlier: &Entry) -> bool {
-        let same = self.item == earlier.item || self.id().is_some() && self.id() == earlier.id();
-        match (self.draft, earlier.draft) {
-            (Some(own), Some(other)) => own == other,
-            _ => self.part == earlier.part && same,
+        if self.draft.is_some() && earlier.draft.is_some() {
+            return self.draft == earlier.draft;
         }
+        let has_same_id = self.id().is_some() && self.id() == earlier.id();
+        self.part == earlier.part && (self.item == earlier.item || has_same_id)
     }
 
+    /// Returns the reason why the entry cannot be saved, or `None` if it is valid.
     pub(super) fn problem(&self, offers: &[Offer]) -> Option<String> {
-        match Name::of(self.part, &self.item) {
-            Some(_) => self.offer(offers).is_none().then(|| words::FILE_MISSING.to_owned()),
-            // These have no editor, and were checked when their files were opened.
-            None if matches!(self.part, Part::Scenario | Part::Exercise) => None,
-            None if self.part == Part::Practice && SetFile::read(&self.item).questions.is_empty() => {
-                Some(words::NO_QUESTIONS.to_owned())
-            }
-            None => self.part.check(&self.item).err().map(|sentence| words::unfinished(&sentence)),
+        let is_reference = Name::of(self.part, &self.item).is_some();
+        if is_reference {
+            // The browser can resolve only the names of shipped items.
+            return if self.offer(offers).is_some() { None } else { Some(words::FILE_MISSING.to_owned()) };
+        }
+        match self.part {
+            // Scenarios and exercises have no editor, and were validated when their files were opened.
+            Part::Scenario | Part::Exercise => None,
+            Part::Practice if SetFile::read(&self.item).questions.is_empty() => Some(words::NO_QUESTIONS.to_owned()),
+            _ => self.part.check(&self.item).err().map(|error| words::unfinished(&error)),
         }
     }
 }

@@ -1,4 +1,7 @@
-//! A course in its editor: the entries in their order, the drafts that they follow, and the copy for students.
+//! The model behind the course editor: an ordered list of lessons, challenges and other items, arranged in groups.
+//!
+//! A *draft* is a file that the lecturer is editing in the browser, and a course is a draft too. An entry of a course
+//! can be linked to another draft, and then picks up the changes to that draft. [`Part`] is the kind of an entry.
 
 mod entry;
 mod reopening;
@@ -16,17 +19,18 @@ use super::authoring::{Draft, Kind};
 use super::collection::Part;
 use serde_json::{Value, json};
 
-/// The most characters in the title of a course, and in that of a group.
-const TITLE_CHARS: usize = 100;
-const GROUP_TITLE_CHARS: usize = 60;
+/// The maximum length of a course's title, in characters.
+const MAX_TITLE_CHARS: usize = 100;
+/// The maximum length of a group's title, in characters.
+const MAX_GROUP_TITLE_CHARS: usize = 60;
 
-/// A lecturer's drafts, each with its number.
+/// A lecturer's drafts, each with the key that identifies it.
 pub type Drafts<'a> = &'a [(u32, Draft)];
 
-/// The place of an entry: the number of its group, and its number in that group.
+/// The location of an entry: the index of its group, and its index within that group.
 pub type At = (usize, usize);
 
-/// Entries of one kind. Only lessons and challenges have several groups, and titles for them.
+/// Entries of one kind. Only lessons and challenges can be split into several titled groups.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Group {
@@ -39,39 +43,41 @@ pub struct Group {
 #[derive(Clone, Debug, Default, PartialEq)]
 #[non_exhaustive]
 pub struct Outline {
-    /// In the order of [`Part::ALL`].
+    /// The groups, sorted by kind in the order of [`Part::ALL`].
     pub groups: Vec<Group>,
 }
 
-/// Returns the draft of a course without contents.
+/// Returns the draft of an empty course.
 pub fn new_course() -> Draft {
     Draft::new(Kind::Course, json!({"version": 1, "title": words::NEW_TITLE}))
 }
 
 impl Outline {
-    /// Reads the draft of a course. Its notes have, for each entry, the number of the draft that the entry follows.
+    /// Reads the outline from a course's draft. The draft's `follows` note lists the key of each entry's linked draft.
     pub fn read(draft: &Draft) -> Outline {
-        let mut links =
-            draft.notes["follows"].as_array().into_iter().flatten().map(|key| key.as_u64()?.try_into().ok());
+        let links = draft.notes["follows"].as_array().into_iter().flatten();
+        let mut draft_keys = links.map(|key| u32::try_from(key.as_u64()?).ok());
         let mut outline = Outline::default();
-        let mut add = |part, title: String, items: &Value| {
-            let entry = |item: &Value| Entry { part, item: item.clone(), draft: links.next().flatten() };
-            let entries = items.as_array().into_iter().flatten().map(entry).collect();
+        let mut push_group = |part, title: String, items: &Value| {
+            let to_entry = |item: &Value| Entry { part, item: item.clone(), draft: draft_keys.next().flatten() };
+            let entries = items.as_array().into_iter().flatten().map(to_entry).collect();
             outline.groups.push(Group { part, title, entries });
         };
         for part in Part::ALL {
             match (part.field_in_group(), &draft.file[part.field()]) {
                 (Some(field), Value::Array(groups)) => {
-                    groups.iter().for_each(|group| add(part, Header::read(group).title, &group[field]))
+                    for group in groups {
+                        push_group(part, Header::read(group).title, &group[field]);
+                    }
                 }
-                (None, items @ Value::Array(_)) => add(part, String::new(), items),
+                (None, items @ Value::Array(_)) => push_group(part, String::new(), items),
                 _ => {}
             }
         }
         outline
     }
 
-    /// Puts the contents into the draft of a course. Its other fields stay.
+    /// Writes the outline into a course's draft, and leaves the other fields of its file unchanged.
     pub fn write(&self, draft: &mut Draft) {
         let Some(fields) = draft.file.as_object_mut() else { return };
         for part in Part::ALL {
@@ -84,118 +90,145 @@ impl Outline {
                 }
             }
             fields.shift_remove(part.field());
-            fields.extend((!listed.is_empty()).then(|| (part.field().to_owned(), listed.into())));
+            if !listed.is_empty() {
+                fields.insert(part.field().to_owned(), listed.into());
+            }
         }
         draft.notes = json!({"follows": self.entries().map(|entry| entry.draft).collect::<Value>()});
     }
 
-    /// Returns all entries in their order.
+    /// Returns the entries of all groups, in order.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.groups.iter().flat_map(|group| &group.entries)
     }
 
+    /// Returns the entry at a location, or `None` if the location is out of range.
     pub fn entry_mut(&mut self, (group, entry): At) -> Option<&mut Entry> {
         self.groups.get_mut(group)?.entries.get_mut(entry)
     }
 
-    /// Returns the place of the first entry that passes a test.
-    pub fn find(&self, test: impl Fn(&Entry) -> bool) -> Option<At> {
-        self.groups.iter().enumerate().find_map(|(at, group)| Some((at, group.entries.iter().position(&test)?)))
+    /// Returns the location of the first entry that satisfies `predicate`.
+    pub fn find(&self, predicate: impl Fn(&Entry) -> bool) -> Option<At> {
+        self.groups
+            .iter()
+            .enumerate()
+            .find_map(|(index, group)| Some((index, group.entries.iter().position(&predicate)?)))
     }
 
-    /// Takes over the present state of the drafts that entries follow. An entry whose draft is gone keeps its copy.
+    /// Updates every linked entry from its draft. An entry whose draft was deleted keeps its content.
     pub fn refresh(&mut self, drafts: Drafts<'_>) {
         for entry in self.groups.iter_mut().flat_map(|group| &mut group.entries) {
-            let followed = drafts.iter().find(|(key, _)| entry.draft == Some(*key));
-            if let Some(present) = followed.and_then(|(key, draft)| Entry::of_draft(*key, draft)) {
-                *entry = present;
+            let linked = drafts.iter().find(|(key, _)| entry.draft == Some(*key));
+            if let Some(updated) = linked.and_then(|(key, draft)| Entry::of_draft(*key, draft)) {
+                *entry = updated;
             }
         }
     }
 
-    /// Adds an entry at the end of its kind. It takes the place of an earlier copy of itself. Returns its place.
+    /// Appends `entry` to the last group of its kind, or replaces an earlier version of it. Returns its location.
     pub fn add(&mut self, entry: Entry) -> At {
-        if let Some((group, at)) = self.find(|earlier| entry.replaces(earlier)) {
-            self.groups[group].entries[at] = entry;
-            return (group, at);
+        if let Some((group, index)) = self.find(|earlier| entry.replaces(earlier)) {
+            self.groups[group].entries[index] = entry;
+            return (group, index);
         }
-        let last = self.groups.iter().rposition(|group| group.part == entry.part);
-        let group = last.unwrap_or_else(|| self.add_group(entry.part));
+        let last_group = self.groups.iter().rposition(|group| group.part == entry.part);
+        let group = last_group.unwrap_or_else(|| self.add_group(entry.part));
         self.groups[group].entries.push(entry);
         (group, self.groups[group].entries.len() - 1)
     }
 
-    /// Adds the item in a file, or all items of a collection. An error is one sentence.
+    /// Adds the item in a file, or all its items if the file is a course. Returns an error message if it is invalid.
     pub fn add_file(&mut self, text: &str) -> Result<(), String> {
         let added = Outline::read(&Draft::new(Kind::Course, course_of(text)?));
-        added.entries().for_each(|entry| _ = self.add(entry.clone()));
+        for entry in added.entries() {
+            self.add(entry.clone());
+        }
         Ok(())
     }
 
-    /// Adds an empty group after the others of its kind, and returns its number.
+    /// Adds an empty group after the others of its kind, and returns its index.
     pub fn add_group(&mut self, part: Part) -> usize {
-        let at = self.groups.iter().take_while(|group| group.part <= part).count();
+        let index = self.groups.iter().take_while(|group| group.part <= part).count();
         let number = self.groups.iter().filter(|group| group.part == part).count() + 1;
-        self.groups.insert(at, Group { part, title: words::group(part, number), entries: Vec::new() });
-        at
+        self.groups.insert(index, Group { part, title: words::group(part, number), entries: Vec::new() });
+        index
     }
 
     /// Removes an entry, and its group if that becomes empty.
-    pub fn remove(&mut self, (group, at): At) {
-        if self.entry_mut((group, at)).is_some() {
-            self.groups[group].entries.remove(at);
+    pub fn remove(&mut self, (group, index): At) {
+        if self.entry_mut((group, index)).is_some() {
+            self.groups[group].entries.remove(index);
             if self.groups[group].entries.is_empty() {
                 self.groups.remove(group);
             }
         }
     }
 
-    /// Returns the place that an entry gets by one move: past its neighbour, or into the next group of its kind.
-    pub fn moved(&self, (group, at): At, down: bool) -> Option<At> {
-        let own = self.groups.get(group).filter(|own| at < own.entries.len())?;
-        let other = |number: usize| self.groups.get(number).filter(|other| other.part == own.part);
-        if down {
-            if at + 1 < own.entries.len() { Some((group, at + 1)) } else { other(group + 1).map(|_| (group + 1, 0)) }
-        } else if at > 0 {
-            Some((group, at - 1))
-        } else {
-            other(group.checked_sub(1)?).map(|other| (group - 1, other.entries.len()))
+    /// Returns where an entry would be after moving one step up or down, or `None` if it cannot move. At either end of
+    /// its group, it moves into the adjacent group if that has the same kind.
+    pub fn moved(&self, (group, index): At, down: bool) -> Option<At> {
+        let source = self.groups.get(group)?;
+        if index >= source.entries.len() {
+            return None;
         }
+        if down && index + 1 < source.entries.len() {
+            return Some((group, index + 1));
+        }
+        if !down && index > 0 {
+            return Some((group, index - 1));
+        }
+        let adjacent_group = if down { group + 1 } else { group.checked_sub(1)? };
+        let target = self.groups.get(adjacent_group).filter(|target| target.part == source.part)?;
+        let target_index = if down { 0 } else { target.entries.len() };
+        Some((adjacent_group, target_index))
     }
 
-    /// Moves an entry by one place, if it can go there.
+    /// Moves an entry one step up or down, if possible.
     pub fn shift(&mut self, from: At, down: bool) {
-        if let Some((group, at)) = self.moved(from, down) {
-            let entry = self.groups[from.0].entries.remove(from.1);
-            self.groups[group].entries.insert(at, entry);
+        if let Some((to_group, to_index)) = self.moved(from, down) {
+            let (from_group, from_index) = from;
+            let entry = self.groups[from_group].entries.remove(from_index);
+            self.groups[to_group].entries.insert(to_index, entry);
         }
     }
 
-    /// Returns why an entry cannot be saved, if that is so. `offers` are the shipped items.
+    /// Returns the reason why `entry` cannot be saved, or `None` if it is valid. `offers` are the shipped items.
     pub fn problem(&self, entry: &Entry, offers: &[Offer]) -> Option<String> {
-        let is_twin = |other: &&Entry| other.part == entry.part && other.id().is_some() && other.id() == entry.id();
-        let twins = self.entries().filter(is_twin).count() > 1 && entry.part != Part::Scenario;
-        entry.problem(offers).or_else(|| twins.then(|| words::same_id(entry.id().unwrap_or_default())))
+        if let Some(problem) = entry.problem(offers) {
+            return Some(problem);
+        }
+        let id = entry.id()?;
+        let uses_of_id = self.entries().filter(|other| other.part == entry.part && other.id() == Some(id)).count();
+        if uses_of_id > 1 && entry.part != Part::Scenario { Some(words::same_id(id)) } else { None }
     }
 
-    /// Returns the lecturer's copy: `draft` with these contents, and without empty groups. An error is one sentence.
+    /// Validates the course and returns the lecturer's copy: `draft` with this outline, without its empty groups.
+    /// The error describes the first problem.
     pub fn finish(&self, draft: &Draft, offers: &[Offer]) -> Result<Draft, String> {
-        let problem = |entry: &Entry| Some(words::in_entry(&entry.title(offers), &self.problem(entry, offers)?));
-        self.entries().find_map(problem).map_or(Ok(()), Err)?;
+        for entry in self.entries() {
+            if let Some(problem) = self.problem(entry, offers) {
+                return Err(words::in_entry(&entry.title(offers), &problem));
+            }
+        }
         let groups: Vec<Group> = self.groups.iter().filter(|group| !group.entries.is_empty()).cloned().collect();
-        let fits = |title: &str, most| !title.trim().is_empty() && title.chars().count() <= most;
         if groups.is_empty() {
             return Err(words::EMPTY.to_owned());
-        } else if !fits(&Header::read(&draft.file).title, TITLE_CHARS) {
+        }
+        if !is_valid_title(&Header::read(&draft.file).title, MAX_TITLE_CHARS) {
             return Err(words::NO_TITLE.to_owned());
-        } else if groups
-            .iter()
-            .any(|group| group.part.field_in_group().is_some() && !fits(&group.title, GROUP_TITLE_CHARS))
-        {
+        }
+        let mut titled_groups = groups.iter().filter(|group| group.part.field_in_group().is_some());
+        if titled_groups.any(|group| !is_valid_title(&group.title, MAX_GROUP_TITLE_CHARS)) {
             return Err(words::NO_GROUP_TITLE.to_owned());
         }
         let mut finished = draft.clone();
         Outline { groups }.write(&mut finished);
-        finished.text().map(|_| finished)
+        // Serialising the draft validates it.
+        finished.text()?;
+        Ok(finished)
     }
+}
+
+fn is_valid_title(title: &str, max_chars: usize) -> bool {
+    !title.trim().is_empty() && title.chars().count() <= max_chars
 }

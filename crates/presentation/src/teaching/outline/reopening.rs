@@ -1,6 +1,10 @@
-//! From a file to the draft of a course.
+//! Opens a saved file in the course editor, and matches it against the *drafts*: the files that the lecturer is
+//! editing in this browser.
+//!
+//! The file may be the students' copy, whose challenges are *handouts* without solutions. The solutions are restored
+//! from the drafts where possible.
 
-use super::{Drafts, Entry, Group, Outline, TITLE_CHARS, new_course, words};
+use super::{Drafts, Entry, Group, MAX_TITLE_CHARS, Outline, new_course, words};
 use crate::teaching::authoring::internal::{Fields, Header};
 use crate::teaching::authoring::{Draft, Kind};
 use crate::teaching::collection::Part;
@@ -8,22 +12,27 @@ use consensus_engine::learning::Collection;
 use consensus_engine::scenario::{json, link};
 use serde_json::Value;
 
-/// Returns the collection in a file, or a collection with the one item in it. An error is one sentence.
+/// Parses a course file, or wraps a file with a single item in a new course. Returns an error message if it is invalid.
 pub fn course_of(text: &str) -> Result<Value, String> {
     if link::in_file(text) {
-        return course_with(Part::Scenario, text.trim().into());
+        return single_item_course(Part::Scenario, text.trim().into());
     }
     let file = json::parse(text.as_bytes())?;
-    let lists = Part::ALL.into_iter().filter(|part| file.get(part.field()).is_some()).count();
+    let list_count = Part::ALL.into_iter().filter(|part| file.get(part.field()).is_some()).count();
     match Part::of(&file) {
-        Some(part) if part != Part::Deck || lists == 1 => part.check(&file).and_then(|()| course_with(part, file)),
-        _ if lists == 0 => Err(words::NO_ITEM.to_owned()),
-        _ => checked(text, file),
+        // A slide deck and a course both have a `scenarios` list, but only a course has other lists too.
+        Some(part) if part != Part::Deck || list_count == 1 => {
+            part.check(&file)?;
+            single_item_course(part, file)
+        }
+        _ if list_count == 0 => Err(words::NO_ITEM.to_owned()),
+        _ => validate_course(text, file),
     }
 }
 
-/// Returns the content of a collection. Its own reader leaves the exercises to the workbench.
-fn checked(text: &str, file: Value) -> Result<Value, String> {
+/// Returns `file`, the parsed `text`, if it is a valid course. The engine's parser does not validate programming
+/// exercises, so they are checked separately.
+fn validate_course(text: &str, file: Value) -> Result<Value, String> {
     Collection::from_json(text)?;
     for exercise in Part::Exercise.items(&file).into_iter().filter(|item| item.is_object()) {
         Part::Exercise.check(exercise)?;
@@ -31,89 +40,115 @@ fn checked(text: &str, file: Value) -> Result<Value, String> {
     Ok(file)
 }
 
-fn course_with(part: Part, item: Value) -> Result<Value, String> {
+/// Returns a course that contains only `item`, and takes its title from it.
+fn single_item_course(part: Part, item: Value) -> Result<Value, String> {
     let mut draft = new_course();
     let title = Header::read(&item).title;
     if !title.is_empty() {
-        Header::edit(&mut draft.file, |header| header.title = title.chars().take(TITLE_CHARS).collect());
+        Header::edit(&mut draft.file, |header| header.title = title.chars().take(MAX_TITLE_CHARS).collect());
     }
     let mut outline = Outline::default();
     outline.add(Entry::new(part, item));
     outline.write(&mut draft);
-    draft.text().map(|_| draft.file)
+    // Serialising the draft validates it.
+    draft.text()?;
+    Ok(draft.file)
 }
 
-/// Returns the draft of a saved course. Its entries follow the `drafts` that they came from, and a challenge of the students'
-/// copy gets its solution back if one of them has it. A course that is among them gets the file that [`on_desk`] returns. An
-/// error is one sentence.
+/// Opens a saved course as a draft, or returns an error message if the file is invalid.
+///
+/// Entries are linked again to the `drafts` that they came from, and a handout regains its solution if a draft has it.
+/// If the course itself is among the drafts, the result has the file that [`on_desk`] returns.
 pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, String> {
     let file = match json::parse(text.as_bytes()) {
-        // A course of scenarios alone looks like a deck.
-        Ok(file) if Part::of(&file) == Some(Part::Deck) => checked(text, file)?,
+        // A course with only scenarios looks like a slide deck. Treat it as a course here.
+        Ok(file) if Part::of(&file) == Some(Part::Deck) => validate_course(text, file)?,
         _ => course_of(text)?,
     };
-    let courses =
-        drafts.iter().filter(|(_, draft)| draft.kind == Kind::Course).map(|(_, course)| Outline::read(course));
-    let copies: Vec<Entry> = courses.flat_map(|course| course.groups).flat_map(|group| group.entries).collect();
-    let known: Vec<Entry> =
-        drafts.iter().filter_map(|(key, draft)| Entry::of_draft(*key, draft)).chain(copies).collect();
+    let known_entries = entries_in(drafts);
     let mut draft = Draft::new(Kind::Course, file);
     let mut outline = Outline::read(&draft);
     for entry in outline.groups.iter_mut().flat_map(|group| &mut group.entries) {
-        if let Some(origin) = known.iter().find(|other| is_origin(other, entry)) {
-            // A copy in another course may be older than the draft that it follows.
-            let follows = drafts.iter().any(|(key, draft)| origin.draft == Some(*key) && draft.file == origin.item);
-            *entry = Entry { draft: if follows { origin.draft } else { None }, ..origin.clone() };
+        if let Some(origin) = known_entries.iter().find(|known| is_origin(known, entry)) {
+            // An entry of another course may be older than its linked draft. Keep the link only if it is up to date.
+            let is_current = drafts.iter().any(|(key, draft)| origin.draft == Some(*key) && draft.file == origin.item);
+            *entry = Entry { draft: if is_current { origin.draft } else { None }, ..origin.clone() };
         }
     }
     outline.write(&mut draft);
-    if let Some((_, own)) = on_desk(&draft, drafts) {
-        draft.file = own.file;
+    if let Some((_, existing)) = on_desk(&draft, drafts) {
+        draft.file = existing.file;
     }
     Ok(draft)
 }
 
-/// Finds the draft of the same course as `opened`; either can be the students' copy. Returns its number, and that draft with
-/// the solutions that only `opened` has.
-pub fn on_desk(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
-    let mut courses = drafts.iter().filter(|(_, own)| own.kind == Kind::Course && opened.kind == Kind::Course);
-    courses.find_map(|(key, own)| Some((*key, completed(own, opened, drafts)?)))
+/// Returns an entry for each draft of a single item, followed by the entries of all drafts of courses.
+fn entries_in(drafts: Drafts<'_>) -> Vec<Entry> {
+    let mut entries: Vec<Entry> = drafts.iter().filter_map(|(key, draft)| Entry::of_draft(*key, draft)).collect();
+    for (_, course) in drafts.iter().filter(|(_, draft)| draft.kind == Kind::Course) {
+        entries.extend(Outline::read(course).groups.into_iter().flat_map(|group| group.entries));
+    }
+    entries
 }
 
-/// Returns `own` with the solutions of `opened`, if saving it gives the same course.
-fn completed(own: &Draft, opened: &Draft, drafts: Drafts<'_>) -> Option<Draft> {
-    let without_contents = |draft: &Draft| {
-        let mut bare = draft.clone();
-        Outline::default().write(&mut bare);
-        bare.file
-    };
-    let groups = |outline: &Outline| -> Vec<_> {
-        let saved = outline.groups.iter().filter(|group| !group.entries.is_empty());
-        saved.map(|Group { part, title, entries }| (*part, title.clone(), entries.len())).collect()
-    };
-    let (mut outline, other, mut completed) = (Outline::read(own), Outline::read(opened), own.clone());
-    outline.refresh(drafts);
-    if without_contents(own) != without_contents(opened) || groups(&outline) != groups(&other) {
+/// Finds an existing draft of the same course as `opened`; either may be the students' copy. Returns its key, and the
+/// draft with any missing solutions filled in from `opened`.
+pub fn on_desk(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
+    if opened.kind != Kind::Course {
         return None;
     }
-    let mut gains_solution = false;
-    for (entry, other) in outline.groups.iter_mut().flat_map(|group| &mut group.entries).zip(other.entries()) {
-        if entry.is_handout() && is_origin(other, entry) {
-            (*entry, gains_solution) = (other.clone(), true);
-        } else if entry.item != other.item && !is_origin(entry, other) {
+    let mut courses = drafts.iter().filter(|(_, draft)| draft.kind == Kind::Course);
+    courses.find_map(|(key, existing)| Some((*key, merge_solutions(existing, opened, drafts)?)))
+}
+
+/// Returns `existing` with its missing solutions filled in from `opened`, or `None` if they are different courses.
+fn merge_solutions(existing: &Draft, opened: &Draft, drafts: Drafts<'_>) -> Option<Draft> {
+    let mut outline = Outline::read(existing);
+    outline.refresh(drafts);
+    let opened_outline = Outline::read(opened);
+    if metadata(existing) != metadata(opened) || group_structure(&outline) != group_structure(&opened_outline) {
+        return None;
+    }
+    let mut gained_solution = false;
+    let entries = outline.groups.iter_mut().flat_map(|group| &mut group.entries);
+    for (entry, opened_entry) in entries.zip(opened_outline.entries()) {
+        if entry.is_handout() && is_origin(opened_entry, entry) {
+            *entry = opened_entry.clone();
+            gained_solution = true;
+        } else if entry.item != opened_entry.item && !is_origin(entry, opened_entry) {
             return None;
         }
     }
-    if gains_solution {
-        outline.write(&mut completed);
+    let mut merged = existing.clone();
+    if gained_solution {
+        outline.write(&mut merged);
     }
-    Some(completed)
+    Some(merged)
 }
 
-/// Returns whether a saved entry was made from `own`. Another year's challenge may have the same id, so the goal or the
-/// title must be the same, too.
-fn is_origin(own: &Entry, saved: &Entry) -> bool {
-    let same = |field: &str| own.item[field] == saved.item[field];
-    let has_solution = || own.item.is_object() && !own.is_handout() && same("id") && (same("goal") || same("title"));
-    own.part == saved.part && if saved.is_handout() { has_solution() } else { own.item == saved.item }
+/// Returns the file of a course without its entries.
+fn metadata(course: &Draft) -> Value {
+    let mut emptied = course.clone();
+    Outline::default().write(&mut emptied);
+    emptied.file
+}
+
+/// Returns the kind, title and size of each group. Empty groups are skipped, because they are never saved.
+fn group_structure(outline: &Outline) -> Vec<(Part, String, usize)> {
+    let non_empty = outline.groups.iter().filter(|group| !group.entries.is_empty());
+    non_empty.map(|Group { part, title, entries }| (*part, title.clone(), entries.len())).collect()
+}
+
+/// Returns whether `saved` was made from `candidate`, either as an exact copy or as a handout.
+fn is_origin(candidate: &Entry, saved: &Entry) -> bool {
+    if candidate.part != saved.part {
+        return false;
+    }
+    if !saved.is_handout() {
+        return candidate.item == saved.item;
+    }
+    let has_solution = candidate.item.is_object() && !candidate.is_handout();
+    let has_same = |field: &str| candidate.item[field] == saved.item[field];
+    // A challenge from another year may have the same id, so the goal or the title must match too.
+    has_solution && has_same("id") && (has_same("goal") || has_same("title"))
 }

@@ -1,11 +1,11 @@
-//! A practice set as its editor sees it: how many questions of each kind.
+//! Edits the JSON of a practice set: an assignment that lists how many generated questions of each kind to answer.
 
 use super::words;
 use crate::teaching::authoring::internal::{Fields, SetFile};
 use indexmap::IndexMap;
 use serde_json::{Value, json};
 
-/// Returns a set without questions. `number` makes its id, which decides the questions that each student gets.
+/// Returns an empty set whose id contains `number`. The id determines which questions each student gets.
 pub fn new_set(number: u64) -> Value {
     json!({"version": 1, "id": format!("set-{number}"), "title": words::NEW_SET, "questions": []})
 }
@@ -21,14 +21,14 @@ pub fn count_questions(set: &Value) -> Vec<(String, u64)> {
     counts.into_iter().collect()
 }
 
-/// Sets the number of questions of a kind. A pass never needs more right answers than there are questions.
+/// Sets the number of questions of a kind. Removes the pass mark if it exceeds the new total.
 pub fn set_count(set: &mut Value, kind: &str, count: u64) {
     let mut counts: IndexMap<_, _> = count_questions(set).into_iter().collect();
     counts.insert(kind.to_owned(), count);
     counts.retain(|_, count| *count > 0);
-    let all: u64 = counts.values().sum();
+    let total: u64 = counts.values().sum();
     SetFile::edit(set, |set| {
         set.questions = counts.into_iter().map(|(kind, count)| json!({"kind": kind, "count": count})).collect();
-        set.pass.take_if(|pass| *pass > all);
+        set.pass.take_if(|pass| *pass > total);
     });
 }

@@ -1,4 +1,7 @@
-//! The copy of a course that students get.
+//! Builds the copy of a course that students get, in which the lecturer's own challenges have no solutions.
+//!
+//! A challenge without its solution is a *handout*. A personalised challenge has several *instances*: variations of its
+//! run, so that students get different ones.
 
 use super::words;
 use crate::teaching::authoring::internal::{Fields, Header};
@@ -8,37 +11,40 @@ use consensus_engine::learning::{Collection, Lesson};
 use consensus_engine::scenario::json;
 use serde_json::Value;
 
-/// A course in which each of the lecturer's own challenges is a handout. Shipped items keep their names. Finding the personal
-/// instances can take seconds, so the copy is made in steps. The file of one item can take the place of the course.
+/// The students' copy of a course or of a single item. Items that ship with the playground remain references by name.
+///
+/// Finding the instances can take seconds, so the copy is built incrementally with [`StudentsCopy::advance`].
 #[derive(Clone, Debug, PartialEq)]
 pub struct StudentsCopy {
+    /// The lecturer's file, with the solutions.
     file: Value,
-    /// One for each challenge that the file holds, in their order.
+    /// One handout for each challenge that is embedded in the file, in order.
     handouts: Vec<Handout>,
 }
 
 impl StudentsCopy {
-    /// Plays the lessons and the solutions that a collection holds, and begins the copy. An error is one sentence.
+    /// Starts the copy, after checking the lessons and solutions in `file` by playing them. The error names the first
+    /// item that fails.
     pub fn begin(file: &Value) -> Result<StudentsCopy, String> {
-        let own = |part: Part| own_items(file, part);
-        let named = |item: &Value, sentence: String| words::in_entry(&Header::read(item).title, &sentence);
-        for item in own(Part::Lesson) {
-            Lesson::from_json(&item.to_string()).and_then(|lesson| lesson.check()).map_err(|why| named(item, why))?;
+        let with_title = |item: &Value, error: String| words::in_entry(&Header::read(item).title, &error);
+        for item in embedded_items(file, Part::Lesson) {
+            let lesson = Lesson::from_json(&item.to_string()).map_err(|error| with_title(item, error))?;
+            lesson.check().map_err(|error| with_title(item, error))?;
         }
-        let handout = |item: &Value| {
-            let source = Source::find(&item.to_string(), &|_| Ok(None));
-            source.and_then(|source| Handout::begin(&source)).map_err(|why| named(item, why))
-        };
-        let handouts = own(Part::Challenge).into_iter().map(handout).collect::<Result<_, _>>()?;
+        let mut handouts = Vec::new();
+        for item in embedded_items(file, Part::Challenge) {
+            let source = Source::find(&item.to_string(), &|_| Ok(None)).map_err(|error| with_title(item, error))?;
+            handouts.push(Handout::begin(&source).map_err(|error| with_title(item, error))?);
+        }
         Ok(StudentsCopy { file: file.clone(), handouts })
     }
 
-    /// Returns whether it is the copy of this collection.
+    /// Returns whether this copy was made from `file`.
     pub fn is_of(&self, file: &Value) -> bool {
         self.file == *file
     }
 
-    /// Gives each of these students a different instance of each personal challenge.
+    /// Gives each of `students` a different instance of each personalised challenge.
     #[doc(hidden)]
     pub fn set_class(&mut self, students: &[Student]) {
         self.handouts.iter_mut().for_each(|handout| handout.set_class(students.to_vec()));
@@ -55,13 +61,14 @@ impl StudentsCopy {
         self.handouts.iter_mut().any(Handout::advance)
     }
 
-    /// Returns the number of instances that have been found, and the number of all.
+    /// Returns the number of instances found so far, and the total to find.
     pub fn progress(&self) -> (usize, usize) {
-        self.handouts.iter().map(Handout::progress).fold((0, 0), |sum, (found, all)| (sum.0 + found, sum.1 + all))
+        let counts = self.handouts.iter().map(Handout::progress);
+        counts.fold((0, 0), |(found_sum, total_sum), (found, total)| (found_sum + found, total_sum + total))
     }
 
-    /// Returns the text of the collection. Before the first [`StudentsCopy::advance`], it has one run for all students. An
-    /// error is one sentence.
+    /// Returns the copy as JSON, with or without `hints`, or an error message if the result is not a valid course.
+    /// Before the first [`StudentsCopy::advance`], all students get the same run.
     pub fn text(&self, hints: bool) -> Result<String, String> {
         match (Part::of(&self.file), self.handouts.first()) {
             (Some(Part::Challenge), Some(handout)) => return Ok(handout.text(hints)),
@@ -69,27 +76,35 @@ impl StudentsCopy {
             _ => {}
         }
         let mut file = self.file.clone();
-        let own = Part::Challenge.items_mut(&mut file).into_iter().filter(|item| item.is_object());
-        for (item, handout) in own.zip(&self.handouts) {
+        let challenges = Part::Challenge.items_mut(&mut file).into_iter().filter(|item| item.is_object());
+        for (item, handout) in challenges.zip(&self.handouts) {
             *item = json::parse(handout.text(hints).as_bytes())?;
         }
         let text = file.to_string();
-        Collection::from_json(&text).map(|_| text)
+        Collection::from_json(&text)?;
+        Ok(text)
     }
 
-    /// Returns the sentences that the lecturer should read before handing it out.
+    /// Returns the warnings that the lecturer should read before handing out the copy.
     pub fn notices(&self) -> Vec<String> {
-        let has_own = |part: Part| !own_items(&self.file, part).is_empty();
-        let lessons = has_own(Part::Lesson).then(|| homework::words::LESSONS_STAY.to_owned());
-        let shipped = Part::Challenge.items(&self.file).iter().any(|item| item.is_string());
-        let shipped = shipped.then(|| words::SHIPPED_STAY.to_owned());
-        let slides = has_own(Part::Deck).then(|| words::internal::SLIDES_STAY.to_owned());
-        self.handouts.iter().flat_map(Handout::notices).chain(lessons).chain(shipped).chain(slides).collect()
+        let mut notices: Vec<String> = self.handouts.iter().flat_map(Handout::notices).collect();
+        if !embedded_items(&self.file, Part::Lesson).is_empty() {
+            notices.push(homework::words::LESSONS_STAY.to_owned());
+        }
+        let has_shipped_challenge = Part::Challenge.items(&self.file).iter().any(|item| item.is_string());
+        if has_shipped_challenge {
+            notices.push(words::SHIPPED_STAY.to_owned());
+        }
+        if !embedded_items(&self.file, Part::Deck).is_empty() {
+            notices.push(words::internal::SLIDES_STAY.to_owned());
+        }
+        notices
     }
 }
 
-/// Returns the lecturer's own items of one kind: those that a collection holds, or the file itself.
-fn own_items(file: &Value, part: Part) -> Vec<&Value> {
+/// Returns the items of one kind that `file` contains in full rather than by name, or `file` itself if it is one.
+fn embedded_items(file: &Value, part: Part) -> Vec<&Value> {
+    // `Part::of` also reports a slide deck for any course that lists scenarios.
     if part != Part::Deck && Part::of(file) == Some(part) {
         return vec![file];
     }

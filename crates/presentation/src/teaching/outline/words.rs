@@ -1,4 +1,6 @@
-//! The words of a course: its front page and its editor.
+//! The labels and messages of a course's front page and of the course editor.
+//!
+//! A *shipped* item comes with the playground, and a *draft* is one that the lecturer is editing in the browser.
 
 use crate::teaching::collection::Part;
 use consensus_engine::learning::deck::Run;
@@ -6,6 +8,7 @@ use consensus_engine::scenario::link;
 use consensus_stage::english::count;
 use consensus_stage::moment::first_sentence;
 
+// The front page.
 pub const COURSE: &str = "Course";
 pub const FRONT_PAGE: &str = "The front page of this course.";
 pub const PREVIEW_NOTE: &str = "This is a preview: students see your course like this.";
@@ -14,6 +17,7 @@ pub const TO_EDITOR: &str = "Back to the editor";
 pub const CLOSE: &str = "Close this course";
 pub const NO_DECK: &str = "This course does not have these slides.";
 
+// Starting or opening a course.
 pub const MY_COURSE: &str = "My course";
 pub const ABOUT: &str = "Collect lessons, homework and slides under a title, and save them as one file or one folder.";
 pub const START: &str = "Start a new course";
@@ -25,6 +29,7 @@ pub const NEW_TITLE: &str = "My course";
 pub const UNTITLED: &str = "Without a title";
 pub const TITLE: &str = "Title";
 
+// Step 1 of the editor: choosing the items.
 pub const CHOOSE: &str = "1. Choose";
 pub const FILTER: &str = "Find shipped items by title or protocol";
 pub const DRAFTS: &str = "Your drafts";
@@ -33,6 +38,7 @@ pub const NO_MATCH: &str = "No shipped item matches the filter.";
 pub const ADD_SET: &str = "Add a practice set";
 pub const ADD_FILE: &str = "Add a file of your own";
 
+// Step 2: ordering the items.
 pub const ORDER: &str = "2. Put in order";
 pub const EMPTY: &str = "The course is empty. Tick what it should hold.";
 pub const GROUP_TITLE: &str = "Heading";
@@ -49,16 +55,19 @@ pub const NO_ITEM: &str = "the file is not a lesson, a scenario, a challenge, a 
 pub const NO_COURSE: &str =
     "This file holds no course. Open your own copy (JSON), or the HTML or zip file that you handed out.";
 
+// Editing a practice set.
 pub const NEW_SET: &str = "Practice questions";
 pub const SET_TITLE: &str = "Title of the practice set";
 pub const PASS: &str = "Right answers needed to pass";
 pub const ALL_RIGHT: &str = "all";
 pub const NO_QUESTIONS: &str = "Choose at least one question.";
 
+// Step 3: saving the course.
 pub const SAVE: &str = "3. Save";
 pub const PREVIEW: &str = "See it as a student";
 pub const FOR_STUDENTS: &str = "For your students";
-pub const STUDENTS_NOTE: &str = "The HTML file opens from a disk. The folder is for a web server. Both leave out the solutions of your own challenges.";
+pub const STUDENTS_NOTE: &str = "The HTML file opens from a disk. The folder is for a web server. Both leave out \
+    the solutions of your own challenges.";
 pub const SAVE_PAGE: &str = "Save as one HTML file";
 pub const SAVE_FOLDER: &str = "Save as a folder (zip)";
 pub const FOR_LECTURER: &str = "For you";
@@ -70,7 +79,7 @@ pub const NO_TITLE: &str = "Give the course a title of at most 100 characters.";
 pub const NO_GROUP_TITLE: &str = "Give each heading a text of at most 60 characters.";
 pub const SHIPPED_STAY: &str = "Shipped challenges keep their hints and solutions, which are public anyway.";
 
-/// What the page needs. It is not offered to programs, and can change in any release.
+/// Texts for the web app only. They are not part of the public API, and can change in any release.
 #[doc(hidden)]
 pub mod internal {
     pub const LANGUAGE: &str = "Language of your own texts, if not English (such as de or pt-BR)";
@@ -80,15 +89,16 @@ pub mod internal {
     pub const LINK_PER_TASK: &str =
         "Each task has its own link and its own mark. In Moodle, make one assignment for each task.";
     pub const PACKAGE_LACKS: &str = "The package of a course leaves out its practice sets, exercises and slides.";
-    pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one that no other course has, and keep it.";
+    pub const TITLE_KEEPS_PROGRESS: &str = "Students’ browsers store their work under the course’s title. Choose one \
+        that no other course has, and keep it.";
     pub const SLIDES_STAY: &str = "Students get the slides with all their texts, including the answers to questions.";
 
-    /// Says that handing out has saved the lecturer's copy.
+    /// Reports that the lecturer's own copy was saved along with the students' copy.
     pub fn own_copy_saved(name: &str) -> String {
         format!("Your own copy was saved as {name}. Keep it: a browser can delete your drafts.")
     }
 
-    /// Says that a hosted course could not be loaded.
+    /// Warns that a hosted course failed to load, and that a cached copy is shown instead.
     pub fn stored_copy(cause: &str) -> String {
         format!("This is the course as it was at your last visit. Tell your teacher that it no longer loads: {cause}")
     }
@@ -96,15 +106,22 @@ pub mod internal {
 
 /// Returns the heading of all items of a kind.
 pub fn heading(part: Part) -> &'static str {
-    ["Lessons", "Scenarios", "Challenges", "Practice sets", "Exercises", "Slides"][part as usize]
+    match part {
+        Part::Lesson => "Lessons",
+        Part::Scenario => "Scenarios",
+        Part::Challenge => "Challenges",
+        Part::Practice => "Practice sets",
+        Part::Exercise => "Exercises",
+        Part::Deck => "Slides",
+    }
 }
 
-/// Returns the title with which a group begins. `number` counts from 1.
+/// Returns the default title of a new group. `number` counts from 1.
 pub fn group(part: Part, number: usize) -> String {
     if number == 1 { heading(part).to_owned() } else { format!("{} {number}", heading(part)) }
 }
 
-/// Heads the shipped items of a kind that pass the filter.
+/// Returns the heading above the shipped items of a kind that match the filter.
 pub fn offered(part: Part, shown: usize, ticked: usize) -> String {
     let ticked = if ticked > 0 { format!(", {ticked} ticked") } else { String::new() };
     format!("Shipped {} ({shown}{ticked})", heading(part).to_lowercase())
@@ -115,47 +132,51 @@ pub fn shift(title: &str, down: bool) -> String {
     format!("Move {}: {title}", if down { "down" } else { "up" })
 }
 
+/// Labels the button that removes an entry.
 pub fn remove(title: &str) -> String {
     format!("Remove: {title}")
 }
 
+/// Labels the button that opens an entry in its editor.
 pub fn edit(title: &str) -> String {
     format!("{EDIT}: {title}")
 }
 
-/// Says which entry a sentence is about.
-pub fn in_entry(title: &str, sentence: &str) -> String {
-    format!("“{title}”: {sentence}")
+/// Prefixes `message` with the title of the entry that it concerns.
+pub fn in_entry(title: &str, message: &str) -> String {
+    format!("“{title}”: {message}")
 }
 
-/// Passes on why the reader of a format refuses an entry.
-pub fn unfinished(sentence: &str) -> String {
-    format!("It is not finished yet ({sentence}).")
+/// Reports that an entry failed validation with `error`.
+pub fn unfinished(error: &str) -> String {
+    format!("It is not finished yet ({error}).")
 }
 
-/// Heads the kinds of question in a set of `all` questions.
-pub fn kinds(all: u64) -> String {
-    format!("Questions of each kind ({all} in all)")
+/// Returns the heading above the question counts of a practice set.
+pub fn kinds(total: u64) -> String {
+    format!("Questions of each kind ({total} in all)")
 }
 
+/// Reports that two entries have the same id.
 pub fn same_id(id: &str) -> String {
     format!("Another entry has the same id, “{id}”. Remove one of the two.")
 }
 
+/// Confirms that a file was saved.
 pub fn saved(name: &str) -> String {
     format!("Saved as {name}.")
 }
 
-/// Says that a course has challenges without solutions.
+/// Warns that an opened course has challenges without solutions.
 pub fn without_solutions(challenges: usize) -> String {
     let challenges = count(challenges, "challenge has", "challenges have");
     format!(
-        "This is a students’ copy: {challenges} no solution, and this browser has no draft with it. To get the solutions \
-         back, open your own copy (JSON)."
+        "This is a students’ copy: {challenges} no solution, and this browser has no draft with it. To get the \
+         solutions back, open your own copy (JSON)."
     )
 }
 
-/// Returns the title of a run, and a line about it.
+/// Returns the title and a one-line description of a run.
 pub fn run(run: &Run) -> (String, String) {
     if let Some(narration) = run.narration() {
         return (narration.caption, narration.text);
@@ -166,28 +187,37 @@ pub fn run(run: &Run) -> (String, String) {
     };
     let Some(scenario) = scenario else { return (UNTITLED.to_owned(), String::new()) };
     let setup = format!("{} on {}", scenario.protocol.title, count(scenario.nodes.into(), "node", "nodes"));
-    match (scenario.title.as_str(), first_sentence(&scenario.watch).0) {
-        ("", about) => (setup, about.to_owned()),
+    let (summary, _) = first_sentence(&scenario.watch);
+    match (scenario.title.as_str(), summary) {
+        ("", summary) => (setup, summary.to_owned()),
         (title, "") => (title.to_owned(), setup),
-        (title, about) => (title.to_owned(), about.to_owned()),
+        (title, summary) => (title.to_owned(), summary.to_owned()),
     }
 }
 
-/// Says how far a learner has come with the lessons, the challenges and the exercises: each has a number of `[done, all]`.
+/// Summarises a learner's progress. `counts` has `[done, total]` for lessons, challenges and exercises, in that order.
 pub fn progress(counts: [[usize; 2]; 3]) -> String {
-    let nouns = [("lesson", "done"), ("challenge", "solved"), ("exercise", "passed")];
-    let part = |([done, all], (noun, verb)): ([usize; 2], (&str, &str))| {
-        (all > 0).then(|| format!("{done} of {all} {noun}{} {verb}", if all == 1 { "" } else { "s" }))
-    };
-    counts.into_iter().zip(nouns).filter_map(part).collect::<Vec<_>>().join(", ")
+    let labels = [("lesson", "done"), ("challenge", "solved"), ("exercise", "passed")];
+    let mut phrases = Vec::new();
+    for ([done, total], (noun, verb)) in counts.into_iter().zip(labels) {
+        if total > 0 {
+            phrases.push(format!("{done} of {total} {noun}{} {verb}", plural_suffix(total)));
+        }
+    }
+    phrases.join(", ")
 }
 
-/// Says how long a practice set is, or how far a student has come in it.
-pub fn questions(answered: usize, all: usize) -> String {
-    let questions = format!("{all} question{}", if all == 1 { "" } else { "s" });
+/// Describes the size of a practice set and, once a student has started it, how many questions are answered.
+pub fn questions(answered: usize, total: usize) -> String {
+    let questions = format!("{total} question{}", plural_suffix(total));
     if answered == 0 { questions } else { format!("{answered} of {questions} answered") }
 }
 
-pub fn slides(all: usize) -> String {
-    format!("{all} slide{}", if all == 1 { "" } else { "s" })
+/// Describes the size of a slide deck, such as "3 slides".
+pub fn slides(total: usize) -> String {
+    format!("{total} slide{}", plural_suffix(total))
+}
+
+fn plural_suffix(quantity: usize) -> &'static str {
+    if quantity == 1 { "" } else { "s" }
 }

@@ -1,9 +1,10 @@
-//! Questions about FIFO and causal broadcast: which messages may be delivered when one more arrives.
+//! Generates practice questions about FIFO and causal broadcast: a message arrives while others are held back, and the
+//! learner says which of them the node can now deliver.
 
 use super::moment::{Moment, nodes};
-use super::question::{Cell, Posed, Question, Row, Table, choices, those};
+use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
-use super::{Kind, drawn, search, words};
+use super::{Kind, drawn, find_question, words};
 use crate::teaching::topics;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::causal::{CausalOrder, Vector};
@@ -18,7 +19,7 @@ pub const FIFO: Kind = Kind {
     topic: topics::ORDER.title,
     title: "FIFO broadcast: deliver now?",
     about: "A message arrives, and others are waiting.",
-    generate: ask::<FifoOrder>,
+    generate: generate::<FifoOrder>,
 };
 
 pub const CAUSAL: Kind = Kind {
@@ -26,18 +27,23 @@ pub const CAUSAL: Kind = Kind {
     topic: topics::ORDER.title,
     title: "Causal broadcast: deliver now?",
     about: "A message arrives with its vector clock.",
-    generate: ask::<CausalOrder>,
+    generate: generate::<CausalOrder>,
 };
 
 const NODES: usize = 3;
+const BROADCASTS_PER_RUN: u32 = 10;
+/// The maximum number of held-back messages in a question.
+const MAX_WAITING: usize = 3;
 
-/// What differs between the two protocols.
+/// The parts of the question that differ between FIFO and causal order.
 trait Order: DeliveryRule {
-    /// The longest pause between two broadcasts, ms. Causal chains need time to form.
-    const GAP_MS: u64;
-    const BROKEN: &'static str;
-    /// How to read the row of a message.
+    /// The maximum time between two broadcasts. Causal chains need time to form.
+    const MAX_GAP_MS: u64;
+    /// The id of the deliberately broken variant whose answer is shown as a typical mistake.
+    const BROKEN_VARIANT: &'static str;
+    /// The text that explains the counters in the question's table.
     const LEGEND: &'static str;
+    /// The delivery rule, as the explanation of the answer states it.
     const RULE: &'static str;
 
     /// Returns the counter that a message carries for `node`, if it has one.
@@ -45,8 +51,8 @@ trait Order: DeliveryRule {
 }
 
 impl Order for FifoOrder {
-    const GAP_MS: u64 = 12;
-    const BROKEN: &'static str = "no-gap-check";
+    const MAX_GAP_MS: u64 = 12;
+    const BROKEN_VARIANT: &'static str = "no-gap-check";
     const LEGEND: &'static str = "Each sender numbers its messages from 1.";
     const RULE: &'static str = "A message waits for all earlier messages of its own sender, and for no others.";
 
@@ -56,8 +62,8 @@ impl Order for FifoOrder {
 }
 
 impl Order for CausalOrder {
-    const GAP_MS: u64 = 30;
-    const BROKEN: &'static str = "sender-entry-only";
+    const MAX_GAP_MS: u64 = 30;
+    const BROKEN_VARIANT: &'static str = "sender-entry-only";
     const LEGEND: &'static str = "Each message carries a vector clock, in which its sender counts the message itself.";
     const RULE: &'static str = "A message waits until it is the next one of its sender, and until the node has \
                                 delivered as many messages of each other node as its vector clock says.";
@@ -67,73 +73,70 @@ impl Order for CausalOrder {
     }
 }
 
+/// The situation to ask about.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
     /// The new message waits, although a broken variant would deliver it.
     Waits,
-    /// The new message is delivered, and all others go on waiting.
+    /// The new message is delivered, and all others keep waiting.
     Alone,
+    /// The new message unblocks some of the waiting messages.
     ReleasesSome,
+    /// The new message unblocks all waiting messages.
     ReleasesAll,
 }
 
-fn ask<R: Order>(random: &mut Random) -> Option<Posed> {
-    search(random, &[Case::Waits, Case::Alone, Case::ReleasesSome, Case::ReleasesAll], |random, case| {
-        let script = run::requests(random, (0..10).map(letters), R::GAP_MS);
+fn generate<R: Order>(random: &mut Random) -> Option<Posed> {
+    find_question(random, &[Case::Waits, Case::Alone, Case::ReleasesSome, Case::ReleasesAll], |random, case| {
+        let script = run::requests(random, (0..BROADCASTS_PER_RUN).map(letters), R::MAX_GAP_MS);
         let fields = json!({"network": run::network(100), "script": script});
         let session = run::session(random, R::INFO.id, NODES as u8, fields);
-        Run::new(session, &["Data", "Relay"], |moment: &Moment<'_, _>| deliver::<R>(moment, case)).play_script()
+        Run::new(session, &["Data", "Relay"], |moment: &Moment<'_, _>| question_at::<R>(moment, case)).play_script()
     })
 }
 
-/// Returns the number of messages of `node` that have to be delivered before this one.
-fn needs<R: Order>(envelope: &Envelope<R::Stamp>, node: NodeId) -> u64 {
+/// Returns how many messages from `node` must be delivered before `envelope`.
+fn required_deliveries<R: Order>(envelope: &Envelope<R::Stamp>, node: NodeId) -> u64 {
+    // The sender's own counter includes the message itself.
     R::counter(envelope, node).unwrap_or(0) - u64::from(node == envelope.origin)
 }
 
-fn deliver<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) -> Option<Posed> {
-    let (Message::Data { envelope: new, .. } | Message::Relay { envelope: new, .. }) = moment.message else {
+/// Builds the question if the arriving message is new to its receiver and matches the `wanted` case.
+fn question_at<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) -> Option<Posed> {
+    let (Message::Data { envelope: arriving, .. } | Message::Relay { envelope: arriving, .. }) = moment.message else {
         return None;
     };
-    let (to, known) = (moment.to, &moment.disk()?.envelopes);
+    let to = moment.to;
+    let known = &moment.disk()?.envelopes;
     let is_delivered = |envelope: &&Envelope<_>| moment.world.application(to).knows(envelope.command);
-    let (delivered, mut open): (Vec<_>, Vec<_>) = known.iter().partition(is_delivered);
-    if known.iter().any(|envelope| envelope == new) || !(1..=3).contains(&open.len()) {
+    let (delivered, mut pending): (Vec<_>, Vec<_>) = known.iter().partition(is_delivered);
+    if known.iter().any(|envelope| envelope == arriving) || !(1..=MAX_WAITING).contains(&pending.len()) {
         return None;
     }
-    open.push(new);
-    let now = moment.react("correct").delivered;
-    let case = match now.len() {
-        0 if !moment.react(R::BROKEN).delivered.is_empty() => Case::Waits,
+    pending.push(arriving);
+    let released = moment.react("correct").delivered;
+    let case = match released.len() {
+        0 if !moment.react(R::BROKEN_VARIANT).delivered.is_empty() => Case::Waits,
         0 => return None,
         1 => Case::Alone,
-        count if count == open.len() => Case::ReleasesAll,
+        count if count == pending.len() => Case::ReleasesAll,
         _ => Case::ReleasesSome,
     };
     if case != wanted {
         return None;
     }
-    let count = |node: NodeId, after: bool| {
-        let released = open.iter().filter(|envelope| after && now.contains(&envelope.command));
-        delivered.iter().chain(released).filter(|envelope| envelope.origin == node).count() as u64
-    };
-    let waits = |envelope: &&Envelope<R::Stamp>| {
-        let lacking = NodeId::all(NODES).find(|node| needs::<R>(envelope, *node) > count(*node, true))?;
-        Some(format!(" {} waits for message {} of {lacking}.", moment.text(envelope.command), count(lacking, true) + 1))
-    };
-    let delivers = match &now[..] {
-        [] => String::new(),
-        now => format!(" {to} delivers {}.", words::then(now.iter().map(|command| moment.text(*command)))),
-    };
-    let why = format!("{}{delivers}{}", R::RULE, open.iter().filter_map(waits).collect::<String>());
+
+    let why = explain(moment, &delivered, &pending, &released);
     let row = |envelope: &&Envelope<R::Stamp>| {
         let cell = |node: NodeId| Some(Cell::new(node.index(), R::counter(envelope, node)?));
-        let state = if *envelope == new { "arrives now" } else { "is waiting" };
+        let state = if *envelope == arriving { "arrives now" } else { "is waiting" };
         Row::new(format!("{} {state}", moment.text(envelope.command)), NodeId::all(NODES).filter_map(cell))
             .fact("sender", envelope.origin)
     };
-    let counts = NodeId::all(NODES).map(|node| Cell { colour: Some(0), ..Cell::new(node.index(), count(node, false)) });
-    let rows = [Row::new(format!("{to} has delivered"), counts)].into_iter().chain(open.iter().map(row)).collect();
+    let count_cell =
+        |node: NodeId| Cell { colour: Some(0), ..Cell::new(node.index(), count_from::<R>(&delivered, node)) };
+    let mut rows = vec![Row::new(format!("{to} has delivered"), NodeId::all(NODES).map(count_cell))];
+    rows.extend(pending.iter().map(row));
     let question = Question {
         ask: format!("Which messages does {to} deliver now?"),
         given: format!(
@@ -141,48 +144,87 @@ fn deliver<R: Order>(moment: &Moment<'_, Broadcast<R, true>>, wanted: Case) -> O
             R::INFO.title.replace("Causal", "causal"),
             R::LEGEND
         ),
-        table: Table { counts: "sender", columns: choices(NodeId::all(NODES)), rows },
-        choices: choices(open.iter().map(|envelope| moment.text(envelope.command))),
+        table: Table { counts: "sender", columns: labels(NodeId::all(NODES)), rows },
+        choices: labels(pending.iter().map(|envelope| moment.text(envelope.command))),
         several: true,
         why,
         handled: true,
         ..Question::default()
     };
-    let question = question.answered_by(Broadcast::<R, true>::INFO.variants, &[R::BROKEN], |variant| {
+    let question = question.with_answers(Broadcast::<R, true>::INFO.variants, &[R::BROKEN_VARIANT], |variant| {
         let delivered = moment.react(variant).delivered;
-        those(&open, |envelope| delivered.contains(&envelope.command))
+        indexes_where(&pending, |envelope| delivered.contains(&envelope.command))
     });
-    Some(question.drawing(diagram(moment, &delivered, &open, &now)))
+    Some(question.with_position(diagram(moment, &delivered, &pending, &released)))
 }
 
-/// Returns a diagram with the counters of a question. The receiver has `delivered` some messages, gets the `open` ones, and
-/// delivers `now`. Otherwise, a node delivers only what the counters of its own messages say.
+/// Counts the `envelopes` that `sender` broadcast.
+fn count_from<R: Order>(envelopes: &[&Envelope<R::Stamp>], sender: NodeId) -> u64 {
+    envelopes.iter().filter(|envelope| envelope.origin == sender).count() as u64
+}
+
+/// Explains which of the `pending` messages are `released` for delivery, and what each of the others waits for.
+fn explain<R: Order>(
+    moment: &Moment<'_, Broadcast<R, true>>,
+    delivered: &[&Envelope<R::Stamp>],
+    pending: &[&Envelope<R::Stamp>],
+    released: &[Command],
+) -> String {
+    let mut why = R::RULE.to_owned();
+    if !released.is_empty() {
+        let names = words::join_with_then(released.iter().map(|command| moment.text(*command)));
+        why += &format!(" {} delivers {names}.", moment.to);
+    }
+    let mut all_delivered = delivered.to_vec();
+    all_delivered.extend(pending.iter().copied().filter(|envelope| released.contains(&envelope.command)));
+    let delivered_from = |node: NodeId| count_from::<R>(&all_delivered, node);
+    for envelope in pending {
+        let is_awaited = |node: &NodeId| required_deliveries::<R>(envelope, *node) > delivered_from(*node);
+        if let Some(sender) = NodeId::all(NODES).find(is_awaited) {
+            let name = moment.text(envelope.command);
+            why += &format!(" {name} waits for message {} of {sender}.", delivered_from(sender) + 1);
+        }
+    }
+    why
+}
+
+/// Returns a space–time diagram that produces the counters in the question.
+///
+/// The receiver has `delivered` some messages, receives the `pending` ones, and then delivers the `released` ones.
+/// Apart from that, a node delivers only the messages that its own broadcasts depend on.
 fn diagram<R: Order>(
     moment: &Moment<'_, Broadcast<R, true>>,
     delivered: &[&Envelope<R::Stamp>],
-    open: &[&Envelope<R::Stamp>],
-    now: &[Command],
+    pending: &[&Envelope<R::Stamp>],
+    released: &[Command],
 ) -> Position {
-    let precedes = |earlier: &Envelope<_>, later: &Envelope<_>| earlier.number <= needs::<R>(later, earlier.origin);
-    let is_shown = |own: &&Envelope<_>| delivered.iter().chain(open).any(|known| known == own || precedes(own, known));
-    let disks = NodeId::all(NODES).zip(&nodes::<Broadcast<R, true>>(moment.world).members);
-    let sent = disks.flat_map(|(node, member)| member.disk.envelopes.iter().filter(move |own| own.origin == node));
+    let precedes =
+        |earlier: &Envelope<_>, later: &Envelope<_>| earlier.number <= required_deliveries::<R>(later, earlier.origin);
+    let is_shown = |envelope: &&Envelope<_>| {
+        delivered.iter().chain(pending).any(|known| known == envelope || precedes(envelope, known))
+    };
+    let members = NodeId::all(NODES).zip(&nodes::<Broadcast<R, true>>(moment.world).members);
+    let sent =
+        members.flat_map(|(node, member)| member.disk.envelopes.iter().filter(move |envelope| envelope.origin == node));
     let mut shown: Vec<&Envelope<_>> = sent.filter(is_shown).collect();
-    // This order keeps the causal one.
-    shown.sort_by_key(|envelope| NodeId::all(NODES).map(|node| needs::<R>(envelope, node)).sum::<u64>());
+    // Sorting by the number of dependencies respects the causal order.
+    shown.sort_by_key(|envelope| NodeId::all(NODES).map(|node| required_deliveries::<R>(envelope, node)).sum::<u64>());
     let name = |envelope: &Envelope<_>| moment.text(envelope.command);
-    let row = |node: NodeId| {
-        let (mut events, mut pending) = (Vec::new(), shown.clone());
-        for own in shown.iter().filter(|envelope| envelope.origin == node) {
-            events.extend(pending.extract_if(.., |other| precedes(other, own)).map(name).map(Event::Deliver));
-            events.push(Event::Send(name(own)));
+    let events_of = |node: NodeId| {
+        let mut events = Vec::new();
+        let mut undelivered = shown.clone();
+        for broadcast in shown.iter().filter(|envelope| envelope.origin == node) {
+            let dependencies = undelivered.extract_if(.., |other| precedes(other, broadcast));
+            events.extend(dependencies.map(name).map(Event::Deliver));
+            events.push(Event::Send(name(broadcast)));
         }
         if node == moment.to {
-            events.extend(pending.into_iter().filter(|other| delivered.contains(other)).map(name).map(Event::Deliver));
-            events.extend(open.iter().map(|envelope| Event::Receive(name(envelope))));
-            events.extend(now.iter().map(|command| Event::Deliver(moment.text(*command))));
+            let remaining_deliveries = undelivered.into_iter().filter(|other| delivered.contains(other));
+            events.extend(remaining_deliveries.map(name).map(Event::Deliver));
+            events.extend(pending.iter().map(|envelope| Event::Receive(name(envelope))));
+            events.extend(released.iter().map(|command| Event::Deliver(moment.text(*command))));
         }
         events
     };
-    drawn::diagram(NodeId::all(NODES).map(row))
+    drawn::diagram(NodeId::all(NODES).map(events_of))
 }

@@ -1,4 +1,7 @@
-//! The states that questions draw, as positions. Row `i` is the node `ni`, and a row that a question leaves out is unknown.
+//! Converts the state in a practice question to a *position*: a description of a cluster, such as its Raft logs, that
+//! the playground can draw and analyse.
+//!
+//! `rows` always has one item for each node, in order. `None` means that the question does not show that node's state.
 
 use consensus_engine::protocol::{LogEntry, NodeId};
 use consensus_position::internal::{
@@ -6,33 +9,39 @@ use consensus_position::internal::{
     Proposal, Server, Term,
 };
 
-/// Returns the rows with the names of their nodes.
-fn named<T>(rows: impl Iterator<Item = T>) -> impl Iterator<Item = (String, T)> {
+/// Pairs each row with the name of its node: `n0`, `n1` and so on.
+fn with_node_names<T>(rows: impl Iterator<Item = T>) -> impl Iterator<Item = (String, T)> {
     rows.zip(0..).map(|(row, node)| (NodeId(node).to_string(), row))
 }
 
-/// Returns the term of an epoch, or `None` if it is too high for a position.
+/// Converts the engine's epoch number to a Raft term, or returns `None` if it exceeds [`MAX_TERM`].
 pub fn term(epoch: u64) -> Option<Term> {
     Term::try_from(epoch).ok().filter(|term| *term <= MAX_TERM)
 }
 
-/// Returns the logs of a run, or `None` if a term is too high for a position.
+/// Converts simulated Raft logs, keeping only the term of each entry. Returns `None` if a term exceeds [`MAX_TERM`].
 pub fn logs<'a>(rows: impl Iterator<Item = Option<&'a [LogEntry]>>) -> Option<Logs> {
-    let terms = |row: Option<&[LogEntry]>| match row {
-        Some(log) => log.iter().map(|entry| term(entry.epoch)).collect::<Option<_>>().map(Some),
-        None => Some(None),
-    };
-    Some(terms_only(rows.map(terms).collect::<Option<Vec<_>>>()?.into_iter()))
+    let mut terms_by_node = Vec::new();
+    for row in rows {
+        let terms = match row {
+            Some(log) => Some(log.iter().map(|entry| term(entry.epoch)).collect::<Option<Vec<Term>>>()?),
+            None => None,
+        };
+        terms_by_node.push(terms);
+    }
+    Some(logs_from_terms(terms_by_node.into_iter()))
 }
 
-/// Returns logs with entries of these terms.
-pub fn terms_only(rows: impl Iterator<Item = Option<Vec<Term>>>) -> Logs {
+/// Builds Raft logs from the terms of their entries.
+pub fn logs_from_terms(rows: impl Iterator<Item = Option<Vec<Term>>>) -> Logs {
     let entries = |terms: Vec<Term>| terms.into_iter().map(Entry::of).map(Some).collect();
-    let nodes = named(rows).map(|(name, terms)| Server { name, log: terms.map(entries), ..Server::default() });
+    let nodes =
+        with_node_names(rows).map(|(name, terms)| Server { name, log: terms.map(entries), ..Server::default() });
     Logs { nodes: nodes.collect(), ..Logs::default() }
 }
 
-/// Returns an acceptor with a promise, unless that is unknown, and with the ballot and the value that it has accepted last.
+/// Builds the state of a Paxos acceptor from its promised ballot and its last accepted ballot and value.
+/// `promised` is `None` if the promise is unknown, and 0 if the acceptor has promised nothing.
 pub fn acceptor(promised: Option<u64>, accepted: Option<(u64, String)>) -> AcceptorState {
     let ballot = |number: u64| Ballot { round: number as u32, proposer: None };
     AcceptorState {
@@ -46,13 +55,15 @@ pub fn acceptor(promised: Option<u64>, accepted: Option<(u64, String)>) -> Accep
     }
 }
 
-/// Returns the position of these acceptors.
+/// Builds a Paxos position from the state of each acceptor.
 pub fn acceptors(rows: impl Iterator<Item = Option<AcceptorState>>) -> Position {
-    let nodes = named(rows).map(|(name, state)| Acceptor { name, state, down: false });
+    let nodes = with_node_names(rows).map(|(name, state)| Acceptor { name, state, down: false });
     Position::Paxos(Acceptors { nodes: nodes.collect() })
 }
 
-/// Returns the diagram with these events of each node.
+/// Builds a broadcast position, which is a space–time diagram, from the events of each node.
 pub fn diagram(rows: impl Iterator<Item = Vec<Event>>) -> Position {
-    Position::Broadcast(Diagram { nodes: named(rows).map(|(name, events)| Process { name, events }).collect() })
+    Position::Broadcast(Diagram {
+        nodes: with_node_names(rows).map(|(name, events)| Process { name, events }).collect(),
+    })
 }

@@ -1,7 +1,8 @@
-//! A question about FloodSet: which values a node knows after a round, when nodes crash while they send.
+//! Generates practice questions about FloodSet, a consensus protocol for synchronous rounds: which values does a node
+//! know after a round, if two other nodes crash while they broadcast?
 
-use super::question::{Cell, Question, Row, Table, choices, those};
-use super::{Kind, run, search};
+use super::question::{Cell, Question, Row, Table, indexes_where, labels};
+use super::{Kind, find_question, run};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{Datum, NodeId, Protocol};
@@ -15,71 +16,90 @@ pub const ROUND: Kind = Kind {
     topic: topics::ROUNDS.title,
     title: "FloodSet: which values are known?",
     about: "Nodes crash while they send.",
-    generate: |random| search(random, &[Case::Missed, Case::Relayed, Case::Hidden, Case::Relayed, Case::Lost], known),
+    generate: |random| {
+        find_question(random, &[Case::Missed, Case::Relayed, Case::Hidden, Case::Relayed, Case::Lost], try_random_run)
+    },
 };
 
+/// The input of each node.
 pub(super) const VALUES: [&str; 4] = ["red", "green", "blue", "white"];
 pub(super) const NODES: usize = VALUES.len();
-/// A round lasts 2Δ and a microsecond, and round 1 begins after one such period.
+/// The length of a round: twice the maximum message delay, ignoring one extra microsecond. Round `r` starts at
+/// `r * ROUND_MS`.
 pub(super) const ROUND_MS: u64 = 100;
+/// The time at which the nodes get their inputs, before round 1.
+pub(super) const INPUT_AT_MS: u64 = 10;
 
-/// What becomes of the value of the node that crashes first, as the asked node sees it.
+/// What happens to the input of the first node to crash. The *subject* is the node that the question asks about.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
-    /// Round 1 is over, and only another node has it.
+    /// After round 1, another node knows the value, but the subject does not.
     Missed,
-    /// Another node has passed it on in round 2.
+    /// Another node relays the value to the subject in round 2.
     Relayed,
-    /// Round 2 is over, and a second crash has let it reach only another node.
+    /// The relaying node crashes in round 2, so the value reaches another node but not the subject.
     Hidden,
-    /// Round 2 is over, and no node that is up has it.
+    /// After round 2, no live node knows the value.
     Lost,
 }
 
-/// A node that crashes in a round: after its first message, or before it.
+/// The crash of a node during its broadcast in `round`.
 #[derive(Clone, Copy)]
 pub(super) struct Crash {
     pub node: NodeId,
     pub round: u64,
-    pub sends: bool,
+    /// Whether the node sends the first message of the broadcast before it crashes.
+    pub sends_first_message: bool,
 }
 
 impl Crash {
-    /// Returns the node that its last message has reached.
-    pub fn reached(&self, session: &Session) -> Option<NodeId> {
+    /// Returns a crash that happens after the node's first message with a probability of 3/4.
+    pub fn random(random: &mut Random, node: NodeId, round: u64) -> Crash {
+        Crash { node, round, sends_first_message: random.below(4) > 0 }
+    }
+
+    /// Returns the node that received the interrupted broadcast, if any did.
+    pub fn last_recipient(&self, session: &Session) -> Option<NodeId> {
         let events = session.world().trace().events.iter();
         let mut arrivals = events.filter(|event| event.kind == EventKind::Arrive && event.peer == self.node);
         arrivals.find(|arrival| arrival.at / 1000 / ROUND_MS == self.round).map(|arrival| arrival.node)
     }
 
-    /// Returns its cell in a table of rounds.
+    /// Returns the cell that describes this crash in a table with one column for each round.
     pub fn cell(&self, session: &Session) -> Cell {
         Cell {
-            note: self.reached(session).map_or("reaches no node".to_owned(), |to| format!("reaches only {to}")),
+            note: self.last_recipient(session).map_or("reaches no node".to_owned(), |to| format!("reaches only {to}")),
             ..Cell::new(self.round as usize - 1, "crashes")
         }
     }
 }
 
-fn known(random: &mut Random, wanted: Case) -> Option<Question> {
+/// Returns the node `offset` steps after `node`, wrapping around.
+pub(super) fn node_after(node: NodeId, offset: u64) -> NodeId {
+    NodeId(((u64::from(node.0) + offset) % NODES as u64) as u8)
+}
+
+/// Simulates a run with two random crashes, and builds the question if the run matches the `wanted` case.
+fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
     let rounds = if wanted == Case::Missed { 1 } else { 2 };
-    let first = random.below(NODES as u64);
-    // A node sends to its successor first, so the successor's crash matters most.
-    let [first, second, asked] = [0, [1, 1, 2, 3][random.below(4) as usize], random.within(1, 3)]
-        .map(|later| NodeId(((first + later) % NODES as u64) as u8));
-    if second == asked {
+    let first = NodeId(random.below(NODES as u64) as u8);
+    // A node sends to its successor first, so favour the successor as the second node to crash.
+    let second = node_after(first, random.one_of(&[1, 1, 2, 3]));
+    let subject = node_after(first, random.within(1, 3));
+    if second == subject {
         return None;
     }
-    let crashes = [(first, 1), (second, random.within(1, rounds))];
-    let crashes = crashes.map(|(node, round)| Crash { node, round, sends: random.below(4) > 0 });
+    let second_round = random.within(1, rounds);
+    let crashes = [Crash::random(random, first, 1), Crash::random(random, second, second_round)];
+    // The correct protocol and its broken variant run with the same seed.
     let seeds = Random::stream(random.word(), 0);
-    let play = |variant: &str| play(&mut seeds.clone(), variant, &crashes, rounds);
-    let session = play("correct");
-    let reached = |crash: &Crash| crash.reached(&session);
-    let knows = |node: NodeId, origin: NodeId| values(&session, node).contains(&origin.index());
-    let elsewhere = NodeId::all(NODES).any(|node| node != first && node != second && knows(node, first));
-    let case = match (knows(asked, first), elsewhere) {
-        (true, _) if reached(&crashes[0]).is_some_and(|witness| witness != asked) => Case::Relayed,
+    let simulate_variant = |variant: &str| simulate(&mut seeds.clone(), variant, &crashes, rounds);
+    let session = simulate_variant("correct");
+
+    let knows = |node: NodeId, origin: NodeId| known_values(&session, node).contains(&origin.index());
+    let survivor_knows = NodeId::all(NODES).any(|node| node != first && node != second && knows(node, first));
+    let case = match (knows(subject, first), survivor_knows) {
+        (true, _) if crashes[0].last_recipient(&session).is_some_and(|recipient| recipient != subject) => Case::Relayed,
         (false, true) if rounds == 1 => Case::Missed,
         (false, true) => Case::Hidden,
         (false, false) if rounds == 2 => Case::Lost,
@@ -88,71 +108,81 @@ fn known(random: &mut Random, wanted: Case) -> Option<Question> {
     if case != wanted {
         return None;
     }
-    // What became of the input of a node that crashed in round 1. Every other input has reached all nodes that are up.
-    let fate = |crash: &Crash| {
-        let (node, value) = (crash.node, VALUES[crash.node.index()]);
-        let Some(witness) = reached(crash) else {
-            return format!("{node} crashed in round 1, and {value} reached no other node.");
-        };
-        let then = if witness == asked {
-            String::new()
-        } else if rounds == 1 {
-            ", which can pass it on in round 2".to_owned()
-        } else if knows(asked, node) {
-            format!(", which passed it on to {asked} in round 2")
-        } else if let Some(other) = reached(&crashes[1]) {
-            format!(", which crashed in round 2 and passed it on only to {other}. That is why f = 2 takes three rounds")
-        } else {
-            ", which crashed in round 2 and passed it on to no node".to_owned()
-        };
-        format!("In round 1, {value} reached only {witness}{then}.")
-    };
-    let fates = crashes.iter().filter(|crash| crash.round == 1).map(fate).collect::<Vec<_>>().join(" ");
+
+    // Only a crash in round 1 needs explaining. Every other input has reached all live nodes.
+    let early_crashes = crashes.iter().filter(|crash| crash.round == 1);
+    let explain = |crash: &Crash| explain_crash(&session, crash, &crashes[1], subject, rounds);
+    let explanations = early_crashes.map(explain).collect::<Vec<_>>().join(" ");
     let row = |node: NodeId| {
         let cells = crashes.iter().filter(|crash| crash.node == node).map(|crash| crash.cell(&session));
         Row::new(node, cells).fact("input", VALUES[node.index()])
     };
-    let known = english::and(values(&session, asked).iter().map(|value| VALUES[*value]));
+    let known = english::and(known_values(&session, subject).iter().map(|value| VALUES[*value]));
     let question = Question {
-        ask: format!("Which values does {asked} know after round {rounds}?"),
+        ask: format!("Which values does {subject} know after round {rounds}?"),
         given: "Four nodes run FloodSet in a synchronous network. In each round, a node sends all values that it knew \
                 at the start of the round to all others. Two nodes crash, and the table says which nodes their last \
                 message reaches."
             .to_owned(),
-        table: Table { counts: "round", columns: choices(1..=rounds), rows: NodeId::all(NODES).map(row).collect() },
-        choices: choices(VALUES),
+        table: Table { counts: "round", columns: labels(1..=rounds), rows: NodeId::all(NODES).map(row).collect() },
+        choices: labels(VALUES),
         several: true,
-        why: format!("A value travels one hop in each round. {fates} {asked} knows {known}."),
+        why: format!("A value travels one hop in each round. {explanations} {subject} knows {known}."),
         run: Some(session.recording()),
         ..Question::default()
     };
-    Some(question.answered_by(FloodSet::INFO.variants, &["own-only"], |variant| values(&play(variant), asked)))
+    Some(question.with_answers(FloodSet::INFO.variants, &["own-only"], |variant| {
+        known_values(&simulate_variant(variant), subject)
+    }))
 }
 
-/// Plays up to the end of a round.
-fn play(random: &mut Random, variant: &str, crashes: &[Crash; 2], rounds: u64) -> Session {
-    let inputs = (0..NODES).map(|node| (10, json!({"do": "propose", "node": node, "value": VALUES[node]}))).collect();
-    let mut session = session(random, "floodset", variant, inputs, crashes);
-    session.advance((rounds + 1) * ROUND_MS * 1000 - 1000);
+/// Explains how far the input of a node that crashed in round 1 has spread after `rounds` rounds.
+fn explain_crash(session: &Session, crash: &Crash, second_crash: &Crash, subject: NodeId, rounds: u64) -> String {
+    let node = crash.node;
+    let value = VALUES[node.index()];
+    let Some(recipient) = crash.last_recipient(session) else {
+        return format!("{node} crashed in round 1, and {value} reached no other node.");
+    };
+    let sequel = if recipient == subject {
+        String::new()
+    } else if rounds == 1 {
+        ", which can pass it on in round 2".to_owned()
+    } else if known_values(session, subject).contains(&node.index()) {
+        format!(", which passed it on to {subject} in round 2")
+    } else if let Some(other) = second_crash.last_recipient(session) {
+        format!(", which crashed in round 2 and passed it on only to {other}. That is why f = 2 takes three rounds")
+    } else {
+        ", which crashed in round 2 and passed it on to no node".to_owned()
+    };
+    format!("In round 1, {value} reached only {recipient}{sequel}.")
+}
+
+/// Simulates FloodSet until 1 ms before the end of round `rounds`.
+fn simulate(random: &mut Random, variant: &str, crashes: &[Crash; 2], rounds: u64) -> Session {
+    let input = |node: usize| (INPUT_AT_MS, json!({"do": "propose", "node": node, "value": VALUES[node]}));
+    let mut session = session_with_crashes(random, "floodset", variant, (0..NODES).map(input).collect(), crashes);
+    let end_ms = (rounds + 1) * ROUND_MS - 1;
+    session.advance(end_ms * 1000);
     session
 }
 
-/// Returns a run with these crashes, and with `steps` at their times in ms. A node writes to its disk after its first
-/// message, and a crash can fall into that write.
-pub(super) fn session(
+/// Creates a session whose script has `crashes` and `steps`. Each step comes with its time in milliseconds.
+pub(super) fn session_with_crashes(
     random: &mut Random,
     protocol: &str,
     variant: &str,
     mut steps: Vec<(u64, Value)>,
     crashes: &[Crash; 2],
 ) -> Session {
-    steps.extend(
-        crashes.map(|crash| {
-            (crash.round * ROUND_MS + u64::from(crash.sends), json!({"do": "crash", "node": crash.node.0}))
-        }),
-    );
+    for crash in crashes {
+        // After its first message, a node writes to disk for 2 ms. A crash 1 ms into the round interrupts that write.
+        let at_ms = crash.round * ROUND_MS + u64::from(crash.sends_first_message);
+        steps.push((at_ms, json!({"do": "crash", "node": crash.node.0})));
+    }
     steps.sort_by_key(|(at_ms, _)| *at_ms);
-    steps.iter_mut().for_each(|(at_ms, step)| step["at_ms"] = json!(at_ms));
+    for (at_ms, step) in &mut steps {
+        step["at_ms"] = json!(at_ms);
+    }
     let fields = json!({
         "variant": variant,
         "settings": {"f": 2},
@@ -163,10 +193,10 @@ pub(super) fn session(
     run::session(random, protocol, NODES as u8, fields)
 }
 
-/// Returns the set W of a node, as numbers of [`VALUES`].
-fn values(session: &Session, node: NodeId) -> Vec<usize> {
+/// Returns the values that `node` knows (FloodSet's set W), as indexes into [`VALUES`].
+fn known_values(session: &Session, node: NodeId) -> Vec<usize> {
     let world = session.world();
     let data = world.cluster().data(node);
     let Some((_, Datum::Values(known))) = data.iter().find(|(name, _)| *name == "W") else { return Vec::new() };
-    those(&VALUES, |text| known.iter().any(|value| world.values().show(*value) == *text))
+    indexes_where(&VALUES, |text| known.iter().any(|value| world.values().show(*value) == *text))
 }

@@ -1,9 +1,12 @@
-//! A question about the FloodSet log: which commands an epoch delivers, when some come late and nodes crash.
+//! Generates practice questions about the replicated log that is built on FloodSet, a protocol for synchronous rounds.
+//!
+//! Each epoch of f + 1 rounds agrees on a set of commands. The question is which commands the first epoch delivers,
+//! when two nodes crash and a command may arrive late.
 
-use super::floodset::{Crash, NODES, ROUND_MS, VALUES, session};
-use super::moment::{log, nodes};
-use super::question::{Question, Row, Table, choices, those};
-use super::{Kind, search};
+use super::floodset::{Crash, INPUT_AT_MS, NODES, ROUND_MS, VALUES, node_after, session_with_crashes};
+use super::moment::{log_entries, nodes};
+use super::question::{Question, Row, Table, indexes_where, labels};
+use super::{Kind, find_question};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, Protocol};
@@ -17,51 +20,56 @@ pub const EPOCH: Kind = Kind {
     topic: topics::ROUNDS.title,
     title: "FloodSet log: what does the epoch deliver?",
     about: "Commands come late, and nodes crash while they send.",
-    generate: |random| search(random, &[Case::Relayed, Case::LastRound, Case::Lost, Case::Lost], epoch),
+    generate: |random| find_question(random, &[Case::Relayed, Case::LastRound, Case::Lost, Case::Lost], try_random_run),
 };
 
-const ROUNDS: u64 = 3;
-const BROKEN: &str = "one-round-less";
+const ROUNDS_PER_EPOCH: u64 = 3;
+/// The deliberately broken variant that ends an epoch one round early.
+const BROKEN_VARIANT: &str = "one-round-less";
 
-/// What becomes of the command of the node that crashes first.
+/// What happens to the command of the first node to crash. The *subject* is the node that the question asks about.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
-    /// The asked node has it before the last round.
+    /// The command reaches the subject before the last round.
     Relayed,
-    /// A second crash keeps it from the asked node until the last round.
+    /// Because of the second crash, the command reaches the subject only in the last round.
     LastRound,
-    /// It reaches no node that stays up.
+    /// The command reaches no surviving node.
     Lost,
 }
 
-fn epoch(random: &mut Random, wanted: Case) -> Option<Question> {
-    let first = random.below(NODES as u64);
-    // A node sends to its successor first, so the successor's crash matters most.
-    let [first, second, asked] = [0, [1, 1, 1, 2][random.below(4) as usize], random.within(2, 3)]
-        .map(|later| NodeId(((first + later) % NODES as u64) as u8));
-    if second == asked {
+/// Simulates a run with two random crashes, and builds the question if the run matches the `wanted` case.
+fn try_random_run(random: &mut Random, wanted: Case) -> Option<Question> {
+    let first = NodeId(random.below(NODES as u64) as u8);
+    // A node sends to its successor first, so favour the successor as the second node to crash.
+    let second = node_after(first, random.one_of(&[1, 1, 1, 2]));
+    let subject = node_after(first, random.within(2, 3));
+    if second == subject {
         return None;
     }
-    let crashes = [(first, 1), (second, random.within(1, 2))];
-    let crashes = crashes.map(|(node, round)| Crash { node, round, sends: random.below(4) > 0 });
-    // Only a node that stays up gets its command late.
-    let late = Some(NodeId(random.below(NODES as u64) as u8)).filter(|node| ![first, second].contains(node));
+    let second_round = random.within(1, 2);
+    let crashes = [Crash::random(random, first, 1), Crash::random(random, second, second_round)];
+    // A random node gets its command in the middle of round 1, unless it is one of those that crash.
+    let candidate = NodeId(random.below(NODES as u64) as u8);
+    let late_node = if candidate == first || candidate == second { None } else { Some(candidate) };
+    // The correct protocol and its broken variant run with the same seed.
     let seeds = Random::stream(random.word(), 0);
-    let play = |variant: &str| {
+    let simulate = |variant: &str| {
         let request = |node: NodeId| {
-            let at_ms = if late == Some(node) { ROUND_MS * 3 / 2 } else { 10 };
+            let at_ms = if late_node == Some(node) { ROUND_MS * 3 / 2 } else { INPUT_AT_MS };
             (at_ms, json!({"do": "propose", "node": node.0, "value": VALUES[node.index()], "retry": false}))
         };
         let requests = NodeId::all(NODES).map(request).collect();
-        let mut session = session(&mut seeds.clone(), FloodSetLog::INFO.id, variant, requests, &crashes);
-        session.advance((ROUNDS + 1) * ROUND_MS * 1000 + 1000);
+        let mut session = session_with_crashes(&mut seeds.clone(), FloodSetLog::INFO.id, variant, requests, &crashes);
+        let after_epoch_ms = (ROUNDS_PER_EPOCH + 1) * ROUND_MS + 1;
+        session.advance(after_epoch_ms * 1000);
         session
     };
-    let run = play("correct");
-    let answer = delivered(&run, asked);
+    let run = simulate("correct");
+    let answer = delivered(&run, subject);
     let case = if !answer.contains(&first.index()) {
         Case::Lost
-    } else if delivered(&play(BROKEN), asked) == answer {
+    } else if delivered(&simulate(BROKEN_VARIANT), subject) == answer {
         Case::Relayed
     } else {
         Case::LastRound
@@ -70,52 +78,67 @@ fn epoch(random: &mut Random, wanted: Case) -> Option<Question> {
         return None;
     }
 
-    // What became of the command of a node that crashed in round 1.
-    let fate = |crash: &Crash| {
-        let (node, value) = (crash.node, VALUES[crash.node.index()]);
-        let Some(witness) = crash.reached(&run) else {
-            return format!(" {node} crashed before {value} reached another node.");
-        };
-        let then = match crashes[1].reached(&run) {
-            _ if witness != second => "passed it on to all in round 2".to_owned(),
-            Some(third) => format!("passed it on only to {third}. In round 3, {third} sent it to all"),
-            None => "crashed before it passed it on".to_owned(),
-        };
-        format!(" In round 1, {value} reached only {witness}, which {then}.")
-    };
     let mut why =
         "An epoch delivers the commands that a node had before round 1 and that reach a node that stays up.".to_owned();
-    why.extend(crashes.iter().filter(|crash| crash.round == 1).map(fate));
-    if let Some(node) = late {
+    for crash in crashes.iter().filter(|crash| crash.round == 1) {
+        why += &explain_crash(&run, crash, &crashes[1]);
+    }
+    if let Some(node) = late_node {
         why += &format!(" {node} got {} too late, and keeps it for epoch 2.", VALUES[node.index()]);
     }
     why += &format!(" All nodes that are up deliver {}.", english::and(answer.iter().map(|value| VALUES[*value])));
     let row = |node: NodeId| {
         let cells = crashes.iter().filter(|crash| crash.node == node).map(|crash| crash.cell(&run));
-        let when = if late == Some(node) { "during round 1" } else { "before round 1" };
+        let when = if late_node == Some(node) { "during round 1" } else { "before round 1" };
         Row::new(node, cells).fact("command", VALUES[node.index()]).fact("arrives", when)
     };
     let question = Question {
-        ask: format!("Which commands does {asked} deliver at the end of epoch 1?"),
+        ask: format!("Which commands does {subject} deliver at the end of epoch 1?"),
         given:
             "Four nodes run the FloodSet log with f = 2 in a synchronous network, so an epoch has three rounds. Each \
                 node gets one command, and no client tries again. Two nodes crash, and the table says which nodes \
                 their last message reaches."
                 .to_owned(),
-        table: Table { counts: "round", columns: choices(1..=ROUNDS), rows: NodeId::all(NODES).map(row).collect() },
-        choices: choices(VALUES),
+        table: Table {
+            counts: "round",
+            columns: labels(1..=ROUNDS_PER_EPOCH),
+            rows: NodeId::all(NODES).map(row).collect(),
+        },
+        choices: labels(VALUES),
         several: true,
         why,
         run: Some(run.recording()),
         ..Question::default()
     };
-    Some(question.answered_by(FloodSetLog::INFO.variants, &[BROKEN], |variant| delivered(&play(variant), asked)))
+    Some(
+        question.with_answers(FloodSetLog::INFO.variants, &[BROKEN_VARIANT], |variant| {
+            delivered(&simulate(variant), subject)
+        }),
+    )
 }
 
-/// Returns the commands that a node has delivered in epoch 1, as numbers of [`VALUES`].
+/// Explains how far the command of a node that crashed in round 1 has spread. The text starts with a space.
+fn explain_crash(session: &Session, crash: &Crash, second_crash: &Crash) -> String {
+    let node = crash.node;
+    let value = VALUES[node.index()];
+    let Some(recipient) = crash.last_recipient(session) else {
+        return format!(" {node} crashed before {value} reached another node.");
+    };
+    let sequel = if recipient != second_crash.node {
+        "passed it on to all in round 2".to_owned()
+    } else if let Some(third) = second_crash.last_recipient(session) {
+        format!("passed it on only to {third}. In round 3, {third} sent it to all")
+    } else {
+        "crashed before it passed it on".to_owned()
+    };
+    format!(" In round 1, {value} reached only {recipient}, which {sequel}.")
+}
+
+/// Returns the commands that `node` has delivered in epoch 1, as indexes into [`VALUES`].
 fn delivered(session: &Session, node: NodeId) -> Vec<usize> {
     let world = session.world();
-    let entries = nodes::<FloodSetLog>(world).members[node.index()].state.as_ref().map(log).unwrap_or_default();
+    let state = nodes::<FloodSetLog>(world).members[node.index()].state.as_ref();
+    let entries = state.map(log_entries).unwrap_or_default();
     let first_epoch = || entries.iter().filter(|entry| entry.epoch == 1);
-    those(&VALUES, |text| first_epoch().any(|entry| world.values().show(entry.command.value) == *text))
+    indexes_where(&VALUES, |text| first_epoch().any(|entry| world.values().show(entry.command.value) == *text))
 }

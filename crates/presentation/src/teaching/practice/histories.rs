@@ -1,15 +1,15 @@
-//! Questions about a whole run: which orders its deliveries keep, and whether its clients' history is linearizable.
+//! Generates practice questions about a whole run: whether its deliveries satisfy FIFO, causal and total order, and
+//! whether the history of its clients is linearizable.
 
-use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, those};
-use super::{Kind, drawn, run, search, words};
+use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
+use super::{Kind, drawn, find_question, run, words};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::properties::linearizable::{self, Witness};
 use consensus_engine::properties::{Action, Name, Reply, Status};
 use consensus_engine::protocol::{Command, NodeId};
 use consensus_engine::report;
-use consensus_engine::session::Session;
-use consensus_engine::simulation::{ClientOperation, Random, letters};
+use consensus_engine::simulation::{ClientOperation, Random, World, letters};
 use consensus_position::internal::Event;
 use serde_json::json;
 
@@ -19,7 +19,7 @@ pub const ORDERS: Kind = Kind {
     title: "FIFO, causal, total?",
     about: "Say which orders a run keeps.",
     generate: |random| {
-        // Each protocol can give the orders beside it.
+        // Each case is a protocol, and whether its run should satisfy FIFO, causal and total order.
         let cases = [
             ("reliable", [false, false, false]),
             ("fifo", [true, false, false]),
@@ -27,7 +27,7 @@ pub const ORDERS: Kind = Kind {
             ("sequencer", [false, false, true]),
             ("sequencer", [true, true, true]),
         ];
-        search(random, &cases, orders)
+        find_question(random, &cases, order_question)
     },
 };
 
@@ -36,56 +36,82 @@ pub const LINEARIZABLE: Kind = Kind {
     topic: topics::CLIENTS.title,
     title: "Is it linearizable?",
     about: "Five clients read and write one register.",
-    generate: |random| search(random, &[true, false], history),
+    generate: |random| find_question(random, &[true, false], linearizability_question),
 };
 
 const PROPERTIES: [Name; 3] = [Name::FifoOrder, Name::CausalOrder, Name::TotalOrder];
+const NODES: usize = 3;
+const BROADCASTS: u32 = 3;
+/// The maximum time between two requests.
+const MAX_GAP_MS: u64 = 40;
+/// How long a run is simulated. Left alone, it would stop only after a long idle period.
+const RUN_US: u64 = 1_000_000;
 
-/// Plays to the end of a short run, without the long silence after which it would end by itself.
-fn finish(session: &mut Session) {
-    session.advance(1_000_000);
+/// A node sends or delivers a message. The derived order is chronological.
+#[derive(PartialEq, Eq, PartialOrd, Ord)]
+struct NodeStep {
+    /// The number of the simulation event in which the step happens.
+    event: u32,
+    is_delivery: bool,
+    /// The message's index among the node's deliveries, which orders several deliveries within one event.
+    delivery_index: Option<usize>,
+    command: Command,
 }
 
-fn orders(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) -> Option<Posed> {
-    let script = run::requests(random, (0..3).map(letters), 40);
-    // With instant writes, a node has delivered all that it may before it broadcasts.
+/// Returns what `node` has sent and delivered, in order.
+fn steps_of(world: &World, node: NodeId) -> Vec<NodeStep> {
+    let deliveries = &world.application(node).delivered;
+    let step = |event: u32, is_delivery: bool, command: Command| {
+        let delivery_index = deliveries.iter().position(|delivery| delivery.command == command);
+        NodeStep { event, is_delivery, delivery_index, command }
+    };
+    let mut steps = Vec::new();
+    for broadcast in world.clients().history().iter() {
+        let (_, event) = broadcast.invoked;
+        if world.trace().events[event as usize].node == node {
+            steps.push(step(event, false, broadcast.command));
+        }
+    }
+    steps.extend(deliveries.iter().map(|delivery| step(delivery.event, true, delivery.command)));
+    sorted_unique(steps)
+}
+
+/// Simulates a random run of `protocol`, and builds the question if exactly the `wanted` [`PROPERTIES`] hold in it.
+fn order_question(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) -> Option<Posed> {
+    let script = run::requests(random, (0..BROADCASTS).map(letters), MAX_GAP_MS);
+    // Disk writes take no time, so that a node has no delivery in progress when it broadcasts.
     let fields = json!({"network": run::network(100), "disk": {"min_us": 0, "max_us": 0}, "script": script});
-    let mut session = run::session(random, protocol, 3, fields);
-    finish(&mut session);
+    let mut session = run::session(random, protocol, NODES as u8, fields);
+    session.advance(RUN_US);
     let properties = session.properties();
-    let violations =
-        PROPERTIES.map(|name| match &properties.iter().find(|property| property.name == name.text())?.status {
+    let violations = PROPERTIES.map(|name| {
+        let property = properties.iter().find(|property| property.name == name.text())?;
+        match &property.status {
             Status::Violated { why, .. } | Status::NotPromised { counterexample: Some((_, why)) } => Some(why),
             _ => None,
-        });
+        }
+    });
     if violations.map(|violation| violation.is_none()) != wanted {
         return None;
     }
+
     let world = session.world();
     let broadcasts: Vec<&ClientOperation> = world.clients().history().iter().collect();
-    let steps = |node: NodeId| {
-        let own = broadcasts.iter().filter(|broadcast| world.trace().events[broadcast.invoked.1 as usize].node == node);
-        let deliveries =
-            world.application(node).delivered.iter().map(|delivery| (delivery.event, true, delivery.command));
-        distinct(own.map(|broadcast| (broadcast.invoked.1, false, broadcast.command)).chain(deliveries.clone()).map(
-            |(event, delivers, command)| {
-                (event, delivers, deliveries.clone().position(|(.., other)| other == command), command)
-            },
-        ))
+    let to_event = |step: NodeStep| {
+        let message = world.values().show(step.command.value);
+        if step.is_delivery { Event::Deliver(message) } else { Event::Send(message) }
     };
-    let event = |(_, delivers, _, command): (_, bool, _, Command)| {
-        let message = world.values().show(command.value);
-        if delivers { Event::Deliver(message) } else { Event::Send(message) }
+    let events_of = |node: NodeId| steps_of(world, node).into_iter().map(to_event).collect::<Vec<_>>();
+    let position = drawn::diagram(NodeId::all(NODES).map(events_of));
+    let cell = |(column, step): (usize, NodeStep)| {
+        let plain = Cell::new(column, world.values().show(step.command.value));
+        if !step.is_delivery {
+            return Cell { note: "send".to_owned(), ..plain };
+        }
+        let message_index = broadcasts.iter().position(|broadcast| broadcast.command == step.command);
+        Cell { note: "deliver".to_owned(), colour: message_index.map(|index| index as u64), ..plain }
     };
-    let position = drawn::diagram(NodeId::all(3).map(|node| steps(node).into_iter().map(event).collect()));
-    let row = |node: NodeId| {
-        let cells = steps(node).into_iter().enumerate().map(|(column, (_, delivers, _, command))| Cell {
-            note: if delivers { "deliver" } else { "send" }.to_owned(),
-            colour: broadcasts.iter().position(|sent| delivers && sent.command == command).map(|place| place as u64),
-            ..Cell::new(column, world.values().show(command.value))
-        });
-        Row::new(node, cells)
-    };
+    let row = |node: NodeId| Row::new(node, steps_of(world, node).into_iter().enumerate().map(cell));
     let verdict = |(name, violation): (&Name, Option<&String>)| match (name, violation) {
         (_, Some(why)) => format!("{} is violated: {why}.", name.text()),
         (Name::FifoOrder, None) => "FIFO order holds: each sender’s messages are delivered as it sent them.".to_owned(),
@@ -97,81 +123,102 @@ fn orders(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) -> Option<
         given: "Three messages are broadcast. Each row shows what one node sends and delivers, in its own order. The \
                 columns do not line up in time."
             .to_owned(),
-        table: Table::in_time(NodeId::all(3).map(row).collect()),
-        choices: choices(PROPERTIES.map(Name::text)),
+        table: Table::timeline(NodeId::all(NODES).map(row).collect()),
+        choices: labels(PROPERTIES.map(Name::text)),
         several: true,
-        answer: those(&violations, Option::is_none),
+        answer: indexes_where(&violations, Option::is_none),
         why: PROPERTIES.iter().zip(violations).map(verdict).collect::<Vec<_>>().join(" "),
         run: Some(session.recording()),
         ..Question::default()
     };
-    Some(question.drawing(position))
+    Some(question.with_position(position))
 }
 
-/// Asks about a register on top of reliable broadcast. Each node answers from its own copy, which is sometimes too old.
-fn history(random: &mut Random, wanted: bool) -> Option<Question> {
+/// The simulation events at which a client operation starts and ends.
+struct Span {
+    start: u32,
+    end: u32,
+}
+
+impl Span {
+    /// Returns the span of `operation`, or `None` if it got no reply.
+    fn of(operation: &ClientOperation) -> Option<Span> {
+        let (_, start) = operation.invoked;
+        let (_, end, _) = operation.answered?;
+        Some(Span { start, end })
+    }
+}
+
+/// Simulates a register on top of reliable broadcast, where each node answers from its own, possibly stale, copy.
+/// Builds the question if the history is easy to read and has the wanted verdict.
+fn linearizability_question(random: &mut Random, want_linearizable: bool) -> Option<Question> {
     let mut operations = ["write 1", "write 2", "read", "read", "read"];
+    // Put up to two reads between the writes.
     operations[1..4].rotate_right(random.below(3) as usize);
-    let script = run::requests(random, operations.map(str::to_owned), 40);
+    let script = run::requests(random, operations.map(str::to_owned), MAX_GAP_MS);
     let fields = json!({
         "network": run::network(40),
         "disk": {"min_us": 1000, "max_us": 40_000},
         "clients": {"state_machine": "register"},
         "script": script,
     });
-    let mut session = run::session(random, "reliable", 3, fields);
-    finish(&mut session);
+    let mut session = run::session(random, "reliable", NODES as u8, fields);
+    session.advance(RUN_US);
     let world = session.world();
-    let verdict = linearizable::check(&linearizable::parse(&report::history(world)).ok()?);
+    let history = linearizable::parse(&report::history(world)).ok()?;
+    let verdict = linearizable::check(&history);
+    let is_linearizable = verdict.linearizable?;
     let operations: Vec<&ClientOperation> = world.clients().history().iter().collect();
-    let spans: Vec<(u32, u32)> =
-        operations.iter().map(|operation| Some((operation.invoked.1, operation.answered?.1))).collect::<Option<_>>()?;
-    let instants = distinct(spans.iter().flat_map(|(from, to)| [*from, *to]));
-    let overlaps = spans.windows(2).filter(|pair| pair[1].0 < pair[0].1).count();
-    if verdict.linearizable? != wanted || instants.len() < 2 * spans.len() || !(2..=3).contains(&overlaps) {
+    let spans: Vec<Span> = operations.iter().copied().map(Span::of).collect::<Option<_>>()?;
+    let instants = sorted_unique(spans.iter().flat_map(|span| [span.start, span.end]));
+    let has_simultaneous_endpoints = instants.len() < 2 * spans.len();
+    let overlaps = spans.windows(2).filter(|pair| pair[1].start < pair[0].end).count();
+    if is_linearizable != want_linearizable || has_simultaneous_endpoints || !(2..=3).contains(&overlaps) {
         return None;
     }
-    let cell = |number: usize| {
-        let ClientOperation { command, answered, .. } = *operations[number];
-        let (note, value) = match (world.values().operation(command.value, world.clients().machine()).action, answered)
-        {
+
+    let cell = |index: usize| {
+        let ClientOperation { command, answered, .. } = *operations[index];
+        let action = world.values().operation(command.value, world.clients().machine()).action;
+        let (note, value) = match (action, answered) {
             (Action::Write(value), _) => ("write", Some(value)),
             (_, Some((.., Reply::Read(value)))) => ("read", value),
             _ => ("read", None),
         };
         let column = |event: u32| instants.partition_point(|other| *other < event);
-        let (from, to) = (column(spans[number].0), column(spans[number].1));
+        let from = column(spans[index].start);
+        let to = column(spans[index].end);
         let text = value.map_or("empty".to_owned(), |value| world.values().show(value));
         Cell { span: to - from + 1, note: note.to_owned(), colour: text.parse().ok(), ..Cell::new(from, text) }
     };
-    let client = |number: usize| letters(number as u32).to_uppercase();
-    let named = |number: &u32| {
-        let Cell { note, text, .. } = cell(*number as usize);
-        format!("{} ({note} {text})", client(*number as usize))
+    let client_name = |index: usize| letters(index as u32).to_uppercase();
+    let describe_operation = |index: &u32| {
+        let Cell { note, text, .. } = cell(*index as usize);
+        format!("{} ({note} {text})", client_name(*index as usize))
     };
     let why = match &verdict.witness {
         Witness::Linearization(order) => format!(
             "In this order, every read returns the latest write, and no operation comes before one that had already \
              ended when it began: {}.",
-            words::then(order.iter().map(named))
+            words::join_with_then(order.iter().map(describe_operation))
         ),
         Witness::Conflict(conflict) => format!(
             "An operation that ends before another begins has to come first. No such order lets every read return the \
              latest write. Look at {}.",
-            english::and(conflict.operations.iter().map(named))
+            english::and(conflict.operations.iter().map(describe_operation))
         ),
         Witness::Unsettled { .. } => return None,
     };
-    let row = |number: usize| Row::new(format!("Client {}", client(number)), [cell(number)]);
+    let row = |index: usize| Row::new(format!("Client {}", client_name(index)), [cell(index)]);
     Some(Question {
         ask: "Is this history linearizable?".to_owned(),
         given:
             "Five clients use one register, which is empty at first. Each bar lasts from a request to its response, \
                 and shows the value that was written or read."
                 .to_owned(),
-        table: Table::in_time((0..operations.len()).map(row).collect()),
-        choices: choices(["It is linearizable", "It is not"]),
-        answer: vec![usize::from(!verdict.linearizable?)],
+        table: Table::timeline((0..operations.len()).map(row).collect()),
+        choices: labels(["It is linearizable", "It is not"]),
+        answer: vec![usize::from(!is_linearizable)],
         why,
         about_clients: true,
         run: Some(session.recording()),

@@ -1,9 +1,10 @@
-//! Questions about Lamport's total order: which of two messages a node delivers when it hears another timestamp.
+//! Generates practice questions about total-order broadcast with Lamport timestamps: a node has two messages in its
+//! queue, and the learner says which of them it delivers when another timestamp arrives.
 
-use super::moment::Moment;
-use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, those};
+use super::moment::{Moment, Reaction};
+use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
 use super::run::{self, Run};
-use super::{Kind, search, words};
+use super::{Kind, find_question, words};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
@@ -16,14 +17,19 @@ pub const DELIVER: Kind = Kind {
     topic: topics::ORDER.title,
     title: "Lamport’s total order: deliver now?",
     about: "A timestamp arrives, and the queue has two messages.",
-    generate: ask,
+    generate,
 };
 
 const NODES: usize = 3;
-const BROKEN: &str = "no-tie-break";
+const BROADCASTS_PER_RUN: u32 = 8;
+/// The maximum time between two broadcasts.
+const MAX_GAP_MS: u64 = 120;
+/// The deliberately broken variant whose answer is shown as a typical mistake.
+const BROKEN_VARIANT: &str = "no-tie-break";
 const RULE: &str = "The queue is sorted by timestamp, then by sender. A message is delivered once every other node has \
                     been heard with a timestamp at least as high.";
 
+/// The situation to ask about: which of the two queued messages are delivered.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
     Neither,
@@ -36,108 +42,130 @@ enum Case {
     NewWinsTie,
 }
 
-/// A broadcast message. The order of the fields is that of the queue.
+/// A message that awaits delivery. The derived order is the delivery order: by timestamp, then by sender.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-struct Stamped {
+struct QueuedMessage {
     time: u64,
     origin: NodeId,
     command: Command,
 }
 
-fn ask(random: &mut Random) -> Option<Posed> {
-    search(random, &[Case::Neither, Case::First, Case::Both, Case::Tie, Case::NewWinsTie], |random, case| {
-        let script = run::requests(random, (0..8).map(letters), 120);
+fn generate(random: &mut Random) -> Option<Posed> {
+    find_question(random, &[Case::Neither, Case::First, Case::Both, Case::Tie, Case::NewWinsTie], |random, case| {
+        let script = run::requests(random, (0..BROADCASTS_PER_RUN).map(letters), MAX_GAP_MS);
         let fields = json!({"network": run::network(60), "script": script});
         let session = run::session(random, Lamport::INFO.id, NODES as u8, fields);
-        Run::new(session, &["Data", "Ack"], |moment: &Moment<'_, _>| deliver(moment, case)).play_script()
+        Run::new(session, &["Data", "Ack"], |moment: &Moment<'_, _>| question_at(moment, case)).play_script()
     })
 }
 
-fn number_and_time(message: &Message) -> Option<(u64, u64)> {
+/// Returns a message's sequence number on its link, and its Lamport timestamp.
+fn sequence_and_timestamp(message: &Message) -> Option<(u64, u64)> {
     match *message {
         Message::Data { number, time, .. } | Message::Ack { number, time, .. } => Some((number, time)),
         _ => None,
     }
 }
 
-/// Returns whether exactly the earlier messages of the sender have arrived. The receiver then takes this one and no other.
-fn is_in_turn(moment: &Moment<'_, Lamport>, number: u64) -> bool {
+/// Returns whether all earlier messages on the link have arrived, and no later one. The receiver then processes the
+/// arriving message at once, and no buffered message with it.
+fn is_next_on_link(moment: &Moment<'_, Lamport>, sequence: u64) -> bool {
     let on_link = moment.earlier.iter().filter(|arrival| (arrival.from, arrival.to) == (moment.from, moment.to));
-    distinct(on_link.filter_map(|arrival| Some(number_and_time(&arrival.message)?.0))).into_iter().eq(1..number)
+    let headers = on_link.filter_map(|arrival| sequence_and_timestamp(&arrival.message));
+    let arrived = sorted_unique(headers.map(|(sequence, _)| sequence));
+    arrived.into_iter().eq(1..sequence)
 }
 
-fn deliver(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
-    let ((number, time), from, to) = (number_and_time(moment.message)?, moment.from, moment.to);
+/// Builds the question if the queue has two messages, counting an arriving one, and the `wanted` case applies.
+fn question_at(moment: &Moment<'_, Lamport>, wanted: Case) -> Option<Question> {
+    let Moment { from, to, .. } = *moment;
+    let (sequence, time) = sequence_and_timestamp(moment.message)?;
     let state = moment.state(to);
-    let new = match *moment.message {
-        Message::Data { command, .. } => Some(Stamped { time, origin: from, command }),
+    let arriving = match *moment.message {
+        Message::Data { command, .. } => Some(QueuedMessage { time, origin: from, command }),
         _ => None,
     };
-    let waiting = state.queue().iter().map(|own| Stamped { time: own.time, origin: own.origin, command: own.command });
-    let [first, second] = <[Stamped; 2]>::try_from(distinct(waiting.chain(new))).ok()?;
+    let waiting = state.queue().iter().map(|queued| QueuedMessage {
+        time: queued.time,
+        origin: queued.origin,
+        command: queued.command,
+    });
+    let [first, second] = <[QueuedMessage; 2]>::try_from(sorted_unique(waiting.chain(arriving))).ok()?;
     let others = || NodeId::all(NODES).filter(|node| *node != to);
-    // The first moments of all runs look alike.
-    if !is_in_turn(moment, number) || others().any(|node| state.heard(node) == 0) {
+    // Skip the start of a run, which would give nearly the same question for every seed.
+    let is_start_of_run = others().any(|node| state.heard(node) == 0);
+    if is_start_of_run || !is_next_on_link(moment, sequence) {
         return None;
     }
-    let after = moment.react("correct");
-    let case = match after.delivered.len() {
+    let reaction = moment.react("correct");
+    let case = match reaction.delivered.len() {
         0 => Case::Neither,
         1 => Case::First,
         _ if first.time < second.time => Case::Both,
-        _ if new == Some(first) => Case::NewWinsTie,
+        _ if arriving == Some(first) => Case::NewWinsTie,
         _ => Case::Tie,
     };
     if case != wanted {
         return None;
     }
 
-    let name = |message: Stamped| moment.text(message.command);
-    let in_order = |commands: &[Command]| words::then(commands.iter().map(|command| moment.text(*command)));
-    let heard = english::and(others().map(|node| format!("{node} up to {}", after.state.heard(node))));
-    let mut why = format!("{RULE} {to} has now heard {heard}.");
-    if !after.delivered.is_empty() {
-        why += &format!(" It delivers {}.", in_order(&after.delivered));
-    }
-    if let Some(next) = after.state.queue().first() {
-        let awaited = english::and(after.state.awaited().iter());
-        why += &format!(" {} has the timestamp {}, and waits for {awaited}.", moment.text(next.command), next.time);
-    } else if first.time == second.time {
-        why += &format!(" Their timestamps are equal, and {} comes before {}.", first.origin, second.origin);
-    }
-
-    // The order of the rows and of the choices must not give the order of the queue away.
+    let name = |message: QueuedMessage| moment.text(message.command);
+    let why = explain(moment, &reaction, [first, second]);
+    // Sort by name, so that the rows and the choices do not reveal the delivery order.
     let mut shown = [first, second];
     shown.sort_by_key(|message| name(*message));
     let row = |name: String, sender: NodeId, time: u64| {
         Row::new(name, [Cell::new(sender.index(), time)]).fact("sender", sender)
     };
-    let highest = others().map(|node| Cell { colour: Some(0), ..Cell::new(node.index(), state.heard(node)) });
-    let mut rows = vec![Row::new(format!("{to} has heard"), highest)];
-    let waiting = shown.into_iter().filter(|message| Some(*message) != new);
+    let heard_cells = others().map(|node| Cell { colour: Some(0), ..Cell::new(node.index(), state.heard(node)) });
+    let mut rows = vec![Row::new(format!("{to} has heard"), heard_cells)];
+    let waiting = shown.into_iter().filter(|message| Some(*message) != arriving);
     rows.extend(waiting.map(|queued| row(format!("{} is waiting", name(queued)), queued.origin, queued.time)));
-    rows.push(row(format!("{} arrives now", new.map_or("An Ack".to_owned(), name)), from, time));
+    rows.push(row(format!("{} arrives now", arriving.map_or("An Ack".to_owned(), name)), from, time));
     let [a, b] = shown.map(|message| message.command);
     let outcomes = [vec![], vec![a], vec![b], vec![a, b], vec![b, a]];
     let choice = |outcome: &Vec<Command>| match outcome.len() {
         0 => "Nothing yet".to_owned(),
-        1 => format!("Only {}", in_order(outcome)),
-        _ => format!("First {}", in_order(outcome)),
+        1 => format!("Only {}", list_in_order(moment, outcome)),
+        _ => format!("First {}", list_in_order(moment, outcome)),
     };
     let question = Question {
         ask: format!("What does {to} deliver now?"),
         given: format!(
-            "You are {to} in Lamport’s total order, on FIFO links. The first row has the highest timestamp that you have \
-             heard from each other node so far. Each further row has the timestamp of one message."
+            "You are {to} in Lamport’s total order, on FIFO links. The first row has the highest timestamp that you \
+             have heard from each other node so far. Each further row has the timestamp of one message."
         ),
-        table: Table { counts: "sender", columns: choices(NodeId::all(NODES)), rows },
+        table: Table { counts: "sender", columns: labels(NodeId::all(NODES)), rows },
         choices: outcomes.iter().map(choice).collect(),
         why,
         handled: true,
         ..Question::default()
     };
-    Some(question.answered_by(Lamport::INFO.variants, &[BROKEN], |variant| {
+    Some(question.with_answers(Lamport::INFO.variants, &[BROKEN_VARIANT], |variant| {
         let delivered = moment.react(variant).delivered;
-        those(&outcomes, |outcome| *outcome == delivered)
+        indexes_where(&outcomes, |outcome| *outcome == delivered)
     }))
+}
+
+/// Explains which of the two queued messages the receiver delivers, and what the next one still waits for.
+fn explain(moment: &Moment<'_, Lamport>, reaction: &Reaction<Lamport>, [first, second]: [QueuedMessage; 2]) -> String {
+    let to = moment.to;
+    let others = NodeId::all(NODES).filter(|node| *node != to);
+    let heard = english::and(others.map(|node| format!("{node} up to {}", reaction.state.heard(node))));
+    let mut why = format!("{RULE} {to} has now heard {heard}.");
+    if !reaction.delivered.is_empty() {
+        why += &format!(" It delivers {}.", list_in_order(moment, &reaction.delivered));
+    }
+    if let Some(next) = reaction.state.queue().first() {
+        let awaited = english::and(reaction.state.awaited().iter());
+        why += &format!(" {} has the timestamp {}, and waits for {awaited}.", moment.text(next.command), next.time);
+    } else if first.time == second.time {
+        why += &format!(" Their timestamps are equal, and {} comes before {}.", first.origin, second.origin);
+    }
+    why
+}
+
+/// Lists commands as in "a, then b".
+fn list_in_order(moment: &Moment<'_, Lamport>, commands: &[Command]) -> String {
+    words::join_with_then(commands.iter().map(|command| moment.text(*command)))
 }

@@ -1,9 +1,10 @@
-//! Questions about what a new leader takes over from its quorum: in Multi-Paxos, Zab and Viewstamped Replication.
+//! Generates practice questions about leader changes in Multi-Paxos, Zab and Viewstamped Replication: a quorum has
+//! reported its logs, and the learner says which entries the new leader adopts.
 
-use super::moment::{MOST_ENTRIES, Moment, log};
-use super::question::{Cell, Posed, Question, Row, Table, choices, distinct, those};
+use super::moment::{MAX_ENTRIES, Moment, log_entries};
+use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
 use super::run::{self, NODES, QUORUM, Run};
-use super::{Kind, search};
+use super::{Kind, find_question};
 use crate::teaching::topics;
 use consensus_engine::protocol::{Command, Inspect, LogEntry, NodeId, Protocol};
 use consensus_engine::protocols::multi_paxos::{MultiPaxos, MultiPaxosMessage};
@@ -18,9 +19,9 @@ pub const MULTI_PAXOS: Kind = Kind {
     title: "Multi-Paxos: fill the slot",
     about: "A quorum has promised. What goes into this slot?",
     generate: |random| {
-        let cases = [Slot::Conflict, Slot::Conflict, Slot::Gap, Slot::OneReport, Slot::Unused];
+        let cases = [SlotCase::Conflict, SlotCase::Conflict, SlotCase::Gap, SlotCase::OneReport, SlotCase::Unused];
         let network = json!({"model": "asynchronous", "min_ms": 1, "loss": 0.2});
-        ask(random, &cases, &network, &["Promise"], slot)
+        generate(random, &cases, &network, &["Promise"], multi_paxos_question)
     },
 };
 
@@ -29,7 +30,7 @@ pub const ZAB: Kind = Kind {
     topic: topics::LEADER_CHANGE.title,
     title: "Zab: pick the history",
     about: "Whose history does the new epoch start with?",
-    generate: |random| ask(random, &[true, true, false], &run::network(20), &["ACK-E"], history),
+    generate: |random| generate(random, &SHORTER_LOG_WINS, &run::network(20), &["ACK-E"], zab_question),
 };
 
 pub const VR: Kind = Kind {
@@ -37,71 +38,136 @@ pub const VR: Kind = Kind {
     topic: topics::LEADER_CHANGE.title,
     title: "Viewstamped Replication: pick the log",
     about: "Whose log does the new view start with?",
-    generate: |random| ask(random, &[true, true, false], &run::network(20), &["DOVIEWCHANGE"], view_log),
+    generate: |random| generate(random, &SHORTER_LOG_WINS, &run::network(20), &["DOVIEWCHANGE"], vr_question),
 };
 
-fn ask<P: Inspect, Case: Copy>(
+/// The cases for Zab and Viewstamped Replication: in two of three questions, the adopted log is not the longest.
+const SHORTER_LOG_WINS: [bool; 3] = [true, true, false];
+
+/// Picks one of `cases`, and simulates leader changes until `question_at` accepts an arrival of one of `message_kinds`.
+fn generate<P: Inspect, Case: Copy>(
     random: &mut Random,
     cases: &[Case],
     network: &Value,
-    kinds: &'static [&'static str],
-    question: fn(&Moment<'_, P>, Case) -> Option<Question>,
+    message_kinds: &'static [&'static str],
+    question_at: fn(&Moment<'_, P>, Case) -> Option<Question>,
 ) -> Option<Posed> {
-    search(random, cases, |random, case| {
+    find_question(random, cases, |random, case| {
         let session = run::session(random, P::INFO.id, NODES, json!({"network": network}));
-        Run::new(session, kinds, |moment: &Moment<'_, P>| question(moment, case)).unseat_leaders(random)
+        Run::new(session, message_kinds, |moment: &Moment<'_, P>| question_at(moment, case))
+            .force_leader_changes(random)
     })
 }
 
+/// What the quorum reports for the Multi-Paxos slot in question.
 #[derive(Clone, Copy, PartialEq)]
-enum Slot {
+enum SlotCase {
+    /// Different commands.
     Conflict,
+    /// Nothing, but a later slot is in use.
     Gap,
+    /// A command that only one acceptor reports.
     OneReport,
+    /// Nothing, and no later slot is in use.
     Unused,
 }
 
 const NOTHING: &str = "Nothing yet";
 
-fn slot(moment: &Moment<'_, MultiPaxos>, wanted: Slot) -> Option<Question> {
+/// The entries that an acceptor has accepted, each with its slot.
+type AcceptedEntries = Vec<(u64, LogEntry)>;
+
+/// Builds the question if the arriving promise completes a quorum, and some slot matches the `wanted` case.
+fn multi_paxos_question(moment: &Moment<'_, MultiPaxos>, wanted: SlotCase) -> Option<Question> {
     let MultiPaxosMessage::Promise { ballot, .. } = *moment.message else { return None };
-    let (to, before) = (moment.to, moment.world.cluster().summary(moment.to)?);
+    let to = moment.to;
+    let before = moment.world.cluster().summary(to)?;
     let reaction = moment.react("correct");
     let after = reaction.state.summary(&reaction.config);
     if before.leads || !after.leads {
         return None;
     }
-    let first = after.committed + 1;
+
+    let first_slot = after.committed + 1;
     let mut reports = moment.received(|message| match message {
         MultiPaxosMessage::Promise { ballot: promised, accepted, .. } if *promised == ballot => {
-            let open = accepted.iter().filter(|entry| entry.slot >= first);
-            Some(
-                open.map(|accepted| {
-                    (accepted.slot, LogEntry { epoch: accepted.proposal.ballot.0, command: accepted.proposal.command })
-                })
-                .collect(),
-            )
+            let uncommitted = accepted.iter().filter(|entry| entry.slot >= first_slot);
+            let entries = uncommitted.map(|entry| {
+                (entry.slot, LogEntry { epoch: entry.proposal.ballot.0, command: entry.proposal.command })
+            });
+            Some(entries.collect::<AcceptedEntries>())
         }
         _ => None,
     });
-    let own = (first..=before.last).filter_map(|slot| Some((slot, moment.state(to).log_entry(slot)?)));
-    reports.insert(0, (to, own.collect::<Vec<(u64, LogEntry)>>()));
+    let own_entries = (first_slot..=before.last).filter_map(|slot| Some((slot, moment.state(to).log_entry(slot)?)));
+    reports.insert(0, (to, own_entries.collect()));
     if reports.len() != QUORUM {
         return None;
     }
     let entries = || reports.iter().flat_map(|(_, entries)| entries);
-    let last = entries().map(|(slot, _)| *slot).max().filter(|last| last + 2 - first <= MOST_ENTRIES as u64)?;
-    let in_slot = |slot: u64| entries().filter(move |(own, _)| *own == slot).map(|(_, entry)| *entry);
-    let case = |slot: u64| match (in_slot(slot).count(), distinct(in_slot(slot).map(|entry| entry.command)).len()) {
-        (0, _) if slot > last => Some(Slot::Unused),
-        (0, _) => Some(Slot::Gap),
-        (1, _) => Some(Slot::OneReport),
-        (_, commands) => (commands > 1).then_some(Slot::Conflict),
+    let last_slot = entries().map(|(slot, _)| *slot).max()?;
+    // The table also shows the first unused slot.
+    let column_count = last_slot + 2 - first_slot;
+    if column_count > MAX_ENTRIES as u64 {
+        return None;
+    }
+
+    let in_slot = |slot: u64| entries().filter(move |(entry_slot, _)| *entry_slot == slot).map(|(_, entry)| *entry);
+    let has_conflict = |slot: u64| sorted_unique(in_slot(slot).map(|entry| entry.command)).len() > 1;
+    let case_of = |slot: u64| match in_slot(slot).count() {
+        0 if slot > last_slot => Some(SlotCase::Unused),
+        0 => Some(SlotCase::Gap),
+        1 => Some(SlotCase::OneReport),
+        _ if has_conflict(slot) => Some(SlotCase::Conflict),
+        _ => None,
     };
-    let slot = (first..=last + 1).find(|slot| case(*slot) == Some(wanted))?;
+    let slot = (first_slot..=last_slot + 1).find(|slot| case_of(*slot) == Some(wanted))?;
     let highest = in_slot(slot).max_by_key(|entry| entry.epoch).map(|entry| (moment.text(entry.command), entry.epoch));
-    let why = match (wanted, highest) {
-        (Slot::Conflict, Some((text, ballot))) => format!(
+    let why = explain_slot(wanted, to, slot, last_slot, highest);
+
+    let row = |(node, entries): &(NodeId, AcceptedEntries)| {
+        let cell = |(slot, entry): &(u64, LogEntry)| moment.cells((slot - first_slot) as usize, &[*entry], "ballot");
+        let name = if *node == to { node.to_string() } else { format!("Promise of {node}") };
+        Row::new(name, entries.iter().flat_map(cell))
+    };
+    let commands = entries().map(|(_, entry)| entry.command).filter(|command| !command.is_noop());
+    let mut options = sorted_unique(commands.map(|command| moment.text(command)));
+    options.extend([moment.text(Command::NOOP), NOTHING.to_owned()]);
+    let earlier_slots =
+        if first_slot > 1 { format!(" All slots before {first_slot} are known to be chosen.") } else { String::new() };
+    let question = Question {
+        ask: format!("What does {to} propose in slot {slot}?"),
+        given: format!(
+            "You are {to}, one of five Multi-Paxos nodes, and a quorum has just promised your ballot {}. The rows show \
+             what you and the other two have accepted.{earlier_slots} No new command has arrived.",
+            ballot.0
+        ),
+        table: Table {
+            counts: "slot",
+            columns: labels(first_slot..=last_slot + 1),
+            rows: reports.iter().map(row).collect(),
+        },
+        choices: options.clone(),
+        why,
+        handled: true,
+        ..Question::default()
+    };
+    Some(question.with_answers(MultiPaxos::INFO.variants, &[], |variant| {
+        let proposed = moment.react(variant).sent.into_iter().find_map(|message| match message {
+            MultiPaxosMessage::Accept { slot: sent_slot, command, .. } if sent_slot == slot => {
+                Some(moment.text(command))
+            }
+            _ => None,
+        });
+        indexes_where(&options, |choice| choice == proposed.as_deref().unwrap_or(NOTHING))
+    }))
+}
+
+/// Explains what the new leader `to` proposes in `slot`. `highest` is the command and ballot of the report with the
+/// highest ballot for that slot.
+fn explain_slot(case: SlotCase, to: NodeId, slot: u64, last_slot: u64, highest: Option<(String, u64)>) -> String {
+    match (case, highest) {
+        (SlotCase::Conflict, Some((text, ballot))) => format!(
             "Each slot is an instance of Paxos. Of the ballots reported for slot {slot}, {ballot} is the highest, so \
              {to} must propose its command, {text}."
         ),
@@ -109,107 +175,100 @@ fn slot(moment: &Moment<'_, MultiPaxos>, wanted: Slot) -> Option<Question> {
             "One report is enough: the two acceptors outside this quorum may have accepted {text} in the same \
              ballot. Then it is chosen, so {to} must propose it again."
         ),
-        (Slot::Gap, None) => format!(
-            "Nothing is reported for slot {slot}, so any command would be safe. But slot {last} is in use and cannot \
-             be executed across a gap, so {to} proposes a no-op at once."
+        (SlotCase::Gap, None) => format!(
+            "Nothing is reported for slot {slot}, so any command would be safe. But slot {last_slot} is in use and \
+             cannot be executed across a gap, so {to} proposes a no-op at once."
         ),
         (_, None) => {
             format!("Nothing is reported for slot {slot} or any later one, so it stays free for the next command.")
         }
-    };
-    let row = |(node, entries): &(NodeId, Vec<(u64, LogEntry)>)| {
-        let cell = |(slot, entry): &(u64, LogEntry)| moment.cells((slot - first) as usize, &[*entry], "ballot");
-        let name = if *node == to { node.to_string() } else { format!("Promise of {node}") };
-        Row::new(name, entries.iter().flat_map(cell))
-    };
-    let commands = entries().map(|(_, entry)| entry.command).filter(|command| !command.is_noop());
-    let mut offered = distinct(commands.map(|command| moment.text(command)));
-    offered.extend([moment.text(Command::NOOP), NOTHING.to_owned()]);
-    let earlier = if first > 1 { format!(" All slots before {first} are known to be chosen.") } else { String::new() };
-    let question = Question {
-        ask: format!("What does {to} propose in slot {slot}?"),
-        given: format!(
-            "You are {to}, one of five Multi-Paxos nodes, and a quorum has just promised your ballot {}. The rows show \
-             what you and the other two have accepted.{earlier} No new command has arrived.",
-            ballot.0
-        ),
-        table: Table { counts: "slot", columns: choices(first..=last + 1), rows: reports.iter().map(row).collect() },
-        choices: offered.clone(),
-        why,
-        handled: true,
-        ..Question::default()
-    };
-    Some(question.answered_by(MultiPaxos::INFO.variants, &[], |variant| {
-        let proposed = moment.react(variant).sent.into_iter().find_map(|message| match message {
-            MultiPaxosMessage::Accept { slot: own, command, .. } if own == slot => Some(moment.text(command)),
-            _ => None,
-        });
-        those(&offered, |choice| choice == proposed.as_deref().unwrap_or(NOTHING))
-    }))
+    }
 }
 
-/// What one node of a quorum offers to the new leader.
-struct Offer {
+/// The log that a member of the quorum reports to the new leader.
+struct LogReport {
     node: NodeId,
-    /// The last epoch whose leader it has followed.
+    /// The last epoch or view in which the node followed a leader.
     epoch: u64,
     commands: Vec<Command>,
+    /// The report as the question's table shows it.
     row: Row,
 }
 
-/// Completes a question about whose log the receiver takes over. Returns `None` unless that is the log of exactly one
-/// node, and `shorter_wins` says whether another node has a longer one. `why` gets the offer that wins.
-fn whose_log<P: Inspect>(
+/// Adds the table, choices and answer to a `question` about whose log the new leader adopts.
+///
+/// Returns `None` unless the adopted log is that of exactly one node. If `shorter_wins`, another log must be longer;
+/// otherwise none may be. `explain` is called with the winning report.
+fn complete_log_question<P: Inspect>(
     moment: &Moment<'_, P>,
     question: Question,
-    offers: &[Offer],
-    (shorter_wins, broken): (bool, &str),
-    why: impl Fn(&Offer) -> String,
+    reports: &[LogReport],
+    shorter_wins: bool,
+    broken_variant: &str,
+    explain: impl Fn(&LogReport) -> String,
 ) -> Option<Question> {
-    let taken = |variant: &str| {
-        let commands: Vec<Command> = log(&moment.react(variant).state).iter().map(|entry| entry.command).collect();
-        those(offers, |offer| offer.commands == commands)
+    let adopted_by = |variant: &str| {
+        let commands: Vec<Command> =
+            log_entries(&moment.react(variant).state).iter().map(|entry| entry.command).collect();
+        indexes_where(reports, |report| report.commands == commands)
     };
-    let [best] = taken("correct")[..] else { return None };
-    let (best, longest) = (&offers[best], offers.iter().map(|offer| offer.commands.len()).max()?);
-    if (best.commands.len() < longest) != shorter_wins || longest > MOST_ENTRIES || best.commands.is_empty() {
+    let [winner_index] = adopted_by("correct")[..] else { return None };
+    let winner = &reports[winner_index];
+    let max_length = reports.iter().map(|report| report.commands.len()).max()?;
+    let winner_is_shorter = winner.commands.len() < max_length;
+    if winner_is_shorter != shorter_wins || max_length > MAX_ENTRIES || winner.commands.is_empty() {
         return None;
     }
     let question = Question {
-        table: Table::numbered(question.table.counts, 1, offers.iter().map(|offer| offer.row.clone()).collect()),
-        choices: choices(offers.iter().map(|offer| offer.node)),
-        why: why(best),
+        table: Table::numbered(question.table.counts, 1, reports.iter().map(|report| report.row.clone()).collect()),
+        choices: labels(reports.iter().map(|report| report.node)),
+        why: explain(winner),
         handled: true,
         ..question
     };
-    Some(question.answered_by(P::INFO.variants, &[broken], |variant| taken(variant).into_iter().take(1).collect()))
+    Some(
+        question.with_answers(P::INFO.variants, &[broken_variant], |variant| {
+            adopted_by(variant).into_iter().take(1).collect()
+        }),
+    )
 }
 
-fn history(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question> {
-    let (disk, (_, promised)) = (moment.disk()?, moment.collects()?);
-    let begins = |message: &ZabMessage| matches!(message, ZabMessage::Channel { body: Body::NewLeader { .. }, .. });
-    if disk.current_epoch == disk.accepted_epoch || !moment.react("correct").sent.iter().any(begins) {
+/// Builds the question if the arriving ACK-E completes the quorum of a prospective Zab leader.
+fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question> {
+    let disk = moment.disk()?;
+    let (_, promised) = moment.awaited_quorum()?;
+    let is_new_leader =
+        |message: &ZabMessage| matches!(message, ZabMessage::Channel { body: Body::NewLeader { .. }, .. });
+    if disk.current_epoch == disk.accepted_epoch || !moment.react("correct").sent.iter().any(is_new_leader) {
         return None;
     }
-    let mut answers = moment.received(|message| match message {
+    let mut acks = moment.received(|message| match message {
         ZabMessage::Channel { body: Body::AckEpoch { current_epoch, history, .. }, .. } => {
             Some((*current_epoch, history.clone()))
         }
         _ => None,
     });
-    answers.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
-    answers.push((moment.to, (disk.current_epoch, disk.history.behind(0))));
-    answers.sort_by_key(|(node, _)| *node);
-    let offer = |(node, (epoch, history)): &(NodeId, (u32, Txns))| {
+    acks.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
+    acks.push((moment.to, (disk.current_epoch, disk.history.behind(0))));
+    acks.sort_by_key(|(node, _)| *node);
+    let report = |(node, (epoch, history)): &(NodeId, (u32, Txns))| {
         let cells = history.iter().enumerate().map(|(column, txn)| Cell {
             note: txn.zxid.to_string(),
             colour: Some(txn.zxid.epoch.into()),
             ..Cell::new(column, moment.text(txn.command))
         });
         let row = Row::new(node, cells).fact("currentEpoch", epoch);
-        Offer { node: *node, epoch: (*epoch).into(), commands: history.iter().map(|txn| txn.command).collect(), row }
+        LogReport {
+            node: *node,
+            epoch: (*epoch).into(),
+            commands: history.iter().map(|txn| txn.command).collect(),
+            row,
+        }
     };
-    let offers: Vec<Offer> = answers.iter().map(offer).collect();
+    let reports: Vec<LogReport> = acks.iter().map(report).collect();
+    if reports.len() != QUORUM {
+        return None;
+    }
     let question = Question {
         ask: format!("Whose history does epoch {} start with?", disk.accepted_epoch),
         given:
@@ -219,39 +278,40 @@ fn history(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question> {
         table: Table { counts: "position", ..Table::default() },
         ..Question::default()
     };
-    let why = |best: &Offer| match offers.iter().filter(|offer| offer.epoch == best.epoch).count() {
+    let explain = |winner: &LogReport| match reports.iter().filter(|report| report.epoch == winner.epoch).count() {
         1 => format!(
             "{} has the highest currentEpoch, {}, and that counts first. Its history contains every committed \
              transaction.",
-            best.node, best.epoch
+            winner.node, winner.epoch
         ),
         _ => format!(
             "The highest currentEpoch is {}. Among the nodes that have it, {} has the highest last zxid.",
-            best.epoch, best.node
+            winner.epoch, winner.node
         ),
     };
-    (offers.len() == QUORUM).then(|| whose_log(moment, question, &offers, (shorter_wins, "history-by-zxid"), why))?
+    complete_log_question(moment, question, &reports, shorter_wins, "history-by-zxid", explain)
 }
 
-fn view_log(moment: &Moment<'_, Vr>, shorter_wins: bool) -> Option<Question> {
+/// Builds the question if the arriving DOVIEWCHANGE lets the new primary start its view.
+fn vr_question(moment: &Moment<'_, Vr>, shorter_wins: bool) -> Option<Question> {
     let VrMessage::DoViewChange { v: view, .. } = *moment.message else { return None };
     if !moment.react("correct").sent.iter().any(|message| matches!(message, VrMessage::StartView { .. })) {
         return None;
     }
-    let reports = moment.received(|message| match message {
+    let received = moment.received(|message| match message {
         VrMessage::DoViewChange { v, report, .. } if *v == view => Some(report.clone()),
         _ => None,
     });
-    if reports.len() < QUORUM {
+    if received.len() < QUORUM {
         return None;
     }
-    let offers = reports.iter().map(|(node, report)| {
+    let reports = received.iter().map(|(node, report)| {
         let commands: Vec<Command> = report.l.iter().map(|entry| entry.command).collect();
         let cells = commands.iter().enumerate().map(|(column, command)| Cell::new(column, moment.text(*command)));
         let row = Row::new(node, cells).fact("last normal view", report.normal);
-        Offer { node: *node, epoch: report.normal.into(), commands, row }
+        LogReport { node: *node, epoch: report.normal.into(), commands, row }
     });
-    let offers: Vec<Offer> = offers.collect();
+    let reports: Vec<LogReport> = reports.collect();
     let question = Question {
         ask: format!("Whose log does view {view} start with?"),
         given: format!(
@@ -262,16 +322,16 @@ fn view_log(moment: &Moment<'_, Vr>, shorter_wins: bool) -> Option<Question> {
         table: Table { counts: "op-number", ..Table::default() },
         ..Question::default()
     };
-    let why = |best: &Offer| match offers.iter().filter(|offer| offer.epoch == best.epoch).count() {
+    let explain = |winner: &LogReport| match reports.iter().filter(|report| report.epoch == winner.epoch).count() {
         1 => format!(
             "{} was in normal operation most recently, in view {}, and that counts before the length. Its log contains \
              every committed entry.",
-            best.node, best.epoch
+            winner.node, winner.epoch
         ),
         _ => format!(
             "The latest normal view is {}. Among the replicas that were in it, {} has the longest log.",
-            best.epoch, best.node
+            winner.epoch, winner.node
         ),
     };
-    whose_log(moment, question, &offers, (shorter_wins, "longest-log"), why)
+    complete_log_question(moment, question, &reports, shorter_wins, "longest-log", explain)
 }

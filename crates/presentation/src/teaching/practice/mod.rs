@@ -1,9 +1,11 @@
-//! Practice: exam questions about moments of real runs.
+//! Generates exam-style practice questions from simulated runs.
 //!
-//! A [`Kind`] and a seed give one [`Question`]. The seed first picks a *case*, such as "the candidate's log is longer but
-//! ends in an older term", so that no answer is usually right. Random runs are then played until one has such a moment. The
-//! case chooses the explanation; the answer comes from the engine alone. Questions about whole logs need no moment: their logs
-//! are drawn at random, and `consensus_position` answers them.
+//! A [`Kind`] and a seed determine one [`Question`]. The seed first picks a *case*, such as "the candidate's log is
+//! longer but ends in an older term", so that the right answers are spread over the choices. Random runs are then
+//! simulated until that case occurs. The case selects the explanation, but the answer always comes from the engine.
+//!
+//! Questions about the logs of a whole Raft cluster work differently: their logs are generated at random, and the
+//! solver in `consensus_position` answers them.
 
 mod ben_or;
 mod ben_or_log;
@@ -32,26 +34,26 @@ use crate::teaching::topics::{TOPICS, Topic};
 use consensus_engine::simulation::Random;
 use question::Posed;
 
-/// Items for the playground's own crates and tests. They are not offered to programs.
+/// Items for the playground's own crates and tests. They are not part of the public API.
 #[doc(hidden)]
 pub mod internal {
     pub use super::question::Posed;
 
-    /// Returns the question of a seed with the state that it draws.
+    /// Generates the question for `seed`, together with the cluster state that it shows.
     pub fn pose(kind: &super::Kind, seed: u64) -> Option<Posed> {
         (kind.generate)(&mut super::Random::stream(seed, 0))
     }
 }
 
-/// A kind of question.
+/// A kind of practice question, with its generator.
 #[derive(Debug)]
 pub struct Kind {
-    /// Its name in addresses and in lessons.
+    /// The identifier that URLs and lesson files use.
     pub id: &'static str,
     /// The title of its [`Topic`].
     pub topic: &'static str,
     pub title: &'static str,
-    /// One sentence on what it practises.
+    /// A one-sentence description.
     pub about: &'static str,
     generate: fn(&mut Random) -> Option<Posed>,
 }
@@ -64,7 +66,7 @@ impl PartialEq for Kind {
     }
 }
 
-/// All kinds, topic by topic.
+/// All kinds of question, grouped by topic.
 pub const KINDS: &[Kind] = &[
     broadcast::FIFO,
     broadcast::CAUSAL,
@@ -104,27 +106,32 @@ impl Kind {
         KINDS.iter().filter(|kind| kind.topic == topic.title)
     }
 
-    /// Returns its topic.
+    /// Returns the topic that this kind belongs to.
     pub fn topic(&self) -> &'static Topic {
         TOPICS.iter().find(|topic| topic.title == self.topic).expect("a kind names a topic")
     }
 
-    /// Returns the question of a seed, which is the same on every platform. `None` if no run had a moment to ask about.
+    /// Generates the question for `seed`, which is the same on every platform. Returns `None` if no run was suitable.
     pub fn question(&self, seed: u64) -> Option<Question> {
         internal::pose(self, seed).map(|posed| posed.question)
     }
 }
 
-/// The number of runs in which one case is looked for. The search then goes on with the next case.
-const RUNS: usize = 60;
+/// How many random runs are tried for one case before moving on to the next case.
+const ATTEMPTS_PER_CASE: usize = 60;
 
-/// Picks one of `cases` and plays runs until `ask` finds it. A case that is listed twice is picked twice as often.
-fn search<Case: Copy, Found: Into<Posed>>(
+/// Picks one of `cases` at random, and repeats `attempt` until it returns a question. Falls back to the other cases if
+/// it never does. A case that is listed twice is picked twice as often.
+fn find_question<Case: Copy, Found: Into<Posed>>(
     random: &mut Random,
     cases: &[Case],
-    ask: impl Fn(&mut Random, Case) -> Option<Found>,
+    attempt: impl Fn(&mut Random, Case) -> Option<Found>,
 ) -> Option<Posed> {
     let first = random.below(cases.len() as u64) as usize;
-    let mut cases = cases.iter().cycle().skip(first).take(cases.len());
-    cases.find_map(|case| (0..RUNS).find_map(|_| ask(random, *case))).map(Found::into)
+    for case in cases.iter().cycle().skip(first).take(cases.len()) {
+        if let Some(found) = (0..ATTEMPTS_PER_CASE).find_map(|_| attempt(random, *case)) {
+            return Some(found.into());
+        }
+    }
+    None
 }

@@ -1,4 +1,7 @@
-//! The moment at which a message is about to arrive, and what the real handlers make of it.
+//! Lets a generator of practice questions inspect a run just before a message arrives.
+//!
+//! The generator gets the answer by running the protocol's real handler on a copy of the receiver. A *variant* selects
+//! the version of the protocol: "correct", or one with a deliberate bug.
 
 use super::question::Cell;
 use consensus_engine::erased::cluster::{Member, Nodes};
@@ -8,8 +11,8 @@ use consensus_engine::protocol::{
 use consensus_engine::simulation::World;
 use consensus_stage::english::NO_OP;
 
-/// The most entries of a log that a question shows. A phone has room for them.
-pub const MOST_ENTRIES: usize = 6;
+/// The maximum number of log entries that a question shows, so that its table fits on a phone.
+pub const MAX_ENTRIES: usize = 6;
 
 /// A message with its sender and its receiver.
 pub struct Arrival<P: Inspect> {
@@ -18,34 +21,34 @@ pub struct Arrival<P: Inspect> {
     pub message: P::Message,
 }
 
-/// A run just before a message arrives.
+/// The state of a run just before `message` arrives at node `to`.
 pub struct Moment<'a, P: Inspect> {
     pub world: &'a World,
     pub from: NodeId,
     pub to: NodeId,
     pub message: &'a P::Message,
-    /// The earlier arrivals of this kind of message, at any node.
+    /// The earlier arrivals at any node, limited to the kinds of message that the generator watches.
     pub earlier: &'a [Arrival<P>],
 }
 
-/// What a node has done with some messages.
+/// The state and the output of a node after it has handled some messages.
 pub struct Reaction<P: Inspect> {
     pub state: P,
     pub config: P::Config,
     pub sent: Vec<P::Message>,
     pub delivered: Vec<Command>,
     /// Whether the node has made a random choice.
-    pub by_chance: bool,
+    pub used_randomness: bool,
 }
 
-/// Returns the typed nodes of a run of the protocol `P`.
+/// Downcasts the cluster to the nodes of protocol `P`. Panics if the run uses another protocol.
 pub fn nodes<P: Inspect>(world: &World) -> &Nodes<P> {
     world.cluster().any().downcast_ref().expect("the run has this protocol")
 }
 
-/// Returns a log without gaps.
-pub fn log(state: &impl Inspect) -> Vec<LogEntry> {
-    (1..).map_while(|position| state.log_entry(position)).collect()
+/// Returns the entries of a node's log, up to the first gap.
+pub fn log_entries(state: &impl Inspect) -> Vec<LogEntry> {
+    (1..).map_while(|index| state.log_entry(index)).collect()
 }
 
 impl<P: Inspect> Moment<'_, P> {
@@ -53,6 +56,7 @@ impl<P: Inspect> Moment<'_, P> {
         &nodes::<P>(self.world).members[node.index()]
     }
 
+    /// Returns the in-memory state of `node`, which must be up.
     pub fn state(&self, node: NodeId) -> &P {
         self.member(node).state.as_ref().expect("no node crashes in these runs")
     }
@@ -68,66 +72,74 @@ impl<P: Inspect> Moment<'_, P> {
         if command.is_noop() { NO_OP.to_owned() } else { self.world.values().show(command.value) }
     }
 
-    /// Returns the cells of entries, from `column` on, each with its epoch under the paper's `word`.
-    pub fn cells(&self, column: usize, entries: &[LogEntry], word: &str) -> Vec<Cell> {
+    /// Returns table cells for `entries`, starting at `column`. `epoch_name` is "term" or "ballot", for example.
+    pub fn cells(&self, column: usize, entries: &[LogEntry], epoch_name: &str) -> Vec<Cell> {
         let cell = |(column, entry): (usize, &LogEntry)| {
-            Cell::new(column, self.text(entry.command)).of_epoch(word, entry.epoch)
+            Cell::new(column, self.text(entry.command)).with_epoch(epoch_name, entry.epoch)
         };
         (column..).zip(entries).map(cell).collect()
     }
 
-    /// Returns the latest message of each sender that has reached the receiver and that `read` accepts, the present message
-    /// included, in the order of the senders.
-    pub fn received<T>(&self, read: impl Fn(&P::Message) -> Option<T>) -> Vec<(NodeId, T)> {
+    /// Returns, for each sender in order, what `extract` finds in its latest message to the receiver, including the
+    /// arriving one. Messages for which `extract` returns `None` are ignored.
+    pub fn received<T>(&self, extract: impl Fn(&P::Message) -> Option<T>) -> Vec<(NodeId, T)> {
         let earlier = self.earlier.iter().filter(|arrival| arrival.to == self.to);
-        let all = earlier.map(|arrival| (arrival.from, &arrival.message)).chain([(self.from, self.message)]);
-        let mut latest: Vec<(NodeId, T)> = all.filter_map(|(from, message)| Some((from, read(message)?))).collect();
+        let messages = earlier.map(|arrival| (arrival.from, &arrival.message)).chain([(self.from, self.message)]);
+        let mut latest: Vec<(NodeId, T)> =
+            messages.filter_map(|(from, message)| Some((from, extract(message)?))).collect();
+        // The sort is stable, so after reversing, `dedup_by_key` keeps the latest message of each sender.
         latest.reverse();
         latest.sort_by_key(|(from, _)| *from);
         latest.dedup_by_key(|(from, _)| *from);
         latest
     }
 
-    /// Returns the epoch for which the receiver collects a quorum, and the nodes that have answered before this message.
-    pub fn collects(&self) -> Option<(u64, NodeSet)> {
+    /// Returns the epoch for which the receiver awaits a quorum, and the nodes that replied before this message.
+    pub fn awaited_quorum(&self) -> Option<(u64, NodeSet)> {
         self.world.cluster().waits(self.to).into_iter().find_map(|wait| match wait {
             Wait::Quorum { epoch, have, .. } => Some((epoch, have)),
             _ => None,
         })
     }
 
-    /// Lets a copy of the receiver handle the message by the rules of `variant`.
+    /// Runs the handler of `variant` for the arriving message, on a copy of the receiver.
     pub fn react(&self, variant: &str) -> Reaction<P> {
         self.handle(variant, self.state(self.to), [(self.from, self.message.clone())])
     }
 
-    /// Lets a copy of `state` handle messages by the rules of `variant`.
+    /// Runs the handler of `variant` for each `incoming` message, on a copy of `state`.
     pub fn handle(
         &self,
         variant: &str,
         state: &P,
         incoming: impl IntoIterator<Item = (NodeId, P::Message)>,
     ) -> Reaction<P> {
-        self.react_with(variant, |config, ctx| {
+        self.run_handler(variant, |config, ctx| {
             let mut state = state.clone();
-            incoming.into_iter().for_each(|(from, message)| state.on_message(config, from, message, ctx));
+            for (from, message) in incoming {
+                state.on_message(config, from, message, ctx);
+            }
             state
         })
     }
 
     /// Returns a node that has just started for the first time.
     pub fn new_node(&self) -> P {
-        self.react_with("correct", |config, ctx| P::start(config, self.to, &P::Stable::default(), ctx)).state
+        self.run_handler("correct", |config, ctx| P::start(config, self.to, &P::Stable::default(), ctx)).state
     }
 
-    fn react_with(&self, variant: &str, handle: impl FnOnce(&P::Config, &mut Context<'_, P>) -> P) -> Reaction<P> {
+    /// Calls `handler` in a context that is detached from the run, and collects its output.
+    fn run_handler(&self, variant: &str, handler: impl FnOnce(&P::Config, &mut Context<'_, P>) -> P) -> Reaction<P> {
         let scenario = self.world.scenario();
-        let (nodes, given) = (usize::from(scenario.nodes), &scenario.settings);
+        let nodes = usize::from(scenario.nodes);
+        let given = &scenario.settings;
         let config = P::configure(&Setup { nodes, variant, given, declared: P::INFO.settings, delta: None })
             .expect("the protocol has this variant");
-        let (mut effects, mut messages, mut writes) = (Vec::new(), Messages::<P>::new(), Writes::<P>::new());
-        let mut first = First { was_asked: false };
-        let state = handle(&config, &mut Context::new(&mut effects, &mut messages, &mut writes, &mut first, 0));
+        let mut effects = Vec::new();
+        let mut messages = Messages::<P>::new();
+        let mut writes = Writes::<P>::new();
+        let mut chooser = ZeroChooser { was_asked: false };
+        let state = handler(&config, &mut Context::new(&mut effects, &mut messages, &mut writes, &mut chooser, 0));
         let delivered = effects.iter().filter_map(|effect| match effect {
             Effect::Deliver { command, .. } => Some(*command),
             _ => None,
@@ -137,17 +149,17 @@ impl<P: Inspect> Moment<'_, P> {
             config,
             sent: messages.drain().collect(),
             delivered: delivered.collect(),
-            by_chance: first.was_asked,
+            used_randomness: chooser.was_asked,
         }
     }
 }
 
-/// Takes the first of all choices: no answer depends on their outcome.
-struct First {
+/// Answers every request for a random number with 0. Questions depend only on whether a number was requested.
+struct ZeroChooser {
     was_asked: bool,
 }
 
-impl Chooser for First {
+impl Chooser for ZeroChooser {
     fn choose(&mut self, _bound: u32) -> u32 {
         self.was_asked = true;
         0

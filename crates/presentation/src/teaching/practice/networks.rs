@@ -1,10 +1,14 @@
-//! A question about the three network models: which of them allow the delays and losses of a run.
+//! Generates practice questions about network models: would a synchronous, partially synchronous or asynchronous
+//! network allow the delays and losses of a run?
+//!
+//! Δ (`delta`) is the bound on message delay. Under partial synchrony, it holds from the global stabilisation time
+//! (GST) on. Times are in milliseconds unless a name says otherwise.
 
-use super::question::{Cell, Question, Row, Table, choices, those};
-use super::{Kind, run, search};
+use super::question::{Cell, Question, Row, Table, indexes_where, labels};
+use super::{Kind, find_question, run};
 use crate::teaching::topics;
 use consensus_engine::protocol::NodeId;
-use consensus_engine::simulation::{Random, letters};
+use consensus_engine::simulation::{Random, World, letters};
 use serde_json::{Value, json};
 
 pub const MODEL: Kind = Kind {
@@ -13,36 +17,46 @@ pub const MODEL: Kind = Kind {
     title: "Which network models allow this?",
     about: "Four messages, of which one may be late or lost.",
     generate: |random| {
-        use Fate::{Late, Lost, OnTime};
-        search(random, &[(OnTime, false), (Late, false), (Late, true), (Lost, false), (Lost, true)], model)
+        use Outcome::{Late, Lost, OnTime};
+        // Each case is the outcome of one message, and whether that message is sent after GST.
+        find_question(
+            random,
+            &[(OnTime, false), (Late, false), (Late, true), (Lost, false), (Lost, true)],
+            try_random_run,
+        )
     },
 };
 
 const MESSAGES: u32 = 4;
-/// The time between two messages, and GST, ms. Two messages are sent before GST, and arrive before it even if they are late.
+/// The approximate time between two messages.
 const GAP_MS: u64 = 200;
+/// Two messages are sent before GST, and arrive before it even if they are late.
 const GST_MS: u64 = 400;
-/// The longest delay of a late message, ms.
-const LATEST_MS: u64 = 150;
+const MAX_LATE_DELAY_MS: u64 = 150;
+/// How long a run is simulated.
+const RUN_US: u64 = 1_000_000;
 
+/// What happens to the one message that may be affected. All others arrive within Δ.
 #[derive(Clone, Copy, PartialEq)]
-enum Fate {
+enum Outcome {
     OnTime,
     Late,
     Lost,
 }
 
-/// Returns the strongest network model that allows this fate. No model allows a loss after GST, so that run is never shown.
-fn network(fate: Fate, after_gst: bool, delta: u64) -> Value {
-    match (fate, after_gst) {
-        (Fate::OnTime, _) => json!({"model": "synchronous", "min_ms": 1, "delta_ms": delta}),
-        (Fate::Late, true) => json!({"model": "asynchronous", "min_ms": delta / 4}),
+/// Returns the strongest network model that allows `outcome`. No model allows a loss after GST, so the learner is
+/// never offered a replay of that run.
+fn network(outcome: Outcome, after_gst: bool, delta: u64) -> Value {
+    match (outcome, after_gst) {
+        (Outcome::OnTime, _) => json!({"model": "synchronous", "min_ms": 1, "delta_ms": delta}),
+        (Outcome::Late, true) => json!({"model": "asynchronous", "min_ms": delta / 4}),
         _ => json!({"model": "partially-synchronous", "min_ms": 1, "delta_ms": delta, "gst_ms": GST_MS}),
     }
 }
 
-/// Returns the title of the run and what to watch in it, or `None` if no model allows the run. `delay` is that of message `name`.
-fn story(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> Option<(&'static str, String)> {
+/// Returns a title and a description for the replay, or `None` if no model allows the run. `delay` is the delay of the
+/// affected message `name`, or `None` if it is lost.
+fn describe_run(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> Option<(&'static str, String)> {
     Some(match (delay, after_gst) {
         (Some(delay), _) if delay <= delta => (
             "Every message is on time",
@@ -54,8 +68,8 @@ fn story(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> Option<
         (Some(delay), false) => (
             "A late message before GST",
             format!(
-                "Message {name} takes {delay} ms, longer than Δ = {delta} ms. This partially synchronous network allows \
-                 that before its GST at {GST_MS} ms. An asynchronous network allows it at any time."
+                "Message {name} takes {delay} ms, longer than Δ = {delta} ms. This partially synchronous network \
+                 allows that before its GST at {GST_MS} ms. An asynchronous network allows it at any time."
             ),
         ),
         (Some(delay), true) => (
@@ -68,85 +82,113 @@ fn story(name: &str, delay: Option<u64>, after_gst: bool, delta: u64) -> Option<
         (None, false) => (
             "A lost message before GST",
             format!(
-                "Message {name} is lost on its way to n1. This partially synchronous network allows that before its GST \
-                 at {GST_MS} ms. n0 sends no message twice, so only n0 itself delivers {name}."
+                "Message {name} is lost on its way to n1. This partially synchronous network allows that before its \
+                 GST at {GST_MS} ms. n0 sends no message twice, so only n0 itself delivers {name}."
             ),
         ),
         (None, true) => return None,
     })
 }
 
-/// Asks about a run in which one message has this fate, before GST or after it.
-fn model(random: &mut Random, (fate, after_gst): (Fate, bool)) -> Option<Question> {
-    let (delta, odd) = (10 * random.within(3, 6), random.below(2) as u32 + 2 * u32::from(after_gst));
-    let sent: Vec<u64> = (0..MESSAGES).map(|number| GAP_MS * u64::from(number) + 10 * random.within(1, 5)).collect();
+/// Returns a script in which n0 sends a message at each of `send_times`. The one at index `affected` has `outcome`.
+fn build_script(random: &mut Random, send_times: &[u64], affected: u32, outcome: Outcome, delta: u64) -> Vec<Value> {
     let mut script = Vec::new();
-    for (number, at_ms) in (0..).zip(&sent) {
-        script.push(json!({"at_ms": at_ms, "do": "propose", "node": 0, "value": letters(number)}));
-        let mut step = match fate {
-            Fate::Late if number == odd => json!({"do": "delay", "by_ms": delta + random.within(1, 25)}),
-            Fate::Lost if number == odd => json!({"do": "drop"}),
+    for (index, at_ms) in (0..).zip(send_times) {
+        script.push(json!({"at_ms": at_ms, "do": "propose", "node": 0, "value": letters(index)}));
+        let mut step = match outcome {
+            Outcome::Late if index == affected => json!({"do": "delay", "by_ms": delta + random.within(1, 25)}),
+            Outcome::Lost if index == affected => json!({"do": "drop"}),
             _ => continue,
         };
-        (step["at_ms"], step["match"], step["count"]) = (json!(at_ms), json!({"from": 0, "to": 1}), json!(1));
+        step["at_ms"] = json!(at_ms);
+        step["match"] = json!({"from": 0, "to": 1});
+        step["count"] = json!(1);
         script.push(step);
     }
+    script
+}
+
+/// Returns how long the message with this index took to reach n1, or `None` if it never did.
+fn measure_delay(world: &World, index: u32, sent_at: u64) -> Option<u64> {
+    let mut deliveries = world.application(NodeId(1)).delivered.iter();
+    let delivery = deliveries.find(|delivery| world.values().show(delivery.command.value) == letters(index))?;
+    let delivered_at_us = world.trace().events[delivery.event as usize].at;
+    Some(delivered_at_us.div_ceil(1000) - sent_at)
+}
+
+/// Explains which models allow the `outcome` of message `name`.
+fn explain(name: &str, outcome: Outcome, after_gst: bool) -> String {
+    match (outcome, after_gst) {
+        (Outcome::OnTime, _) => {
+            "Every message arrives within Δ, as the synchronous model demands. The weaker models allow \
+             that too: they permit long delays, and do not demand them."
+                .to_owned()
+        }
+        (Outcome::Late, false) => format!(
+            "Message {name} takes longer than Δ, which the synchronous model forbids. Partial synchrony allows it, \
+             because it was sent before GST. The asynchronous model allows every finite delay."
+        ),
+        (Outcome::Late, true) => format!(
+            "Message {name} takes longer than Δ although it was sent after GST. Only the asynchronous model allows \
+             that. Partial synchrony would allow it with a later GST, which is why no node can know that GST has \
+             come."
+        ),
+        (Outcome::Lost, false) => format!(
+            "Message {name} is lost, which partial synchrony allows before GST. The synchronous model demands that it \
+             arrives within Δ, and the asynchronous model that it arrives eventually."
+        ),
+        (Outcome::Lost, true) => format!(
+            "Message {name} is lost after GST, when synchrony and partial synchrony both demand that it arrives within \
+             Δ. The asynchronous model allows every delay, but demands that the message arrives eventually."
+        ),
+    }
+}
+
+/// Simulates a run in which one message has `outcome`, before or after GST, and builds the question about it.
+fn try_random_run(random: &mut Random, (outcome, after_gst): (Outcome, bool)) -> Option<Question> {
+    let delta = 10 * random.within(3, 6);
+    // Messages 0 and 1 are sent before GST, and messages 2 and 3 after it.
+    let first_candidate = if after_gst { 2 } else { 0 };
+    let affected = first_candidate + random.below(2) as u32;
+    let send_times: Vec<u64> =
+        (0..MESSAGES).map(|index| GAP_MS * u64::from(index) + 10 * random.within(1, 5)).collect();
+    let script = build_script(random, &send_times, affected, outcome, delta);
     let fields = json!({
-        "network": network(fate, after_gst, delta),
+        "network": network(outcome, after_gst, delta),
         "settings": {"retransmit": false},
         "disk": {"min_us": 0, "max_us": 0},
         "script": script,
     });
     let mut session = run::session(random, "best-effort", 2, fields);
-    session.advance(1_000_000);
-    let world = session.world();
-    let delay = |(number, sent): (u32, &u64)| {
-        let mut deliveries = world.application(NodeId(1)).delivered.iter();
-        let delivery = deliveries.find(|delivery| world.values().show(delivery.command.value) == letters(number))?;
-        Some(world.trace().events[delivery.event as usize].at.div_ceil(1000) - sent)
-    };
-    let delays: Vec<Option<u64>> = (0..).zip(&sent).map(delay).collect();
-    // Without a bound, chance can delay any message.
-    let limit = |number: u32| if number == odd && fate == Fate::Late { LATEST_MS } else { delta };
-    if (0..).zip(&delays).any(|(number, delay)| delay.is_some_and(|delay| delay > limit(number))) {
+    session.advance(RUN_US);
+    let delays: Vec<Option<u64>> =
+        (0..).zip(&send_times).map(|(index, sent_at)| measure_delay(session.world(), index, *sent_at)).collect();
+    // Where no bound applies, the network may delay any message more than intended. Discard such runs.
+    let limit = |index: u32| if index == affected && outcome == Outcome::Late { MAX_LATE_DELAY_MS } else { delta };
+    if (0..).zip(&delays).any(|(index, delay)| delay.is_some_and(|delay| delay > limit(index))) {
         return None;
     }
-    let on_time_from =
-        |from: u64| sent.iter().zip(&delays).all(|(at, delay)| *at < from || delay.is_some_and(|delay| delay <= delta));
-    let allowed = [on_time_from(0), on_time_from(GST_MS), delays.iter().all(Option::is_some)];
-    let name = letters(odd);
-    let why = match (fate, after_gst) {
-        (Fate::OnTime, _) => {
-            "Every message arrives within Δ, as the synchronous model demands. The weaker models allow \
-                              that too: they permit long delays, and do not demand them."
-                .to_owned()
-        }
-        (Fate::Late, false) => format!(
-            "Message {name} takes longer than Δ, which the synchronous model forbids. Partial synchrony allows it, \
-             because it was sent before GST. The asynchronous model allows every finite delay."
-        ),
-        (Fate::Late, true) => format!(
-            "Message {name} takes longer than Δ although it was sent after GST. Only the asynchronous model allows that. \
-             Partial synchrony would allow it with a later GST, which is why no node can know that GST has come."
-        ),
-        (Fate::Lost, false) => format!(
-            "Message {name} is lost, which partial synchrony allows before GST. The synchronous model demands that it \
-             arrives within Δ, and the asynchronous model that it arrives eventually."
-        ),
-        (Fate::Lost, true) => format!(
-            "Message {name} is lost after GST, when synchrony and partial synchrony both demand that it arrives within \
-             Δ. The asynchronous model allows every delay, but demands that the message arrives eventually."
-        ),
+
+    let all_on_time_from = |start: u64| {
+        let mut messages = send_times.iter().zip(&delays);
+        messages.all(|(sent_at, delay)| *sent_at < start || delay.is_some_and(|delay| delay <= delta))
     };
-    let row = |(number, (sent, delay)): (u32, (&u64, &Option<u64>))| {
-        let delay = delay.map_or("lost".to_owned(), |delay| delay.to_string());
-        Row::new(format!("Message {}", letters(number)), [Cell::new(0, sent), Cell::new(1, delay)])
+    let none_lost = delays.iter().all(Option::is_some);
+    // The conditions of the three models, in the order of the choices.
+    let allowed = [all_on_time_from(0), all_on_time_from(GST_MS), none_lost];
+    let name = letters(affected);
+    let why = explain(&name, outcome, after_gst);
+    let row = |index: u32| {
+        let sent_at = send_times[index as usize];
+        let delay = delays[index as usize].map_or("lost".to_owned(), |delay| delay.to_string());
+        Row::new(format!("Message {}", letters(index)), [Cell::new(0, sent_at), Cell::new(1, delay)])
     };
-    let run = story(&name, delays[odd as usize], after_gst, delta).map(|(title, watch)| {
+    let run = describe_run(&name, delays[affected as usize], after_gst, delta).map(|(title, description)| {
         let mut run = session.recording();
-        (run.scenario.title, run.scenario.watch) = (title.to_owned(), watch);
-        // The headline says what to watch only shortly after this time.
-        run.scenario.opens_at_us = sent.last().map(|at_ms| 1000 * at_ms);
+        run.scenario.title = title.to_owned();
+        run.scenario.watch = description;
+        // The page shows the description only for a short time after `opens_at_us`.
+        run.scenario.opens_at_us = send_times.last().map(|at_ms| 1000 * at_ms);
         run
     });
     Some(Question {
@@ -155,14 +197,10 @@ fn model(random: &mut Random, (fate, after_gst): (Fate, bool)) -> Option<Questio
             "n0 sends four messages to n1, and neither node crashes. Take Δ = {delta} ms, and GST at {GST_MS} ms. \
              Assume that messages may be lost before GST, and that an asynchronous network loses none."
         ),
-        table: Table {
-            counts: "ms",
-            columns: choices(["sent at", "delay"]),
-            rows: (0..).zip(sent.iter().zip(&delays)).map(row).collect(),
-        },
-        choices: choices(["Synchronous", "Partially synchronous (with this GST)", "Asynchronous"]),
+        table: Table { counts: "ms", columns: labels(["sent at", "delay"]), rows: (0..MESSAGES).map(row).collect() },
+        choices: labels(["Synchronous", "Partially synchronous (with this GST)", "Asynchronous"]),
         several: true,
-        answer: those(&allowed, |allowed| *allowed),
+        answer: indexes_where(&allowed, |allowed| *allowed),
         why,
         run,
         ..Question::default()

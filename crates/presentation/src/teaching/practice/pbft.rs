@@ -1,9 +1,10 @@
-//! A question about PBFT: how far the votes of a replica take it.
+//! Generates practice questions about PBFT: after one more PREPARE or COMMIT vote arrives, is a replica prepared, and
+//! may it execute the request?
 
 use super::moment::Moment;
-use super::question::{Cell, Posed, Question, Row, Table, choices};
+use super::question::{Cell, Posed, Question, Row, Table, labels};
 use super::run::{self, Run};
-use super::{Kind, search};
+use super::{Kind, find_question};
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, NodeSet, Protocol, liars};
 use consensus_engine::protocols::pbft::{Message, Pbft, Phase};
@@ -15,62 +16,87 @@ pub const VOTES: Kind = Kind {
     topic: topics::LIARS.title,
     title: "PBFT: prepared, or ready to execute?",
     about: "A vote arrives at one of four to six replicas.",
-    generate: |random| search(random, &[Case::Accepted, Case::Prepared, Case::Executes], play),
+    generate: |random| find_question(random, &[Case::Accepted, Case::Prepared, Case::Executes], try_random_run),
 };
 
-const BROKEN: [&str; 3] = ["majority-quorum", "no-commit-round", "quorum-of-2f"];
-/// The choices, in the order of the cases.
+/// The deliberately broken variants whose answers can be shown as typical mistakes.
+const BROKEN_VARIANTS: [&str; 3] = ["majority-quorum", "no-commit-round", "quorum-of-2f"];
+/// The choices, indexed by [`Case`].
 const CHOICES: [&str; 3] = ["It is not prepared yet", "It is prepared, but may not execute yet", "It executes red"];
 /// The primary of view 0.
 const PRIMARY: NodeId = NodeId(0);
 
-/// How far the replica is after the vote.
+/// The state of the replica after it has handled the vote.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
+    /// It has accepted the PRE-PREPARE, but has no quorum of PREPARE votes.
     Accepted,
+    /// It has a quorum of PREPARE votes, but not of COMMIT votes.
     Prepared,
+    /// It has both quorums.
     Executes,
 }
 
-fn play(random: &mut Random, case: Case) -> Option<Posed> {
-    let (nodes, asked) = (random.within(4, 6), random.below(4));
+/// Simulates one request, and asks about the first vote at a random replica that matches `case`.
+fn try_random_run(random: &mut Random, case: Case) -> Option<Posed> {
+    let nodes = random.within(4, 6);
+    // Pick the replica in advance. Otherwise the first match would usually be the primary, which needs no PRE-PREPARE.
+    let replica = NodeId(random.below(4) as u8);
     let script = json!([{"at_ms": 1, "do": "propose", "node": PRIMARY.0, "value": "red"}]);
     let session =
         run::session(random, Pbft::INFO.id, nodes as u8, json!({"network": run::network(60), "script": script}));
-    // The first moment that fits would mostly be one of the primary, which needs no PRE-PREPARE.
-    let ask = |moment: &Moment<'_, Pbft>| (u64::from(moment.to.0) == asked).then(|| vote(moment, case)).flatten();
+    let ask = |moment: &Moment<'_, Pbft>| if moment.to == replica { question_at(moment, case) } else { None };
     Run::new(session, &["PREPARE", "COMMIT"], ask).play_script()
 }
 
-fn vote(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
-    let (from, to, nodes) = (moment.from, moment.to, usize::from(moment.world.scenario().nodes));
-    let (phase, name) = match moment.message {
+/// Builds the question if the arriving vote is new, and leaves its receiver in the `wanted` state.
+fn question_at(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
+    let Moment { from, to, .. } = *moment;
+    let nodes = usize::from(moment.world.scenario().nodes);
+    let (phase, message_name) = match moment.message {
         Message::Prepare { view: 0, .. } => (Phase::Prepare, "PREPARE"),
         Message::Commit { view: 0, .. } => (Phase::Commit, "COMMIT"),
         _ => return None,
     };
     let state = moment.state(to);
-    let (number, command) = state.open()?;
-    let before = |phase| state.voters(number, phase, command);
+    let (sequence, command) = state.open()?;
+    let voters_before = |phase| state.voters(sequence, phase, command);
     let outcome = |variant: &str| {
-        let after = moment.react(variant);
-        match (after.delivered.is_empty(), after.state.voters(number, Phase::Commit, command).contains(to)) {
-            (false, _) => Case::Executes,
-            (true, true) => Case::Prepared,
-            (true, false) => Case::Accepted,
+        let reaction = moment.react(variant);
+        if !reaction.delivered.is_empty() {
+            Case::Executes
+        } else if reaction.state.voters(sequence, Phase::Commit, command).contains(to) {
+            Case::Prepared
+        } else {
+            Case::Accepted
         }
     };
-    if before(phase).contains(from) || outcome("correct") != wanted {
+    if voters_before(phase).contains(from) || outcome("correct") != wanted {
         return None;
     }
-    let now = |of| -> NodeSet {
-        let own = (of == Phase::Commit && wanted != Case::Accepted).then_some(to);
-        before(of).iter().chain((of == phase).then_some(from)).chain(own).collect()
+
+    let count_votes_after = |counted_phase: Phase| {
+        let mut voters: NodeSet = voters_before(counted_phase);
+        if counted_phase == phase {
+            voters.insert(from);
+        }
+        // A prepared replica has cast its own COMMIT vote.
+        if counted_phase == Phase::Commit && wanted != Case::Accepted {
+            voters.insert(to);
+        }
+        voters.len()
     };
-    let (prepares, commits) = (now(Phase::Prepare).len(), now(Phase::Commit).len());
-    let (f, quorum) = (liars::tolerable(nodes), liars::quorum(nodes));
-    // A replica that lacks exactly one vote tells the right quorum from a smaller one.
-    if wanted == Case::Accepted && prepares + 1 < quorum || wanted == Case::Prepared && commits + 1 < quorum {
+    let prepares = count_votes_after(Phase::Prepare);
+    let commits = count_votes_after(Phase::Commit);
+    let f = liars::tolerable(nodes);
+    let quorum = liars::quorum(nodes);
+    // A waiting replica must lack exactly one vote, so that assuming too small a quorum leads to a wrong answer.
+    let lacks_several_votes = match wanted {
+        Case::Accepted => prepares + 1 < quorum,
+        Case::Prepared => commits + 1 < quorum,
+        Case::Executes => false,
+    };
+    if lacks_several_votes {
         return None;
     }
 
@@ -87,21 +113,21 @@ fn vote(moment: &Moment<'_, Pbft>, wanted: Case) -> Option<Question> {
     };
     let cell = |node: NodeId| Cell::new(node.index(), moment.text(command));
     let rows = vec![
-        Row::new("PREPARE votes so far", before(Phase::Prepare).iter().map(cell)),
-        Row::new("COMMIT votes so far", before(Phase::Commit).iter().map(cell)),
-        Row::new(format!("{name} arrives now"), [cell(from)]),
+        Row::new("PREPARE votes so far", voters_before(Phase::Prepare).iter().map(cell)),
+        Row::new("COMMIT votes so far", voters_before(Phase::Commit).iter().map(cell)),
+        Row::new(format!("{message_name} arrives now"), [cell(from)]),
     ];
     let question = Question {
         ask: format!("How far is {to} after this message?"),
         given: format!(
-            "You are {to} in PBFT, with n = {nodes} replicas of which f = {f} may be Byzantine. You have accepted red for sequence \
-             number {number}. The PRE-PREPARE of the primary, {PRIMARY}, is shown as its PREPARE vote."
+            "You are {to} in PBFT, with n = {nodes} replicas of which f = {f} may be Byzantine. You have accepted red \
+             for sequence number {sequence}. The PRE-PREPARE of the primary, {PRIMARY}, is shown as its PREPARE vote."
         ),
-        table: Table { counts: "vote of", columns: choices(NodeId::all(nodes)), rows },
-        choices: choices(CHOICES),
+        table: Table { counts: "vote of", columns: labels(NodeId::all(nodes)), rows },
+        choices: labels(CHOICES),
         why,
         handled: true,
         ..Question::default()
     };
-    Some(question.answered_by(Pbft::INFO.variants, &BROKEN, |variant| vec![outcome(variant) as usize]))
+    Some(question.with_answers(Pbft::INFO.variants, &BROKEN_VARIANTS, |variant| vec![outcome(variant) as usize]))
 }

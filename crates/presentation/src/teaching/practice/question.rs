@@ -1,4 +1,4 @@
-//! A question as the page shows it.
+//! The data of a multiple-choice practice question (its text, table, choices and answer), and helpers to build one.
 
 use consensus_engine::protocol::Variant;
 use consensus_engine::scenario::Recording;
@@ -8,33 +8,36 @@ use consensus_position::internal::Position;
 /// A question with its answer.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Question {
+    /// The question itself, such as "Does n1 grant its vote?".
     pub ask: String,
-    /// The situation. Together with the table, it is all that is needed to answer.
+    /// The description of the situation. Together with the table, it is enough to answer the question.
     pub given: String,
     pub table: Table,
     pub choices: Vec<String>,
     /// Whether any number of choices can be right, instead of exactly one.
     pub several: bool,
-    /// The right choices, in ascending order.
+    /// The indexes of the right choices, in ascending order.
     pub answer: Vec<usize>,
+    /// The explanation of the answer.
     pub why: String,
+    /// A typical wrong answer, if one is known.
     pub mistake: Option<Mistake>,
-    /// The run, stopped right after the moment of the question. `None` if no run can have what the question shows.
+    /// A run that stops right after the event in question, or `None` if the situation cannot occur in any run.
     pub run: Option<Recording>,
-    /// Whether the handler of the run's last event gave the answer.
+    /// Whether the answer is what a node's handler did in the last event of `run`.
     pub handled: bool,
     /// Whether the question is about what the clients see.
     pub about_clients: bool,
-    /// The rules that this handler applied.
+    /// The protocol rules that the handler applied, if `handled` is set.
     pub explanation: Option<Explanation>,
 }
 
-/// A question, and the state that it draws.
+/// A question, together with the cluster state that it shows.
 #[derive(Clone, Debug, PartialEq)]
 #[non_exhaustive]
 pub struct Posed {
     pub question: Question,
-    /// `None` unless the state is one of Raft, Paxos or a broadcast.
+    /// The state in a form that the playground can draw and analyse. Only Raft, Paxos and broadcasts have such a form.
     pub position: Option<Position>,
 }
 
@@ -44,42 +47,42 @@ impl From<Question> for Posed {
     }
 }
 
-/// The wrong answer that a broken variant gives at the same moment.
+/// The wrong answer that a deliberately broken variant of the protocol gives in the same situation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Mistake {
     pub variant: &'static Variant,
     pub answer: Vec<usize>,
 }
 
-/// The state of nodes and the contents of messages.
+/// The table of a question, which shows the states of nodes and the contents of messages.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Table {
-    /// What the columns count: "index", "slot", "time →".
+    /// The label of the horizontal axis, such as "index", "slot" or "time →".
     pub counts: &'static str,
     /// The heading of each column, which may be empty.
     pub columns: Vec<String>,
     pub rows: Vec<Row>,
 }
 
-/// A node, a message or a client.
+/// A table row, which describes a node, a message or a client.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Row {
     pub name: String,
-    /// Variables or fields, under the paper's names.
+    /// The names and values of variables or message fields. The names are those of the protocol's paper.
     pub facts: Vec<(&'static str, String)>,
-    /// From left to right.
+    /// The cells, from left to right.
     pub cells: Vec<Cell>,
 }
 
-/// An entry, a counter or an operation.
+/// A table cell, which shows a log entry, a counter or a client operation.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Cell {
-    /// The first column, from 0.
+    /// The index of the first column that the cell covers.
     pub column: usize,
-    /// The number of columns.
+    /// The number of columns that the cell covers.
     pub span: usize,
     pub text: String,
-    /// Small words below the text: "term 2".
+    /// A small caption below the text, such as "term 2".
     pub note: String,
     /// Cells with equal numbers have the same colour. The text or the note says what they have in common.
     pub colour: Option<u64>,
@@ -88,17 +91,17 @@ pub struct Cell {
 impl Table {
     /// Creates a table with as many columns as `rows` need, numbered from `first`.
     pub(super) fn numbered(counts: &'static str, first: u64, rows: Vec<Row>) -> Table {
-        let columns = (first..).take(width(&rows)).map(|number| number.to_string()).collect();
+        let columns = (first..).take(column_count(&rows)).map(|number| number.to_string()).collect();
         Table { counts, columns, rows }
     }
 
     /// Creates a table in which time passes from left to right.
-    pub(super) fn in_time(rows: Vec<Row>) -> Table {
-        Table { counts: "time →", columns: vec![String::new(); width(&rows)], rows }
+    pub(super) fn timeline(rows: Vec<Row>) -> Table {
+        Table { counts: "time →", columns: vec![String::new(); column_count(&rows)], rows }
     }
 }
 
-fn width(rows: &[Row]) -> usize {
+fn column_count(rows: &[Row]) -> usize {
     rows.iter().flat_map(|row| &row.cells).map(|cell| cell.column + cell.span).max().unwrap_or(0)
 }
 
@@ -107,6 +110,7 @@ impl Row {
         Row { name: name.to_string(), facts: Vec::new(), cells: cells.into_iter().collect() }
     }
 
+    /// Adds a named value to the row.
     pub(super) fn fact(mut self, name: &'static str, value: impl ToString) -> Row {
         self.facts.push((name, value.to_string()));
         self
@@ -118,53 +122,53 @@ impl Cell {
         Cell { column, span: 1, text: text.to_string(), note: String::new(), colour: None }
     }
 
-    /// Adds the epoch of an entry under the paper's `word` for it.
-    pub(super) fn of_epoch(self, word: &str, epoch: u64) -> Cell {
-        Cell { note: format!("{word} {epoch}"), colour: Some(epoch), ..self }
+    /// Labels and colours the cell by `epoch`. `epoch_name` is the protocol's name for it, such as "term".
+    pub(super) fn with_epoch(self, epoch_name: &str, epoch: u64) -> Cell {
+        Cell { note: format!("{epoch_name} {epoch}"), colour: Some(epoch), ..self }
     }
 }
 
 impl Question {
-    /// Returns the choices with these numbers.
+    /// Returns the texts of the choices at these indexes.
     pub fn texts(&self, choices: &[usize]) -> Vec<&str> {
         choices.iter().filter_map(|choice| self.choices.get(*choice)).map(String::as_str).collect()
     }
 
-    /// Adds the state that the table draws.
-    pub(super) fn drawing(self, position: impl Into<Option<Position>>) -> Posed {
+    /// Attaches the cluster state that the table shows.
+    pub(super) fn with_position(self, position: impl Into<Option<Position>>) -> Posed {
         Posed { question: self, position: position.into() }
     }
 
-    /// Sets the answer to what `answer` returns for the correct protocol. The first of the `broken` variants for which it
-    /// returns something else is the mistake.
-    pub(super) fn answered_by(
+    /// Computes the right answer and a typical mistake. `answer_of` returns the answer of the variant with a given id.
+    /// The mistake comes from the first of `broken_ids` that gives a different, non-empty answer.
+    pub(super) fn with_answers(
         self,
         variants: &'static [Variant],
-        broken: &[&str],
-        answer: impl Fn(&str) -> Vec<usize>,
+        broken_ids: &[&str],
+        answer_of: impl Fn(&str) -> Vec<usize>,
     ) -> Question {
-        let right = answer("correct");
-        let mistakes = broken.iter().filter_map(|id| variants.iter().find(|variant| variant.id == *id));
-        let mut mistakes = mistakes.map(|variant| Mistake { variant, answer: answer(variant.id) });
+        let right = answer_of("correct");
+        let broken_variants = broken_ids.iter().filter_map(|id| variants.iter().find(|variant| variant.id == *id));
+        let mut mistakes = broken_variants.map(|variant| Mistake { variant, answer: answer_of(variant.id) });
         let mistake = mistakes.find(|mistake| !mistake.answer.is_empty() && mistake.answer != right);
         Question { answer: right, mistake, ..self }
     }
 }
 
-/// Returns the choices as texts.
-pub(super) fn choices(texts: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
-    texts.into_iter().map(|text| text.to_string()).collect()
+/// Converts items to strings, for use as choices or column headings.
+pub(super) fn labels(items: impl IntoIterator<Item = impl ToString>) -> Vec<String> {
+    items.into_iter().map(|item| item.to_string()).collect()
 }
 
-/// Returns the numbers of the items that are `right`.
-pub(super) fn those<T>(items: &[T], right: impl Fn(&T) -> bool) -> Vec<usize> {
-    (0..items.len()).filter(|number| right(&items[*number])).collect()
+/// Returns the indexes of the items that satisfy `predicate`.
+pub(super) fn indexes_where<T>(items: &[T], predicate: impl Fn(&T) -> bool) -> Vec<usize> {
+    (0..items.len()).filter(|index| predicate(&items[*index])).collect()
 }
 
-/// Returns the items in ascending order, each of them once.
-pub(super) fn distinct<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
-    let mut all = Vec::from_iter(items);
-    all.sort();
-    all.dedup();
-    all
+/// Returns the items in ascending order, without duplicates.
+pub(super) fn sorted_unique<T: Ord>(items: impl IntoIterator<Item = T>) -> Vec<T> {
+    let mut sorted = Vec::from_iter(items);
+    sorted.sort();
+    sorted.dedup();
+    sorted
 }

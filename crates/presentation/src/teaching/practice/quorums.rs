@@ -1,7 +1,7 @@
-//! A question about quorums: which side of a partition can still elect a leader.
+//! Generates practice questions about quorums: after some crashes, which side of a partition can elect a Raft leader?
 
-use super::question::{Cell, Question, Row, Table, choices, those};
-use super::{Kind, run, search};
+use super::question::{Cell, Question, Row, Table, indexes_where, labels};
+use super::{Kind, find_question, run};
 use crate::teaching::topics;
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::Random;
@@ -13,59 +13,79 @@ pub const GROUP: Kind = Kind {
     topic: topics::QUORUMS.title,
     title: "Which group has a quorum?",
     about: "Nodes have crashed, and the network is partitioned.",
-    generate: |random| search(random, &[Case::Bare, Case::Half, Case::Bare, Case::OfTheRest, Case::Bare], group),
+    generate: |random| {
+        let cases = [Case::ExactQuorum, Case::Half, Case::ExactQuorum, Case::MajorityOfLive, Case::ExactQuorum];
+        find_question(random, &cases, try_random_cluster)
+    },
 };
 
 const GROUPS: [&str; 2] = ["Group A", "Group B"];
+/// How long the simulated cluster gets to elect a leader.
+const RUN_US: u64 = 2_000_000;
 
+/// The situation to ask about, in terms of the group with the most live nodes.
 #[derive(Clone, Copy, PartialEq)]
 enum Case {
-    /// A group has just enough nodes that are up.
-    Bare,
-    /// The strongest group has exactly half of all nodes.
+    /// Its live nodes are just enough for a quorum.
+    ExactQuorum,
+    /// Its live nodes are exactly half of the cluster.
     Half,
-    /// The strongest group has a majority only of the nodes that are up.
-    OfTheRest,
+    /// It has a majority of the live nodes, but not of the cluster.
+    MajorityOfLive,
 }
 
-fn group(random: &mut Random, wanted: Case) -> Option<Question> {
-    let n = random.within(4, 6) as usize;
-    let nodes: Vec<(usize, bool)> = (0..n).map(|_| (random.below(2) as usize, random.below(4) > 0)).collect();
-    let members = |group: usize| those(&nodes, |(own, _)| *own == group);
-    let up = |group: usize| nodes.iter().filter(|node| **node == (group, true)).count();
-    let (most, majority) = (up(0).max(up(1)), n / 2 + 1);
-    let (case, conclusion) = match most {
-        _ if most == majority => (Case::Bare, "The larger of these numbers is a quorum."),
-        _ if 2 * most == n => (Case::Half, "Exactly half is not enough, because two halves have no node in common."),
-        _ if most < majority && up(0) != up(1) => {
-            (Case::OfTheRest, "A majority of the nodes that are up is not enough.")
-        }
-        _ => return None,
+struct Node {
+    /// The node's side of the partition, as an index into [`GROUPS`].
+    group: usize,
+    is_up: bool,
+}
+
+/// Partitions and crashes nodes at random, and builds the question if the result matches the `wanted` case.
+fn try_random_cluster(random: &mut Random, wanted: Case) -> Option<Question> {
+    let size = random.within(4, 6) as usize;
+    let nodes: Vec<Node> =
+        (0..size).map(|_| Node { group: random.below(2) as usize, is_up: random.below(4) > 0 }).collect();
+    let members = |group: usize| indexes_where(&nodes, |node| node.group == group);
+    let live_count = |group: usize| nodes.iter().filter(|node| node.group == group && node.is_up).count();
+    let max_live = live_count(0).max(live_count(1));
+    let majority = size / 2 + 1;
+    let (case, conclusion) = if max_live == majority {
+        (Case::ExactQuorum, "The larger of these numbers is a quorum.")
+    } else if 2 * max_live == size {
+        (Case::Half, "Exactly half is not enough, because two halves have no node in common.")
+    } else if max_live < majority && live_count(0) != live_count(1) {
+        (Case::MajorityOfLive, "A majority of the nodes that are up is not enough.")
+    } else {
+        return None;
     };
     if case != wanted || members(0).is_empty() || members(1).is_empty() {
         return None;
     }
+
+    // Get the answer by running Raft.
     let mut script: Vec<Value> = vec![json!({"at_ms": 1, "do": "partition", "groups": [members(0), members(1)]})];
-    script.extend(those(&nodes, |(_, up)| !up).iter().map(|node| json!({"at_ms": 1, "do": "crash", "node": node})));
-    let mut session = run::session(random, "raft", n as u8, json!({"network": run::network(10), "script": script}));
-    session.advance(2_000_000);
+    let crashed = indexes_where(&nodes, |node| !node.is_up);
+    script.extend(crashed.iter().map(|node| json!({"at_ms": 1, "do": "crash", "node": node})));
+    let mut session = run::session(random, "raft", size as u8, json!({"network": run::network(10), "script": script}));
+    session.advance(RUN_US);
     let leader = session.world().leaderships().last().map(|leadership| leadership.node);
-    let cell = |node: usize| Cell::new(node, if nodes[node].1 { "up" } else { "down" });
+
+    let cell = |node: usize| Cell::new(node, if nodes[node].is_up { "up" } else { "down" });
     let rows = (0..).zip(GROUPS).map(|(group, name)| Row::new(name, members(group).into_iter().map(cell)));
     Some(Question {
         ask: "Which group can elect a leader?".to_owned(),
         given: format!(
             "A Raft cluster has {} nodes. A partition separates two groups, and the nodes that are down stay down.",
-            number(n)
+            number(size)
         ),
-        table: Table { counts: "node", columns: choices(NodeId::all(n)), rows: rows.collect() },
-        choices: choices(GROUPS.iter().chain(&["Neither"])),
-        answer: vec![leader.map_or(GROUPS.len(), |leader| nodes[leader.index()].0)],
+        table: Table { counts: "node", columns: labels(NodeId::all(size)), rows: rows.collect() },
+        choices: labels(GROUPS.iter().chain(&["Neither"])),
+        answer: vec![leader.map_or(GROUPS.len(), |leader| nodes[leader.index()].group)],
         why: format!(
-            "A quorum is more than half of all nodes, crashed ones included: {majority} of {n}. Nodes that are up: {} \
-             in group A, and {} in group B. {conclusion}",
-            up(0),
-            up(1)
+            "A quorum is more than half of all nodes, crashed ones included: {majority} of {size}. Nodes that are up: \
+             {} in group A, and {} in group B. {conclusion}",
+            live_count(0),
+            live_count(1)
         ),
         run: Some(session.recording()),
         ..Question::default()

@@ -1,16 +1,18 @@
-//! Questions about the logs of a whole Raft cluster: whether they can occur, and which entries are safe.
+//! Generates practice questions about the logs of a whole Raft cluster: can they occur, and which entries are safe?
 //!
-//! A seed keeps its logs, so they may depend on a verdict of `consensus_position`, but never on its words or its runs.
+//! The logs are generated at random, and passed as a *position* (a description of a cluster's state) to the solver in
+//! `consensus_position`. A seed must give the same logs in every release. The choice of logs may therefore depend on
+//! the solver's verdict, but never on its wording or its example runs.
 
-use super::question::{Cell, Mistake, Posed, Question, Row, Table, choices};
-use super::{Kind, drawn, search};
+use super::question::{Cell, Mistake, Posed, Question, Row, Table, labels};
+use super::{Kind, drawn, find_question};
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::raft::Raft;
 use consensus_engine::scenario::{Recording, Scenario};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
-use consensus_position::internal::raft::{Log, end, shared};
+use consensus_position::internal::raft::{Log, end as last_term_and_index, shared as common_prefix_len};
 use consensus_position::internal::{Effort, Facts, Finding, Leader, Logs, Position, Run, Term, answer};
 use consensus_stage::moment;
 
@@ -19,7 +21,7 @@ pub const POSSIBLE: Kind = Kind {
     topic: topics::COMMITTING.title,
     title: "Can these logs occur?",
     about: "Three logs differ, and Raft may rule them out.",
-    generate: |random| search(random, &POSSIBLE_CASES, possible),
+    generate: |random| find_question(random, &POSSIBLE_CASES, possible_question),
 };
 
 pub const SAFE: Kind = Kind {
@@ -27,54 +29,61 @@ pub const SAFE: Kind = Kind {
     topic: topics::COMMITTING.title,
     title: "Which entries are safe?",
     about: "Five logs, and the leader may crash.",
-    generate: |random| search(random, &SAFE_CASES, safe),
+    generate: |random| find_question(random, &SAFE_CASES, safe_question),
 };
 
-/// The number of random histories among which logs for a case are looked for.
-const HISTORIES: usize = 100;
+/// How many random histories are tried when looking for logs that match a case.
+const MAX_ATTEMPTS: usize = 100;
 
+/// Returns whether `log` is at least as up to date as a majority of `logs`.
 fn is_electable(logs: &[Log], log: &[Term]) -> bool {
-    2 * logs.iter().filter(|voter| end(voter) <= end(log)).count() > logs.len()
+    2 * logs.iter().filter(|voter| last_term_and_index(voter) <= last_term_and_index(log)).count() > logs.len()
 }
 
-/// Returns whether two of the logs are related like this.
-fn any_two(logs: &[Log], related: impl Fn(&Log, &Log) -> bool) -> bool {
-    logs.iter().any(|one| logs.iter().any(|other| related(one, other)))
+/// Returns whether some ordered pair of logs satisfies `predicate`.
+fn any_pair(logs: &[Log], predicate: impl Fn(&Log, &Log) -> bool) -> bool {
+    logs.iter().any(|one| logs.iter().any(|other| predicate(one, other)))
 }
 
+/// Returns whether neither log is a prefix of the other.
 fn conflict(one: &Log, other: &Log) -> bool {
-    shared(one, other) < one.len().min(other.len())
+    common_prefix_len(one, other) < one.len().min(other.len())
 }
 
-/// Returns the logs after three or four terms, and the last leader. Each leader appends entries, and some followers get a part
-/// of its log. Unless votes are `restricted` to logs that are up to date, at least one leader lacks a majority.
-fn history(random: &mut Random, nodes: usize, restricted: bool) -> Option<(Vec<Log>, usize)> {
-    let (mut logs, mut leader, mut is_legal) = (vec![Log::new(); nodes], 0, true);
+/// Returns the logs after three or four random terms, and the last leader. In each term, the leader appends entries,
+/// and some followers receive a prefix of its log.
+///
+/// Without the `election_restriction`, any node can lead, and the result is `None` unless some leader violated it.
+fn random_history(random: &mut Random, nodes: usize, election_restriction: bool) -> Option<(Vec<Log>, usize)> {
+    let mut logs = vec![Log::new(); nodes];
+    let mut leader = 0;
+    let mut is_legal = true;
     for term in 1..=random.within(3, 4) as Term {
         let candidates: Vec<usize> =
-            (0..nodes).filter(|node| !restricted || is_electable(&logs, &logs[*node])).collect();
+            (0..nodes).filter(|node| !election_restriction || is_electable(&logs, &logs[*node])).collect();
         leader = random.one_of(&candidates);
         is_legal &= is_electable(&logs, &logs[leader]);
         logs[leader].extend(vec![term; random.within(1, 2) as usize]);
-        let whole = logs[leader].clone();
+        let leader_log = logs[leader].clone();
         for log in &mut logs {
-            let sent = &whole[..random.within(0, whole.len() as u64) as usize];
+            let sent = &leader_log[..random.within(0, leader_log.len() as u64) as usize];
             if random.below(3) > 0 && !log.starts_with(sent) {
                 *log = sent.to_vec();
             }
         }
     }
-    (is_legal == restricted).then_some((logs, leader))
+    (is_legal == election_restriction).then_some((logs, leader))
 }
 
 fn latest_term(logs: &[Log]) -> Term {
     logs.iter().flatten().copied().max().unwrap_or(0)
 }
 
+/// Converts the logs to the solver's input. `leader`, if given, leads the latest term.
 fn position(logs: &[Log], leader: Option<usize>) -> Position {
     let latest_term = Some(latest_term(logs));
     let leader = leader.map(|node| Leader { node, term: latest_term });
-    Position::Raft(Logs { leader, latest_term, ..drawn::terms_only(logs.iter().cloned().map(Some)) })
+    Position::Raft(Logs { leader, latest_term, ..drawn::logs_from_terms(logs.iter().cloned().map(Some)) })
 }
 
 fn table(logs: &[Log]) -> Table {
@@ -83,39 +92,44 @@ fn table(logs: &[Log]) -> Table {
     Table::numbered("index", 1, rows.collect())
 }
 
-fn mistake(variant: &str, answer: usize) -> Option<Mistake> {
-    Some(Mistake { variant: Raft::INFO.variants.iter().find(|own| own.id == variant)?, answer: vec![answer] })
+/// Returns the wrong `answer`, attributed to a deliberately broken variant of Raft.
+fn mistake(variant_id: &str, answer: usize) -> Option<Mistake> {
+    let variant = Raft::INFO.variants.iter().find(|variant| variant.id == variant_id)?;
+    Some(Mistake { variant, answer: vec![answer] })
 }
 
-/// Returns a run at the moment at which it opens.
+/// Plays an example run of the solver up to the time at which the page should first show it, and records it.
 fn recording(run: &Run) -> Option<Recording> {
     let mut session = Session::new(Scenario::from_json(&run.scenario).ok()?).ok()?;
     moment::open(&mut session);
     Some(session.recording())
 }
 
+/// The situation in a question about whether logs can occur.
 #[derive(Clone, Copy, PartialEq)]
-enum Possible {
-    /// They can occur, and two logs conflict.
+enum PossibleCase {
+    /// Possible, although two logs conflict.
     Conflict,
-    /// They can occur, and a log with an older last term is longer than another.
+    /// Possible, although a log with an older last term is longer than another.
     LongerButOlder,
-    FallingTerm,
-    /// Two logs have the same term at an index, and differ before it.
+    /// Impossible: the terms within a log decrease.
+    DecreasingTerm,
+    /// Impossible: two logs have the same term at an index, but differ before it.
     LogMatching,
-    /// Only the votes rule them out: a leader had no majority.
+    /// Impossible: some leader cannot have won a majority of the votes.
     NoMajority,
 }
 
-const POSSIBLE_CASES: [Possible; 10] = {
-    use Possible::*;
+/// The cases to pick from. Repeating a case makes it more likely.
+const POSSIBLE_CASES: [PossibleCase; 10] = {
+    use PossibleCase::*;
     [
         Conflict,
         Conflict,
         LongerButOlder,
         LongerButOlder,
         LongerButOlder,
-        FallingTerm,
+        DecreasingTerm,
         LogMatching,
         LogMatching,
         NoMajority,
@@ -123,44 +137,51 @@ const POSSIBLE_CASES: [Possible; 10] = {
     ]
 };
 
-/// Returns three logs with up to four entries that look like the case.
-fn logs_to_judge(random: &mut Random, case: Possible) -> Option<Vec<Log>> {
-    let (mut logs, _) = history(random, 3, case != Possible::NoMajority)?;
+/// Makes one attempt to generate three logs of up to four entries for `case`. The solver still has to confirm them.
+fn logs_for_possible_case(random: &mut Random, case: PossibleCase) -> Option<Vec<Log>> {
+    let (mut logs, _) = random_history(random, 3, case != PossibleCase::NoMajority)?;
     if logs.iter().any(|log| !(1..=4).contains(&log.len())) {
         return None;
     }
-    if matches!(case, Possible::FallingTerm | Possible::LogMatching) {
+    if matches!(case, PossibleCase::DecreasingTerm | PossibleCase::LogMatching) {
+        // Corrupt the term of one random entry.
         let term = random.within(1, latest_term(&logs).into()) as Term;
         let log = &mut logs[random.below(3) as usize];
         let index = random.below(log.len() as u64) as usize;
         log[index] = term;
     }
-    let falls = logs.iter().any(|log| !log.is_sorted());
-    let meet_again = |one: &Log, other: &Log| one.iter().zip(other).skip(shared(one, other)).any(|(a, b)| a == b);
-    let fits = match case {
-        Possible::Conflict | Possible::NoMajority => true,
-        Possible::LongerButOlder => any_two(&logs, |one, other| one.len() > other.len() && end(one) < end(other)),
-        Possible::FallingTerm => falls,
-        Possible::LogMatching => !falls && any_two(&logs, meet_again),
+    let has_decreasing_term = logs.iter().any(|log| !log.is_sorted());
+    let violates_log_matching =
+        |one: &Log, other: &Log| one.iter().zip(other).skip(common_prefix_len(one, other)).any(|(a, b)| a == b);
+    let matches_case = match case {
+        PossibleCase::Conflict | PossibleCase::NoMajority => true,
+        PossibleCase::LongerButOlder => any_pair(&logs, |one, other| {
+            one.len() > other.len() && last_term_and_index(one) < last_term_and_index(other)
+        }),
+        PossibleCase::DecreasingTerm => has_decreasing_term,
+        PossibleCase::LogMatching => !has_decreasing_term && any_pair(&logs, violates_log_matching),
     };
-    (fits && any_two(&logs, conflict)).then_some(logs)
+    (matches_case && any_pair(&logs, conflict)).then_some(logs)
 }
 
-fn possible(random: &mut Random, case: Possible) -> Option<Posed> {
-    let logs = (0..HISTORIES).find_map(|_| logs_to_judge(random, case))?;
+/// Asks whether three logs can occur together.
+fn possible_question(random: &mut Random, case: PossibleCase) -> Option<Posed> {
+    let logs = (0..MAX_ATTEMPTS).find_map(|_| logs_for_possible_case(random, case))?;
     let position = position(&logs, None);
     let answer = answer(&position, Effort::Full);
     let can_occur = answer.possible?;
-    if can_occur != matches!(case, Possible::Conflict | Possible::LongerButOlder) {
+    if can_occur != matches!(case, PossibleCase::Conflict | PossibleCase::LongerButOlder) {
         return None;
     }
     let why = match &answer.witness {
-        Some(run) => run.panels.iter().fold("This is one way to get them.".to_owned(), |story, panel| {
-            format!("{story} {}. {}", panel.title, panel.caption)
+        Some(run) => run.panels.iter().fold("This is one way to get them.".to_owned(), |text, panel| {
+            format!("{text} {}. {}", panel.title, panel.caption)
         }),
-        // One argument is enough.
+        // The first reason is enough to rule the logs out.
         None => answer.findings.first().map_or_else(|| answer.why(), |finding| finding.text.clone()),
     };
+    // Logs without the election restriction can occur (choice 0) in the variant whose voters ignore the logs.
+    let mistake = if case == PossibleCase::NoMajority { mistake("vote-ignores-log", 0) } else { None };
     let question = Question {
         ask: "Can these logs occur?".to_owned(),
         given: format!(
@@ -170,19 +191,19 @@ fn possible(random: &mut Random, case: Possible) -> Option<Posed> {
             latest_term(&logs)
         ),
         table: table(&logs),
-        choices: choices(["They can occur", "They cannot"]),
+        choices: labels(["They can occur", "They cannot"]),
         answer: vec![usize::from(!can_occur)],
         why,
-        // The history of these logs is a run of that variant.
-        mistake: mistake("vote-ignores-log", 0).filter(|_| case == Possible::NoMajority),
+        mistake,
         run: answer.witness.as_ref().and_then(recording),
         ..Question::default()
     };
-    Some(question.drawing(position))
+    Some(question.with_position(position))
 }
 
+/// The situation in a question about which entries are safe, meaning that every later leader has them.
 #[derive(Clone, Copy, PartialEq)]
-enum Safe {
+enum SafeCase {
     /// An entry of the leader's term is on a majority, and protects older ones.
     OwnTerm,
     /// An older entry is on a majority, and a node without it can be elected, as in Figure 8 of the paper.
@@ -191,56 +212,70 @@ enum Safe {
     NoRival,
 }
 
-const SAFE_CASES: [Safe; 4] = [Safe::OwnTerm, Safe::Replaceable, Safe::Replaceable, Safe::NoRival];
+const SAFE_CASES: [SafeCase; 4] = [SafeCase::OwnTerm, SafeCase::Replaceable, SafeCase::Replaceable, SafeCase::NoRival];
 
 /// Returns how many entries of a log are on a majority.
-fn on_majority(logs: &[Log], log: &[Term]) -> usize {
-    let holders = |length: usize| logs.iter().filter(|other| shared(log, other) >= length).count();
+fn majority_prefix_len(logs: &[Log], log: &[Term]) -> usize {
+    let holders = |length: usize| logs.iter().filter(|other| common_prefix_len(log, other) >= length).count();
     (1..=log.len()).take_while(|length| 2 * holders(*length) > logs.len()).count()
 }
 
-/// Returns five logs of a case, and their leader. The next election settles the question, and no later one matters.
-fn logs_with_leader(random: &mut Random, wanted: Safe) -> Option<(Vec<Log>, usize)> {
-    let (logs, leader) = history(random, 5, true)?;
-    let (own, term) = (&logs[leader], latest_term(&logs));
-    // The leader of a term without entries could still write some, unaware of its successor.
-    let shows_every_term = (1..term).all(|earlier| logs.iter().flatten().any(|own| *own == earlier));
-    if !shows_every_term || own.len() < 3 || logs.iter().any(|log| log.len() > 5) || !any_two(&logs, conflict) {
+/// Makes one attempt to generate five logs for the `wanted` case, and returns them with their leader. The answer must
+/// follow from the next election alone, so that the learner need not consider later ones.
+fn logs_for_safe_case(random: &mut Random, wanted: SafeCase) -> Option<(Vec<Log>, usize)> {
+    let (logs, leader) = random_history(random, 5, true)?;
+    let leader_log = &logs[leader];
+    let term = latest_term(&logs);
+    // Every term must have an entry. Otherwise its leader could still append some, unaware of its successor.
+    let shows_every_term = (1..term).all(|earlier| logs.iter().any(|log| log.contains(&earlier)));
+    let has_suitable_lengths = leader_log.len() >= 3 && logs.iter().all(|log| log.len() <= 5);
+    if !shows_every_term || !has_suitable_lengths || !any_pair(&logs, conflict) {
         return None;
     }
-    let kept = &own[..logs.iter().filter(|log| is_electable(&logs, log)).map(|log| shared(log, own)).min()?];
-    let case = match kept.last() {
-        _ if kept.len() < on_majority(&logs, own) => Safe::Replaceable,
-        Some(last) if *last == term && kept[0] < term => Safe::OwnTerm,
-        Some(last) if *last < term => Safe::NoRival,
+    let electable_logs = logs.iter().filter(|log| is_electable(&logs, log));
+    let safe_len = electable_logs.map(|log| common_prefix_len(log, leader_log)).min()?;
+    let safe_prefix = &leader_log[..safe_len];
+    let case = match safe_prefix.last() {
+        _ if safe_len < majority_prefix_len(&logs, leader_log) => SafeCase::Replaceable,
+        Some(last) if *last == term && safe_prefix[0] < term => SafeCase::OwnTerm,
+        Some(last) if *last < term => SafeCase::NoRival,
         _ => return None,
     };
-    let has_no_rival = logs.iter().all(|log| log.starts_with(kept) || end(log) < end(kept));
+    // A rival is a log that lacks a safe entry, but is up to date enough that it might win a later election.
+    let has_no_rival = logs
+        .iter()
+        .all(|log| log.starts_with(safe_prefix) || last_term_and_index(log) < last_term_and_index(safe_prefix));
     (case == wanted && has_no_rival).then_some((logs, leader))
 }
 
-fn safe(random: &mut Random, case: Safe) -> Option<Posed> {
-    let (logs, leader) = (0..HISTORIES).find_map(|_| logs_with_leader(random, case))?;
+/// Asks how many of the leader's entries are safe.
+fn safe_question(random: &mut Random, case: SafeCase) -> Option<Posed> {
+    let (logs, leader) = (0..MAX_ATTEMPTS).find_map(|_| logs_for_safe_case(random, case))?;
     let position = position(&logs, Some(leader));
     let answer = answer(&position, Effort::Full);
     let Facts::Raft { safe: Some(safe), .. } = answer.facts else { return None };
-    let (own, name, held) = (&logs[leader], NodeId(leader as u8), on_majority(&logs, &logs[leader]));
-    // These tell of the leader's last safe entry, and of the one after it.
-    let tells = |finding: &&Finding| {
+    let leader_log = &logs[leader];
+    let name = NodeId(leader as u8);
+    let majority_index = majority_prefix_len(&logs, leader_log);
+    // Quote only the solver's findings about the leader's last safe entry and the entry after it.
+    let is_relevant = |finding: &&Finding| {
         finding.cells.iter().any(|cell| cell.row == leader && (cell.column + 1 == safe || cell.column == safe))
     };
-    let findings = || answer.findings.iter().filter(tells);
-    let loss = findings().find_map(|finding| finding.proof.as_ref()).map(|proof| &proof.run);
+    let findings = || answer.findings.iter().filter(is_relevant);
+    let run_losing_entry = findings().find_map(|finding| finding.proof.as_ref()).map(|proof| &proof.run);
     let rule = match case {
-        Safe::OwnTerm => format!("Entry {held} is from {name}’s own term and on a majority, so it is chosen."),
-        Safe::Replaceable => "This is why a leader counts copies only for entries of its own term.".to_owned(),
-        Safe::NoRival => {
+        SafeCase::OwnTerm => {
+            format!("Entry {majority_index} is from {name}’s own term and on a majority, so it is chosen.")
+        }
+        SafeCase::Replaceable => "This is why a leader counts copies only for entries of its own term.".to_owned(),
+        SafeCase::NoRival => {
             format!(
-                "Entry {held} is safe although {name} may not commit it by counting copies: it is from an earlier term."
+                "Entry {majority_index} is safe although {name} may not commit it by counting copies: it is from an \
+                 earlier term."
             )
         }
     };
-    let range = |length: usize| match length {
+    let choice_label = |length: usize| match length {
         0 => "None".to_owned(),
         1 => "Only index 1".to_owned(),
         _ => format!("Up to index {length}"),
@@ -248,18 +283,18 @@ fn safe(random: &mut Random, case: Safe) -> Option<Posed> {
     let question = Question {
         ask: format!("Which of {name}’s entries are safe?"),
         given: format!(
-            "These are the logs of all five nodes of a Raft cluster, with the term of each entry. {name} leads term {}, \
-             and no node has seen a higher term. An entry is safe if every later leader has it, whichever nodes crash \
-             and whichever messages are lost.",
+            "These are the logs of all five nodes of a Raft cluster, with the term of each entry. {name} leads term \
+             {}, and no node has seen a higher term. An entry is safe if every later leader has it, whichever nodes \
+             crash and whichever messages are lost.",
             latest_term(&logs)
         ),
         table: table(&logs),
-        choices: choices((0..=own.len()).map(range)),
+        choices: labels((0..=leader_log.len()).map(choice_label)),
         answer: vec![safe],
         why: findings().map(|finding| format!("{} ", finding.text)).chain([rule]).collect(),
-        mistake: mistake("commit-older-term", held).filter(|_| held != safe),
-        run: loss.or(answer.witness.as_ref()).and_then(recording),
+        mistake: if majority_index == safe { None } else { mistake("commit-older-term", majority_index) },
+        run: run_losing_entry.or(answer.witness.as_ref()).and_then(recording),
         ..Question::default()
     };
-    Some(question.drawing(position))
+    Some(question.with_position(position))
 }

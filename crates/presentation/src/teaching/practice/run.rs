@@ -1,4 +1,5 @@
-//! Random runs that are stopped at the first moment worth a question.
+//! Simulates the random runs from which practice questions are made. A run stops at the first message arrival for
+//! which the generator returns a question.
 
 use super::moment::{Arrival, Moment, nodes};
 use super::question::Posed;
@@ -14,13 +15,14 @@ pub const NODES: u8 = 5;
 /// The size of a majority of [`NODES`].
 pub const QUORUM: usize = 3;
 
-/// The number of leaders that one run has at most.
-const LEADERS: usize = 6;
-/// The time for which a run waits for its next leader, ms.
-const PATIENCE_MS: u64 = 3000;
+/// The maximum number of leaders that one run waits for and isolates.
+const MAX_LEADERS: usize = 6;
+/// The maximum simulated time to wait for the next leader, or for a script to produce a question.
+const MAX_WAIT_MS: u64 = 3000;
+/// The values that the nodes propose in single-value consensus.
 const COLOURS: [&str; NODES as usize] = ["red", "green", "blue", "white", "pink"];
 
-/// Returns the session of a scenario with a random seed. `fields` are those that differ between kinds of questions.
+/// Creates a session with a random seed. `fields` are the scenario's JSON fields that depend on the kind of question.
 pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value) -> Session {
     fields["version"] = json!(1);
     fields["title"] = json!("Practice");
@@ -37,108 +39,127 @@ pub fn network(delta_ms: u64) -> Value {
     json!({"model": "partially-synchronous", "min_ms": 1, "delta_ms": delta_ms})
 }
 
-/// Returns a script in which random ones of three nodes get the `values`, up to `gap_ms` after each other.
-pub fn requests(random: &mut Random, values: impl IntoIterator<Item = String>, gap_ms: u64) -> Value {
+/// Returns a script that submits each of `values` to one of three nodes at random, at most `max_gap_ms` apart.
+pub fn requests(random: &mut Random, values: impl IntoIterator<Item = String>, max_gap_ms: u64) -> Value {
     let mut at_ms = 0;
     let request = |value: String| {
-        at_ms += random.within(1, gap_ms);
+        at_ms += random.within(1, max_gap_ms);
         json!({"at_ms": at_ms, "do": "propose", "node": random.below(3), "value": value})
     };
     values.into_iter().map(request).collect()
 }
 
-/// Looks for a question in the arrival of a message, given the world before it, and the message's slot, sender and receiver.
-type Ask<'a> = Box<dyn FnMut(&World, u32, NodeId, NodeId) -> Option<Posed> + 'a>;
+/// Tries to build a question about an arrival. The arguments are the world before the arrival, the slot that stores the
+/// message, its sender and its receiver.
+type ArrivalCallback<'a> = Box<dyn FnMut(&World, u32, NodeId, NodeId) -> Option<Posed> + 'a>;
 
-/// A run that shows each arrival of some kinds of message to `ask`, until that returns a question.
+/// A run that calls `ask` for each arrival of a watched kind of message, until `ask` returns a question.
+///
+/// The private methods return `ControlFlow::Break` with that question, so that `?` ends the run.
 pub struct Run<'a> {
     session: Session,
+    /// The problem that the protocol solves, such as single-value consensus or log replication.
     problem: Problem,
-    /// Whether each kind of message is one of those.
+    /// For each of the protocol's kinds of message, whether its arrivals are passed to `ask`.
     watched: Vec<bool>,
-    ask: Ask<'a>,
-    /// The number of commands so far.
-    commands: u32,
+    ask: ArrivalCallback<'a>,
+    commands_sent: u32,
 }
 
 impl<'a> Run<'a> {
+    /// Creates a run that watches the arrivals of `message_kinds`.
     pub fn new<P: Inspect, Found: Into<Posed>>(
         session: Session,
-        kinds: &[&str],
+        message_kinds: &[&str],
         mut ask: impl FnMut(&Moment<'_, P>) -> Option<Found> + 'a,
     ) -> Self {
         let mut arrivals = Vec::new();
-        let ask: Ask<'a> = Box::new(move |world, slot, from, to| {
+        let ask: ArrivalCallback<'a> = Box::new(move |world, slot, from, to| {
             let message = nodes::<P>(world).message(slot);
             let question = ask(&Moment { world, from, to, message, earlier: &arrivals });
             arrivals.push(Arrival { from, to, message: message.clone() });
             question.map(Found::into)
         });
-        let watched = P::Message::KINDS.iter().map(|kind| kinds.contains(&kind.name)).collect();
-        Run { session, problem: P::INFO.problem, watched, ask, commands: 0 }
+        let watched = P::Message::KINDS.iter().map(|kind| message_kinds.contains(&kind.name)).collect();
+        Run { session, problem: P::INFO.problem, watched, ask, commands_sent: 0 }
     }
 
     /// Plays the script of the scenario.
     pub fn play_script(mut self) -> Option<Posed> {
-        self.play(PATIENCE_MS, &|_| false).break_value()
+        self.play_for(MAX_WAIT_MS).break_value()
     }
 
-    /// Cuts off one leader after the other in the middle of its work, so that the nodes come to hold different things.
-    pub fn unseat_leaders(mut self, random: &mut Random) -> Option<Posed> {
+    /// Partitions one leader after another from the majority while it is working, so that the nodes' states diverge.
+    pub fn force_leader_changes(mut self, random: &mut Random) -> Option<Posed> {
         self.session.start_nodes();
-        let (mut cut_off, colour) = (NodeSet::default(), random.below(NODES.into()) as usize);
-        let mut turn = |_| {
+        self.play_leader_changes(random).break_value()
+    }
+
+    fn play_leader_changes(&mut self, random: &mut Random) -> ControlFlow<Posed> {
+        let mut isolated = NodeSet::default();
+        let colour_offset = random.below(NODES.into()) as usize;
+        for _ in 0..MAX_LEADERS {
             if self.problem == Problem::Consensus {
+                // In single-value consensus, a node tries to lead only when it has a value to propose.
                 let connected: Vec<NodeId> =
-                    NodeId::all(NODES.into()).filter(|node| !cut_off.contains(*node)).collect();
+                    NodeId::all(NODES.into()).filter(|node| !isolated.contains(*node)).collect();
                 let node = random.one_of(&connected);
-                let value = COLOURS[(colour + node.index()) % COLOURS.len()].to_owned();
+                let value = COLOURS[(colour_offset + node.index()) % COLOURS.len()].to_owned();
                 self.session.perform(Verb::ProposeOnce { node, value });
             }
-            let before = self.session.world().leaderships().len();
-            self.play(PATIENCE_MS, &|world| world.leaderships().len() > before)?;
+            let leader_count = self.session.world().leaderships().len();
+            self.play_until(MAX_WAIT_MS, &|world| world.leaderships().len() > leader_count)?;
             if let Some(leader) = self.session.world().leaderships().last().map(|leadership| leadership.node) {
-                cut_off = [leader, NodeId(random.below(NODES.into()) as u8)].into_iter().collect();
-                self.unseat(random, leader, cut_off)?;
+                let companion = NodeId(random.below(NODES.into()) as u8);
+                isolated = [leader, companion].into_iter().collect();
+                self.isolate(random, leader, isolated)?;
             }
-            Continue(())
-        };
-        (0..LEADERS).try_for_each(&mut turn).break_value()
-    }
-
-    /// Lets `leader` work for a moment, cuts off its `side`, and gives it more commands there.
-    fn unseat(&mut self, random: &mut Random, leader: NodeId, side: NodeSet) -> ControlFlow<Posed> {
-        let replicates = self.problem == Problem::Replication;
-        if replicates && random.below(3) > 0 {
-            self.play(random.below(120), &|_| false)?;
-            self.send_commands(random, leader)?;
-            self.play(random.below(90), &|_| false)?;
-        } else {
-            self.play(random.below(15), &|_| false)?;
-        }
-        self.session.perform(Verb::Partition { groups: vec![side] });
-        if replicates { self.send_commands(random, leader) } else { self.play(random.below(80), &|_| false) }
-    }
-
-    fn send_commands(&mut self, random: &mut Random, node: NodeId) -> ControlFlow<Posed> {
-        for _ in 0..random.below(3) {
-            self.session.perform(Verb::ProposeOnce { node, value: letters(self.commands) });
-            self.commands += 1;
-            self.play(2, &|_| false)?;
         }
         Continue(())
     }
 
-    /// Plays for `ms`, or until `done` holds.
-    fn play(&mut self, ms: u64, done: &dyn Fn(&World) -> bool) -> ControlFlow<Posed> {
-        let end = self.session.world().now() + ms * 1000;
-        while !done(self.session.world()) && self.session.next_at().is_some_and(|at| at <= end) {
-            let watched = |kind: u8| self.watched[usize::from(kind)];
-            // Most events need no copy of the world.
-            let due = self.session.next_at();
+    /// Lets `leader` work for a random time, and then partitions it off together with the rest of `minority`. The
+    /// leader of a replicated log then gets more commands, which it cannot commit.
+    fn isolate(&mut self, random: &mut Random, leader: NodeId, minority: NodeSet) -> ControlFlow<Posed> {
+        let has_log = self.problem == Problem::Replication;
+        let replicates_first = has_log && random.below(3) > 0;
+        if replicates_first {
+            self.play_for(random.below(120))?;
+            self.send_commands(random, leader)?;
+            self.play_for(random.below(90))?;
+        } else {
+            self.play_for(random.below(15))?;
+        }
+        self.session.perform(Verb::Partition { groups: vec![minority] });
+        if has_log { self.send_commands(random, leader) } else { self.play_for(random.below(80)) }
+    }
+
+    /// Submits up to two new commands to `node`.
+    fn send_commands(&mut self, random: &mut Random, node: NodeId) -> ControlFlow<Posed> {
+        for _ in 0..random.below(3) {
+            self.session.perform(Verb::ProposeOnce { node, value: letters(self.commands_sent) });
+            self.commands_sent += 1;
+            self.play_for(2)?;
+        }
+        Continue(())
+    }
+
+    fn play_for(&mut self, duration_ms: u64) -> ControlFlow<Posed> {
+        self.play_until(duration_ms, &|_| false)
+    }
+
+    /// Plays until `is_done` holds, for at most `max_ms`.
+    fn play_until(&mut self, max_ms: u64, is_done: &dyn Fn(&World) -> bool) -> ControlFlow<Posed> {
+        let end_us = self.session.world().now() + max_ms * 1000;
+        while !is_done(self.session.world()) && self.session.next_at().is_some_and(|at| at <= end_us) {
+            let is_watched = |kind: u8| self.watched[usize::from(kind)];
+            let next_event_at = self.session.next_at();
             let world = self.session.world();
-            let arrives = world.in_flight().any(|(_, flight)| watched(flight.kind) && Some(flight.arrives_at) <= due);
-            let before = arrives.then(|| world.clone());
+            // Clone the world only if the next event may be a watched arrival. Most events are not.
+            let may_arrive = world
+                .in_flight()
+                .any(|(_, flight)| is_watched(flight.kind) && Some(flight.arrives_at) <= next_event_at);
+            let before = if may_arrive { Some(world.clone()) } else { None };
             if !self.session.step() {
                 break;
             }
@@ -150,14 +171,15 @@ impl<'a> Run<'a> {
         Continue(())
     }
 
-    fn ask_about_last_event(&mut self, world: &World) -> Option<Posed> {
+    /// Calls `ask` if the last event was a watched arrival. `before` is the world before that event.
+    fn ask_about_last_event(&mut self, before: &World) -> Option<Posed> {
         let event = self.session.world().trace().events.last().filter(|event| event.kind == EventKind::Arrive)?;
-        let (slot, flight) = world.in_flight().find(|(_, flight)| flight.id == event.data)?;
+        let (slot, flight) = before.in_flight().find(|(_, flight)| flight.id == event.data)?;
         if !self.watched[usize::from(flight.kind)] {
             return None;
         }
-        let mut posed = (self.ask)(world, slot, flight.from, flight.to)?;
-        posed.question.explanation = posed.question.handled.then(|| Explanation::of_next(world)).flatten();
+        let mut posed = (self.ask)(before, slot, flight.from, flight.to)?;
+        posed.question.explanation = if posed.question.handled { Explanation::of_next(before) } else { None };
         Some(posed)
     }
 }

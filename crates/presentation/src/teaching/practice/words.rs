@@ -1,4 +1,4 @@
-//! The words around practice questions. The sentences of a question stand beside the cases that they describe.
+//! The labels and messages of the practice screen. The text of each question is in the module that generates it.
 
 use super::{Mistake, Question};
 use consensus_engine::internal::english;
@@ -16,63 +16,63 @@ pub const ALL: &str = "All lessons and practice";
 pub const BACK_TO_LESSON: &str = "Back to the lesson";
 pub const NO_QUESTION: &str = "This question could not be generated. Go on to the next one.";
 
-/// Says why an address opens no question.
+/// Returns the error for a URL that names an unknown kind of question.
 pub fn unknown_kind(id: &str) -> String {
     format!("There is no kind of practice question called “{id}”. Choose one under Practice.")
 }
 
-/// Says why an address opens no question.
+/// Returns the error for a URL whose seed is not a whole number.
 pub fn bad_seed(seed: &str) -> String {
     format!("The seed of a practice question is a whole number, not “{seed}”. Choose a question under Practice.")
 }
 
-/// Names a question by its seed.
+/// Returns the label of a question, which uses the seed as its number.
 pub fn number(seed: u64) -> String {
     format!("Question {seed}")
 }
 
-/// Counts the answers since the learner began with this kind.
+/// Formats the learner's score for the current kind of question.
 pub fn score(right: u32, answered: u32) -> String {
     format!("{right} of {answered} right")
 }
 
-/// Says whether the learner has `chosen` the right answer, and what that is.
+/// Returns the feedback on the `chosen` choices, which includes the right answer if they are wrong.
 pub fn verdict(question: &Question, chosen: &[usize]) -> String {
     if chosen == question.answer {
         "Right.".to_owned()
     } else {
-        format!("Not quite. The answer is: {}.", listed(question, &question.answer))
+        format!("Not quite. The answer is: {}.", list_choices(question, &question.answer))
     }
 }
 
-/// Names the verdict and its explanation for screen readers.
+/// The screen-reader label of the feedback and its explanation.
 #[doc(hidden)]
 pub const OUTCOME: &str = "Result";
 
-/// Says what a broken variant answers.
+/// Describes the answer that a deliberately broken variant of the protocol gives.
 pub fn mistake(question: &Question, Mistake { variant, answer }: &Mistake, chosen: &[usize]) -> String {
     if answer == chosen {
         format!("The broken variant “{}” gives the same answer as you.", variant.title)
     } else {
-        format!("The broken variant “{}” would answer: {}.", variant.title, listed(question, answer))
+        format!("The broken variant “{}” would answer: {}.", variant.title, list_choices(question, answer))
     }
 }
 
-/// Returns the heading of the lines of pseudocode that `node` took.
+/// Returns the heading above the lines of pseudocode that `node` executed.
 pub fn rule(node: NodeId) -> String {
     format!("The rules that {node} applied")
 }
 
-/// Says for a screen reader when an operation begins and ends.
+/// Describes, for screen readers, when the client operation in a table cell begins and ends.
 pub fn lasts(column: usize, span: usize) -> String {
     format!(", from instant {} to instant {}", column + 1, column + span)
 }
 
-fn listed(question: &Question, choices: &[usize]) -> String {
+fn list_choices(question: &Question, choices: &[usize]) -> String {
     if choices.is_empty() { "none of them".to_owned() } else { english::and(question.texts(choices)) }
 }
 
-/// Joins steps: "a, then b".
-pub(super) fn then(items: impl Iterator<Item = String>) -> String {
+/// Joins items as in "a, then b".
+pub(super) fn join_with_then(items: impl Iterator<Item = String>) -> String {
     items.collect::<Vec<_>>().join(", then ")
 }

@@ -1,4 +1,4 @@
-//! The record as JSON. `docs/file-formats.md` describes the fields.
+//! Reads and writes a learner's progress as JSON. `docs/file-formats.md` describes the fields.
 
 use super::test::{Item, QUESTIONS, Test};
 use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record, internal};
@@ -6,30 +6,40 @@ use crate::teaching::practice::Kind;
 use serde_json::{Value, json};
 
 impl Record {
-    /// Reads what the browser has stored, or a progress file. A damaged element is left out, and all others are kept.
+    /// Parses a record from the browser's storage or from a progress file. Malformed elements are skipped.
     pub fn from_json(text: &str) -> Record {
         let json = consensus_engine::scenario::json::parse(text.as_bytes()).unwrap_or_default();
-        let list = |field: &str| json[field].as_array().map_or(&[][..], Vec::as_slice).iter();
+        let elements = |field: &str| json[field].as_array().into_iter().flatten();
         let mut record = Record::default();
-        list("lessons").filter_map(Value::as_str).for_each(|id| record.finish_lesson(id));
-        list("challenges").filter_map(Value::as_str).for_each(|id| record.solve_challenge(id));
-        list("passed").filter_map(passed).for_each(|(id, pages)| internal::pass(&mut record, id, &pages));
-        list("stops").filter_map(stop).for_each(|(id, page)| record.visit(id, page));
-        for answer in list("answers").filter_map(answer) {
-            if !record.has_answered(&answer.kind, answer.seed) && record.count(&answer.kind) < KEPT_ANSWERS {
+        for id in elements("lessons").filter_map(Value::as_str) {
+            record.finish_lesson(id);
+        }
+        for id in elements("challenges").filter_map(Value::as_str) {
+            record.solve_challenge(id);
+        }
+        for (id, pages) in elements("passed").filter_map(parse_passed_pages) {
+            internal::pass(&mut record, id, &pages);
+        }
+        for (id, page) in elements("stops").filter_map(parse_stop) {
+            record.visit(id, page);
+        }
+        for answer in elements("answers").filter_map(parse_answer) {
+            if !record.has_answered(&answer.kind, answer.seed) && record.answer_count(&answer.kind) < KEPT_ANSWERS {
                 record.answers.push(answer);
             }
         }
-        for mistake in list("mistakes").filter_map(mistake) {
-            record.mistakes.retain(|own| own.kind != mistake.kind);
+        for mistake in elements("mistakes").filter_map(parse_mistake) {
+            record.mistakes.retain(|earlier| earlier.kind != mistake.kind);
             record.mistakes.push(mistake);
         }
-        let items: Vec<Item> = list("test").filter_map(item).take(QUESTIONS).collect();
-        record.test = (!items.is_empty()).then_some(Test { items });
+        let items: Vec<Item> = elements("test").filter_map(parse_test_item).take(QUESTIONS).collect();
+        if !items.is_empty() {
+            record.test = Some(Test { items });
+        }
         record
     }
 
-    /// Returns the content of the file. The fields after `lessons` and `challenges` are left out while they are empty.
+    /// Serialises the record. Empty lists are omitted, except for `lessons` and `challenges`.
     pub fn to_json(&self) -> String {
         let items = self.test.iter().flat_map(|test| &test.items);
         let optional: [(&str, Vec<Value>); 5] = [
@@ -47,24 +57,30 @@ impl Record {
     }
 }
 
-fn stop(json: &Value) -> Option<(&str, usize)> {
+/// Parses `[lesson id, last opened page]`.
+fn parse_stop(json: &Value) -> Option<(&str, usize)> {
     Some((json[0].as_str()?, json[1].as_u64()?.try_into().ok()?))
 }
 
-fn passed(json: &Value) -> Option<(&str, Vec<usize>)> {
+/// Parses `[lesson id, passed pages]`.
+fn parse_passed_pages(json: &Value) -> Option<(&str, Vec<usize>)> {
     let pages = json[1].as_array()?.iter().filter_map(|page| usize::try_from(page.as_u64()?).ok());
     Some((json[0].as_str()?, pages.collect()))
 }
 
-fn answer(json: &Value) -> Option<Answer> {
+/// Parses `[question kind, seed, whether the answer was right]`.
+fn parse_answer(json: &Value) -> Option<Answer> {
     Some(Answer { kind: json[0].as_str()?.to_owned(), seed: json[1].as_u64()?, right: json[2].as_bool()? })
 }
 
-fn mistake(json: &Value) -> Option<Mistake> {
+/// Parses `[question kind, number of questions until it is due for review]`.
+fn parse_mistake(json: &Value) -> Option<Mistake> {
     Some(Mistake { kind: json[0].as_str()?.to_owned(), wait: json[1].as_u64()?.min(DUE_AFTER) })
 }
 
-fn item(json: &Value) -> Option<Item> {
-    let (kind, seed) = (Kind::find(json[0].as_str()?)?, json[1].as_u64()?);
+/// Parses `[question kind, seed, result or null, whether it reviews a mistake]`.
+fn parse_test_item(json: &Value) -> Option<Item> {
+    let kind = Kind::find(json[0].as_str()?)?;
+    let seed = json[1].as_u64()?;
     Some(Item { kind, seed, right: json[2].as_bool(), comes_back: json[3].as_bool()? })
 }

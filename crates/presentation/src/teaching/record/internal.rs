@@ -1,6 +1,7 @@
-//! The steps of a lesson that a learner has passed, and what the record suggests next.
+//! Tracks which pages of a lesson a learner has passed, and suggests what to do next. Not part of the public API.
 //!
-//! A lesson is done when each of its questions was answered correctly and each of its tasks was done, at any try.
+//! A lesson has one page for each step, and may end with a summary page. Both are indexed from 0. The lesson is
+//! finished once every question has been answered correctly and every task completed, in any number of attempts.
 
 use super::{Item, Record, Test, Weakness};
 use crate::teaching::learning::course::pages;
@@ -10,40 +11,51 @@ use consensus_engine::learning::lesson::Exercise;
 use consensus_engine::learning::{Challenge, Lesson};
 use std::rc::Rc;
 
-/// Returns the list of the passed pages of a lesson, and starts it if there is none.
+/// Limits the passed pages that are inferred from a stored page number, which could be arbitrarily large.
+const MAX_INFERRED_PAGES: usize = u8::MAX as usize;
+
+/// Returns the list of a lesson's passed pages, creating it if necessary.
 fn passed_mut<'a>(record: &'a mut Record, id: &str) -> &'a mut Vec<usize> {
-    let place = record.passed.iter().position(|(own, _)| own == id).unwrap_or_else(|| {
-        // Earlier releases kept only the stop, so the pages before it count.
-        let stop = record.stops.iter().find(|(own, _)| own == id).map_or(0, |(_, page)| *page);
-        record.passed.push((id.to_owned(), (0..stop.min(u8::MAX.into())).collect()));
+    let index = record.passed.iter().position(|(lesson_id, _)| lesson_id == id).unwrap_or_else(|| {
+        // Earlier releases stored only the last opened page, so treat the pages before it as passed.
+        let last_opened = record.stops.iter().find(|(lesson_id, _)| lesson_id == id).map_or(0, |(_, page)| *page);
+        record.passed.push((id.to_owned(), (0..last_opened.min(MAX_INFERRED_PAGES)).collect()));
         record.passed.len() - 1
     });
-    &mut record.passed[place].1
+    let (_, passed) = &mut record.passed[index];
+    passed
+}
+
+/// Ensures that an unfinished lesson has a list of passed pages. Call this before changing its last opened page, from
+/// which a missing list is inferred.
+fn start_tracking(record: &mut Record, id: &str) {
+    pass(record, id, &[]);
 }
 
 fn has_passed(record: &Record, lesson: &Lesson, page: usize) -> bool {
     record.passed.iter().any(|(id, pages)| *id == lesson.id && pages.contains(&page))
 }
 
-/// Notes that the learner has opened a page of a lesson, from 0.
+/// Records that the learner has opened a page of a lesson.
 pub fn enter(record: &mut Record, id: &str, page: usize) {
-    pass(record, id, &[]);
+    start_tracking(record, id);
     record.visit(id, page);
 }
 
-/// Notes that the learner has read these pages, answered them correctly, or done their tasks.
+/// Records that the learner has passed `pages`, by reading them, answering their questions or completing their tasks.
 pub fn pass(record: &mut Record, id: &str, pages: &[usize]) {
-    if !record.has_lesson(id) {
-        let passed = passed_mut(record, id);
-        for page in pages {
-            if !passed.contains(page) {
-                passed.push(*page);
-            }
+    if record.has_lesson(id) {
+        return;
+    }
+    let passed = passed_mut(record, id);
+    for page in pages {
+        if !passed.contains(page) {
+            passed.push(*page);
         }
     }
 }
 
-/// Returns the questions and tasks of a lesson that the learner has not passed yet, as steps from 0.
+/// Returns the indexes of the steps with a question or task that the learner has not passed yet.
 pub fn open_steps(record: &Record, lesson: &Lesson) -> Vec<usize> {
     let is_open = |step: &usize| {
         matches!(lesson.steps[*step].exercise, Exercise::Question(_) | Exercise::Tasks { .. })
@@ -53,16 +65,18 @@ pub fn open_steps(record: &Record, lesson: &Lesson) -> Vec<usize> {
     (0..lesson.steps.len()).filter(is_open).collect()
 }
 
-/// Returns the page after `page`, or `None` after the last one. A learner who has seen the last page skips the passed ones.
+/// Returns the page to show after `page`, or `None` after the last one. A learner who has already reached the end of
+/// the lesson skips the passed pages, except for the last one.
 pub fn next_page(record: &Record, lesson: &Lesson, page: usize) -> Option<usize> {
     let last = pages(lesson) - 1;
-    let retries = has_passed(record, lesson, last);
-    (page + 1..=last).find(|next| *next == last || !(retries && has_passed(record, lesson, *next)))
+    let is_retrying = has_passed(record, lesson, last);
+    let is_skipped = |next: usize| is_retrying && next != last && has_passed(record, lesson, next);
+    (page + 1..=last).find(|next| !is_skipped(*next))
 }
 
-/// Notes that the learner has left a lesson at its end. Returns whether it is done.
+/// Records that the learner has left a lesson from its last page. Returns whether the lesson is now finished.
 pub fn end(record: &mut Record, lesson: &Lesson) -> bool {
-    pass(record, &lesson.id, &[]);
+    start_tracking(record, &lesson.id);
     record.stops.retain(|(id, _)| *id != lesson.id);
     let is_done = open_steps(record, lesson).is_empty();
     if is_done {
@@ -71,7 +85,8 @@ pub fn end(record: &mut Record, lesson: &Lesson) -> bool {
     is_done
 }
 
-/// Returns the open steps of a lesson that the learner has left at its end. The list is empty for any other lesson.
+/// Returns the steps still to pass in a lesson that the learner has left from its last page. Returns an empty list for
+/// any other lesson.
 pub fn to_retry(record: &Record, lesson: &Lesson) -> Vec<usize> {
     let has_ended = record.stop(lesson).is_none() && record.passed.iter().any(|(id, _)| *id == lesson.id);
     if has_ended { open_steps(record, lesson) } else { Vec::new() }
@@ -85,30 +100,35 @@ pub fn next_lesson<'a>(record: &Record, groups: &'a [(String, Vec<Rc<Lesson>>)])
     })
 }
 
-/// Returns the first unsolved challenge after the one with this id, and starts over at the end. Returns `None` if `all` lacks the id.
-pub fn next_challenge<'a>(record: &Record, all: &[&'a Rc<Challenge>], id: &str) -> Option<&'a Rc<Challenge>> {
-    let place = all.iter().position(|challenge| challenge.id == id)?;
-    all[place + 1..].iter().chain(&all[..place]).copied().find(|challenge| !record.has_challenge(&challenge.id))
+/// Returns the first unsolved challenge after the one with this id, wrapping around. Returns `None` if the id is
+/// unknown or all other challenges are solved.
+pub fn next_challenge<'a>(record: &Record, challenges: &[&'a Rc<Challenge>], id: &str) -> Option<&'a Rc<Challenge>> {
+    let index = challenges.iter().position(|challenge| challenge.id == id)?;
+    challenges[index + 1..]
+        .iter()
+        .chain(&challenges[..index])
+        .copied()
+        .find(|challenge| !record.has_challenge(&challenge.id))
 }
 
-/// Replaces the test by a new one with any kinds of question. The test of a seed changes whenever a kind is added.
+/// Starts a new self-test that draws on all kinds of question. Adding a kind changes the test that a seed produces.
 pub fn start_test(record: &mut Record, seed: u64) {
-    record.start_test_of(seed, KINDS.iter().collect());
+    record.start_test_from_pool(seed, KINDS.iter().collect());
 }
 
-/// Returns the question of an item with the state that it draws.
+/// Generates the question of a test item, together with the cluster state that it shows.
 pub fn posed(item: &Item) -> Option<Posed> {
     item.posed()
 }
 
-/// Returns the topics of a test with a wrong answer, the weakest first. Equal results follow the order of `lessons`.
+/// Returns the topics with a wrong answer in `test`, weakest first. Ties follow the order of `lessons`.
 pub fn ranked(test: &Test, record: &Record, lessons: &[&Rc<Lesson>]) -> Vec<Weakness> {
     let mut weaknesses = test.weaknesses(record);
     weaknesses.sort_by_key(|Weakness { topic, overall, .. }| {
-        // Laplace's rule of succession: two wrong answers of two weigh more than one of one.
-        let chance = 1000 * (overall.right + 1) / (overall.answered + 2);
-        let place = lessons.iter().position(|lesson| lesson.id == topic.lesson).unwrap_or(lessons.len());
-        (!overall.is_weak(), chance, place)
+        // Estimate the success rate by Laplace's rule of succession, so that 0 of 2 ranks as weaker than 0 of 1.
+        let success_per_mille = 1000 * (overall.right + 1) / (overall.answered + 2);
+        let lesson_index = lessons.iter().position(|lesson| lesson.id == topic.lesson).unwrap_or(lessons.len());
+        (!overall.is_weak(), success_per_mille, lesson_index)
     });
     weaknesses
 }

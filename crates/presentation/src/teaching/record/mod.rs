@@ -1,5 +1,7 @@
-//! The learner's record: finished lessons and challenges, where each lesson stopped, answers to practice questions, and a
-//! test. The browser stores it, and a progress file holds it.
+//! A learner's progress: finished lessons, solved challenges, the current page of each lesson, answers to practice
+//! questions, and the latest self-test. It is stored in the browser, and can be exported as a file.
+//!
+//! A practice question is identified by its kind and its seed. A wrong answer schedules that kind for review.
 
 mod file;
 #[doc(hidden)]
@@ -15,24 +17,27 @@ use super::topics::Topic;
 use consensus_engine::learning::Lesson;
 use std::rc::Rc;
 
-/// The number of answers that are kept of each kind of question: the latest ones.
+/// How many of the latest answers are kept for each kind of question.
 pub const KEPT_ANSWERS: usize = 50;
-/// The number of other questions after which a mistake is due. An earlier right answer shows little of what was learned.
+/// How many questions must follow a mistake before a right answer clears it. A right answer immediately afterwards is
+/// weak evidence of learning.
 const DUE_AFTER: u64 = 5;
-/// The number of kinds with which [`Record::start_test`] was released. The engine lists later kinds behind them.
-const FIRST_KINDS: usize = 23;
+/// How many kinds of question existed when [`Record::start_test`] was released. The engine lists newer ones after them.
+const ORIGINAL_KIND_COUNT: usize = 23;
 
 /// What a learner has done so far. Each list has its oldest element first.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Record {
+    /// The ids of the finished lessons.
     lessons: Vec<String>,
+    /// The ids of the solved challenges.
     challenges: Vec<String>,
-    /// The unfinished lessons, each with the page at which it stopped.
+    /// The ids of unfinished lessons, each with the page that was opened last.
     stops: Vec<(String, usize)>,
-    /// The unfinished lessons, each with the pages that the learner has passed.
+    /// The ids of unfinished lessons, each with the pages that the learner has passed.
     passed: Vec<(String, Vec<usize>)>,
     answers: Vec<Answer>,
-    /// At most one for each kind.
+    /// The mistakes to review, at most one for each kind of question.
     mistakes: Vec<Mistake>,
     test: Option<Test>,
 }
@@ -45,15 +50,15 @@ struct Answer {
     right: bool,
 }
 
-/// A wrong answer whose kind of question is to come back.
+/// A kind of question that was answered wrongly, and is scheduled for review.
 #[derive(Clone, Debug, PartialEq, Eq)]
 struct Mistake {
     kind: String,
-    /// The number of questions until it is due.
+    /// How many more questions must be answered before a right answer clears the mistake.
     wait: u64,
 }
 
-/// The results of some questions.
+/// How many questions were answered, and how many of them correctly.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Score {
@@ -67,14 +72,14 @@ impl Score {
         answers.fold(Score::default(), add)
     }
 
-    /// Returns whether at least two answers are wrong, and more than a third of all.
+    /// Returns whether at least two answers, and more than a third of all answers, are wrong.
     pub fn is_weak(self) -> bool {
         let wrong = self.answered - self.right;
         wrong >= 2 && 3 * wrong > self.answered
     }
 }
 
-/// What a file has added to a record.
+/// How much [`Record::merge`] has added to a record.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Added {
@@ -88,62 +93,66 @@ pub struct Added {
 impl Record {
     /// Returns whether the lesson is finished.
     pub fn has_lesson(&self, id: &str) -> bool {
-        self.lessons.iter().any(|own| own == id)
+        self.lessons.iter().any(|finished| finished == id)
     }
 
     /// Returns whether the challenge is solved.
     pub fn has_challenge(&self, id: &str) -> bool {
-        self.challenges.iter().any(|own| own == id)
+        self.challenges.iter().any(|solved| solved == id)
     }
 
-    /// Notes a finished lesson.
+    /// Marks a lesson as finished, and discards the progress within it.
     pub fn finish_lesson(&mut self, id: &str) {
-        self.stops.retain(|(own, _)| own != id);
-        self.passed.retain(|(own, _)| own != id);
+        self.stops.retain(|(lesson_id, _)| lesson_id != id);
+        self.passed.retain(|(lesson_id, _)| lesson_id != id);
         if !self.has_lesson(id) {
             self.lessons.push(id.to_owned());
         }
     }
 
-    /// Notes a solved challenge.
+    /// Marks a challenge as solved.
     pub fn solve_challenge(&mut self, id: &str) {
         if !self.has_challenge(id) {
             self.challenges.push(id.to_owned());
         }
     }
 
-    /// Notes that the learner has opened a page of a lesson, from 0. A finished lesson stays finished.
+    /// Records that the learner has opened a page of a lesson, counting from 0. A finished lesson stays finished.
     pub fn visit(&mut self, id: &str, page: usize) {
         if !self.has_lesson(id) {
-            self.stops.retain(|(own, _)| own != id);
+            self.stops.retain(|(lesson_id, _)| lesson_id != id);
             self.stops.push((id.to_owned(), page));
         }
     }
 
-    /// Returns the page at which an unfinished lesson stopped, or its last page if the lesson has become shorter.
+    /// Returns the last opened page of an unfinished lesson, clamped in case the lesson has become shorter.
     pub fn stop(&self, lesson: &Lesson) -> Option<usize> {
         let (_, page) = self.stops.iter().find(|(id, _)| *id == lesson.id)?;
         Some(pages(lesson).saturating_sub(1).min(*page))
     }
 
-    /// Returns the unfinished one of `lessons` that was opened last, with the page at which it stopped.
+    /// Returns the most recently opened unfinished lesson among `lessons`, and the page at which to resume it.
     pub fn resume<'a>(&self, lessons: impl IntoIterator<Item = &'a Rc<Lesson>>) -> Option<(&'a Rc<Lesson>, usize)> {
-        let place = |lesson: &'a Rc<Lesson>| Some((self.stops.iter().position(|(id, _)| *id == lesson.id)?, lesson));
-        let (_, lesson) = lessons.into_iter().filter_map(place).max_by_key(|(place, _)| *place)?;
+        let recency = |lesson: &Lesson| self.stops.iter().position(|(id, _)| *id == lesson.id);
+        let started = lessons.into_iter().filter_map(|lesson| Some((recency(lesson)?, lesson)));
+        let (_, lesson) = started.max_by_key(|(recency, _)| *recency)?;
         Some((lesson, self.stop(lesson)?))
     }
 
-    /// Notes the answer to a practice question. Returns `false`, and changes nothing, if it was answered before.
+    /// Records the answer to a practice question. Returns `false`, and changes nothing, if it was answered before.
     pub fn answer(&mut self, kind: &Kind, seed: u64, right: bool) -> bool {
         if self.has_answered(kind.id, seed) {
             return false;
         }
-        self.mistakes.retain(|mistake| mistake.kind != kind.id || right && mistake.wait > 0);
-        self.mistakes.iter_mut().for_each(|mistake| mistake.wait = mistake.wait.saturating_sub(1));
+        // A right answer clears a mistake of this kind once it is due. A wrong answer replaces it with a new one.
+        self.mistakes.retain(|mistake| mistake.kind != kind.id || (right && mistake.wait > 0));
+        for mistake in &mut self.mistakes {
+            mistake.wait = mistake.wait.saturating_sub(1);
+        }
         if !right {
             self.mistakes.push(Mistake { kind: kind.id.to_owned(), wait: DUE_AFTER });
         }
-        if self.count(kind.id) >= KEPT_ANSWERS
+        if self.answer_count(kind.id) >= KEPT_ANSWERS
             && let Some(oldest) = self.answers.iter().position(|answer| answer.kind == kind.id)
         {
             self.answers.remove(oldest);
@@ -156,7 +165,7 @@ impl Record {
         self.answers.iter().any(|answer| answer.seed == seed && answer.kind == kind)
     }
 
-    fn count(&self, kind: &str) -> usize {
+    fn answer_count(&self, kind: &str) -> usize {
         self.answers.iter().filter(|answer| answer.kind == kind).count()
     }
 
@@ -165,13 +174,13 @@ impl Record {
         Score::of(self.answers.iter().filter(|answer| answer.kind == kind.id).map(|answer| answer.right))
     }
 
-    /// Returns the sum of the results of a topic's kinds.
+    /// Returns the combined score of all kinds of question in `topic`.
     pub fn topic_score(&self, topic: &Topic) -> Score {
         let answers = self.answers.iter().filter(|answer| Kind::of(topic).any(|kind| kind.id == answer.kind));
         Score::of(answers.map(|answer| answer.right))
     }
 
-    /// Returns the kinds of question with a mistake that has not been made good, the oldest mistake first.
+    /// Returns the kinds of question that are scheduled for review, oldest mistake first.
     pub fn mistakes(&self) -> Vec<&'static Kind> {
         self.mistakes.iter().filter_map(|mistake| Kind::find(&mistake.kind)).collect()
     }
@@ -181,61 +190,63 @@ impl Record {
         self.test.as_ref()
     }
 
-    /// Replaces the test by a new one. A test is a new occasion, so all mistakes are due in it.
+    /// Replaces the current test with a new one. All mistakes become due, so a right answer in the test clears them.
     ///
-    /// A seed keeps its test, so kinds that were added later are asked only as mistakes.
+    /// A seed must produce the same test in every release, so newer kinds of question appear only to review mistakes.
     pub fn start_test(&mut self, seed: u64) {
-        let first = &consensus_engine::learning::practice::KINDS[..FIRST_KINDS];
-        self.start_test_of(seed, KINDS.iter().filter(|kind| first.contains(&kind.id)).collect());
+        let original_kinds = &consensus_engine::learning::practice::KINDS[..ORIGINAL_KIND_COUNT];
+        self.start_test_from_pool(seed, KINDS.iter().filter(|kind| original_kinds.contains(&kind.id)).collect());
     }
 
-    fn start_test_of(&mut self, seed: u64, pool: Vec<&'static Kind>) {
+    fn start_test_from_pool(&mut self, seed: u64, pool: Vec<&'static Kind>) {
         self.mistakes.iter_mut().for_each(|mistake| mistake.wait = 0);
         self.test = Some(Test::new(seed, self, pool));
     }
 
-    /// Notes the answer to a question of the test, from 0. Only the first answer to a question counts.
-    pub fn answer_test(&mut self, number: usize, right: bool) {
-        let item = self.test.as_mut().and_then(|test| test.items.get_mut(number));
+    /// Records the answer to the test's question at `index`. Only the first answer to a question counts.
+    pub fn answer_test(&mut self, index: usize, right: bool) {
+        let item = self.test.as_mut().and_then(|test| test.items.get_mut(index));
         if let Some(item) = item.filter(|item| item.right.is_none()) {
             item.right = Some(right);
-            let (kind, seed) = (item.kind, item.seed);
+            let Item { kind, seed, .. } = *item;
             self.answer(kind, seed, right);
         }
     }
 
-    /// Adds what only `other` knows, as if it had happened earlier. Adding the same record again changes nothing.
+    /// Adds the progress that only `other` has, as if it had happened earlier. Merging it again changes nothing.
     pub fn merge(&mut self, other: &Record) -> Added {
         let before = self.clone();
         other.lessons.iter().for_each(|id| self.finish_lesson(id));
         other.challenges.iter().for_each(|id| self.solve_challenge(id));
         other.passed.iter().for_each(|(id, pages)| internal::pass(self, id, pages));
         for (id, page) in other.stops.iter().rev().filter(|(id, _)| !before.has_lesson(id)) {
-            match self.stops.iter_mut().find(|(own, _)| own == id) {
-                Some((_, own)) => *own = (*own).max(*page),
+            match self.stops.iter_mut().find(|(lesson_id, _)| lesson_id == id) {
+                Some((_, own_page)) => *own_page = (*own_page).max(*page),
                 None => self.stops.insert(0, (id.clone(), *page)),
             }
         }
         for answer in other.answers.iter().rev() {
-            if !self.has_answered(&answer.kind, answer.seed) && self.count(&answer.kind) < KEPT_ANSWERS {
+            if !self.has_answered(&answer.kind, answer.seed) && self.answer_count(&answer.kind) < KEPT_ANSWERS {
                 self.answers.insert(0, answer.clone());
             }
         }
-        // A mistake whose answer was known before may have been made good since.
-        let new = &self.answers[..self.answers.len() - before.answers.len()];
+        // Import a mistake only along with a new wrong answer. Otherwise this record may already have cleared it.
+        let new_answers = &self.answers[..self.answers.len() - before.answers.len()];
         for mistake in other.mistakes.iter().rev() {
-            let is_new = new.iter().any(|answer| answer.kind == mistake.kind && !answer.right);
-            if is_new && self.mistakes.iter().all(|own| own.kind != mistake.kind) {
+            let is_new = new_answers.iter().any(|answer| answer.kind == mistake.kind && !answer.right);
+            if is_new && self.mistakes.iter().all(|existing| existing.kind != mistake.kind) {
                 self.mistakes.insert(0, mistake.clone());
             }
         }
-        if other.test.as_ref().is_some_and(|theirs| self.test.as_ref().is_none_or(|own| theirs.continues(own))) {
+        if let Some(other_test) = &other.test
+            && self.test.as_ref().is_none_or(|own_test| other_test.continues(own_test))
+        {
             self.test.clone_from(&other.test);
         }
         Added {
             lessons: self.lessons.len() - before.lessons.len(),
             challenges: self.challenges.len() - before.challenges.len(),
-            answers: new.len(),
+            answers: new_answers.len(),
             anything: *self != before,
         }
     }

@@ -1,4 +1,5 @@
-//! *Test me*: ten mixed questions, and the topics in which answers were wrong.
+//! The self-test behind the "Test me" button. It picks ten practice questions, favouring the learner's earlier mistakes
+//! and weak topics, and reports the topics with wrong answers.
 
 use super::{Record, Score};
 use crate::teaching::practice::internal::{Posed, pose};
@@ -10,10 +11,14 @@ use std::rc::Rc;
 
 /// The number of questions in a test.
 pub(super) const QUESTIONS: usize = 10;
-/// The greatest number of mistakes that come back in one test.
-pub(super) const MISTAKES: usize = 4;
-/// The greatest number of weak topics that get a second question.
-const WEAK_TOPICS: usize = 2;
+/// The maximum number of earlier mistakes that one test reviews.
+pub(super) const MAX_REVIEWED_MISTAKES: usize = 4;
+/// How many of the weakest topics get a second question before the other topics get their first.
+const MAX_DOUBLED_TOPICS: usize = 2;
+/// How many consecutive seeds are tried to generate one question.
+const SEED_ATTEMPTS: u64 = 5;
+/// The seeds of questions are drawn below this bound.
+const SEED_BOUND: u64 = 1_000_000;
 
 /// A test, with the answers so far.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -29,7 +34,7 @@ pub struct Item {
     pub seed: u64,
     /// Whether it is asked because of an earlier mistake.
     pub comes_back: bool,
-    /// `None` until it is answered.
+    /// Whether the answer was right, or `None` until the question is answered.
     pub right: Option<bool>,
 }
 
@@ -47,71 +52,62 @@ pub struct Weakness {
 }
 
 impl Item {
-    /// Returns the question. If the seed has none, one of the next seeds stands in.
+    /// Generates the question. If the seed produces none, the next few seeds are tried.
     pub fn question(&self) -> Option<Question> {
         self.posed().map(|posed| posed.question)
     }
 
+    /// Generates the question together with the cluster state that it shows.
     pub(super) fn posed(&self) -> Option<Posed> {
-        (0..5).find_map(|later| pose(self.kind, self.seed.wrapping_add(later)))
+        (0..SEED_ATTEMPTS).find_map(|offset| pose(self.kind, self.seed.wrapping_add(offset)))
     }
 }
 
 impl Weakness {
-    /// Returns the one of `lessons` to read: the lesson that offers this kind of question, or else that of the topic.
+    /// Returns the lesson to recommend: one that practises this kind of question, or else the topic's main lesson.
     pub fn lesson<'a>(&self, lessons: impl IntoIterator<Item = &'a Rc<Lesson>>) -> Option<&'a Rc<Lesson>> {
-        let offers = |lesson: &Lesson| {
+        let practises_kind = |lesson: &Lesson| {
             lesson.steps.iter().flat_map(|step| &step.practice).any(|practice| practice.kind == self.kind.id)
         };
-        let fitting = lessons.into_iter().filter(|lesson| offers(lesson) || lesson.id == self.topic.lesson);
-        fitting.min_by_key(|lesson| (!offers(lesson), lesson.id != self.topic.lesson))
+        let relevant = lessons.into_iter().filter(|lesson| practises_kind(lesson) || lesson.id == self.topic.lesson);
+        relevant.min_by_key(|lesson| (!practises_kind(lesson), lesson.id != self.topic.lesson))
     }
 }
 
 impl Test {
-    /// Picks the questions: the oldest mistakes, then up to two for each of the weakest topics, then one for each other topic.
-    /// All but the mistakes are of a kind in `pool`.
+    /// Picks the questions: first those that review the oldest mistakes, and then kinds from `pool`, topic by topic.
     pub(super) fn new(seed: u64, record: &Record, mut pool: Vec<&'static Kind>) -> Test {
         let random = &mut Random::stream(seed, 0);
         let mut kinds = record.mistakes();
-        kinds.truncate(MISTAKES);
-        let mistakes = kinds.len();
+        kinds.truncate(MAX_REVIEWED_MISTAKES);
+        let review_count = kinds.len();
         shuffle(&mut pool, random);
-        let mut topics: Vec<&Topic> = TOPICS.iter().collect();
-        shuffle(&mut topics, random);
-        let (mut weak, others): (Vec<&Topic>, Vec<&Topic>) =
-            topics.iter().partition(|topic| record.topic_score(topic).is_weak());
-        weak.sort_by_key(|topic| {
-            let Score { right, answered } = record.topic_score(topic);
-            100 * right / answered
-        });
-        // Each of these asks that a topic has this many questions.
-        let once = weak.iter().map(|topic| (topic, 1));
-        let twice = weak.iter().take(WEAK_TOPICS).map(|topic| (topic, 2));
-        let rest = (1..=QUESTIONS).flat_map(|count| others.iter().chain(&weak).map(move |topic| (topic, count)));
-        for (topic, count) in once.chain(twice).chain(rest) {
-            if kinds.len() < QUESTIONS && kinds.iter().filter(|kind| kind.topic == topic.title).count() < count {
-                let own = pool.iter().filter(|kind| kind.topic == topic.title);
-                kinds.extend(own.min_by_key(|kind| kinds.contains(kind)));
+        for (topic, quota) in topic_quotas(record, random) {
+            let picked = kinds.iter().filter(|kind| kind.topic == topic.title).count();
+            if kinds.len() < QUESTIONS && picked < quota {
+                let candidates = pool.iter().filter(|kind| kind.topic == topic.title);
+                // Prefer a kind that the test does not contain yet.
+                let best = candidates.min_by_key(|kind| kinds.contains(kind));
+                kinds.extend(best);
             }
         }
-        shuffle(&mut kinds[mistakes..], random);
+        shuffle(&mut kinds[review_count..], random);
         let mut items: Vec<Item> = Vec::new();
         for kind in kinds {
-            let is_new =
+            let is_unused =
                 |seed: &u64| !record.has_answered(kind.id, *seed) && items.iter().all(|item| item.seed != *seed);
-            let seed = (random.below(1_000_000)..).find(is_new).unwrap_or_default();
-            items.push(Item { kind, seed, comes_back: items.len() < mistakes, right: None });
+            let seed = (random.below(SEED_BOUND)..).find(is_unused).unwrap_or_default();
+            items.push(Item { kind, seed, comes_back: items.len() < review_count, right: None });
         }
         Test { items }
     }
 
-    /// Returns the questions in their order.
+    /// Returns the questions in the order in which they are asked.
     pub fn items(&self) -> &[Item] {
         &self.items
     }
 
-    /// Returns the number of the first unanswered question, from 0, or `None` if the test is finished.
+    /// Returns the index of the first unanswered question, or `None` if the test is finished.
     pub fn next_number(&self) -> Option<usize> {
         self.items.iter().position(|item| item.right.is_none())
     }
@@ -121,7 +117,7 @@ impl Test {
         Score::of(self.items.iter().filter_map(|item| item.right))
     }
 
-    /// Returns the topics with a wrong answer, first those that are weak in the whole `record`.
+    /// Returns the topics with a wrong answer. Those that are also weak in the whole `record` come first.
     pub fn weaknesses(&self, record: &Record) -> Vec<Weakness> {
         let weakness = |topic: &'static Topic| {
             let items = || self.items.iter().filter(|item| item.kind.topic == topic.title);
@@ -142,6 +138,26 @@ impl Test {
     }
 }
 
+/// Returns pairs of a topic and the number of questions that it should reach, by priority: one for each weak topic, two
+/// for the weakest ones, and then one for every topic, two for every topic, and so on.
+fn topic_quotas(record: &Record, random: &mut Random) -> Vec<(&'static Topic, usize)> {
+    let mut topics: Vec<&Topic> = TOPICS.iter().collect();
+    shuffle(&mut topics, random);
+    let (mut weak, others): (Vec<&Topic>, Vec<&Topic>) =
+        topics.iter().partition(|topic| record.topic_score(topic).is_weak());
+    weak.sort_by_key(|topic| {
+        let Score { right, answered } = record.topic_score(topic);
+        100 * right / answered
+    });
+    let mut quotas: Vec<_> = weak.iter().map(|topic| (*topic, 1)).collect();
+    quotas.extend(weak.iter().take(MAX_DOUBLED_TOPICS).map(|topic| (*topic, 2)));
+    for quota in 1..=QUESTIONS {
+        quotas.extend(others.iter().chain(&weak).map(|topic| (*topic, quota)));
+    }
+    quotas
+}
+
+/// Shuffles `items` with the Fisher–Yates algorithm.
 fn shuffle<T>(items: &mut [T], random: &mut Random) {
     for last in 1..items.len() {
         items.swap(last, random.below(last as u64 + 1) as usize);

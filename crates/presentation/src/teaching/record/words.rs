@@ -1,10 +1,13 @@
-//! The words about a learner's progress, the results of practice, and *Test me*.
+//! The labels and messages for a learner's progress, practice scores and the "Test me" self-test.
 
-use super::test::MISTAKES;
+use super::test::MAX_REVIEWED_MISTAKES;
 use super::{Added, Score, Test, Weakness};
 use crate::teaching::learning::course::pages;
 use consensus_engine::learning::Lesson;
 use consensus_stage::english::{count, joined, number, upper};
+
+/// With fewer answers in a topic, it is too early to call a wrong answer a slip.
+const MIN_ANSWERS_TO_JUDGE: u32 = 4;
 
 pub const NOT_PRACTISED: &str = "not practised yet";
 /// Marks a topic whose score [is weak](Score::is_weak).
@@ -26,34 +29,34 @@ pub const COMES_BACK: &str = "You got a question of this kind wrong earlier.";
 pub const TO_REVIEW: &str = "Topics to review, weakest first";
 pub const PRACTISE: &str = "Practise this kind of question";
 
-/// Returns the button that continues a lesson at a page, from 0.
+/// Labels the button that resumes a lesson at `page`, counting from 0.
 pub fn resume(lesson: &Lesson, page: usize) -> String {
     format!("Continue: {}, {}", lesson.title, stopped_at(lesson, page))
 }
 
-/// Says where a lesson stopped.
+/// Describes how far the learner got in a lesson, such as "step 2 of 5".
 pub fn stopped_at(lesson: &Lesson, page: usize) -> String {
     format!("step {} of {}", page + 1, pages(lesson))
 }
 
-/// Returns the results of a kind or a topic.
+/// Formats the score for a kind of question or a topic.
 pub fn score(Score { right, answered }: Score) -> String {
     if answered == 0 { NOT_PRACTISED.to_owned() } else { format!("{right} of {answered} right") }
 }
 
-/// Says how many kinds of question will come back. Returns `None` if there are none.
+/// Reports how many mistakes later tests will review, or returns `None` if there are none.
 pub fn mistakes(kinds: usize) -> Option<String> {
     let mistakes = upper(&count(kinds, "mistake", "mistakes"));
     match kinds {
         0 => None,
-        1..=MISTAKES => Some(format!("{mistakes} will come back in a test.")),
-        _ => Some(format!("{mistakes} will come back, up to {} in each test.", number(MISTAKES))),
+        1..=MAX_REVIEWED_MISTAKES => Some(format!("{mistakes} will come back in a test.")),
+        _ => Some(format!("{mistakes} will come back, up to {} in each test.", number(MAX_REVIEWED_MISTAKES))),
     }
 }
 
-/// Returns the place of a question, from 0, in its test.
-pub fn question(test: &Test, number: usize) -> String {
-    format!("Question {} of {}", number + 1, test.items().len())
+/// Returns the heading of the question at `index`, such as "Question 1 of 10".
+pub fn question(test: &Test, index: usize) -> String {
+    format!("Question {} of {}", index + 1, test.items().len())
 }
 
 /// Returns the heading of a finished test.
@@ -62,7 +65,7 @@ pub fn result(test: &Test) -> String {
     format!("You answered {right} of {answered} questions correctly.")
 }
 
-/// Says what the result of a test means.
+/// Returns the note that interprets the result of a test.
 pub fn result_note(test: &Test) -> &'static str {
     let Score { right, answered } = test.score();
     if right == answered {
@@ -72,34 +75,41 @@ pub fn result_note(test: &Test) -> &'static str {
     }
 }
 
-/// Says how much the answers show about a topic.
+/// Reports the scores in a topic with a wrong answer, and advises whether to practise it.
 pub fn weakness(Weakness { in_test, overall, .. }: &Weakness) -> String {
-    let here = format!("{} in this test", score(*in_test));
-    let results =
-        if overall.answered > in_test.answered { format!("{here}, {} overall", score(*overall)) } else { here };
-    let meaning = if overall.is_weak() {
+    let test_score = format!("{} in this test", score(*in_test));
+    let results = if overall.answered > in_test.answered {
+        format!("{test_score}, {} overall", score(*overall))
+    } else {
+        test_score
+    };
+    let advice = if overall.is_weak() {
         "This topic needs practice."
-    } else if overall.answered < 4 {
+    } else if overall.answered < MIN_ANSWERS_TO_JUDGE {
         "Try a few more to be sure."
     } else {
         "Most of your answers are right, so this may have been a slip."
     };
-    format!("{results}. {meaning}")
+    format!("{results}. {advice}")
 }
 
-/// Returns the button that opens the lesson of a weak topic.
+/// Labels the button that opens the lesson for a weak topic.
 pub fn lesson(title: &str) -> String {
     format!("Lesson: {title}")
 }
 
-/// Says what a file has added to the stored progress.
+/// Reports what an imported file has added to the stored progress.
 pub fn merged(Added { lessons, challenges, answers, anything }: Added) -> String {
     let counted = |n: usize, noun: &str| format!("{n} {noun}{}", if n == 1 { "" } else { "s" });
     let mut parts = vec![counted(lessons, "lesson"), counted(challenges, "challenge")];
-    parts.extend((answers > 0).then(|| counted(answers, "practice answer")));
-    match (anything, lessons + challenges + answers) {
-        (false, _) => "Your progress already has everything in this file.".to_owned(),
-        (true, 0) => "Added your unfinished lessons or test to your progress.".to_owned(),
-        (true, _) => format!("Added {} to your progress.", joined(&parts)),
+    if answers > 0 {
+        parts.push(counted(answers, "practice answer"));
+    }
+    if !anything {
+        "Your progress already has everything in this file.".to_owned()
+    } else if lessons + challenges + answers == 0 {
+        "Added your unfinished lessons or test to your progress.".to_owned()
+    } else {
+        format!("Added {} to your progress.", joined(&parts))
     }
 }

@@ -1,4 +1,4 @@
-//! The topics of the course, by which practice, scenarios and challenges are sorted.
+//! The topics of the built-in course, by which practice questions, scenarios and challenges are grouped and filtered.
 
 mod shipped;
 pub mod words;
@@ -7,14 +7,14 @@ use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{Problem, SettingValue, liars};
 use consensus_engine::scenario::{Scenario, Scheduler, library};
 
-/// A topic.
+/// A subject of the course, such as quorums or leader election.
 #[derive(Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub struct Topic {
-    /// Its name in addresses.
+    /// The identifier that URLs use.
     pub id: &'static str,
     pub title: &'static str,
-    /// The id of the shipped lesson that teaches it.
+    /// The id of the built-in lesson that teaches the topic.
     pub lesson: &'static str,
 }
 
@@ -46,26 +46,27 @@ pub fn find(id: &str) -> Option<&'static Topic> {
 
 /// Returns the topics of a scenario. `name` is its name in the [`library`].
 pub fn of_scenario(name: &str, scenario: &Scenario) -> Vec<&'static Topic> {
-    TOPICS.iter().filter(|topic| follows_from(scenario, topic) || shipped::has_scenario(topic, name)).collect()
+    TOPICS.iter().filter(|topic| implies_topic(scenario, topic) || shipped::has_scenario(topic, name)).collect()
 }
 
-/// Returns the topics of a challenge. A lecturer's own challenge has those that follow from its run, which may be none.
+/// Returns the topics of a challenge. A lecturer's own challenge has only those that its scenario implies, if any.
 pub fn of_challenge(challenge: &Challenge) -> Vec<&'static Topic> {
     let Challenge { id, scenario, .. } = challenge;
-    TOPICS.iter().filter(|topic| follows_from(scenario, topic) || shipped::has_challenge(topic, id)).collect()
+    TOPICS.iter().filter(|topic| implies_topic(scenario, topic) || shipped::has_challenge(topic, id)).collect()
 }
 
-/// Returns whether every run with this protocol, variant, scheduler and number of liars is about `topic`.
-fn follows_from(scenario: &Scenario, topic: &Topic) -> bool {
-    let of_protocol = match consensus_stage::protocols::view(scenario.protocol).topic {
+/// Returns whether the scenario's protocol, variant, scheduler or number of Byzantine nodes implies `topic`.
+fn implies_topic(scenario: &Scenario, topic: &Topic) -> bool {
+    let is_protocol_topic = match consensus_stage::protocols::view(scenario.protocol).topic {
         Some(id) => topic.id == id,
         None => *topic == ORDER && scenario.protocol.problem == Problem::Broadcast,
     };
-    let bug = library::bug(scenario.protocol.id, scenario.variant);
-    let sets_liars =
+    let enables_byzantine_nodes =
         |(name, value): &(&str, SettingValue)| *name == liars::LIARS.name && *value != SettingValue::Integer(0);
-    of_protocol
-        || *topic == LIARS && scenario.settings.iter().any(sets_liars)
-        || *topic == FLP && scenario.network.scheduler == Scheduler::Adversary
-        || bug.is_some_and(|bug| shipped::has_scenario(topic, bug.stem))
+    // A deliberately broken variant has the topics of the built-in scenario that demonstrates its bug.
+    let bug_scenario = library::bug(scenario.protocol.id, scenario.variant);
+    is_protocol_topic
+        || (*topic == LIARS && scenario.settings.iter().any(enables_byzantine_nodes))
+        || (*topic == FLP && scenario.network.scheduler == Scheduler::Adversary)
+        || bug_scenario.is_some_and(|bug| shipped::has_scenario(topic, bug.stem))
 }

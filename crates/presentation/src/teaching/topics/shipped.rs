@@ -1,8 +1,9 @@
-//! The topics of shipped scenarios and challenges that do not follow from their protocols.
+//! Assigns topics to the scenarios and challenges that ship with the playground. The tables add to the topics that the
+//! parent module infers from a scenario's protocol and settings.
 
 use super::{CLIENTS, COMMITTING, ELECTIONS, FLP, LEADER_CHANGE, NETWORKS, PAXOS, QUORUMS, RECOVERY, Topic};
 
-/// The names of each topic's scenarios. A `*` stands for any ending.
+/// The names of each topic's scenarios, separated by spaces. A trailing `*` matches any suffix.
 const SCENARIOS: &[(Topic, &str)] = &[
     (NETWORKS, "floodset-outside paxos-adversary storm-* outages/clock-step raft-lease-ignores-drift"),
     (
@@ -14,8 +15,8 @@ const SCENARIOS: &[(Topic, &str)] = &[
     ),
     (
         ELECTIONS,
-        "raft-first-run raft-election raft-two-leaders zab-first-run outages/cloudflare-2020 partial/* raft-no-pre-vote \
-         raft-volatile-term-and-vote raft-vote-ignores-log zab-promise-twice",
+        "raft-first-run raft-election raft-two-leaders zab-first-run outages/cloudflare-2020 partial/* \
+         raft-no-pre-vote raft-volatile-term-and-vote raft-vote-ignores-log zab-promise-twice",
     ),
     (
         RECOVERY,
@@ -40,7 +41,8 @@ const SCENARIOS: &[(Topic, &str)] = &[
         "raft-figure-* zab-epochs vr-view-change vr-published-flaw multi-paxos-first-run multi-paxos-gap-filled \
          storm-* multi-paxos-gap-not-filled multi-paxos-promise-omits-chosen vr-answers-old-primary vr-longest-log \
          vr-one-exchange vr-truncate-on-get-state zab-broadcast-unsynced zab-epoch-before-history zab-history-by-zxid \
-         zab-hole-in-diff zab-keep-tail pbft-view-change pbft-lying-primary pbft-no-commit-round pbft-ignore-certificates",
+         zab-hole-in-diff zab-keep-tail pbft-view-change pbft-lying-primary pbft-no-commit-round \
+         pbft-ignore-certificates",
     ),
     (
         CLIENTS,
@@ -49,7 +51,8 @@ const SCENARIOS: &[(Topic, &str)] = &[
     ),
 ];
 
-/// The ids of each topic's challenges. One on a broken variant also has the topics of the variant's scenario.
+/// The ids of each topic's challenges, separated by spaces. A challenge on a deliberately broken protocol variant also
+/// inherits the topics of the scenario that demonstrates the bug.
 const CHALLENGES: &[(Topic, &str)] = &[
     (NETWORKS, "unseat-a-leader alive-but-silent one-slow-node after-the-storm nobody-leads"),
     (
@@ -69,21 +72,23 @@ const CHALLENGES: &[(Topic, &str)] = &[
     (CLIENTS, "done-without-an-answer"),
 ];
 
+/// Returns whether the scenario `name` is listed under `topic`.
 pub fn has_scenario(topic: &Topic, name: &str) -> bool {
-    lists(SCENARIOS, topic, name)
+    is_listed(SCENARIOS, topic, name)
 }
 
+/// Returns whether the challenge `id` is listed under `topic`.
 pub fn has_challenge(topic: &Topic, id: &str) -> bool {
-    lists(CHALLENGES, topic, id)
+    is_listed(CHALLENGES, topic, id)
 }
 
-fn lists(table: &[(Topic, &str)], topic: &Topic, name: &str) -> bool {
-    let mut patterns = table.iter().filter(|(own, _)| own == topic).flat_map(|(_, names)| names.split(' '));
+fn is_listed(table: &[(Topic, &str)], topic: &Topic, name: &str) -> bool {
+    let mut patterns = table.iter().filter(|(row_topic, _)| row_topic == topic).flat_map(|(_, names)| names.split(' '));
     patterns.any(|pattern| matches(pattern, name))
 }
 
 fn matches(pattern: &str, name: &str) -> bool {
-    pattern.strip_suffix('*').map_or(pattern == name, |beginning| name.starts_with(beginning))
+    pattern.strip_suffix('*').map_or(pattern == name, |prefix| name.starts_with(prefix))
 }
 
 #[cfg(test)]

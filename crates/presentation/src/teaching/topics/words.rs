@@ -1,4 +1,4 @@
-//! The words of the filters by protocol and topic.
+//! The labels and messages of the controls that filter scenarios and challenges by protocol and topic.
 
 pub const TOPIC: &str = "Topic";
 pub const PROTOCOL: &str = "Protocol";
@@ -7,7 +7,7 @@ pub const ALL_PROTOCOLS: &str = "All protocols";
 pub const NO_SCENARIO: &str = "No scenario has this protocol and this topic.";
 pub const NO_CHALLENGE: &str = "No challenge has this protocol and this topic.";
 
-/// Says how many of a list's items pass the filters.
-pub fn shown(shown: usize, all: usize) -> String {
-    format!("{shown} of {all} shown")
+/// Reports how many items match the filters.
+pub fn shown(shown: usize, total: usize) -> String {
+    format!("{shown} of {total} shown")
 }
