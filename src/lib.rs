@@ -1,20 +1,21 @@
-//! The page of the consensus playground. What it shows and says is computed by `consensus_presentation`.
+//! The web front end of the consensus playground. `consensus_presentation` computes the views and text that it renders.
 //!
-//! In a browser, `start` renders the page into the element with the id `app`, and `App` is the same page as a Yew component:
+//! In a browser, `start` renders the page into the element with the id `app`, and `App` is the same page as a Yew
+//! component:
 //!
 //! ```ignore
 //! html! { <consensus_playground::App embed=true /> }
 //! ```
 //!
-//! The module `js` offers the engine to JavaScript. `browser/mod.rs` is the map of the code.
+//! The module `js` is the JavaScript API. `browser/mod.rs` has an overview of the modules.
 
-// `wasm-pack test` also builds the unit tests. These are native ones, so it gets an empty program.
+// `wasm-pack test` also builds the unit tests. They only run natively, so compile an empty crate in that case.
 #![cfg(not(all(test, target_arch = "wasm32")))]
 
 #[cfg(target_arch = "wasm32")]
 mod browser;
 mod released;
-/// The address of each screen. It needs no browser, so it is tested natively.
+/// Parses and formats the URL of each screen. It needs no browser, so it is tested natively.
 #[cfg(any(test, target_arch = "wasm32"))]
 #[cfg_attr(not(target_arch = "wasm32"), allow(dead_code))]
 mod route;

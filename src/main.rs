@@ -1,4 +1,4 @@
-//! The page. A worker loads the same program to run the checker.
+//! The WebAssembly entry point. It starts the web application or, in a web worker, the model checker.
 
 #[cfg(target_arch = "wasm32")]
 fn main() {
@@ -6,9 +6,10 @@ fn main() {
     if let Ok(worker) = js_sys::global().dyn_into::<web_sys::DedicatedWorkerGlobalScope>() {
         return consensus_playground::checker::serve(worker);
     }
-    // Node, or another page that imports `playground.js`, uses the JavaScript interface only. That page may have an `#app` too.
-    let document = web_sys::window().and_then(|window| window.document());
-    if document.is_some_and(|document| matches!(document.query_selector("#app[data-playground]"), Ok(Some(_)))) {
+    // Start the application only on the playground's own page. Node and other pages import `playground.js` just for its
+    // API, and such a page may have an unrelated `#app` element.
+    let Some(document) = web_sys::window().and_then(|window| window.document()) else { return };
+    if let Ok(Some(_)) = document.query_selector("#app[data-playground]") {
         consensus_playground::start();
     }
 }

@@ -1,7 +1,8 @@
-//! The address of everything that the page shows. It is parsed and printed without a browser.
+//! Parses and formats the URL of every screen, without needing a browser.
 //!
-//! The query names the destination, as in `?lesson=zab&step=2`. The fragment has the link of a run, and behind it what
-//! is open around that run, as in `#v2.…&as=n0&screen=history&details=n2`. The fragment can have a position instead.
+//! The query names the destination, as in `?lesson=zab&step=2`. The fragment holds a *link* (an encoded simulation
+//! run), followed by the panels that are open, as in `#v2.…&as=n0&screen=history&details=n2`. Alternatively, the
+//! fragment holds a *position*: a cluster state that the user has typed in.
 
 mod course;
 mod layout;
@@ -17,38 +18,39 @@ use consensus_engine::scenario::link;
 use query::{Query, escape};
 use std::mem::discriminant;
 
-/// An address.
+/// A parsed URL.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Route {
     pub destination: Destination,
-    /// The link of a run or of a practice set, from its `#` on.
+    /// The link of a run or of a practice set, including its leading `#`.
     pub run: Option<String>,
     pub layout: Layout,
 }
 
-/// What an address opens. Steps and slides count from 0 here, and from 1 in the address.
+/// The content that a URL opens. Steps and slides count from 0 here, and from 1 in the URL.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub enum Destination {
     /// The run of the link, or else the playground as the visitor has left it.
     #[default]
     Run,
-    /// A new run of a shipped scenario.
+    /// A new run of a built-in scenario.
     Scenario(String),
     /// The run that shows a term of the glossary.
     Example(String),
     /// A new run of a protocol.
     Protocol(String),
+    /// A lesson's ID and a step index.
     Lesson(String, usize),
-    /// A step of an [`EXTENDED`] lesson, by its released number.
+    /// A step of one of the [`EXTENDED_LESSONS`], numbered as it was before the lesson gained steps.
     ReleasedStep(String, usize),
     Challenge(String),
-    /// A kind of question, and a seed as the address spells it.
+    /// A kind of practice question, and its unparsed random seed.
     Practice(String, Option<String>),
-    /// A practice set: the address of its file, or its id if the link holds the set.
+    /// A practice set: the URL of its file, or its ID if the link contains the set.
     Set(String),
-    /// The address of a deck, which is empty for a file from the visitor's disk, and a slide.
+    /// The URL of a slide deck (empty for a local file) and a slide index.
     Deck(String, usize),
-    /// The key of an exercise, which is empty for free work.
+    /// The protocol editor, with the key of an exercise (empty for none).
     Workbench(String),
     Page(Page),
 }
@@ -60,37 +62,38 @@ pub enum Page {
     Practice,
     Test,
     Challenges(Filter),
-    /// The id of the entry to go to, if it is not empty.
+    /// The glossary, with the ID of the entry to scroll to (empty for none).
     Glossary(String),
+    /// The summary of the lessons.
     Remember,
     Scenarios(Filter),
-    /// The map, with or without a crash in its runs.
+    /// The table of protocols and network models, with or without a crash in its runs.
     Map {
         crash: bool,
     },
     Histories,
     Logs,
-    /// The text of a position, and whether its answer is hidden. Without a text, it opens as the visitor has left it.
+    /// The position editor. Without a `text`, it opens as the visitor left it. `asks` hides the answer.
     Position {
         text: Option<String>,
         asks: bool,
     },
     Exercises,
-    /// The list of the ready plans.
+    /// The list of built-in lecture plans.
     Teach,
-    /// The name of a ready plan.
+    /// The lecture plan with this name.
     Plan(String),
-    /// The handout of the ready plan with this name. Without a name, it is that of the course that the page shows.
+    /// The printable handout of the named lecture plan or, if the name is empty, of the current course.
     Print(String),
     /// The lecturer's drafts.
     Material,
     Marking,
-    /// The number of a lecturer's draft in this browser.
+    /// The editor for the lecturer's draft with this key.
     Draft(String),
     Search(String),
 }
 
-/// The ids of the protocol and the topic to which a list is narrowed. An empty id leaves nothing out.
+/// The protocol and topic IDs by which a list is filtered. An empty ID matches everything.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Filter {
     pub protocol: String,
@@ -110,12 +113,12 @@ impl From<Page> for Route {
 }
 
 impl Route {
-    /// Reads an address from its `?` or its `#` on. It may have been escaped by a mail program or a learning platform,
-    /// with `%23` for `#` or `&amp;` for `&`.
+    /// Parses the query and fragment of a URL, and returns the unused query parameters as the context. Accepts URLs
+    /// that a mail program or a learning platform has escaped, with `%23` for `#` or `&amp;` for `&`.
     pub fn parse(address: &str) -> (Route, Context) {
         let (query, fragment) = address.split_at(address.find('#').unwrap_or(address.len()));
         let (query, fragment) = match link::best(address) {
-            // A link that is searched for is not opened.
+            // An escaped `#` leaves the link in the query. Move it to the fragment, unless it is a search term.
             Some(found) if fragment.is_empty() && found.query("page").as_deref() != Some("search") => {
                 (format!("{}{}", &query[..found.span.start], found.address), found.fragment())
             }
@@ -123,29 +126,37 @@ impl Route {
         };
         let mut query = Query::parse(&query);
         let destination = Destination::take(&mut query);
-        let route = Page::of_position_link(&fragment)
-            .map_or_else(|| Route { destination, ..Route::of_link(&fragment) }, Route::from);
-        (route, query.rest())
+        let route = match Page::of_position_link(&fragment) {
+            Some(page) => Route::from(page),
+            None => Route { destination, ..Route::of_link(&fragment) },
+        };
+        (route, query.into_context())
     }
 
-    /// Reads the link in a text, with the layout behind it. What is no link stays in `run`, for its reader to refuse.
+    /// Parses the link in `text` and the layout parameters after it. An invalid link stays in `run`, so that decoding
+    /// it later reports the error.
     pub fn of_link(text: &str) -> Route {
         let fragment = link::best(text).map_or_else(|| text.to_owned(), |found| found.fragment());
         let mut layout = Layout::default();
-        let parts = fragment.trim_start_matches('#').split('&');
-        let others: Vec<&str> = parts.filter(|part| !part.is_empty() && !layout.read(part)).collect();
-        let run = (!others.is_empty()).then(|| format!("#{}", others.join("&")));
+        let mut run_parts = Vec::new();
+        for part in fragment.trim_start_matches('#').split('&').filter(|part| !part.is_empty()) {
+            let is_layout_parameter = layout.apply_parameter(part);
+            if !is_layout_parameter {
+                run_parts.push(part);
+            }
+        }
+        let run = if run_parts.is_empty() { None } else { Some(format!("#{}", run_parts.join("&"))) };
         Route { destination: Destination::Run, run, layout }
     }
 
-    /// Returns the address from its `?` or its `#` on.
+    /// Formats the query and fragment of the URL.
     pub fn print(&self, context: &Context) -> String {
         let query: Vec<String> = context.parts().iter().cloned().chain(self.destination.parts()).collect();
         let separator = if query.is_empty() { "" } else { "?" };
         format!("{separator}{}{}", query.join("&"), self.fragment())
     }
 
-    /// Returns the address from its `#` on. It is empty without a position, a run and a layout.
+    /// Formats the fragment, including `#`. Returns an empty string if there is no position, run or layout.
     pub fn fragment(&self) -> String {
         if let Destination::Page(page) = &self.destination
             && let Some(link) = page.position_link()
@@ -157,43 +168,54 @@ impl Route {
         if parts.is_empty() { String::new() } else { format!("#{}", parts.join("&")) }
     }
 
-    /// Returns whether `next` takes the place of this route in the browser's history. The back button then leads out of a
-    /// list, a drill or a deck, and not through all its filters, questions or slides.
+    /// Returns whether `next` should replace this route in the browser's history instead of adding an entry. The back
+    /// button then leaves a list, practice session or deck without revisiting each filter, question or slide.
     pub fn shares_entry(&self, next: &Route) -> bool {
         use Destination::{Deck, Page, Practice, Run, Workbench};
         match (&self.destination, &next.destination) {
             (Run, Run) => next.run.is_none() && self.layout.pane == next.layout.pane,
-            (Page(self::Page::Draft(own)), Page(self::Page::Draft(other))) => own == other,
-            (Page(own), Page(other)) => discriminant(own) == discriminant(other),
+            (Page(self::Page::Draft(current)), Page(self::Page::Draft(other))) => current == other,
+            (Page(current), Page(other)) => discriminant(current) == discriminant(other),
             (Practice(..), Practice(..)) => true,
-            (Deck(own, _), Deck(other, _)) => own == other,
-            (Workbench(own), Workbench(other)) => own == other && self.run.is_none(),
-            (own, other) => own == other,
+            (Deck(current, _), Deck(other, _)) => current == other,
+            (Workbench(current), Workbench(other)) => current == other && self.run.is_none(),
+            (current, other) => current == other,
         }
     }
 }
 
-/// The shipped lessons that have gained steps before their released ones: the id, and the numbers of steps then and now. In
-/// their addresses, `step` keeps its released meaning, and `part` counts all steps.
-const EXTENDED: [(&str, usize, usize); 3] =
-    [("paxos", 5, 7), ("the-answer-came-first", 4, 6), ("same-crash-four-protocols", 5, 6)];
+/// A built-in lesson that gained steps at its start after it was released.
+///
+/// To keep old URLs working, the parameter `step` uses the original numbering, and `part` counts all steps.
+struct ExtendedLesson {
+    id: &'static str,
+    original_steps: usize,
+    current_steps: usize,
+}
 
-fn is_extended(lesson: &str) -> bool {
-    EXTENDED.iter().any(|(id, ..)| *id == lesson)
+const EXTENDED_LESSONS: [ExtendedLesson; 3] = [
+    ExtendedLesson { id: "paxos", original_steps: 5, current_steps: 7 },
+    ExtendedLesson { id: "the-answer-came-first", original_steps: 4, current_steps: 6 },
+    ExtendedLesson { id: "same-crash-four-protocols", original_steps: 5, current_steps: 6 },
+];
+
+fn is_extended(id: &str) -> bool {
+    EXTENDED_LESSONS.iter().any(|lesson| lesson.id == id)
 }
 
 impl Destination {
-    /// Takes the parameters that name a destination out of a query.
+    /// Removes all destination parameters from `query`, and returns the destination with the highest precedence.
     fn take(query: &mut Query) -> Destination {
-        let mut place = |name| Some(usize::from(query.take(name)?.parse::<u16>().ok()?).saturating_sub(1));
-        let (part, step, slide) = (place("part"), place("step").unwrap_or(0), place("slide").unwrap_or(0));
+        let part = query.take_index("part");
+        let step = query.take_index("step").unwrap_or(0);
+        let slide = query.take_index("slide").unwrap_or(0);
         let seed = query.take("seed");
         let lesson = |id: String| match part {
             None if step > 0 && is_extended(&id) => Destination::ReleasedStep(id, step),
             _ => Destination::Lesson(id, part.unwrap_or(step)),
         };
-        let page = query.take("page").and_then(|name| Page::all(query).into_iter().find(|(own, _)| *own == name));
-        let named = [
+        let page = query.take("page").and_then(|wanted| Page::all(query).into_iter().find(|(name, _)| *name == wanted));
+        let by_precedence = [
             query.take("practice").map(|kind| Destination::Practice(kind, seed)),
             query.take("set").map(Destination::Set),
             query.take("deck").map(|source| Destination::Deck(source, slide)),
@@ -205,16 +227,19 @@ impl Destination {
             query.take("example").map(Destination::Example),
             query.take("protocol").map(Destination::Protocol),
         ];
-        named.into_iter().flatten().next().unwrap_or_default()
+        by_precedence.into_iter().flatten().next().unwrap_or_default()
     }
 
-    /// Returns by how many places its step has moved in a lesson of so many steps. A lecturer's copy has not been extended.
-    pub fn added_steps(&self, steps: usize) -> usize {
-        let Destination::ReleasedStep(lesson, _) = self else { return 0 };
-        EXTENDED.iter().find(|(id, _, now)| id == lesson && *now == steps).map_or(0, |(_, then, now)| now - then)
+    /// Returns the offset that converts a `ReleasedStep` to the current numbering, in a lesson with `step_count` steps.
+    /// The offset is 0 for other destinations, and for a lecturer's copy of the lesson that lacks the new steps.
+    pub fn added_steps(&self, step_count: usize) -> usize {
+        let Destination::ReleasedStep(id, _) = self else { return 0 };
+        let extended =
+            EXTENDED_LESSONS.iter().find(|lesson| lesson.id == id.as_str() && lesson.current_steps == step_count);
+        extended.map_or(0, |lesson| lesson.current_steps - lesson.original_steps)
     }
 
-    /// Returns its parameters, each as `name=value`.
+    /// Returns the destination's query parameters, each as `name=value`.
     pub fn parts(&self) -> Vec<String> {
         let part = |name: &str, value: &str| format!("{name}={}", escape(value));
         match self {
@@ -234,23 +259,25 @@ impl Destination {
             Destination::Workbench(key) if key.is_empty() => vec!["workbench".to_owned()],
             Destination::Workbench(key) => vec![part("workbench", key)],
             Destination::Page(page) => {
-                let given = page.settings().into_iter().filter(|(_, value)| !value.is_empty());
-                [("page", page.name())].into_iter().chain(given).map(|(name, value)| part(name, value)).collect()
+                let non_empty = page.settings().into_iter().filter(|(_, value)| !value.is_empty());
+                [("page", page.name())].into_iter().chain(non_empty).map(|(name, value)| part(name, value)).collect()
             }
         }
     }
 }
 
 impl Page {
-    /// The map as it opens. Only a crash tells all its rows apart.
+    /// The default map. It includes a crash, because some of its rows look the same without one.
     pub const MAP: Page = Page::Map { crash: true };
 
-    /// Returns all pages under their names in the address, and takes their settings out of the query.
+    /// Returns every page with its name in the URL, and removes the pages' parameters from `query`.
     fn all(query: &mut Query) -> [(&'static str, Page); 21] {
         let mut text = |name| query.take_text(name).unwrap_or_default();
         let filter = Filter { protocol: text("protocol"), topic: text("topic") };
-        // Released addresses switch on the adversary and the liar, which the map always shows.
-        let [crash, ..] = ["crash", "adversary", "liar"].map(|name| text(name) == "on");
+        let crash = text("crash") == "on";
+        // Discard two switches from older URLs. The map now always shows the adversary and the Byzantine node.
+        text("adversary");
+        text("liar");
         let plan = text("plan");
         [
             ("lessons", Page::Lessons),
@@ -269,7 +296,7 @@ impl Page {
             ("plan", Page::Plan(plan.clone())),
             ("print", Page::Print(plan)),
             ("course", Page::Material),
-            // Released addresses have two more names for it.
+            // Two aliases from older URLs.
             ("copy-lesson", Page::Material),
             ("homework", Page::Material),
             ("marking", Page::Marking),
@@ -278,12 +305,13 @@ impl Page {
         ]
     }
 
-    /// Returns its name in the address.
+    /// Returns the value of the `page` parameter for this page.
     pub fn name(&self) -> &'static str {
         let mut all = Page::all(&mut Query::parse("")).into_iter();
         all.find(|(_, page)| discriminant(page) == discriminant(self)).expect("each page has a name").0
     }
 
+    /// Returns the page's other query parameters as `(name, value)`.
     fn settings(&self) -> Vec<(&'static str, &str)> {
         match self {
             Page::Challenges(filter) | Page::Scenarios(filter) => {

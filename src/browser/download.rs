@@ -1,11 +1,11 @@
-//! Offers files for download.
+//! Saves generated content as a file, by clicking a temporary download link.
 
 use gloo::utils::document;
 use js_sys::Array;
 use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{Blob, HtmlElement, Url};
 
-/// Offers a file for download.
+/// Downloads the text `content` as a file called `name`.
 pub fn save(name: &str, content: &str) {
     let content = Array::of1(&JsValue::from_str(content));
     if let Ok(blob) = Blob::new_with_str_sequence(&content) {
@@ -13,7 +13,7 @@ pub fn save(name: &str, content: &str) {
     }
 }
 
-/// Offers the bytes of `blob` for download.
+/// Downloads the bytes of `blob` as a file called `name`.
 pub fn save_blob(name: &str, blob: &Blob) {
     let Ok(url) = Url::create_object_url_with_blob(blob) else { return };
     let link = document().create_element("a").ok().and_then(|link| link.dyn_into::<HtmlElement>().ok());

@@ -1,23 +1,29 @@
-//! The lecturer's drafts, in the browser's storage. Each change reads them again, so several tabs can work on them.
+//! Stores a lecturer's drafts (homework, lessons, slides and courses that are being edited) in the browser.
+//!
+//! Each draft has up to three storage entries: its content, its undo history, and the version last given to students.
+//! An index lists the drafts. Every change rereads the storage, so several tabs can edit at once.
 
 use crate::storage;
 use consensus_presentation::authoring::{Draft, History, Kind};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// The number of a draft. None is used twice.
+/// The ID of a draft. IDs are never reused.
 pub type Key = u32;
 
+/// The name of the index's storage entry, and the prefix of all other entries.
 const INDEX: &str = "made";
 
-/// The number of removed drafts that can be brought back.
-const MOST_REMOVED: usize = 5;
+/// The maximum number of removed drafts that can still be restored.
+const MAX_REMOVED: usize = 5;
 
 #[derive(Default, Serialize, Deserialize)]
 struct Index {
+    /// The highest key assigned so far.
     last: Key,
-    /// In both lists, the one that was touched last comes first.
+    /// The active drafts, most recently changed first.
     kept: Vec<Key>,
+    /// The drafts that can be restored, most recently removed first.
     removed: Vec<Key>,
 }
 
@@ -37,7 +43,7 @@ fn history_name(key: Key) -> String {
     format!("{INDEX} {key} history")
 }
 
-fn given_name(key: Key) -> String {
+fn handed_out_name(key: Key) -> String {
     format!("{INDEX} {key} handed out")
 }
 
@@ -45,21 +51,21 @@ fn index() -> Index {
     load(INDEX).unwrap_or_default()
 }
 
-fn with_drafts(keys: Vec<Key>) -> Vec<(Key, Draft)> {
+fn read_drafts(keys: Vec<Key>) -> Vec<(Key, Draft)> {
     keys.into_iter().filter_map(|key| Some((key, read(key)?))).collect()
 }
 
-/// Returns all drafts, the one that was changed last first.
+/// Returns the active drafts, most recently changed first.
 pub fn all() -> Vec<(Key, Draft)> {
-    with_drafts(index().kept)
+    read_drafts(index().kept)
 }
 
-/// Returns the drafts that can be brought back.
+/// Returns the removed drafts that can still be restored.
 pub fn removed() -> Vec<(Key, Draft)> {
-    with_drafts(index().removed)
+    read_drafts(index().removed)
 }
 
-/// Returns the draft of this kind that was changed last.
+/// Returns the key of the most recently changed draft of this kind.
 pub fn latest(kind: Kind) -> Option<Key> {
     index().kept.into_iter().find(|key| read(*key).is_some_and(|draft| draft.kind == kind))
 }
@@ -68,18 +74,20 @@ pub fn read(key: Key) -> Option<Draft> {
     load(&draft_name(key))
 }
 
+/// Returns the undo history of a draft.
 pub fn history(key: Key) -> History {
     load(&history_name(key)).unwrap_or_default()
 }
 
-/// Returns a draft as it was last handed out. Undo does not reach this: students have it.
+/// Returns the version of a draft that was last given to students. Undo never changes it, because they already have it.
 pub fn handed_out(key: Key) -> Option<Draft> {
-    load(&given_name(key))
+    load(&handed_out_name(key))
 }
 
+/// Records `draft` as the version that students were given.
 pub fn hand_out(key: Key, draft: &Draft) {
     storage::ask_to_persist();
-    store(&given_name(key), &Draft::new(draft.kind, draft.file.clone()));
+    store(&handed_out_name(key), &Draft::new(draft.kind, draft.file.clone()));
 }
 
 /// Returns whether a draft will survive a reload.
@@ -87,12 +95,15 @@ pub fn lasts(key: Key) -> bool {
     storage::lasts(INDEX) && storage::lasts(&draft_name(key))
 }
 
-/// Returns the number of the draft with the same file, or else adds this one.
+/// Stores `draft` and returns its key. If an active draft has the same content, reuses that draft instead.
 pub fn keep_draft(draft: Draft) -> Key {
-    let same = all().into_iter().find(|(_, own)| own.file == draft.file).map(|(key, _)| key);
-    same.inspect(|key| keep(*key)).unwrap_or_else(|| add(draft))
+    let duplicate = all().into_iter().find(|(_, stored)| stored.file == draft.file);
+    let Some((key, _)) = duplicate else { return add(draft) };
+    keep(key);
+    key
 }
 
+/// Stores `draft` under a new key, and returns the key.
 pub fn add(draft: Draft) -> Key {
     storage::ask_to_persist();
     let key = index().last + 1;
@@ -101,37 +112,40 @@ pub fn add(draft: Draft) -> Key {
     key
 }
 
-/// Changes a draft and its history. Where the storage is nearly full, the draft comes first.
-pub fn change(key: Key, change: impl FnOnce(&mut Draft, &mut History)) {
-    let (Some(mut draft), mut history) = (read(key), history(key)) else { return };
-    change(&mut draft, &mut history);
+/// Applies `edit` to a draft and its undo history, and stores both.
+pub fn change(key: Key, edit: impl FnOnce(&mut Draft, &mut History)) {
+    let Some(mut draft) = read(key) else { return };
+    let mut history = history(key);
+    edit(&mut draft, &mut history);
+    // Free the history's space first, so that the draft takes priority if the storage is nearly full.
     storage::remove(&history_name(key));
     store(&draft_name(key), &draft);
     keep(key);
     store(&history_name(key), &history);
 }
 
-/// Puts a draft at the top of the list, also one that was removed.
+/// Moves a draft to the top of the active list, restoring it if it was removed.
 pub fn keep(key: Key) {
-    let mut index = without(key);
+    let mut index = index_without(key);
     index.kept.insert(0, key);
     store(INDEX, &Index { last: index.last.max(key), ..index });
 }
 
+/// Moves a draft to the removed list, and permanently deletes the oldest drafts beyond [`MAX_REMOVED`].
 pub fn remove(key: Key) {
-    let mut index = without(key);
+    let mut index = index_without(key);
     index.removed.insert(0, key);
-    for old in index.removed.split_off(index.removed.len().min(MOST_REMOVED)) {
-        storage::remove(&draft_name(old));
-        storage::remove(&history_name(old));
-        storage::remove(&given_name(old));
+    for expired in index.removed.split_off(index.removed.len().min(MAX_REMOVED)) {
+        storage::remove(&draft_name(expired));
+        storage::remove(&history_name(expired));
+        storage::remove(&handed_out_name(expired));
     }
     store(INDEX, &index);
 }
 
-fn without(key: Key) -> Index {
+fn index_without(key: Key) -> Index {
     let mut index = index();
-    index.kept.retain(|own| *own != key);
-    index.removed.retain(|own| *own != key);
+    index.kept.retain(|listed| *listed != key);
+    index.removed.retain(|listed| *listed != key);
     index
 }

@@ -1,10 +1,13 @@
-//! The site's own files, through `www/scripts/files.js`: on a host, offline and in the single file, on the page and in its worker.
+//! Loads the site's own files, such as lessons and script bundles, through `www/scripts/files.js`.
+//!
+//! That script hides whether a file comes from a server, the offline cache or the single-file build. It is available
+//! both on the page and in the model checker's web worker.
 
 use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use web_sys::Worker;
 
-// They throw where the program was started without `files.js`.
+// These functions throw if the program was started without `files.js`.
 #[wasm_bindgen(js_namespace = playgroundFiles)]
 extern "C" {
     #[wasm_bindgen(catch, js_name = file)]
@@ -20,27 +23,27 @@ extern "C" {
     fn try_worker() -> Result<Worker, JsValue>;
 }
 
-/// Starts to fetch a file such as `lessons/paxos.json`. The promise gives a `Response`.
+/// Fetches a file such as `lessons/paxos.json`. The promise resolves to a `Response`.
 pub fn file(name: &str) -> Promise {
     try_file(name).unwrap_or_else(|error| Promise::reject(&error))
 }
 
-/// Starts to get a shipped lesson or challenge as it was built. One request serves all of them.
+/// Fetches the build-time copy of a built-in lesson or challenge. All copies share a single request.
 pub(crate) fn copy(name: &str) -> Promise {
     try_copy(name).unwrap_or_else(|_| file(name))
 }
 
-/// Starts to import a bundle such as `editor.js`. The promise gives the module.
+/// Imports a script bundle such as `editor.js`. The promise resolves to the module.
 pub fn load(name: &str) -> Promise {
     try_load(name).unwrap_or_else(|error| Promise::reject(&error))
 }
 
-/// Starts the checker's worker. Returns `None` if the browser refuses: a sandboxed frame has no workers.
+/// Starts the model checker's web worker. Returns `None` if the browser forbids that, as in a sandboxed iframe.
 pub(crate) fn worker() -> Option<Worker> {
     try_worker().ok()
 }
 
-/// Returns the sentence with which [`file()`] or [`load`] was rejected.
+/// Returns the message of the error with which [`file()`] or [`load`] was rejected.
 pub fn sentence(error: JsValue) -> String {
     error.unchecked_into::<js_sys::Error>().message().into()
 }

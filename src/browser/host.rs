@@ -1,4 +1,7 @@
-//! The page as the page around its frame controls it. `www/scripts/frame/` exchanges the messages, and calls a [`Remote`].
+//! Lets a *host* page control the playground that it embeds in an iframe.
+//!
+//! `www/scripts/frame/` exchanges messages with the host, and turns its commands into calls on a [`Remote`]. A *link*
+//! is a URL that encodes a simulation run. A *stop* is a moment at which a presenter's "next" button pauses a run.
 
 use crate::actions::Actions;
 use crate::parts::Part;
@@ -16,6 +19,8 @@ use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 use yew::prelude::*;
 
+const MICROS_PER_MS: f64 = 1000.0;
+
 #[wasm_bindgen]
 extern "C" {
     /// The module `frame.js`.
@@ -26,15 +31,16 @@ extern "C" {
     fn connect(frame: &Frame, remote: Remote) -> Function;
 }
 
-/// Connects an embedded page with the page around it, and reports each new state.
+/// Connects an embedded playground to its host page, and reports the status after every render.
 #[hook]
 pub fn use_host(actions: &Actions, embed: bool) {
     let report = use_state(|| None::<Function>);
-    let (remote, set_report) = (Remote { actions: actions.clone() }, report.setter());
+    let set_report = report.setter();
+    let remote = Remote { actions: actions.clone() };
     use_effect_with((), move |()| {
-        if embed && window().parent().ok().flatten().is_some_and(|parent| parent != window()) {
+        if embed && is_in_iframe() {
             yew::platform::spawn_local(async move {
-                // Without the module, the frame works as one that nobody controls.
+                // If the module fails to load, the playground still works, but the host cannot control it.
                 if let Ok(frame) = JsFuture::from(files::load("frame.js")).await {
                     set_report.set(Some(frame.unchecked_into::<Frame>().connect(remote)));
                 }
@@ -48,7 +54,11 @@ pub fn use_host(actions: &Actions, embed: bool) {
     });
 }
 
-/// What the page around a frame can do. An error is one sentence.
+fn is_in_iframe() -> bool {
+    window().parent().ok().flatten().is_some_and(|parent| parent != window())
+}
+
+/// The commands and queries available to the host page. Errors are messages for the user.
 #[wasm_bindgen(skip_typescript)]
 pub struct Remote {
     actions: Actions,
@@ -58,7 +68,8 @@ pub struct Remote {
 impl Remote {
     /// Returns the `Status` of `www/scripts/frame/messages.js`.
     pub fn status(&self) -> Object {
-        let (state, playback) = (self.actions.state(), &self.actions.playback);
+        let state = self.actions.state();
+        let playback = &self.actions.playback;
         let (kind, title, step) = match &state.screen {
             Screen::Practice(_) => ("practice", "", 0),
             Screen::Identify(_) | Screen::Sheet(_) | Screen::Handout(..) => ("homework", "", 0),
@@ -70,15 +81,16 @@ impl Remote {
             Screen::Loading(_, None) => ("loading", "", 0),
             _ => ("run", &*state.scenario.title, 0),
         };
-        let (event, hash, shown) =
-            playback.read(|session, shown| (session.world().events(), session.world().trace().hash(), shown));
+        let event = playback.read(|session, _| session.world().events());
+        let hash = playback.read(|session, _| session.world().trace().hash());
+        let shown_us = playback.read(|_, shown_us| shown_us);
         let playing = playback.playing();
         let status = Object::new();
         for (name, value) in [
             ("kind", JsValue::from(kind)),
             ("title", title.into()),
             ("event", event.into()),
-            ("ms", (shown as f64 / 1000.0).into()),
+            ("ms", (shown_us as f64 / MICROS_PER_MS).into()),
             ("hash", format!("{hash:016x}").into()),
             ("playing", playing.into()),
             ("beat", playback.query(|player| player.told().last().map(Beat::title).unwrap_or_default()).into()),
@@ -90,24 +102,24 @@ impl Remote {
         status
     }
 
-    /// Returns why the page could not open what its address names.
+    /// Returns the error message if the content of the current URL could not be opened.
     pub fn refusal(&self) -> Option<String> {
         let state = self.actions.state();
         match (&state.screen, &state.notice) {
             (Screen::Loading(_, reason), _) => reason.clone(),
             (Screen::Activity(_), _) => None,
-            (_, Some(Notice::Refused(sentence))) => Some(sentence.clone()),
+            (_, Some(Notice::Refused(message))) => Some(message.clone()),
             _ => None,
         }
     }
 
-    /// Returns the number of the program's part that opens a link or the text of a file.
+    /// Returns the number of the WebAssembly chunk needed to open a link or the text of a file.
     #[wasm_bindgen(js_name = partForText)]
     pub fn part_for_text(&self, text: &str) -> u8 {
         Part::for_text(text) as u8
     }
 
-    /// Returns the number of the program's part that opens an address.
+    /// Returns the number of the WebAssembly chunk needed to open a URL.
     #[wasm_bindgen(js_name = partForAddress)]
     pub fn part_for_address(&self, address: &str) -> u8 {
         Part::for_route(&Route::parse(address).0) as u8
@@ -119,11 +131,13 @@ impl Remote {
         self.actions.open_link(link, Screen::Run)
     }
 
-    /// Opens a scenario that comes with the playground. In a frame, no run plays by itself.
+    /// Opens a built-in scenario and pauses it, because embedded runs never autoplay.
     #[wasm_bindgen(js_name = openShipped)]
     pub fn open_shipped(&self, name: &str) -> Result<(), String> {
         let shipped = library::find(name).ok_or_else(|| words::unknown_scenario(name))?;
-        self.actions.start(shipped.scenario()?).map(|()| self.pause())
+        self.actions.start(shipped.scenario()?)?;
+        self.pause();
+        Ok(())
     }
 
     /// Opens a file with a scenario, a link, a lesson, a challenge or a practice set.
@@ -132,36 +146,36 @@ impl Remote {
         self.actions.open_embedded_file(bytes)
     }
 
-    /// Opens the exercise that an address names, from its `?` on. The status says when it has loaded.
+    /// Opens the exercise named by a URL's query and fragment. The status shows when loading has finished.
     #[wasm_bindgen(js_name = openAddress)]
     pub fn open_address(&self, address: &str) {
         self.actions.arrive(Route::parse(address).0);
     }
 
-    /// Makes what the frame shows the item on which it stays.
+    /// Pins the current content to the iframe, so that links to other screens open in a new tab.
     #[wasm_bindgen(js_name = holdItem)]
     pub fn hold_item(&self) {
         self.actions.hold_item();
     }
 
-    /// Returns where the visitor is, unless the run is too long for a link.
+    /// Serializes the visitor's progress for `returnTo`. Returns nothing if the run is too long for a link.
     pub fn place(&self) -> Option<String> {
         self.actions.place().ok()
     }
 
-    /// Goes back to a place in the item that has just been opened.
+    /// Restores the progress that `place` returned. The same content must have just been opened.
     #[wasm_bindgen(js_name = returnTo)]
     pub fn return_to(&self, place: &str) -> Result<(), String> {
         self.actions.return_to_place(place)
     }
 
-    /// Makes the present moment the first stop of a clicker.
+    /// Makes the current moment the first stop.
     #[wasm_bindgen(js_name = beginHere)]
     pub fn begin_here(&self) {
         self.actions.playback.change(Player::begin_here);
     }
 
-    /// Shows the present moment at once. A frame outside the window gets no animation frames.
+    /// Renders the current moment immediately. This is needed because an off-screen iframe gets no animation frames.
     pub fn publish(&self) {
         self.actions.playback.publish();
     }
@@ -186,26 +200,26 @@ impl Remote {
     /// Goes to a virtual time.
     #[wasm_bindgen(js_name = seekTime)]
     pub fn seek_time(&self, ms: f64) {
-        self.actions.playback.change(|player| player.jump_to_time((ms * 1000.0).round() as u64));
+        self.actions.playback.change(|player| player.jump_to_time((ms * MICROS_PER_MS).round() as u64));
     }
 
     /// Goes to the next stop of a run, or to the next step of a lesson. Returns false if there is none.
     #[wasm_bindgen(js_name = next)]
     pub fn next_stop(&self) -> bool {
-        self.turn(|progress| (!progress.is_last()).then_some(progress.step + 1), Player::next_stop)
+        self.navigate(next_lesson_step, Player::next_stop)
     }
 
-    /// Does the same as `next`, but plays the messages on the way, unless the visitor has asked for less motion.
+    /// Works like `next`, but animates the messages on the way, unless the visitor prefers reduced motion.
     #[wasm_bindgen(js_name = playToNext)]
     pub fn play_to_next_stop(&self) -> bool {
-        let in_run = if crate::dom::reduced_motion() { Player::next_stop } else { Player::play_to_next_stop };
-        self.turn(|progress| (!progress.is_last()).then_some(progress.step + 1), in_run)
+        let move_player = if crate::dom::reduced_motion() { Player::next_stop } else { Player::play_to_next_stop };
+        self.navigate(next_lesson_step, move_player)
     }
 
     /// Goes to the previous stop of a run, or to the previous step of a lesson. Returns false if there is none.
     #[wasm_bindgen(js_name = previous)]
     pub fn previous_stop(&self) -> bool {
-        self.turn(|progress| progress.step.checked_sub(1), Player::previous_stop)
+        self.navigate(|progress| progress.step.checked_sub(1), Player::previous_stop)
     }
 
     /// Returns the link to this moment.
@@ -221,12 +235,12 @@ impl Remote {
         })
     }
 
-    /// Returns the figure for paper as SVG, if the frame shows a run that can be drawn.
+    /// Returns the SVG figure to print in place of the iframe, if it shows a run that can be drawn.
     #[wasm_bindgen(js_name = printedFigure)]
     pub fn printed_figure(&self) -> Option<String> {
         let state = self.actions.state();
         let draw = |player: &Player| match state.activity() {
-            // An exercise is printed under its own words, and its figure must not show what happens next.
+            // An exercise is printed below its own text, so it needs no title. Its figure must not reveal the outcome.
             Some(_) => print::figure(player, Request { title: Some(String::new()), ..Request::default() }),
             None => print::best_figure(player, None),
         };
@@ -236,11 +250,15 @@ impl Remote {
     /// Selects the dark or the light colour scheme, or that of the system.
     #[wasm_bindgen(js_name = setDark)]
     pub fn set_dark(&self, dark: Option<bool>) {
-        let theme = dark.map_or(Theme::System, |dark| if dark { Theme::Dark } else { Theme::Light });
+        let theme = match dark {
+            Some(true) => Theme::Dark,
+            Some(false) => Theme::Light,
+            None => Theme::System,
+        };
         self.actions.update(|state| state.theme = theme);
     }
 
-    /// Switches the view for a lecture room on or off.
+    /// Switches lecture mode, which enlarges everything for a projector, on or off.
     #[wasm_bindgen(js_name = setLecture)]
     pub fn set_lecture(&self, lecture: bool) {
         self.actions.update(|state| state.lecture = lecture);
@@ -248,17 +266,28 @@ impl Remote {
 }
 
 impl Remote {
-    /// Opens another step of a lesson, or moves the run. A challenge and a practice question have no stops.
-    fn turn(&self, in_lesson: fn(&LessonProgress) -> Option<usize>, in_run: fn(&mut Player) -> bool) -> bool {
+    /// Opens the lesson step that `choose_step` returns or, in a plain run, calls `move_player`. Returns whether
+    /// anything moved. Challenges and practice questions have no stops.
+    fn navigate(
+        &self,
+        choose_step: fn(&LessonProgress) -> Option<usize>,
+        move_player: fn(&mut Player) -> bool,
+    ) -> bool {
         let state = self.actions.state();
         match (state.lesson(), state.layout.pane) {
             (Some(progress), Pane::Stage) => {
-                in_lesson(progress).map(|step| self.actions.open_step(progress.lesson.clone(), step)).is_some()
+                let Some(step) = choose_step(progress) else { return false };
+                self.actions.open_step(progress.lesson.clone(), step);
+                true
             }
             (_, Pane::Stage | Pane::Diagram) if state.has_run() && state.activity().is_none() => {
-                self.actions.playback.change(in_run)
+                self.actions.playback.change(move_player)
             }
             _ => false,
         }
     }
+}
+
+fn next_lesson_step(progress: &LessonProgress) -> Option<usize> {
+    if progress.is_last() { None } else { Some(progress.step + 1) }
 }

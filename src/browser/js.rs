@@ -1,7 +1,8 @@
-//! The engine for the JavaScript of other pages; see `docs/embedding.md`.
+//! The JavaScript API of the simulator and the model checker; see `docs/embedding.md`.
 //!
-//! A call that is not possible throws an `Error` whose message is one sentence. Arguments are checked here: the conversions
-//! of JavaScript would accept almost anything.
+//! A *scenario* describes a cluster and its faults, and a *link* is a URL fragment that encodes a run of one. An
+//! invalid call throws an `Error` with a one-sentence message. Arguments are validated here, because JavaScript's
+//! implicit conversions would accept almost anything.
 
 mod audit;
 mod collection;
@@ -42,30 +43,31 @@ pub struct Run {
 
 #[wasm_bindgen]
 impl Run {
-    /// Starts a run of a scenario: the text of a scenario file, or the object in it. A `bare` run records neither a trace
-    /// nor properties, which makes it faster.
+    /// Starts a run of a scenario: the text of a scenario file, or the object in it. A `bare` run records neither a
+    /// trace nor properties, which makes it faster.
     #[wasm_bindgen(constructor)]
     pub fn new(
         #[wasm_bindgen(unchecked_param_type = "Input<Scenario>")] scenario: &JsValue,
         bare: Option<bool>,
     ) -> Result<Run, JsError> {
-        let scenario = text_or_object(scenario, "a run expects the text of a scenario file, or the object in it")?;
+        let scenario = read_text_or_json(scenario, "a run expects the text of a scenario file, or the object in it")?;
         let recorded = !bare.unwrap_or(false);
         let options = Options { trace: recorded, properties: recorded };
         let session = Scenario::from_json(scenario).and_then(|scenario| Session::with(scenario, Vec::new(), options));
-        session.map(|session| Run { session }).map_err(error)
+        session.map(|session| Run { session }).map_err(js_error)
     }
 
-    /// Opens the run of a link at its event. The link of a position opens the run that reaches it.
+    /// Opens the run in a link, at the link's event. If the link holds a position (a typed cluster state), opens a run
+    /// that reaches that state.
     pub fn open(
         #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] link: &JsValue,
     ) -> Result<Run, JsError> {
-        let link = runs::resolve(text(link, "open expects the text of a link")?).map_err(error)?;
-        let (recording, _) = link::decode(&link).map_err(error)?;
-        Session::open(recording).map(|session| Run { session }).map_err(error)
+        let link = runs::resolve(read_text(link, "open expects the text of a link")?).map_err(js_error)?;
+        let (recording, _) = link::decode(&link).map_err(js_error)?;
+        Session::open(recording).map(|session| Run { session }).map_err(js_error)
     }
 
-    /// Goes forward by `count` events, by default one. Returns the number of events, which is smaller if the run ends.
+    /// Advances by `count` events, by default one. Returns how many were executed, which is fewer if the run ends.
     pub fn step(&mut self, count: Option<f64>) -> Result<u32, JsError> {
         let count = event_count("step", count.unwrap_or(1.0))?;
         Ok((0..count).take_while(|_| self.session.step()).count() as u32)
@@ -89,20 +91,20 @@ impl Run {
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Input<Condition>")] condition: &JsValue,
     ) -> Result<bool, JsError> {
-        let condition = text_or_object(condition, "runUntil expects a condition as an object")?;
-        let condition = Condition::from_json(&condition, self.session.scenario().nodes).map_err(error)?;
+        let condition = read_text_or_json(condition, "runUntil expects a condition as an object")?;
+        let condition = Condition::from_json(&condition, self.session.scenario().nodes).map_err(js_error)?;
         Ok(self.session.run_until(condition))
     }
 
-    /// Intervenes at the cursor, as in `{ do: "crash", node: "leader" }`. This replaces the events after the cursor. Returns
-    /// false if the intervention has no effect here.
+    /// Intervenes at the cursor, as in `{ do: "crash", node: "leader" }`. This replaces the events after the cursor.
+    /// Returns false if the intervention has no effect here.
     pub fn intervene(
         &mut self,
         #[wasm_bindgen(unchecked_param_type = "Intervention | string")] intervention: &JsValue,
     ) -> Result<bool, JsError> {
-        let intervention = text_or_object(intervention, "intervene expects an intervention as an object")?;
+        let intervention = read_text_or_json(intervention, "intervene expects an intervention as an object")?;
         let manual = self.session.world().network().manual();
-        let action = Action::from_json(&intervention, self.session.scenario(), manual).map_err(error)?;
+        let action = Action::from_json(&intervention, self.session.scenario(), manual).map_err(js_error)?;
         Ok(self.session.act(action))
     }
 
@@ -143,7 +145,7 @@ impl Run {
         #[wasm_bindgen(unchecked_param_type = "(line: TraceHead | TraceEvent) => boolean | void")] each: &JsValue,
     ) -> Result<(), JsValue> {
         let each: &Function = each.dyn_ref().ok_or_else(|| JsError::new("trace expects a function"))?;
-        for line in JsonLines::new(Session::start(self.session.recording()).map_err(error)?, self.event()) {
+        for line in JsonLines::new(Session::start(self.session.recording()).map_err(js_error)?, self.event()) {
             if each.call1(&JsValue::NULL, &JSON::parse(&line)?)? == JsValue::FALSE {
                 break;
             }
@@ -151,9 +153,9 @@ impl Run {
         Ok(())
     }
 
-    /// Returns the link that opens this run at this event, from its `#` on.
+    /// Returns the URL fragment, including `#`, that opens this run at this event.
     pub fn link(&self) -> Result<String, JsError> {
-        link::encode(&self.session.recording()).map_err(error)
+        link::encode(&self.session.recording()).map_err(js_error)
     }
 }
 
@@ -168,35 +170,36 @@ pub fn linearize(history: &JsValue) -> Result<JsValue, JsError> {
     history::linearize_with(history, None)
 }
 
-/// Returns the protocols with their variants, settings, messages and properties: the object that `consensus list` prints.
+/// Returns the protocols with their variants, settings, messages and properties: the object that `consensus list`
+/// prints.
 #[wasm_bindgen(unchecked_return_type = "Catalogue")]
 pub fn list() -> Result<JsValue, JsError> {
     JSON::parse(&catalogue::json()).map_err(|_| JsError::new("the list cannot be read"))
 }
 
-/// A search for a violated property. It goes on until it is complete or stopped.
+/// A model checker search for a property violation. It runs until it is complete or stopped.
 #[wasm_bindgen]
 pub struct Check(Rc<RefCell<Option<checker::Checker>>>);
 
-/// Searches everything that can happen from the start of a scenario file or from the cursor of a link. `question` has the
-/// fields of a check request, as an object or as JSON. `tell` is called with `{ progress }` many times, and at the end with
-/// `{ answer }` or `{ error }`.
+/// Searches everything that can happen from the start of a scenario file or from the cursor of a link. `question` has
+/// the fields of a check request, as an object or as JSON. `tell` is called with `{ progress }` many times, and at the
+/// end with `{ answer }` or `{ error }`.
 #[wasm_bindgen]
 pub fn check(
     source: String,
     #[wasm_bindgen(unchecked_param_type = "Question | string")] question: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "(update: CheckUpdate) => void")] tell: Function,
 ) -> Result<Check, JsError> {
-    let request = text_or_object(question, "check expects a question as an object")?;
-    let source = runs::resolve(source).map_err(error)?;
+    let request = read_text_or_json(question, "check expects a question as an object")?;
+    let source = runs::resolve(source).map_err(js_error)?;
     let search = Rc::new(RefCell::new(None));
-    // The callback owns the search: a page need not keep the result of this function.
+    // The callback keeps the search alive, so the caller need not hold on to the returned handle.
     let owner = search.clone();
     let on_update = Callback::from(move |update: Update| {
         if update.complete {
             owner.take();
         }
-        let _ = tell.call1(&JsValue::NULL, &message(update));
+        let _ = tell.call1(&JsValue::NULL, &update_to_js(update));
     });
     let checker = checker::Checker::new(on_update);
     checker.start(Job { source, question: Question::Check { request } });
@@ -211,7 +214,7 @@ impl Check {
         self.set_paused(true);
     }
 
-    /// Lets a paused search go on.
+    /// Resumes a paused search.
     pub fn resume(&self) {
         self.set_paused(false);
     }
@@ -228,50 +231,51 @@ impl Check {
     }
 }
 
-/// Returns `{ progress }`, `{ answer }` or `{ error }`.
-fn message(update: Update) -> JsValue {
+/// Converts a checker update to `{ progress }`, `{ answer }` or `{ error }`.
+fn update_to_js(update: Update) -> JsValue {
     let (name, value) = match update.finding {
         Ok(Finding::Check(report)) => ("answer", JSON::parse(&report).unwrap_or_default()),
-        Ok(Finding::Progress(progress)) => ("progress", object(&progress).unwrap_or_default()),
+        Ok(Finding::Progress(progress)) => ("progress", to_js(&progress).unwrap_or_default()),
         Ok(_) => return JsValue::UNDEFINED,
-        Err(sentence) => ("error", sentence.into()),
+        Err(message) => ("error", message.into()),
     };
     let message = Object::new();
     let _ = Reflect::set(&message, &name.into(), &value);
     message.into()
 }
 
-/// Returns the text of a string, or of the bytes of a file.
-fn text(value: &JsValue, expected: &str) -> Result<String, JsError> {
+/// Decodes a string or the bytes of a file as text. Fails with the message `type_error` for any other value.
+fn read_text(value: &JsValue, type_error: &str) -> Result<String, JsError> {
     let bytes = match value.as_string() {
         Some(text) => text.into_bytes(),
         None if is_binary(value) => Uint8Array::new(value).to_vec(),
-        None => return Err(JsError::new(expected)),
+        None => return Err(JsError::new(type_error)),
     };
-    input::text(&bytes).map(Cow::into_owned).map_err(error)
+    input::text(&bytes).map(Cow::into_owned).map_err(js_error)
 }
 
 fn is_binary(value: &JsValue) -> bool {
     value.is_instance_of::<Uint8Array>() || value.is_instance_of::<ArrayBuffer>()
 }
 
-/// Returns a text, or the JSON of an object.
-fn text_or_object(value: &JsValue, expected: &str) -> Result<String, JsError> {
+/// Works like [`read_text`], but also accepts an object, which it serializes as JSON.
+fn read_text_or_json(value: &JsValue, type_error: &str) -> Result<String, JsError> {
     if !value.is_object() || is_binary(value) {
-        return text(value, expected);
+        return read_text(value, type_error);
     }
-    JSON::stringify(value).ok().and_then(|json| json.as_string()).ok_or_else(|| JsError::new(expected))
+    JSON::stringify(value).ok().and_then(|json| json.as_string()).ok_or_else(|| JsError::new(type_error))
 }
 
-/// Returns the object with the JSON of `value`.
-fn object(value: &impl Serialize) -> Result<JsValue, JsError> {
+/// Converts `value` to a plain JavaScript value with the same shape as its JSON.
+fn to_js(value: &impl Serialize) -> Result<JsValue, JsError> {
     value.serialize(&Serializer::json_compatible()).map_err(|_| JsError::new("the result cannot be read"))
 }
 
-fn error(sentence: impl Into<String>) -> JsError {
-    JsError::new(&sentence.into())
+fn js_error(message: impl Into<String>) -> JsError {
+    JsError::new(&message.into())
 }
 
+/// Checks that `count` is an integer that fits a `u32`. `function` names the caller in the error message.
 fn event_count(function: &str, count: f64) -> Result<u32, JsError> {
     if count >= 0.0 && count <= f64::from(u32::MAX) && count.fract() == 0.0 {
         Ok(count as u32)

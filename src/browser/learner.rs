@@ -1,4 +1,6 @@
-//! The learner's record of the present course, as the browser keeps it. Each change reads it again, so that tabs do not overwrite each other.
+//! Stores the learner's progress in the current course in the browser.
+//!
+//! Every change rereads the stored record, so that tabs do not overwrite each other's progress.
 
 use crate::courses::store;
 use crate::storage;
@@ -8,46 +10,53 @@ use consensus_engine::scenario::link;
 use consensus_presentation::homework::student_of;
 use consensus_presentation::record::Record;
 
-const NAME: &str = "progress";
+/// The storage key of the record. `store` scopes it to the current course.
+const RECORD_KEY: &str = "progress";
 
-/// The record that all courses shared in earlier releases. Each lecturer's course starts from it.
-const INHERITED: &str = "shared progress";
+/// The storage key of a snapshot of the record that all courses shared in earlier releases. A lecturer's course starts
+/// from this snapshot.
+const LEGACY_RECORD_KEY: &str = "shared progress";
 
 /// Returns what the learner has done so far.
 pub fn record() -> Record {
-    let text = [&store::name(NAME), INHERITED, NAME].into_iter().find_map(storage::read);
+    let text = [&store::name(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
     Record::from_json(&text.unwrap_or_default())
 }
 
-/// Changes the record.
+/// Applies `change` to the record, and stores the result.
 pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
-    if storage::read(INHERITED).is_none() {
-        storage::write(INHERITED, &storage::read(NAME).unwrap_or_default());
+    // Take the snapshot before the first write can change the formerly shared record.
+    if storage::read(LEGACY_RECORD_KEY).is_none() {
+        storage::write(LEGACY_RECORD_KEY, &storage::read(RECORD_KEY).unwrap_or_default());
     }
     let mut record = record();
     let result = change(&mut record);
-    store::write(NAME, &record.to_json());
+    store::write(RECORD_KEY, &record.to_json());
     result
 }
 
 /// Returns whether the record will survive a reload.
 pub fn lasts() -> bool {
-    storage::lasts(&store::name(NAME))
+    storage::lasts(&store::name(RECORD_KEY))
 }
 
-/// Notes a solved challenge, and keeps the link to its run. The link stays out of the record, and so out of a progress file.
+/// Marks a challenge as solved, and stores the link to the solving run. The link is stored outside the record, so that
+/// an exported progress file does not contain it.
 pub fn solve_challenge(challenge: &Challenge, link: Option<&str>) {
     update(|record| record.solve_challenge(&challenge.id));
-    link.into_iter().for_each(|link| store::write(&name_of_link(challenge), link));
+    if let Some(link) = link {
+        store::write(&solution_key(challenge), link);
+    }
 }
 
 /// Returns the link with which this student last solved a challenge, unless its scenario has changed since.
 pub fn solved_link(challenge: &Challenge) -> Option<String> {
-    let kept = store::read(&name_of_link(challenge));
-    kept.filter(|kept| link::decode(kept).is_ok_and(|(recording, _)| belongs(challenge, &recording)))
+    let stored_link = store::read(&solution_key(challenge))?;
+    let (recording, _) = link::decode(&stored_link).ok()?;
+    belongs(challenge, &recording).then_some(stored_link)
 }
 
-fn name_of_link(challenge: &Challenge) -> String {
+fn solution_key(challenge: &Challenge) -> String {
     let student = student_of(&challenge.scenario);
     format!("solved:{}:{}", challenge.id, student.as_ref().map_or("", |student| student.key()))
 }

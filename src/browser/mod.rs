@@ -1,16 +1,18 @@
-//! All that exists in the browser only.
+//! The code that runs only in WebAssembly: the Yew application and the JavaScript API.
 //!
-//! - `app`: the root component; `address`: the address bar; `places`: the ways to the screens.
-//! - `playback`: owns the player outside the virtual DOM, runs the loop of frames and publishes views.
-//! - `state`, `actions`: the state of the root component, and what components do with it and with the run.
-//! - `courses`: all lessons and challenges, with their files; `learner`: what the visitor has done in them.
-//! - `workbench`: the visitor's code and its tests; `drafts`: a lecturer's drafts.
-//! - `components`, `canvas`: what a person sees; canvases are drawn outside the virtual DOM.
-//! - `checker`: searches, in a worker or in slices on the page.
-//! - `files`, `storage`: the site's own files and bundles, loaded on demand; what the browser keeps.
-//! - `parts`: the parts in which a hosted page loads the program.
-//! - `host`: what the page around a frame can do; `print`: the figure that it prints.
-//! - `js`: the engine for the JavaScript of other pages.
+//! - `app`: the root component.
+//! - `address`, `places`: the browser's URL and history, and the site's navigation.
+//! - `playback`: the animation loop, which plays the simulation outside the virtual DOM.
+//! - `state`, `actions`: the application state, and the operations with which components change it.
+//! - `courses`, `learner`: loading of lessons and challenges, and the visitor's progress in them.
+//! - `workbench`: editing and testing a protocol that the visitor writes in JavaScript.
+//! - `drafts`: the teaching material that a lecturer is editing.
+//! - `components`, `canvas`: the user interface. Canvases are drawn outside the virtual DOM.
+//! - `checker`: runs the model checker in a web worker, or in time slices on the main thread.
+//! - `files`, `storage`: on-demand loading of the site's files, and access to the browser's storage.
+//! - `parts`: on-demand loading of the WebAssembly chunks.
+//! - `host`, `print`: remote control by a page that embeds the playground, and the figures for printing.
+//! - `js`: the JavaScript API for other pages and programs.
 
 pub(crate) mod actions;
 pub(crate) mod address;

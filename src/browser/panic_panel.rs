@@ -1,4 +1,6 @@
-//! The panel that replaces the page when the program stops in the middle of its work. It links to the run.
+//! Replaces the page with an error panel when the WebAssembly program crashes.
+//!
+//! The panel links to the simulation run that was on screen, so that the visitor can reopen it.
 
 use consensus_engine::scenario::{Recording, link};
 use consensus_presentation::labels::panic_panel;
@@ -17,19 +19,19 @@ thread_local! {
 
 /// Remembers the run for the panel's link.
 pub fn remember_run(recording: Recording) {
-    RECORDING.with(|last| *last.borrow_mut() = Some(recording));
+    RECORDING.with(|stored| *stored.borrow_mut() = Some(recording));
 }
 
-/// Remembers the number of events that the page shows.
+/// Remembers how many events of the run have been played, so that the link opens at the same moment.
 pub fn remember_cursor(event: u32) {
     CURSOR.set(event);
 }
 
-/// Shows the panel when an error leaves the program: a panic, an exhausted stack or exhausted memory. After that, no
-/// part of the program can be trusted any more.
+/// Installs listeners that show the panel on the first uncaught WebAssembly error: a panic, a stack overflow or running
+/// out of memory. After such an error, the program's state cannot be trusted.
 pub fn watch() {
-    for (event, property) in [("error", "error"), ("unhandledrejection", "reason")] {
-        EventListener::new(&window(), event, move |event| {
+    for (event_name, property) in [("error", "error"), ("unhandledrejection", "reason")] {
+        EventListener::new(&window(), event_name, move |event| {
             let error = Reflect::get(event, &property.into()).unwrap_or_default();
             let stack = Reflect::get(&error, &"stack".into()).ok().and_then(|stack| stack.as_string());
             let Some(stack) = stack.filter(|stack| stack.contains("wasm")) else { return };
@@ -45,18 +47,19 @@ pub fn watch() {
 /// Builds the panel without Yew, which may be what has crashed.
 fn show(details: &str) -> Option<()> {
     let root = document().get_element_by_id("app")?;
-    let link = link().map(|link| element("a", "button", panic_panel::LINK, &[("href", &link), ("target", "_blank")]));
-    let parts = [
-        Some(element("h1", "", panic_panel::TITLE, &[])),
-        Some(element("p", "", panic_panel::NOTE, &[])),
-        link,
-        Some(element("a", "button", panic_panel::RELOAD, &[("href", "?")])),
-        Some(element("pre", "", details, &[])),
+    let run_button =
+        run_link().and_then(|url| element("a", "button", panic_panel::LINK, &[("href", &url), ("target", "_blank")]));
+    let children = [
+        element("h1", "", panic_panel::TITLE, &[]),
+        element("p", "", panic_panel::NOTE, &[]),
+        run_button,
+        element("a", "button", panic_panel::RELOAD, &[("href", "?")]),
+        element("pre", "", details, &[]),
     ];
     let main = element("main", "crash", "", &[])?;
     let panel = element("section", "", "", &[("role", "alert")])?;
-    for part in parts.into_iter().flatten().flatten() {
-        panel.append_child(&part).ok()?;
+    for child in children.into_iter().flatten() {
+        panel.append_child(&child).ok()?;
     }
     main.append_child(&panel).ok()?;
     root.set_text_content(None);
@@ -75,7 +78,7 @@ fn element(tag: &str, class: &str, text: &str, attributes: &[(&str, &str)]) -> O
 }
 
 /// Returns the link to the run at the last event that the page showed.
-fn link() -> Option<String> {
-    let recording = RECORDING.with(|last| last.try_borrow().ok()?.clone())?;
+fn run_link() -> Option<String> {
+    let recording = RECORDING.with(|stored| stored.try_borrow().ok()?.clone())?;
     link::encode(&Recording { cursor: Some(CURSOR.get().into()), ..recording }).ok()
 }

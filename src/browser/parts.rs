@@ -1,8 +1,8 @@
-//! The parts in which a hosted page loads the program. `tools/bundler/split/` cuts it, and
-//! `www/scripts/loader/parts.js` joins it.
+//! Loads the WebAssembly program in chunks, called *parts*, so that the page can start before all of it has arrived.
+//! `tools/bundler/split/` splits the program, and `www/scripts/loader/parts.js` links the parts at run time.
 //!
-//! A call into a missing part blocks the page until that part has arrived. To avoid this, the page first loads the part that
-//! an address needs.
+//! A call into a missing part blocks the page until that part has arrived. To avoid this, the page works out which part
+//! a URL needs, and loads it first.
 
 use crate::route::{Destination, Layout, Route};
 use consensus_engine::internal::protocol_id;
@@ -12,7 +12,7 @@ use js_sys::Promise;
 use wasm_bindgen::prelude::*;
 use wasm_bindgen_futures::JsFuture;
 
-// These throw where the program was started whole.
+// These functions throw if the program was not split.
 #[wasm_bindgen(js_namespace = playgroundParts)]
 extern "C" {
     #[wasm_bindgen(js_name = loadBlocking)]
@@ -28,7 +28,7 @@ extern "C" {
 /// A part of the program, numbered as in `www/scripts/loader/names.mjs`. Each part needs the earlier ones.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Part {
-    /// Plays the opening run.
+    /// Plays the simulation run on the home page.
     First,
     /// Starts any protocol, scenario or link.
     Runs,
@@ -41,21 +41,22 @@ pub enum Part {
 }
 
 impl Part {
-    /// Returns the part that opens an address.
+    /// Returns the last part needed to open `route`.
     pub fn for_route(route: &Route) -> Part {
-        let shows_only_stage = Layout { perspective: None, ..route.layout } == Layout::default();
+        let has_extra_panels = Layout { perspective: None, ..route.layout } != Layout::default();
         let for_screen = match route.destination {
-            _ if !shows_only_stage => Part::Rest,
+            _ if has_extra_panels => Part::Rest,
             _ if route.layout.perspective.is_some() => Part::Embeds,
             Destination::Run => Part::First,
             Destination::Scenario(_) | Destination::Protocol(_) => Part::Runs,
             Destination::Lesson(..) | Destination::ReleasedStep(..) | Destination::Deck(..) => Part::Lessons,
             _ => Part::Rest,
         };
-        for_screen.max(route.run.as_deref().map_or(Part::First, Part::for_text))
+        let for_run = route.run.as_deref().map_or(Part::First, Part::for_text);
+        for_screen.max(for_run)
     }
 
-    /// Returns the part that opens a link or the text of a file.
+    /// Returns the last part needed to open a link or the text of a file.
     pub fn for_text(text: &str) -> Part {
         if protocol_id(text).is_some_and(|id| registry::find(&id).is_some()) {
             return Part::Runs;
@@ -73,13 +74,14 @@ impl Part {
     }
 }
 
-/// Loads the whole program, and blocks meanwhile. This export also keeps the import that the splitter's stubs call.
+/// Loads all remaining parts synchronously. This export also stops the linker from dropping the import `loadBlocking`,
+/// which the splitter's stubs call.
 #[wasm_bindgen(js_name = joinRest, skip_typescript)]
 pub fn join_rest() {
     load_blocking(Part::Rest as u8);
 }
 
-/// Returns the compiled program for a worker, in parts or whole.
+/// Returns the compiled modules to pass to a web worker, or the single module if the program was not split.
 pub fn compiled() -> JsValue {
     modules().unwrap_or_else(|_| wasm_bindgen::module())
 }

@@ -1,4 +1,6 @@
-//! The five places of the page, and the features that each of them holds. The header, the tabs and the search read this.
+//! The site's navigation: five top-level sections ([`Place`]) and the screens and tools in each ([`Feature`]).
+//!
+//! The header, the tabs and the site search are built from these lists.
 
 use crate::courses;
 use crate::route::{Destination, Dialog, Filter, Layout, Page, Pane, Route};
@@ -9,7 +11,7 @@ use consensus_presentation::details::Details;
 use consensus_presentation::internal::{message_log, position};
 use consensus_presentation::outline;
 
-/// The words around the places.
+/// User-visible text for the navigation, the Teach section and the Share dialog. Pairs are `(title, description)`.
 pub mod words {
     pub const SEARCH: &str = "Search";
     pub const SEARCH_KEY: &str = "Search (press /)";
@@ -81,13 +83,13 @@ pub mod words {
         format!("The glossary has no run for “{id}”.")
     }
 
-    /// The title of the run that shows a term.
+    /// Returns the title of the run that illustrates a glossary term.
     pub fn example(term: &str) -> String {
         format!("{term}, in a run")
     }
 }
 
-/// A place in the header.
+/// A top-level section of the site, with a link in the header.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Place {
     Play,
@@ -97,14 +99,14 @@ pub enum Place {
     Teach,
 }
 
-/// Something that a visitor may look for.
+/// A screen, panel or dialog that the site search can find.
 pub struct Feature {
     pub place: Place,
-    /// Whether it is one of the tabs of its place.
+    /// Whether the feature also has a tab in its section.
     pub is_tab: bool,
     pub title: &'static str,
     pub about: &'static str,
-    /// Further words by which the search finds it.
+    /// Additional search terms, separated by spaces.
     pub keywords: &'static str,
     pub route: Route,
 }
@@ -113,10 +115,16 @@ impl Place {
     pub const ALL: [Place; 5] = [Place::Play, Place::Learn, Place::Explore, Place::Build, Place::Teach];
 
     pub fn title(self) -> &'static str {
-        ["Play", "Learn", "Explore", "Build", "Teach"][self as usize]
+        match self {
+            Place::Play => "Play",
+            Place::Learn => "Learn",
+            Place::Explore => "Explore",
+            Place::Build => "Build",
+            Place::Teach => "Teach",
+        }
     }
 
-    /// Returns where its link leads.
+    /// Returns the route of the section's first screen.
     pub fn route(self) -> Route {
         match self {
             Place::Play => Route::default(),
@@ -127,7 +135,7 @@ impl Place {
         }
     }
 
-    /// Returns the place of what the page shows. The search belongs to none.
+    /// Returns the section of the current screen, or `None` for the search page.
     pub fn of(state: &State) -> Option<Place> {
         match state.screen.destination() {
             Destination::Page(_) => feature_of(state).map(|feature| feature.place),
@@ -142,13 +150,17 @@ impl Place {
     }
 }
 
-/// Returns whether the header offers a place or a tab. A lecturer's course offers only those for which it has contents.
+/// Returns whether the navigation shows a link to `route`. A lecturer's course hides the sections and tabs for which it
+/// has no content.
 pub fn is_offered(state: &State, route: &Route) -> bool {
+    let is_lecturers_course = courses::is_own();
+    if !is_lecturers_course {
+        return true;
+    }
     let (Some(Ok(course)), Destination::Page(page)) = (&state.course, &route.destination) else {
-        return !courses::is_own() || *route == Route::default();
+        return *route == Route::default();
     };
     match page {
-        _ if !courses::is_own() => true,
         Page::Teach => false,
         Page::Exercises => !course.exercises.is_empty(),
         Page::Practice | Page::Test => !course.practice.is_empty(),
@@ -158,7 +170,7 @@ pub fn is_offered(state: &State, route: &Route) -> bool {
     }
 }
 
-/// Returns the feature whose own screen the page shows.
+/// Returns the feature that the current screen belongs to. A subpage belongs to the feature of its parent page.
 pub fn feature_of(state: &State) -> Option<Feature> {
     match (&state.screen, state.screen.destination()) {
         (Screen::Run, _) if state.layout.pane.compares() => {
@@ -177,57 +189,311 @@ pub fn feature_of(state: &State) -> Option<Feature> {
     }
 }
 
-/// Returns all features, place by place.
-#[rustfmt::skip]
+impl Feature {
+    /// Creates a feature that has a tab.
+    fn tab(place: Place, title: &'static str, route: Route, about: &'static str, keywords: &'static str) -> Feature {
+        Feature { place, is_tab: true, title, about, keywords, route }
+    }
+
+    /// Creates a feature that the search lists, but that has no tab.
+    fn searchable(
+        place: Place,
+        title: &'static str,
+        route: Route,
+        about: &'static str,
+        keywords: &'static str,
+    ) -> Feature {
+        Feature { place, is_tab: false, title, about, keywords, route }
+    }
+}
+
+/// Returns all features, grouped by section.
 pub fn features() -> Vec<Feature> {
     use Place::{Build, Explore, Learn, Play, Teach};
-    let tab = |place, title, route, about, keywords| Feature { place, is_tab: true, title, about, keywords, route };
-    let other = |place, title, route, about, keywords| Feature { place, is_tab: false, title, about, keywords, route };
-    let laid_out = |layout| Route { layout, ..Route::default() };
-    let pane = |pane| laid_out(Layout { pane, ..Layout::default() });
-    let beside = |details| laid_out(Layout { details: Some(details), ..Layout::default() });
-    let dialog = |dialog| laid_out(Layout { dialog: Some(dialog), ..Layout::default() });
-    // The texts of positions are constants, because the opening run must not call into the late part of the program.
-    let example = |text: &str| Page::position(text.to_owned()).into();
+    let with_layout = |layout| Route { layout, ..Route::default() };
+    let pane = |pane| with_layout(Layout { pane, ..Layout::default() });
+    let side_panel = |details| with_layout(Layout { details: Some(details), ..Layout::default() });
+    let dialog = |dialog| with_layout(Layout { dialog: Some(dialog), ..Layout::default() });
+    // The example texts below are evaluated in `const` blocks, so that the home page does not call into a WebAssembly
+    // chunk that is loaded later.
+    let example = |text: &str| Route::from(Page::position(text.to_owned()));
     vec![
-        other(Play, "Algorithm", beside(Details::Algorithm(None)), "The pseudocode beside the run, with the line that is executed.", "code"),
-        other(Play, "Diagram", pane(Pane::Diagram), "The run as a space–time diagram, with Lamport clocks and vector clocks.", "history sequence chart logical time happened before concurrent causal past future"),
-        other(Play, "Guarantees", beside(Details::Properties), "What the protocol guarantees, and whether that holds in this run.", "properties"),
-        other(Play, "Events", beside(Details::Events), "All events of the run, with a search.", "trace"),
-        other(Play, "What the clients see", pane(Pane::Clients), "The operations of the clients, and whether they are linearizable.", "reads writes"),
-        other(Play, "Network models", dialog(Dialog::Networks), "Choose a synchronous, partially synchronous or asynchronous network.", ""),
-        other(Play, "Make the leader lie (Byzantine fault)", dialog(Dialog::More), "In a log with a leader, make the leader tell different nodes different things. The button is under More.", "byzantine equivocate equivocation liar lie two-faced"),
-        other(Play, words::EDIT_STATE, dialog(Dialog::More), "Open the logs of Raft or the acceptors of Paxos at this moment of a run, and change them. The button is under More.", "position current what if"),
-        other(Play, "Partition the network", dialog(Dialog::Partition), "Divide the nodes into groups that cannot reach each other.", "cut"),
-        other(Play, "Settings", dialog(Dialog::Settings), "Delays, losses, clients, and the settings of the protocol.", "options configuration"),
-        other(Play, "Colours", dialog(Dialog::More), "Choose the light or the dark colour scheme, under More.", "theme mode colors language licences"),
-        other(Play, "Keys", dialog(Dialog::Keys), "The keys of the page and of a clicker.", "keyboard shortcuts"),
-        other(Play, "Share", dialog(Dialog::Share), "The link to a run at one moment.", "url address"),
-        if courses::is_own() { tab(Learn, outline::words::COURSE, Page::Lessons.into(), outline::words::FRONT_PAGE, "lessons continue") } else { tab(Learn, "Lessons", Page::Lessons.into(), "A core path of about 30 minutes, and lessons that go deeper.", "tutorial continue") },
-        tab(Learn, "Practice", Page::Practice.into(), "Exam questions about real runs, by topic.", "drill quiz exam"),
-        tab(Learn, "Test me", Page::Test.into(), "Ten mixed questions that find your weak topics.", "exam quiz score"),
-        tab(Learn, "Challenges", Page::Challenges(Filter::default()).into(), words::CHALLENGES_NOTE, "puzzles"),
-        tab(Learn, "Glossary", Page::Glossary(String::new()).into(), "The terms of the field, with runs and lessons that show them.", "definitions"),
-        tab(Learn, "Summary", Page::Remember.into(), "The core path on one page, or all lessons in full.", "cheat sheet revision print"),
-        tab(Explore, "Scenarios", Page::Scenarios(Filter::default()).into(), "Runs that open shortly before the moment that matters.", "examples outages bugs"),
-        tab(Explore, position::words::TAB, Page::POSITION.into(), position::words::ABOUT, "exam question my own logs can these logs occur possible impossible state board editor quiz slide elected safe committed lost"),
-        other(Explore, const { position::words::kind(Paxos) }, example(const { position::examples::example(Paxos) }), position::words::ABOUT_ACCEPTORS, "position my own ballots"),
-        other(Explore, const { position::words::kind(Broadcast) }, example(const { position::examples::example(Broadcast) }), position::words::ABOUT_DIAGRAM, "position my own vector clocks hold back"),
-        tab(Explore, "Map", Page::MAP.into(), "Every protocol in every network, side by side.", "overview table"),
-        tab(Explore, "Compare", pane(Pane::Compare(Kind::Protocols)), "The same faults under other protocols or networks.", "comparison"),
-        other(Explore, "Cost of a command", pane(Pane::Costs), "Message delays, messages and disk writes in each protocol.", "costs cheapest cheap expensive fastest latency complexity"),
-        tab(Explore, "Check", dialog(Dialog::Check), "Search all runs of a small cluster for a violated guarantee.", "model checker checking verify"),
-        tab(Explore, "Histories", Page::Histories.into(), "Check the history of a real system for linearizability.", "Jepsen"),
-        tab(Explore, "Logs", Page::Logs.into(), message_log::words::ABOUT, "debug lab audit my own Raft bug Go Java test fails"),
-        other(Build, "Exercises", Page::Exercises.into(), "Write a protocol in JavaScript, and get the run that breaks it.", "programming labs"),
-        other(Build, "Workbench", Destination::Workbench(String::new()).into(), "The editor for a protocol of your own.", "write JavaScript code"),
-        tab(Teach, "Plans", Page::Teach.into(), "Ready lecture plans and a lab, with slides, a handout and homework.", "teach teacher lecturer offline single file download"),
-        tab(Teach, words::MATERIAL, Page::Material.into(), "Make your own homework, lessons, slides and courses.", "my course collection drafts copy edit open HTML zip"),
-        tab(Teach, "Marking", Page::Marking.into(), "Mark a class from a table of names and links.", "grade grading marks"),
-        other(Teach, "Lab plan", Page::Plan("lab".to_owned()).into(), "A ready lab, with slides, a handout and programming exercises.", "practical tutorial session"),
-        other(Teach, "Homework", Page::Material.into(), "Make a challenge or a practice set, and hand it out.", "set assignment SCORM Moodle own editor"),
-        other(Teach, "Slides", Destination::Deck("decks/consensus.json".to_owned(), 0).into(), "A deck of runs for a projector and a clicker.", "presentation"),
-        other(Teach, "Figures", dialog(Dialog::Figure), "Save a run as SVG, PNG or Mermaid, or every beat as a slide.", "export print image diagram storyboard Beamer PowerPoint"),
-        other(Teach, "Embedding", dialog(Dialog::Share), "Put a live run into course notes or slides with two lines of HTML.", "embed iframe element"),
+        Feature::searchable(
+            Play,
+            "Algorithm",
+            side_panel(Details::Algorithm(None)),
+            "The pseudocode beside the run, with the line that is executed.",
+            "code",
+        ),
+        Feature::searchable(
+            Play,
+            "Diagram",
+            pane(Pane::Diagram),
+            "The run as a space–time diagram, with Lamport clocks and vector clocks.",
+            "history sequence chart logical time happened before concurrent causal past future",
+        ),
+        Feature::searchable(
+            Play,
+            "Guarantees",
+            side_panel(Details::Properties),
+            "What the protocol guarantees, and whether that holds in this run.",
+            "properties",
+        ),
+        Feature::searchable(
+            Play,
+            "Events",
+            side_panel(Details::Events),
+            "All events of the run, with a search.",
+            "trace",
+        ),
+        Feature::searchable(
+            Play,
+            "What the clients see",
+            pane(Pane::Clients),
+            "The operations of the clients, and whether they are linearizable.",
+            "reads writes",
+        ),
+        Feature::searchable(
+            Play,
+            "Network models",
+            dialog(Dialog::Networks),
+            "Choose a synchronous, partially synchronous or asynchronous network.",
+            "",
+        ),
+        Feature::searchable(
+            Play,
+            "Make the leader lie (Byzantine fault)",
+            dialog(Dialog::More),
+            "In a log with a leader, make the leader tell different nodes different things. The button is under More.",
+            "byzantine equivocate equivocation liar lie two-faced",
+        ),
+        Feature::searchable(
+            Play,
+            words::EDIT_STATE,
+            dialog(Dialog::More),
+            "Open the logs of Raft or the acceptors of Paxos at this moment of a run, and change them. The button is under More.",
+            "position current what if",
+        ),
+        Feature::searchable(
+            Play,
+            "Partition the network",
+            dialog(Dialog::Partition),
+            "Divide the nodes into groups that cannot reach each other.",
+            "cut",
+        ),
+        Feature::searchable(
+            Play,
+            "Settings",
+            dialog(Dialog::Settings),
+            "Delays, losses, clients, and the settings of the protocol.",
+            "options configuration",
+        ),
+        Feature::searchable(
+            Play,
+            "Colours",
+            dialog(Dialog::More),
+            "Choose the light or the dark colour scheme, under More.",
+            "theme mode colors language licences",
+        ),
+        Feature::searchable(
+            Play,
+            "Keys",
+            dialog(Dialog::Keys),
+            "The keys of the page and of a clicker.",
+            "keyboard shortcuts",
+        ),
+        Feature::searchable(Play, "Share", dialog(Dialog::Share), "The link to a run at one moment.", "url address"),
+        if courses::is_own() {
+            Feature::tab(
+                Learn,
+                outline::words::COURSE,
+                Page::Lessons.into(),
+                outline::words::FRONT_PAGE,
+                "lessons continue",
+            )
+        } else {
+            Feature::tab(
+                Learn,
+                "Lessons",
+                Page::Lessons.into(),
+                "A core path of about 30 minutes, and lessons that go deeper.",
+                "tutorial continue",
+            )
+        },
+        Feature::tab(
+            Learn,
+            "Practice",
+            Page::Practice.into(),
+            "Exam questions about real runs, by topic.",
+            "drill quiz exam",
+        ),
+        Feature::tab(
+            Learn,
+            "Test me",
+            Page::Test.into(),
+            "Ten mixed questions that find your weak topics.",
+            "exam quiz score",
+        ),
+        Feature::tab(
+            Learn,
+            "Challenges",
+            Page::Challenges(Filter::default()).into(),
+            words::CHALLENGES_NOTE,
+            "puzzles",
+        ),
+        Feature::tab(
+            Learn,
+            "Glossary",
+            Page::Glossary(String::new()).into(),
+            "The terms of the field, with runs and lessons that show them.",
+            "definitions",
+        ),
+        Feature::tab(
+            Learn,
+            "Summary",
+            Page::Remember.into(),
+            "The core path on one page, or all lessons in full.",
+            "cheat sheet revision print",
+        ),
+        Feature::tab(
+            Explore,
+            "Scenarios",
+            Page::Scenarios(Filter::default()).into(),
+            "Runs that open shortly before the moment that matters.",
+            "examples outages bugs",
+        ),
+        Feature::tab(
+            Explore,
+            position::words::TAB,
+            Page::POSITION.into(),
+            position::words::ABOUT,
+            "exam question my own logs can these logs occur possible impossible state board editor quiz slide elected safe committed lost",
+        ),
+        Feature::searchable(
+            Explore,
+            const { position::words::kind(Paxos) },
+            example(const { position::examples::example(Paxos) }),
+            position::words::ABOUT_ACCEPTORS,
+            "position my own ballots",
+        ),
+        Feature::searchable(
+            Explore,
+            const { position::words::kind(Broadcast) },
+            example(const { position::examples::example(Broadcast) }),
+            position::words::ABOUT_DIAGRAM,
+            "position my own vector clocks hold back",
+        ),
+        Feature::tab(
+            Explore,
+            "Map",
+            Page::MAP.into(),
+            "Every protocol in every network, side by side.",
+            "overview table",
+        ),
+        Feature::tab(
+            Explore,
+            "Compare",
+            pane(Pane::Compare(Kind::Protocols)),
+            "The same faults under other protocols or networks.",
+            "comparison",
+        ),
+        Feature::searchable(
+            Explore,
+            "Cost of a command",
+            pane(Pane::Costs),
+            "Message delays, messages and disk writes in each protocol.",
+            "costs cheapest cheap expensive fastest latency complexity",
+        ),
+        Feature::tab(
+            Explore,
+            "Check",
+            dialog(Dialog::Check),
+            "Search all runs of a small cluster for a violated guarantee.",
+            "model checker checking verify",
+        ),
+        Feature::tab(
+            Explore,
+            "Histories",
+            Page::Histories.into(),
+            "Check the history of a real system for linearizability.",
+            "Jepsen",
+        ),
+        Feature::tab(
+            Explore,
+            "Logs",
+            Page::Logs.into(),
+            message_log::words::ABOUT,
+            "debug lab audit my own Raft bug Go Java test fails",
+        ),
+        Feature::searchable(
+            Build,
+            "Exercises",
+            Page::Exercises.into(),
+            "Write a protocol in JavaScript, and get the run that breaks it.",
+            "programming labs",
+        ),
+        Feature::searchable(
+            Build,
+            "Workbench",
+            Destination::Workbench(String::new()).into(),
+            "The editor for a protocol of your own.",
+            "write JavaScript code",
+        ),
+        Feature::tab(
+            Teach,
+            "Plans",
+            Page::Teach.into(),
+            "Ready lecture plans and a lab, with slides, a handout and homework.",
+            "teach teacher lecturer offline single file download",
+        ),
+        Feature::tab(
+            Teach,
+            words::MATERIAL,
+            Page::Material.into(),
+            "Make your own homework, lessons, slides and courses.",
+            "my course collection drafts copy edit open HTML zip",
+        ),
+        Feature::tab(
+            Teach,
+            "Marking",
+            Page::Marking.into(),
+            "Mark a class from a table of names and links.",
+            "grade grading marks",
+        ),
+        Feature::searchable(
+            Teach,
+            "Lab plan",
+            Page::Plan("lab".to_owned()).into(),
+            "A ready lab, with slides, a handout and programming exercises.",
+            "practical tutorial session",
+        ),
+        Feature::searchable(
+            Teach,
+            "Homework",
+            Page::Material.into(),
+            "Make a challenge or a practice set, and hand it out.",
+            "set assignment SCORM Moodle own editor",
+        ),
+        Feature::searchable(
+            Teach,
+            "Slides",
+            Destination::Deck("decks/consensus.json".to_owned(), 0).into(),
+            "A deck of runs for a projector and a clicker.",
+            "presentation",
+        ),
+        Feature::searchable(
+            Teach,
+            "Figures",
+            dialog(Dialog::Figure),
+            "Save a run as SVG, PNG or Mermaid, or every beat as a slide.",
+            "export print image diagram storyboard Beamer PowerPoint",
+        ),
+        Feature::searchable(
+            Teach,
+            "Embedding",
+            dialog(Dialog::Share),
+            "Put a live run into course notes or slides with two lines of HTML.",
+            "embed iframe element",
+        ),
     ]
 }

@@ -1,5 +1,8 @@
-//! Owns the player outside the virtual DOM. One loop of animation frames plays the run, lets the canvases paint, and
-//! publishes a view a few times per second. The loop stops while nothing changes.
+//! Plays the simulation in an animation loop, outside Yew's virtual DOM.
+//!
+//! Each animation frame advances the [`Player`] and repaints the canvases. Several times per second, the loop also
+//! *publishes* a [`View`]: a snapshot of the run from which Yew renders the components. The loop stops while nothing
+//! changes.
 
 use crate::canvas::{Paint, Palette, Scene};
 use crate::{dom, panic_panel};
@@ -17,30 +20,34 @@ use wasm_bindgen::JsCast;
 use wasm_bindgen::prelude::*;
 use yew::Callback;
 
-/// The time between two views while the run plays, ms, and while it plays so slowly, with so few messages, that each event can be
-/// followed.
-const PUBLISH_MS: f64 = 100.0;
-const PUBLISH_SLOW_MS: f64 = 33.0;
+/// The interval between published views during playback.
+const PUBLISH_INTERVAL_MS: f64 = 100.0;
+/// The shorter interval used when playback is slow enough, and has few enough messages, to follow each event.
+const SLOW_PUBLISH_INTERVAL_MS: f64 = 33.0;
+
+/// The number of log entries shown per node until a component changes the view options.
+const INITIAL_LOG_COLUMNS: u64 = 12;
 
 struct Inner {
     player: Player,
     palette: Palette,
+    /// The canvas painters, each with the ID that `attach` returned.
     painters: Vec<(u32, Box<dyn Paint>)>,
-    next_painter: u32,
+    last_painter_id: u32,
     subscriber: Option<Callback<Rc<View>>>,
     /// Whether the last published view is out of date.
     stale: bool,
     published_at: f64,
     /// Whether a frame has been requested from the browser.
-    requested: bool,
-    frame: Option<Closure<dyn FnMut(f64)>>,
+    frame_requested: bool,
+    frame_callback: Option<Closure<dyn FnMut(f64)>>,
 }
 
 fn first_session() -> Session {
     Session::new(setup::opening()).expect("the opening run is valid")
 }
 
-/// Gives a player the run that the page opens on, at a moment when it has a leader and some entries.
+/// Loads the home page's run into `player`, and advances it until it has a leader and some log entries.
 pub fn open_first_run(player: &mut Player) {
     player.take(first_session());
     player.run_to(setup::OPENING_US);
@@ -58,9 +65,9 @@ impl PartialEq for Playback {
 }
 
 impl Playback {
-    /// Returns the opening run, paused.
+    /// Creates a paused player with the home page's run.
     pub fn new() -> Playback {
-        let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
+        let options = ViewOptions { columns: INITIAL_LOG_COLUMNS, details: None, top: 0, perspective: None };
         let mut player = Player::new(first_session(), options, dom::now);
         open_first_run(&mut player);
         panic_panel::remember_run(player.session().recording());
@@ -68,21 +75,21 @@ impl Playback {
             player,
             palette: Palette::default(),
             painters: Vec::new(),
-            next_painter: 0,
+            last_painter_id: 0,
             subscriber: None,
             stale: true,
             published_at: f64::MIN,
-            requested: false,
-            frame: None,
+            frame_requested: false,
+            frame_callback: None,
         };
         let playback = Playback(Rc::new(RefCell::new(inner)));
         let weak = Rc::downgrade(&playback.0);
-        let frame = Closure::<dyn FnMut(f64)>::new(move |now| {
+        let frame_callback = Closure::<dyn FnMut(f64)>::new(move |now| {
             if let Some(inner) = weak.upgrade() {
-                Playback(inner).frame(now);
+                Playback(inner).on_frame(now);
             }
         });
-        playback.0.borrow_mut().frame = Some(frame);
+        playback.0.borrow_mut().frame_callback = Some(frame_callback);
         playback
     }
 
@@ -105,12 +112,12 @@ impl Playback {
         query(&self.0.borrow().player)
     }
 
-    /// Calls `read` with the session and the moment that the page shows, µs.
+    /// Calls `read` with the session and the simulated time on screen, in microseconds.
     pub fn read<T>(&self, read: impl FnOnce(&Session, u64) -> T) -> T {
         self.query(|player| read(player.session(), player.shown()))
     }
 
-    /// Returns the view of the present moment.
+    /// Returns the view of the current moment.
     pub fn view(&self) -> View {
         self.0.borrow_mut().player.view()
     }
@@ -153,11 +160,11 @@ impl Playback {
         }
     }
 
-    /// Lets `painter` paint in each frame, until [`Playback::detach`] is called with the number that this returns.
+    /// Registers `painter` to be called in every frame. Returns the ID to pass to [`Playback::detach`].
     pub fn attach(&self, painter: Box<dyn Paint>) -> u32 {
         let mut inner = self.0.borrow_mut();
-        inner.next_painter += 1;
-        let id = inner.next_painter;
+        inner.last_painter_id += 1;
+        let id = inner.last_painter_id;
         inner.painters.push((id, painter));
         drop(inner);
         self.invalidate();
@@ -166,7 +173,7 @@ impl Playback {
 
     /// Removes a painter.
     pub fn detach(&self, id: u32) {
-        self.0.borrow_mut().painters.retain(|(painter, _)| *painter != id);
+        self.0.borrow_mut().painters.retain(|(painter_id, _)| *painter_id != id);
     }
 
     /// Reads the colours from the style sheet again, and paints.
@@ -178,15 +185,16 @@ impl Playback {
     /// Paints all canvases in the next frame.
     pub fn repaint(&self) {
         let mut inner = self.0.borrow_mut();
-        if inner.requested {
+        if inner.frame_requested {
             return;
         }
-        if let Some(frame) = &inner.frame {
-            inner.requested = window().request_animation_frame(frame.as_ref().unchecked_ref()).is_ok();
+        if let Some(frame_callback) = &inner.frame_callback {
+            inner.frame_requested = window().request_animation_frame(frame_callback.as_ref().unchecked_ref()).is_ok();
         }
     }
 
-    /// Publishes a view now if the last one is out of date. A frame that is out of sight gets no animation frames.
+    /// Publishes a view immediately if the last one is out of date. An off-screen iframe needs this, because it gets no
+    /// animation frames.
     pub fn publish(&self) {
         let inner = self.0.borrow();
         let subscriber = if inner.stale || inner.player.playing() { inner.subscriber.clone() } else { None };
@@ -196,32 +204,27 @@ impl Playback {
         }
     }
 
-    /// Publishes a view and paints in the next frame.
+    /// Marks the view as out of date, so that the next frame publishes a new one and repaints.
     fn invalidate(&self) {
         self.0.borrow_mut().stale = true;
         self.repaint();
     }
 
     /// Plays the run for one frame, paints, and publishes a view if it is time.
-    fn frame(&self, now: f64) {
+    fn on_frame(&self, now: f64) {
         let mut inner = self.0.borrow_mut();
-        inner.requested = false;
-        let played = inner.player.playing();
+        inner.frame_requested = false;
+        let was_playing = inner.player.playing();
         inner.player.advance(now);
-        let (player, playing) = (&inner.player, inner.player.playing());
-        let follows_each = player.speed() <= SLOW && player.session().world().in_flight().nth(DETAILED).is_none();
-        let interval = if follows_each { PUBLISH_SLOW_MS } else { PUBLISH_MS };
-        let publish = inner.stale || played != playing || playing && now - inner.published_at >= interval;
-        inner.paint(publish);
-        let view = publish.then(|| {
-            inner.stale = false;
-            inner.published_at = now;
-            panic_panel::remember_cursor(inner.player.session().world().events());
-            inner.player.view()
-        });
+        let playing = inner.player.playing();
+        let interval_elapsed = now - inner.published_at >= inner.publish_interval_ms();
+        let should_publish = inner.stale || was_playing != playing || (playing && interval_elapsed);
+        inner.paint(should_publish);
+        let view = if should_publish { Some(inner.view_to_publish(now)) } else { None };
         let searching = inner.player.continue_search();
         inner.stale |= searching;
         let subscriber = inner.subscriber.clone();
+        // Release the borrow first, because the subscriber may use this handle.
         drop(inner);
         if let (Some(view), Some(subscriber)) = (view, subscriber) {
             subscriber.emit(Rc::new(view));
@@ -233,6 +236,20 @@ impl Playback {
 }
 
 impl Inner {
+    fn publish_interval_ms(&self) -> f64 {
+        let has_few_messages = || self.player.session().world().in_flight().nth(DETAILED).is_none();
+        if self.player.speed() <= SLOW && has_few_messages() { SLOW_PUBLISH_INTERVAL_MS } else { PUBLISH_INTERVAL_MS }
+    }
+
+    /// Returns the current view, and records it as published at `now`.
+    fn view_to_publish(&mut self, now: f64) -> View {
+        self.stale = false;
+        self.published_at = now;
+        panic_panel::remember_cursor(self.player.session().world().events());
+        self.player.view()
+    }
+
+    /// Paints every canvas. `publishes` says whether this frame also publishes a view.
     fn paint(&mut self, publishes: bool) {
         if self.painters.is_empty() {
             return;

@@ -1,21 +1,22 @@
-//! The figure with which a run is printed.
+//! Renders a simulation run as a static SVG figure for printing. Errors are messages for the user.
 
 use consensus_presentation::figure::{Figure, Options, Request};
 use consensus_presentation::player::Player;
 
-/// Returns the figure of `request` as SVG, as far as the page's perspective knows the run. An error is one sentence.
+/// Renders the requested figure. If the visitor has chosen one node's perspective, it shows only what that node knows.
 pub fn figure(player: &Player, request: Request) -> Result<String, String> {
     let request = Request { perspective: player.perspective(), ..request };
     Ok(Figure::of(player.session(), player.shown(), &request)?.svg())
 }
 
-/// Returns the figure that tells an embedded run best, under this title or else its own. An error is one sentence.
+/// Renders the kind of figure that explains the run best. `title` overrides the default title.
 pub fn best_figure(player: &Player, title: Option<String>) -> Result<String, String> {
-    // Only the rows can show what one node knows.
+    let request = Request { title, ..Request::default() };
+    // Only the default figure, with one row of state per node, can show a single node's perspective.
     if player.perspective().is_some() {
-        return figure(player, Request { title, ..Request::default() });
+        return figure(player, request);
     }
     let mut options = Options::default();
     options.best = true;
-    Ok(Figure::with(player.session(), player.shown(), &Request { title, ..Request::default() }, &options)?.svg())
+    Ok(Figure::with(player.session(), player.shown(), &request, &options)?.svg())
 }

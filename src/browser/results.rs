@@ -1,4 +1,6 @@
-//! Tells scripts around the page where the visitor is and what is finished: the launcher of a SCORM package listens.
+//! Reports the visitor's results and navigation as DOM events.
+//!
+//! The launcher of a SCORM package listens to these events, and passes them on to the learning platform.
 
 use gloo::utils::window;
 use js_sys::JSON;
@@ -20,7 +22,8 @@ pub fn announce(detail: &Value) {
     let _ = window().dispatch_event(&CustomEvent::new("playground-result", &options));
 }
 
-/// Dispatches the event `playground-address` on the window. Browsers have none for a page's own change of its address.
+/// Dispatches the event `playground-address` on the window. Browsers fire no event when a page changes its own URL
+/// through the History API.
 pub fn announce_address() {
     let _ = window().dispatch_event(&CustomEvent::new("playground-address", &JsValue::UNDEFINED));
 }

@@ -1,4 +1,6 @@
-//! The playground as one HTML file, with or without a course.
+//! Downloads the playground as one self-contained HTML file, optionally with a lecturer's course inside.
+//!
+//! A JavaScript module, loaded on demand, builds the file. Errors are messages for the user.
 
 use crate::files;
 use consensus_presentation::authoring::Draft;
@@ -22,26 +24,32 @@ extern "C" {
     fn course_in(this: &Download, bytes: &[u8]) -> Option<String>;
 }
 
-async fn module() -> Result<Download, String> {
-    Ok(JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?.unchecked_into())
+async fn load_module() -> Result<Download, String> {
+    let module = JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?;
+    Ok(module.unchecked_into())
 }
 
-/// Offers the single file for download. An error is a sentence.
+/// Downloads the playground without a lecturer's course.
 pub async fn save() -> Result<(), String> {
-    JsFuture::from(module().await?.save()).await.map(drop).map_err(files::sentence)
+    let saving = load_module().await?.save();
+    JsFuture::from(saving).await.map_err(files::sentence)?;
+    Ok(())
 }
 
-/// Offers the students' copy of a course for download, as one file or as a folder. Returns the name of the file. An error is
-/// a sentence.
+/// Downloads the students' copy of a course, as one HTML file or, if `folder` is set, as a zipped folder. Returns the
+/// file name.
 pub async fn save_course(course: &Draft, folder: bool) -> Result<String, String> {
-    let text = &course.file.to_string();
-    let places = names(&course.file).into_iter().flat_map(|name| name.places());
-    let shipped = places.filter(|place| place.shipped).map(|place| place.path).collect();
-    let saved = module().await?.save_course(course.file_name().trim_end_matches(".json"), text, shipped, folder);
-    Ok(JsFuture::from(saved).await.map_err(files::sentence)?.as_string().unwrap_or_default())
+    let json = course.file.to_string();
+    // The download must include the built-in files that the course refers to.
+    let locations = names(&course.file).into_iter().flat_map(|name| name.places());
+    let built_in_paths = locations.filter(|location| location.shipped).map(|location| location.path).collect();
+    let module = load_module().await?;
+    let saving = module.save_course(course.file_name().trim_end_matches(".json"), &json, built_in_paths, folder);
+    let file_name = JsFuture::from(saving).await.map_err(files::sentence)?;
+    Ok(file_name.as_string().unwrap_or_default())
 }
 
-/// Returns the text of the collection in a file that [`save_course`] has saved. An error is a sentence.
+/// Extracts the course's JSON from a file that [`save_course`] produced. Returns `None` if the file has no course.
 pub async fn course_in(bytes: &[u8]) -> Result<Option<String>, String> {
-    Ok(module().await?.course_in(bytes))
+    Ok(load_module().await?.course_in(bytes))
 }

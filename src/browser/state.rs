@@ -1,4 +1,7 @@
-//! The state of the root component. It is small; the run itself belongs to [`crate::playback`].
+//! The application state, held by the root component: the current screen, open dialogs and user preferences.
+//!
+//! The simulation run itself belongs to [`crate::playback`]. The *stage* is the picture of the nodes, the *playground*
+//! is the main screen with a freely controlled run, and the *workbench* is the editor for user-written protocols.
 
 use crate::courses::Course;
 use crate::drafts::Key;
@@ -21,60 +24,63 @@ use std::rc::Rc;
 
 pub use consensus_presentation::learning::course::{Activity, LessonProgress};
 
-/// What lies over the stage.
+/// A dialog or menu that is open above the stage.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Overlay {
-    /// The choice of a protocol, of the number of nodes, or of a network model.
+    /// The protocol picker.
     Protocols,
+    /// The cluster size picker.
     Nodes,
+    /// The network model picker.
     Models,
-    /// What the scenario is about.
+    /// The description of the scenario.
     Story,
     /// The settings of the run.
     Settings,
-    /// The groups of a divided network.
+    /// The editor for a network partition.
     Partition,
-    /// Who hears which face of a liar.
+    /// The choice of which nodes hear each twin of a Byzantine node.
     Faces,
-    /// The links of a node.
+    /// The network links of one node.
     Links(NodeId),
-    /// The branch tree.
+    /// The tree of the run's alternative histories.
     Branches,
-    /// The checker.
+    /// The model checker.
     Check,
-    /// The link to the screen. The flag says whether the run was playing.
+    /// The Share dialog. The flag says whether the run was playing when it opened.
     Share(bool),
     /// The link that a student hands in.
     HandIn,
-    /// The making of a figure, beginning with this one.
+    /// The figure export dialog, with its initial settings.
     Figure(consensus_presentation::figure::Request),
-    /// Everything that is needed rarely.
+    /// The menu of rarely used actions.
     More,
-    /// Other code for the workbench to start from.
+    /// The workbench's code templates.
     Templates,
     /// The questions that a lecturer can ask at this moment.
     Ask(Rc<consensus_presentation::authoring::steps::questions::Offer>),
-    /// The step or the slide that has just been added to a draft, by its place.
+    /// The confirmation that a lesson step or slide was added: the draft's key and the new item's index.
     Added(Key, usize),
-    /// The theorem and the runs of a square of the map.
+    /// The theorem and the runs for one cell of the table of protocols and network models.
     Square(consensus_presentation::map::internal::Square),
-    /// The making of a figure of a position.
+    /// The figure export dialog for a *position*: a cluster state that the user has typed in.
     PositionFigure,
-    /// The forms in which a position becomes a question for students.
+    /// The dialog that turns a position into a question for students.
     PositionQuestion,
-    /// The list of keys.
+    /// The list of keyboard shortcuts.
     Keys,
 }
 
-/// What is open: a [`Destination`] with all that was loaded for it.
+/// The current screen: a [`Destination`] together with the data loaded for it.
 #[derive(Clone)]
 pub enum Screen {
     /// The playground.
     Run,
     /// The lesson or the challenge that the visitor is working on.
     Activity(Activity),
+    /// One slide of a deck.
     Slide(Place),
-    /// The key of the exercise.
+    /// The workbench, with the key of its exercise.
     Workbench(String),
     Practice(Drill),
     /// A personal challenge asks for the student's ID.
@@ -82,22 +88,22 @@ pub enum Screen {
     /// A student answers a practice set.
     Sheet(Sheet),
     Page(Page),
-    /// The history of another system, and the text of its file unless it is the example.
+    /// The linearizability result for an imported history, and the text of its file (`None` for the built-in example).
     History(Rc<JudgedHistory>, Option<Rc<str>>),
     /// The marks of a class.
     Marks(Rc<Class>),
     /// A lecturer makes a handout from a file.
     Handout(Rc<Material>),
-    /// What the route names is on its way, or cannot be opened for this reason.
+    /// A route whose content is still loading or, if there is an error message, has failed to load.
     Loading(Route, Option<String>),
 }
 
-/// What a lecturer hands out.
+/// The homework or course from which a lecturer makes a handout for students.
 #[derive(PartialEq)]
 pub struct Material {
-    /// The lecturer's file. A course names its shipped items.
+    /// The lecturer's file. A course refers to built-in items by name.
     pub file: Value,
-    /// The same file with all that it names.
+    /// The parsed file, with all references resolved.
     pub source: Source,
     /// The draft that it was made from, and the name under which the lecturer's copy has been saved.
     pub draft: Option<(Key, String)>,
@@ -105,14 +111,19 @@ pub struct Material {
     pub hints: bool,
 }
 
-/// A form in which students get a handout.
+/// The format in which students get a handout.
 #[derive(Clone, Copy, PartialEq)]
 pub enum Form {
+    /// One self-contained HTML file.
     Page,
+    /// A SCORM package for a learning platform.
     Package,
+    /// A zipped folder for a web server.
     Folder,
     Link,
+    /// An HTML snippet for a course page.
     Embedding,
+    /// A JSON file.
     File,
 }
 
@@ -121,12 +132,13 @@ pub enum Form {
 pub struct Drill {
     pub kind: &'static Kind,
     pub seed: u64,
-    /// The lesson and the step that have led to it.
+    /// The lesson and step index from which the question was opened.
     pub lesson: Option<(Rc<Lesson>, usize)>,
 }
 
 impl Screen {
-    /// Returns its name in the address. What came from a file has that of the page on which the file is opened.
+    /// Returns the destination to put in the URL. A screen opened from a local file uses the page that opens such
+    /// files.
     pub fn destination(&self) -> Destination {
         match self {
             Screen::Run => Destination::Run,
@@ -156,18 +168,18 @@ pub enum Tool {
     Slow,
     Pause,
     Isolate,
-    /// Answers the question of a lesson.
+    /// Picks a node as the answer to a lesson's question.
     Bet,
 }
 
-/// A sentence about the last action.
+/// A message to the user about the last action.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Notice {
     /// The result of an action; it disappears after a while.
     Done(String),
     /// The reason why an action was not possible.
     Refused(String),
-    /// What the visitor must not miss about the run that has just been opened or changed.
+    /// An important warning about the run that has just been opened or changed.
     Warning(String),
 }
 
@@ -180,7 +192,7 @@ pub enum Theme {
     Dark,
 }
 
-/// What the look-ahead shows.
+/// The status of the *look-ahead*: a model checker search for the outcomes that are still reachable.
 #[derive(Clone, Debug, PartialEq)]
 pub enum LookaheadStatus {
     /// The checker has not answered yet.
@@ -201,89 +213,85 @@ impl LookaheadStatus {
     }
 }
 
-/// Whether the workbench stands beside the stage.
+/// Whether the workbench is open, and whether it shows a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Bench {
     Closed,
-    /// It has no run to show: its code waits for consent, or does not load. The address keeps the link of that code.
+    /// Open without a run, because the code awaits the visitor's consent or fails to load. Holds the link that contains
+    /// the code, if any, so that it stays in the URL.
     Waiting(Option<String>),
-    /// The run is one of a program in JavaScript.
+    /// Open, with a run of the user-written protocol.
     Running,
 }
 
-/// The playground's own run while the visitor is elsewhere.
+/// The playground's run, saved while the visitor is on another screen.
 #[derive(Clone, Default)]
 pub struct Parked {
     /// `None` until the visitor has seen the playground.
     pub recording: Option<Rc<Recording>>,
-    /// The link by which the browser's history knows it.
+    /// The link that identifies the run in the browser's history.
     pub link: Option<String>,
     pub playing: bool,
-    /// Whether the player has had another run since.
+    /// Whether the player has loaded another run since this one was saved.
     pub replaced: bool,
 }
 
-/// What the page around a frame has chosen.
+/// The content that an embedding page has pinned to the iframe, and to which the visitor can reset it.
 #[derive(Clone)]
 pub enum Item {
-    /// A run as it opened.
+    /// A run in its initial state.
     Run(Rc<Recording>, Layout),
     Challenge(Rc<Challenge>),
-    /// What no run can take the place of.
+    /// Content that a run never replaces, so nothing needs to be saved for a reset.
     Other,
 }
 
-/// The lecturer's tools above the playground's run.
+/// The state of the authoring toolbar, with which a lecturer turns a run into teaching material.
 #[derive(Clone, Copy, Default)]
 pub struct Making {
-    /// The visit of the run in which the lecturer has marked where students take over, and the number of events before that.
+    /// The point at which students take control: the [`State::visit`] in which it was marked, and the event count.
     pub takeover: Option<(u32, u32)>,
-    /// The challenge whose run is being played again.
+    /// The draft of the challenge whose run is being recorded again.
     pub draft: Option<Key>,
 }
 
 /// The state of the root component.
 #[derive(Clone)]
 pub struct State {
-    /// What the page shows of the run.
+    /// The latest snapshot of the run, from which components render.
     pub view: Rc<View>,
-    /// The scenario of the run.
     pub scenario: Rc<Scenario>,
     pub screen: Screen,
-    /// Counts the screens that were opened. What arrives late for an earlier one is dropped.
+    /// Incremented whenever a screen opens, so that asynchronous results for an earlier screen can be discarded.
     pub visit: u32,
     pub layout: Layout,
     pub parked: Parked,
-    /// `None` unless the page is a frame.
+    /// The pinned content. `None` unless the page is embedded in an iframe.
     pub item: Option<Item>,
-    /// What lies over the stage.
     pub overlay: Option<Overlay>,
-    /// The action that waits for a node to be clicked.
     pub tool: Option<Tool>,
-    /// The sentence about the last action.
     pub notice: Option<Notice>,
-    /// The colour scheme.
     pub theme: Theme,
-    /// Whether everything is large enough for the last row of a lecture room.
+    /// Whether lecture mode is on, which enlarges everything for a projector.
     pub lecture: bool,
-    /// Whether the page reacts to keys.
+    /// Whether keyboard shortcuts are enabled.
     pub keys: bool,
     /// The look-ahead; `None` while it is switched off.
     pub lookahead: Option<LookaheadStatus>,
-    /// All lessons and challenges, once they are loaded, or the reason why they are not.
+    /// The course's lessons and challenges, or the error from loading them. `None` until loading ends.
     pub course: Option<Result<Rc<Course>, String>>,
-    /// The right answer to the question of the lesson, after a wrong one.
+    /// The correct answer to the lesson's question, shown after a wrong answer.
     pub right_answer: Option<RightAnswer>,
     /// The verdict on the answer to a practice question, for screen readers.
     pub practice_verdict: Option<String>,
     /// The link of the learner's own attempt, while the page shows the author's solution.
     pub own_attempt: Option<String>,
-    /// The challenge or the step for which hints were taken last, and their number.
+    /// The challenge or lesson step whose hints were last requested, and how many are revealed.
     pub hints: Option<(Destination, usize)>,
-    /// `None` while the lecturer's tools are closed.
+    /// `None` while the authoring toolbar is closed.
     pub making: Option<Making>,
     pub bench: Bench,
-    /// The code and its tests, once the editor and the interpreter have arrived.
+    /// `None` until the workbench's editor and interpreter have loaded.
     pub workbench: Option<Rc<Workbench>>,
 }
 
@@ -294,9 +302,10 @@ impl State {
         crate::courses::is_own().then_some(course.title.as_str())
     }
 
-    /// Returns the route of the only item of the lecturer's course that the page shows, unless it has several.
+    /// Returns the route of the single task in a lecturer's course, or `None` if the course has several.
     pub fn only_task(&self) -> Option<Route> {
-        self.course.as_ref()?.as_ref().ok().filter(|_| crate::courses::is_own())?.only_task()
+        let course = self.course.as_ref()?.as_ref().ok()?;
+        if crate::courses::is_own() { course.only_task() } else { None }
     }
 
     /// Returns the lesson or the challenge that the visitor is working on.
@@ -325,45 +334,51 @@ impl State {
         }
     }
 
-    /// Opens a screen, and closes all that belonged to the one before.
+    /// Switches to `screen`, and resets the state that belonged to the previous screen.
     pub fn open(&mut self, screen: Screen) {
-        (self.layout, self.overlay, self.tool, self.notice, self.right_answer, self.practice_verdict) =
-            Default::default();
-        // A deck begins in the view for a lecture room.
+        self.layout = Layout::default();
+        self.overlay = None;
+        self.tool = None;
+        self.notice = None;
+        self.right_answer = None;
+        self.practice_verdict = None;
+        // Entering a slide deck turns lecture mode on, and leaving it turns lecture mode off.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
         if is_deck(&screen) != is_deck(&self.screen) {
             self.lecture = is_deck(&screen);
         }
-        (self.screen, self.bench, self.visit) = (screen, Bench::Closed, self.visit + 1);
+        self.screen = screen;
+        self.bench = Bench::Closed;
+        self.visit += 1;
     }
 
-    /// Shows a view of the run. Returns whether it differs from the one before.
+    /// Stores a new view of the run. Returns whether it differs from the previous view.
     pub fn show(&mut self, view: &View) -> bool {
         let differs = *view != *self.view;
         if differs {
-            self.view = with_old_parts(&self.view, view);
+            self.view = share_unchanged_parts(&self.view, view);
         }
         differs
     }
 }
 
-/// Returns the new view with the parts of the old one that are equal, so that components can compare them by address.
-fn with_old_parts(old: &View, new: &View) -> Rc<View> {
-    fn part<T: PartialEq>(old: &Rc<T>, new: &Rc<T>) -> Rc<T> {
+/// Copies `new`, reusing the `Rc`s of `old` for unchanged parts, so that components can compare them by pointer.
+fn share_unchanged_parts(old: &View, new: &View) -> Rc<View> {
+    fn reuse<T: PartialEq>(old: &Rc<T>, new: &Rc<T>) -> Rc<T> {
         if old == new { old.clone() } else { new.clone() }
     }
     Rc::new(View {
-        headline: part(&old.headline, &new.headline),
+        headline: reuse(&old.headline, &new.headline),
         broken: if old.broken == new.broken { old.broken.clone() } else { new.broken.clone() },
-        cluster: part(&old.cluster, &new.cluster),
-        logs: part(&old.logs, &new.logs),
-        picture: part(&old.picture, &new.picture),
-        story: part(&old.story, &new.story),
-        clock: part(&old.clock, &new.clock),
-        properties: part(&old.properties, &new.properties),
+        cluster: reuse(&old.cluster, &new.cluster),
+        logs: reuse(&old.logs, &new.logs),
+        picture: reuse(&old.picture, &new.picture),
+        story: reuse(&old.story, &new.story),
+        clock: reuse(&old.clock, &new.clock),
+        properties: reuse(&old.properties, &new.properties),
         node: new.node.clone(),
-        messages: part(&old.messages, &new.messages),
-        log: part(&old.log, &new.log),
+        messages: reuse(&old.messages, &new.messages),
+        log: reuse(&old.log, &new.log),
         hash: new.hash.clone(),
         held: new.held.clone(),
         held_after: new.held_after,

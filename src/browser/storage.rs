@@ -1,4 +1,6 @@
-//! What the page keeps in the browser. What the browser refuses, as in a sandboxed frame, lasts until a reload.
+//! Wraps the browser's `localStorage` and `sessionStorage`.
+//!
+//! If `localStorage` rejects a write, as in a sandboxed iframe, the value is kept in memory until the page reloads.
 
 use gloo::utils::window;
 use std::cell::RefCell;
@@ -6,58 +8,59 @@ use std::collections::BTreeMap;
 use wasm_bindgen::prelude::*;
 
 thread_local! {
-    static REFUSED: RefCell<BTreeMap<String, String>> = RefCell::default();
+    /// The entries that `localStorage` rejected.
+    static MEMORY_FALLBACK: RefCell<BTreeMap<String, String>> = RefCell::default();
 }
 
 #[wasm_bindgen]
 extern "C" {
-    // It throws on a page without HTTPS, which has no `navigator.storage`.
+    // Throws on a page without HTTPS, which has no `navigator.storage`.
     #[wasm_bindgen(catch, js_namespace = ["navigator", "storage"])]
     fn persist() -> Result<js_sys::Promise, JsValue>;
 }
 
-/// Asks the browser not to delete the storage by itself. It may refuse, or ask the visitor.
+/// Asks the browser not to evict the stored data. The browser may decline, or prompt the visitor.
 pub fn ask_to_persist() {
-    if let Ok(answer) = persist() {
-        yew::platform::spawn_local(async { _ = wasm_bindgen_futures::JsFuture::from(answer).await });
+    if let Ok(request) = persist() {
+        yew::platform::spawn_local(async { _ = wasm_bindgen_futures::JsFuture::from(request).await });
     }
 }
 
-/// Returns what is kept under a name.
-pub fn read(name: &str) -> Option<String> {
-    let refused = REFUSED.with_borrow(|refused| refused.get(name).cloned());
-    refused.or_else(|| window().local_storage().ok()??.get_item(name).ok()?)
+/// Returns the value last written under `key`.
+pub fn read(key: &str) -> Option<String> {
+    let fallback = MEMORY_FALLBACK.with_borrow(|fallback| fallback.get(key).cloned());
+    fallback.or_else(|| window().local_storage().ok()??.get_item(key).ok()?)
 }
 
-/// Keeps a text under a name.
-pub fn write(name: &str, text: &str) {
-    let stored = window().local_storage().ok().flatten().is_some_and(|storage| storage.set_item(name, text).is_ok());
-    REFUSED.with_borrow_mut(|refused| {
-        if stored { refused.remove(name) } else { refused.insert(name.to_owned(), text.to_owned()) }
+/// Writes a value to `localStorage`, or to memory if that fails.
+pub fn write(key: &str, value: &str) {
+    let stored = window().local_storage().ok().flatten().is_some_and(|storage| storage.set_item(key, value).is_ok());
+    MEMORY_FALLBACK.with_borrow_mut(|fallback| {
+        if stored { fallback.remove(key) } else { fallback.insert(key.to_owned(), value.to_owned()) }
     });
 }
 
-/// Forgets what is kept under a name.
-pub fn remove(name: &str) {
-    REFUSED.with_borrow_mut(|refused| refused.remove(name));
+/// Deletes the value under `key`.
+pub fn remove(key: &str) {
+    MEMORY_FALLBACK.with_borrow_mut(|fallback| fallback.remove(key));
     if let Ok(Some(storage)) = window().local_storage() {
-        let _ = storage.remove_item(name);
+        let _ = storage.remove_item(key);
     }
 }
 
-/// Returns whether what was last written under a name will survive a reload.
-pub fn lasts(name: &str) -> bool {
-    REFUSED.with_borrow(|refused| !refused.contains_key(name))
+/// Returns whether the value last written under `key` will survive a reload.
+pub fn lasts(key: &str) -> bool {
+    MEMORY_FALLBACK.with_borrow(|fallback| !fallback.contains_key(key))
 }
 
-/// Returns what is kept under a name for as long as this tab is open.
-pub fn read_in_tab(name: &str) -> Option<String> {
-    window().session_storage().ok()??.get_item(name).ok()?
+/// Reads a value from this tab's `sessionStorage`.
+pub fn read_in_tab(key: &str) -> Option<String> {
+    window().session_storage().ok()??.get_item(key).ok()?
 }
 
-/// Keeps a text for as long as this tab is open, if the browser allows that.
-pub fn write_in_tab(name: &str, text: &str) {
+/// Writes a value to this tab's `sessionStorage`, and ignores a failure.
+pub fn write_in_tab(key: &str, value: &str) {
     if let Ok(Some(storage)) = window().session_storage() {
-        let _ = storage.set_item(name, text);
+        let _ = storage.set_item(key, value);
     }
 }

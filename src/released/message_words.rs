@@ -1,34 +1,38 @@
-//! The released functions for messages in words. The page itself uses `consensus_presentation::protocols`.
+//! Describes protocol messages and their fields in beginner-friendly English.
+//!
+//! Kept for backward compatibility; the application now uses `consensus_presentation::protocols`. The output says
+//! "list" for log, "place" for index, and "confirmed" for committed.
 
 use consensus_engine::protocol::{Problem, Purpose};
 pub use consensus_presentation::details::message_words::*;
 use consensus_presentation::english::{number, upper};
 
-/// What the sentence about a message needs to know.
+/// The contents of a message, already formatted for use in a sentence.
 #[derive(Debug, Default)]
 pub struct MessageFacts {
-    /// The nodes, as in "the leader" or "n1".
+    /// The sender, as in "the leader" or "n1".
     pub from: String,
+    /// The recipient, in the same form.
     pub to: String,
     /// Whether the message answers another one.
     pub reply: bool,
-    /// The commands that it carries, in words; empty if there are none.
+    /// The names of the commands in the message; empty if there are none.
     pub commands: String,
-    /// The command before these in the sender's list.
+    /// The command that precedes them in the sender's log.
     pub after: Option<String>,
     /// The last command that the sender says it has.
     pub stored: Option<String>,
-    /// The last command that the sender says is confirmed.
+    /// The last command that the sender reports as committed.
     pub confirmed: Option<String>,
 }
 
-/// Returns what a message says, in a sentence.
+/// Describes a message in one sentence.
 pub fn sentence(problem: Problem, protocol: &str, purpose: Purpose, facts: &MessageFacts) -> String {
     let MessageFacts { from, to, commands, after, stored, confirmed, reply } = facts;
-    // The names of nodes keep their small letters.
+    // Capitalize "the leader", but not a node name such as "n1".
     let from = if from.starts_with("the ") { upper(from) } else { from.clone() };
-    let carries = !commands.is_empty();
-    let what = match (problem, purpose) {
+    let has_commands = !commands.is_empty();
+    let description = match (problem, purpose) {
         (Problem::Broadcast, Purpose::Store) => format!("{from} passes {commands} on to {to}"),
         (Problem::Broadcast, _) => format!("{from} tells {to} that the message has arrived"),
         (Problem::Consensus, Purpose::Store) => match protocol {
@@ -38,7 +42,9 @@ pub fn sentence(problem: Problem, protocol: &str, purpose: Purpose, facts: &Mess
         (Problem::Consensus, Purpose::Stored) => format!("{from} tells {to} that it has accepted {commands}"),
         (Problem::Consensus, Purpose::AskToLead) => format!("{from} asks {to} whether it may propose a value"),
         (Problem::Consensus, Purpose::Support) => match protocol {
-            "paxos" if carries => format!("{from} lets {to} propose, and says that it has accepted {commands} before"),
+            "paxos" if has_commands => {
+                format!("{from} lets {to} propose, and says that it has accepted {commands} before")
+            }
             "paxos" => format!("{from} lets {to} propose"),
             _ => format!("{from} proposes {commands} to {to}"),
         },
@@ -67,18 +73,18 @@ pub fn sentence(problem: Problem, protocol: &str, purpose: Purpose, facts: &Mess
             None => format!("{from} tells {to} that the command is confirmed"),
         },
         (_, Purpose::Alive) => format!("{from} tells {to} that it is still there"),
-        (_, Purpose::CatchUp) if carries || confirmed.is_some() => format!("{from} sends {to} what it has missed"),
+        (_, Purpose::CatchUp) if has_commands || confirmed.is_some() => format!("{from} sends {to} what it has missed"),
         (_, Purpose::CatchUp) if stored.is_some() => format!("{from} tells {to} that it has caught up"),
         (_, Purpose::CatchUp) if *reply => format!("{from} tells {to} that it cannot help yet"),
         (_, Purpose::CatchUp) => format!("{from} asks {to} for what it has missed"),
     };
-    format!("{what}.")
+    format!("{description}.")
 }
 
-/// The command without effect with which a leader begins.
+/// The name of the no-op entry that a new leader appends.
 pub const NO_COMMAND: &str = "the mark of a new leader";
 
-/// Returns commands in words, as in "A6", "A6 and B7" or "A6 to C9".
+/// Formats command names, as in "A6" or "A6 and B7". Longer lists give only the count, the first and the last.
 pub fn commands(names: &[String]) -> String {
     match names {
         [] => String::new(),
@@ -88,22 +94,22 @@ pub fn commands(names: &[String]) -> String {
     }
 }
 
-/// How a field is shown.
+/// How the value of a message field is displayed.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Meaning {
-    /// As it is.
+    /// Shown unchanged.
     Plain,
-    /// A position, shown as the command there.
+    /// A log index, shown as the command at that index.
     Place,
     /// "true" or "false", shown as "yes" or "no".
     Answer,
     /// The commands that the message carries.
     Commands,
-    /// It belongs to the field before it.
+    /// Part of the preceding field, without a label of its own.
     Rest,
 }
 
-/// Returns what a field of a message means, in a few words. Other fields have only their name in the paper.
+/// Returns the label and display format of a message field, or `None` if it is shown under its name from the paper.
 pub fn field(protocol: &str, name: &str) -> Option<(&'static str, Meaning)> {
     use Meaning::*;
     Some(match (protocol, name) {
@@ -165,9 +171,10 @@ pub fn field(protocol: &str, name: &str) -> Option<(&'static str, Meaning)> {
     })
 }
 
+/// The placeholder shown when a field refers to no command.
 pub const NOTHING: &str = "nothing yet";
 
-/// The place of a command whose name the page does not know.
+/// Labels a command by its log index, for when its name is unknown.
 pub fn place(position: u64) -> String {
     format!("place {position}")
 }

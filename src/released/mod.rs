@@ -1,7 +1,7 @@
-//! Paths that a release has made public, and that the page itself no longer uses. New code uses `consensus_presentation`.
+//! Keeps the public paths of earlier releases working. New code should use `consensus_presentation` instead.
 
-/// Declares modules that only pass on the items of another one. `cargo-semver-checks` would not see a module that is re-exported
-/// from another crate.
+/// Declares, for each `name => path`, a module `name` that re-exports everything in `path`. A plain `pub use` is not
+/// enough, because `cargo-semver-checks` does not see a module re-exported from another crate.
 macro_rules! moved_modules {
     ($($name:ident => $($path:ident)::+,)*) => {
         $(pub mod $name {

@@ -1,4 +1,6 @@
-//! The released words of the pictures. The page itself takes them from the folder of each protocol.
+//! Captions for the protocol-specific diagrams, kept for backward compatibility.
+//!
+//! The application now takes them from each protocol's module in `consensus_presentation::protocols`.
 
 pub use consensus_presentation::protocols::ben_or::words::*;
 pub use consensus_presentation::protocols::broadcast::words::*;
@@ -6,13 +8,13 @@ pub use consensus_presentation::protocols::floodset::words::*;
 pub use consensus_presentation::protocols::paxos::words::*;
 pub use consensus_presentation::protocols::words::*;
 
-/// The title of a ballot by its rank, as in "First ballot".
+/// Returns the title of the `n`th ballot, counting from 1, as in "First ballot". Values above 4 are treated as 4.
 pub fn ballot(n: usize) -> String {
-    const WORDS: [&str; 4] = ["First", "Second", "Third", "Fourth"];
-    format!("{} ballot", WORDS[(n - 1).min(WORDS.len() - 1)])
+    const ORDINALS: [&str; 4] = ["First", "Second", "Third", "Fourth"];
+    format!("{} ballot", ORDINALS[(n - 1).min(ORDINALS.len() - 1)])
 }
 
-/// How many pairs of messages stand in different orders.
+/// Describes how many of `all` pairs of broadcast messages the nodes delivered in different orders.
 pub fn pairs(different: usize, all: usize) -> String {
     match (different, all) {
         (0, _) => "All nodes have these messages in one order.".to_owned(),

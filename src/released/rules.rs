@@ -1,6 +1,8 @@
-//! One sentence for each kind of message or timer. The page shows what the handlers report instead.
+//! A table of one-sentence explanations of how each protocol handles each message and timer.
+//!
+//! Kept for backward compatibility. The application now shows the rules that the protocols' handlers report.
 
-/// Returns the rule of a protocol for a kind of message or timer.
+/// Returns the rule that `protocol` applies to the message type or timer called `name`, if the table has one.
 pub fn rule(protocol: &str, name: &str) -> Option<&'static str> {
     Some(match (protocol, name) {
         ("raft", "Election") => {

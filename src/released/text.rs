@@ -1,4 +1,4 @@
-//! The released names of the words.
+//! Re-exports the user-visible text of `consensus_presentation` under the paths of earlier releases.
 
 pub use consensus_presentation::check::lookahead;
 pub use consensus_presentation::english::{count, nodes, number, short_seconds, thousands, upper};
@@ -12,11 +12,12 @@ use consensus_engine::protocol::Problem;
 use consensus_presentation::player::goal::Goal;
 use consensus_presentation::timeline;
 
+/// Converts the older API's flag, which is true for single-value consensus and false for log replication.
 fn problem(one_value: bool) -> Problem {
     if one_value { Problem::Consensus } else { Problem::Replication }
 }
 
-/// Whether the run has reached a goal.
+/// Returns the message that says whether a "run until" command has reached its goal.
 pub fn run_until(goal: Goal, one_value: bool, reached: bool) -> String {
     timeline::words::run_until(goal, problem(one_value), reached)
 }
@@ -24,7 +25,7 @@ pub fn run_until(goal: Goal, one_value: bool, reached: bool) -> String {
 pub mod clock {
     pub use consensus_presentation::timeline::words::*;
 
-    /// A goal, as a clause.
+    /// Describes the goal of a "run until" command as a clause. `one_value` selects consensus rather than replication.
     pub fn goal(goal: super::Goal, one_value: bool) -> String {
         super::timeline::words::goal(goal, super::problem(one_value))
     }

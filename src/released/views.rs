@@ -1,4 +1,4 @@
-//! The released names of the views.
+//! Re-exports the view models of `consensus_presentation` under the paths of earlier releases, for compatibility.
 
 pub use consensus_presentation::details::Details;
 pub use consensus_presentation::english::seconds;
@@ -10,7 +10,7 @@ pub use consensus_presentation::view::{View, ViewCache, ViewOptions};
 pub mod cluster {
     pub use consensus_presentation::stage::cluster::*;
 
-    /// Returns whether a role, in the word of its paper, is that of a node in an election.
+    /// Returns whether `role`, as named in the protocol's paper, means that the node is in a leader election.
     pub fn asks(role: &str) -> bool {
         matches!(role, "candidate" | "pre-candidate" | "proposer" | "LOOKING" | "view-change")
     }

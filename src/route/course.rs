@@ -1,23 +1,30 @@
-//! The addresses within a lecturer's course. The bare address is its front page, so the playground needs a name.
+//! Parses and formats URLs inside a lecturer's course.
+//!
+//! Normally, a URL without a destination opens the simulator. In a course it opens the list of lessons instead, and the
+//! simulator is at `page=play`.
 
 use super::query::Query;
 use super::{Context, Page, Route};
 
 impl Route {
-    /// Reads an address as [`Route::parse`] does, but for the bare one.
+    /// Works like [`Route::parse`], except that a URL without a destination opens the list of lessons.
     pub fn parse_in_course(address: &str) -> Route {
         let route = Route::parse(address).0;
-        let names_page = Query::parse(address.split('#').next().unwrap_or_default()).take("page").is_some();
-        if route == Route::default() && !names_page { Page::Lessons.into() } else { route }
+        let query = address.split('#').next().unwrap_or_default();
+        let has_page_parameter = Query::parse(query).take("page").is_some();
+        if route == Route::default() && !has_page_parameter { Page::Lessons.into() } else { route }
     }
 
-    /// Returns the address that [`Route::parse_in_course`] reads.
+    /// Formats the route as a URL. This is the inverse of [`Route::parse_in_course`].
     pub fn print_in_course(&self, context: &Context) -> String {
-        let bare = Route::default().print(context);
-        match self {
-            _ if *self == Page::Lessons.into() => bare,
-            _ if *self == Route::default() => format!("{bare}{}page=play", if bare.is_empty() { "?" } else { "&" }),
-            _ => self.print(context),
+        let base = Route::default().print(context);
+        if *self == Page::Lessons.into() {
+            return base;
         }
+        if *self == Route::default() {
+            let separator = if base.is_empty() { "?" } else { "&" };
+            return format!("{base}{separator}page=play");
+        }
+        self.print(context)
     }
 }

@@ -1,4 +1,6 @@
-//! What is open around a run: the parameters behind its link.
+//! Parses and formats the URL parameters that say which panels are open around a simulation run.
+//!
+//! They follow the encoded run in the fragment, as in `#v2.…&as=n0&screen=history&details=n2`.
 
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::compare::{FaultChoice, Kind};
@@ -11,22 +13,22 @@ pub struct Layout {
     /// The node whose knowledge is shown; `None` shows everything.
     pub perspective: Option<NodeId>,
     pub pane: Pane,
-    /// The fault that a comparison shows in place of its first one.
+    /// The fault selected in a comparison, or `None` for the comparison's first fault.
     pub fault: Option<FaultChoice>,
     /// The event that the space–time diagram explains.
     pub explained: Option<u32>,
     /// The logical clocks that the space–time diagram shows.
     pub clocks: Option<ClockKind>,
-    /// What is open beside the stage.
+    /// The content of the side panel.
     pub details: Option<Details>,
-    /// The dialog with which an address opens. It does not stay in the address.
+    /// The dialog to open on arrival. The parameter is then removed from the URL.
     pub dialog: Option<Dialog>,
 }
 
-/// What takes the main part of the page while a run is shown.
+/// The content of the page's main area while a run is shown.
 #[derive(Clone, Copy, Debug, Default, PartialEq)]
 pub enum Pane {
-    /// The nodes and their lists.
+    /// The picture of the nodes and their logs.
     #[default]
     Stage,
     /// The space–time diagram.
@@ -40,13 +42,13 @@ pub enum Pane {
 }
 
 impl Pane {
-    /// Returns whether it compares runs, and so takes the place of the visitor's run.
+    /// Returns whether the pane compares several runs instead of showing the visitor's run.
     pub fn compares(self) -> bool {
         matches!(self, Pane::Compare(_) | Pane::Costs)
     }
 }
 
-/// A dialog that an address can open.
+/// A dialog that a URL can open.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Dialog {
     Check,
@@ -72,31 +74,33 @@ const DIALOGS: [(Dialog, &str); 8] = [
 
 const CLOCKS: [(ClockKind, &str); 2] = [(ClockKind::Lamport, "lamport"), (ClockKind::Vector, "vector")];
 
-const KINDS: [Kind; 3] = [Kind::Protocols, Kind::Networks, Kind::Rule];
+const COMPARISON_KINDS: [Kind; 3] = [Kind::Protocols, Kind::Networks, Kind::Rule];
 
 impl Layout {
-    /// Takes over a parameter, and returns whether it is one of a layout. An unknown value is passed over.
-    pub(super) fn read(&mut self, part: &str) -> bool {
-        match part.split_once('=') {
-            Some(("as", value)) => self.perspective = node(value),
+    /// Applies one `name=value` parameter, and returns whether it is a layout parameter. Unknown values are not errors.
+    pub(super) fn apply_parameter(&mut self, parameter: &str) -> bool {
+        match parameter.split_once('=') {
+            Some(("as", value)) => self.perspective = parse_node(value),
             Some(("screen", "history")) => self.pane = Pane::Diagram,
             Some(("screen", "clients")) => self.pane = Pane::Clients,
             Some(("screen", _)) => {}
             Some(("compare", "costs")) => self.pane = Pane::Costs,
             Some(("compare", id)) => {
-                self.pane = KINDS.into_iter().find(|kind| kind.id() == id).map_or(self.pane, Pane::Compare);
+                if let Some(kind) = COMPARISON_KINDS.into_iter().find(|kind| kind.id() == id) {
+                    self.pane = Pane::Compare(kind);
+                }
             }
             Some(("fault", id)) => self.fault = FaultChoice::find(id),
             Some(("explain", event)) => self.explained = event.parse().ok(),
-            Some(("clocks", name)) => self.clocks = CLOCKS.iter().find(|own| own.1 == name).map(|own| own.0),
-            Some(("details", name)) => self.details = details(name),
-            Some(("dialog", name)) => self.dialog = DIALOGS.iter().find(|own| own.1 == name).map(|own| own.0),
+            Some(("clocks", name)) => self.clocks = value_named(&CLOCKS, name),
+            Some(("details", name)) => self.details = parse_details(name),
+            Some(("dialog", name)) => self.dialog = value_named(&DIALOGS, name),
             _ => return false,
         }
         true
     }
 
-    /// Returns its parameters, each as `name=value`.
+    /// Returns the parameters that differ from the default layout, each as `name=value`.
     pub(super) fn parts(self) -> impl Iterator<Item = String> {
         let pane = match self.pane {
             Pane::Stage => None,
@@ -110,19 +114,28 @@ impl Layout {
             pane,
             self.fault.map(|fault| format!("fault={}", fault.id())),
             self.explained.map(|event| format!("explain={event}")),
-            CLOCKS.iter().find(|own| Some(own.0) == self.clocks).map(|own| format!("clocks={}", own.1)),
-            self.details.map(|details| format!("details={}", name(details))),
-            DIALOGS.iter().find(|own| Some(own.0) == self.dialog).map(|own| format!("dialog={}", own.1)),
+            self.clocks.and_then(|clocks| name_of(&CLOCKS, clocks)).map(|name| format!("clocks={name}")),
+            self.details.map(|details| format!("details={}", details_name(details))),
+            self.dialog.and_then(|dialog| name_of(&DIALOGS, dialog)).map(|name| format!("dialog={name}")),
         ];
         parts.into_iter().flatten()
     }
 }
 
-fn node(name: &str) -> Option<NodeId> {
+fn value_named<T: Copy>(table: &[(T, &str)], wanted: &str) -> Option<T> {
+    table.iter().find(|(_, name)| *name == wanted).map(|(value, _)| *value)
+}
+
+fn name_of<T: PartialEq>(table: &[(T, &'static str)], wanted: T) -> Option<&'static str> {
+    table.iter().find(|(value, _)| *value == wanted).map(|(_, name)| *name)
+}
+
+/// Parses a node name such as `n2`.
+fn parse_node(name: &str) -> Option<NodeId> {
     name.strip_prefix('n')?.parse().ok().map(NodeId)
 }
 
-fn name(details: Details) -> String {
+fn details_name(details: Details) -> String {
     match details {
         Details::Node(node) => node.to_string(),
         Details::Message(id) => format!("m{id}"),
@@ -134,9 +147,16 @@ fn name(details: Details) -> String {
     }
 }
 
-fn details(text: &str) -> Option<Details> {
-    let plain = [Details::Messages, Details::Properties, Details::Events, Details::Algorithm(None)];
-    let message = text.strip_prefix('m').and_then(|id| id.parse().ok()).map(Details::Message);
-    let algorithm = text.strip_prefix("algorithm-").and_then(node).map(|node| Details::Algorithm(Some(node)));
-    plain.into_iter().find(|own| name(*own) == text).or(node(text).map(Details::Node)).or(message).or(algorithm)
+fn parse_details(text: &str) -> Option<Details> {
+    let fixed_panels = [Details::Messages, Details::Properties, Details::Events, Details::Algorithm(None)];
+    if let Some(panel) = fixed_panels.into_iter().find(|panel| details_name(*panel) == text) {
+        return Some(panel);
+    }
+    if let Some(node_name) = text.strip_prefix("algorithm-") {
+        return parse_node(node_name).map(|node| Details::Algorithm(Some(node)));
+    }
+    if let Some(message_id) = text.strip_prefix('m') {
+        return message_id.parse().ok().map(Details::Message);
+    }
+    parse_node(text).map(Details::Node)
 }

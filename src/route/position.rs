@@ -1,4 +1,6 @@
-//! The address of a position: `#position=…`, and `&ask` behind it to hide the answer.
+//! Parses and formats the URL of a *position*: a cluster state that the user has typed in, such as a set of Raft logs.
+//!
+//! The fragment is `#position=…`. A trailing `&ask` hides the analysis, so that the position can be set as a question.
 
 use super::Page;
 use consensus_presentation::internal::position::address;
@@ -6,7 +8,7 @@ use consensus_presentation::internal::position::address;
 const ASK: &str = "ask";
 
 impl Page {
-    /// The screen of positions, as the visitor has left it.
+    /// The position editor, with whatever the visitor last entered.
     pub const POSITION: Page = Page::Position { text: None, asks: false };
 
     /// Returns the screen that edits the position with this text.
@@ -14,15 +16,17 @@ impl Page {
         Page::Position { text: Some(text), asks: false }
     }
 
-    /// Returns the screen of the position in a link, if the link has one.
+    /// Returns the editor page for the position in `link`, or `None` if the link has no position.
     pub fn of_position_link(link: &str) -> Option<Page> {
-        // The opening run must not call into the late part of the program.
+        // Return early for other URLs, so that the home page does not call into a WebAssembly chunk that is loaded
+        // later.
         let fragment = &link[link.find("#position")?..];
+        // A mail program or a learning platform may have escaped `&` as `&amp;`.
         let asks = fragment.trim_end().split('&').any(|part| part.trim_start_matches("amp;") == ASK);
         Some(Page::Position { text: Some(address::text(fragment)?), asks })
     }
 
-    /// Returns the address from its `#` on, if the page shows the text of a position.
+    /// Returns the URL fragment, including `#`, if this page holds the text of a position.
     pub(super) fn position_link(&self) -> Option<String> {
         let Page::Position { text: Some(text), asks } = self else { return None };
         let fragment = address::fragment(text);

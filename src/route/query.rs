@@ -1,10 +1,12 @@
-//! The parameters between the `?` and the `#` of an address.
+//! Parses and escapes the query string of a URL.
+//!
+//! The router removes the parameters that it recognizes from a [`Query`]. The remaining ones become the [`Context`].
 
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
 const ESCAPED: &AsciiSet = &NON_ALPHANUMERIC.remove(b'-').remove(b'_').remove(b'.').remove(b'/');
 
-/// Returns a value as an address spells it.
+/// Percent-encodes a parameter value.
 pub fn escape(value: &str) -> String {
     utf8_percent_encode(value, ESCAPED).to_string()
 }
@@ -13,19 +15,20 @@ fn unescape(value: &str) -> String {
     percent_decode_str(value).decode_utf8_lossy().into_owned()
 }
 
-/// Returns the value of a parameter if it has this name.
-fn value<'a>(part: &'a str, name: &str) -> Option<&'a str> {
-    let (own, value) = part.split_once('=').unwrap_or((part, ""));
-    (own == name).then_some(value)
+/// Returns the still encoded value of a `key=value` parameter if its key is `name`. A bare key has an empty value.
+fn value_if_named<'a>(parameter: &'a str, name: &str) -> Option<&'a str> {
+    let (key, value) = parameter.split_once('=').unwrap_or((parameter, ""));
+    (key == name).then_some(value)
 }
 
 /// The parameters that have not been read yet.
 pub struct Query(Vec<String>);
 
 impl Query {
+    /// Splits a query string at `&` or its HTML-escaped form `&amp;`.
     pub fn parse(query: &str) -> Query {
         let query = query.trim_start_matches('?').replace("&amp;", "&");
-        Query(query.split('&').filter(|part| !part.is_empty()).map(str::to_owned).collect())
+        Query(query.split('&').filter(|parameter| !parameter.is_empty()).map(str::to_owned).collect())
     }
 
     /// Removes a parameter, and returns its value.
@@ -33,36 +36,44 @@ impl Query {
         self.take_escaped(name).map(|value| unescape(&value))
     }
 
-    /// Removes a parameter in which `+` stands for a space, as a form writes it.
+    /// Works like [`Query::take`], but also decodes `+` as a space, which is how HTML forms encode it.
     pub fn take_text(&mut self, name: &str) -> Option<String> {
         self.take_escaped(name).map(|value| unescape(&value.replace('+', " ")))
     }
 
+    /// Removes a parameter that counts from 1, and returns it as an index that counts from 0.
+    pub fn take_index(&mut self, name: &str) -> Option<usize> {
+        let number: u16 = self.take(name)?.parse().ok()?;
+        Some(usize::from(number).saturating_sub(1))
+    }
+
+    /// Removes every occurrence of a parameter, and returns the first value without decoding it.
     fn take_escaped(&mut self, name: &str) -> Option<String> {
-        let first = self.0.iter().find_map(|part| value(part, name)).map(str::to_owned);
-        self.0.retain(|part| value(part, name).is_none());
+        let first = self.0.iter().find_map(|parameter| value_if_named(parameter, name)).map(str::to_owned);
+        self.0.retain(|parameter| value_if_named(parameter, name).is_none());
         first
     }
 
-    pub fn rest(self) -> Context {
+    pub fn into_context(self) -> Context {
         Context(self.0)
     }
 }
 
-/// The parameters that stay wherever the visitor goes, such as `view`, `lessons` and `student`.
+/// The query parameters that are preserved during navigation, such as `view`, `lessons` and `student`.
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Context(Vec<String>);
 
 impl Context {
     /// Returns the value of a parameter.
     pub fn get(&self, name: &str) -> Option<String> {
-        self.0.iter().find_map(|part| value(part, name)).map(unescape)
+        self.0.iter().find_map(|parameter| value_if_named(parameter, name)).map(unescape)
     }
 
-    /// Returns the context with only the parameters whose name and value pass a test.
-    pub fn only(&self, keeps: impl Fn(&str, &str) -> bool) -> Context {
-        let keeps = |part: &&String| part.split_once('=').is_some_and(|(name, value)| keeps(name, value));
-        Context(self.0.iter().filter(keeps).cloned().collect())
+    /// Returns a copy with only the parameters for which `predicate(name, value)` is true.
+    pub fn only(&self, predicate: impl Fn(&str, &str) -> bool) -> Context {
+        let is_kept =
+            |parameter: &&String| parameter.split_once('=').is_some_and(|(name, value)| predicate(name, value));
+        Context(self.0.iter().filter(is_kept).cloned().collect())
     }
 
     /// Returns the parameters, each as `name=value`.

@@ -1,3 +1,5 @@
+//! Tests that routes survive formatting and parsing, and that URLs from earlier releases keep their meaning.
+
 use super::*;
 use consensus_engine::learning::Lesson;
 use consensus_engine::protocol::NodeId;
@@ -6,7 +8,8 @@ use consensus_presentation::compare::{FaultChoice, Kind};
 use consensus_presentation::details::Details;
 use consensus_presentation::setup;
 
-fn run() -> String {
+/// Returns a URL fragment that encodes a valid simulation run.
+fn run_link() -> String {
     link::encode(&Recording::new(setup::opening())).unwrap()
 }
 
@@ -14,16 +17,16 @@ fn destination(address: &str) -> Destination {
     Route::parse(address).0.destination
 }
 
-#[test]
-fn every_route_is_read_as_it_was_printed() {
-    let odd = || "week 5/a+b&c=d#é%20?".to_owned();
-    let filter = || Filter { protocol: "raft".to_owned(), topic: odd() };
+/// Returns destinations of many kinds, with arguments that need escaping.
+fn sample_destinations() -> Vec<Destination> {
+    let special_text = || "week 5/a+b&c=d#é%20?".to_owned();
+    let filter = || Filter { protocol: "raft".to_owned(), topic: special_text() };
     let pages = [
         Page::Lessons,
         Page::Practice,
         Page::Test,
         Page::Challenges(filter()),
-        Page::Glossary(odd()),
+        Page::Glossary(special_text()),
         Page::Glossary(String::new()),
         Page::Remember,
         Page::Scenarios(filter()),
@@ -35,67 +38,78 @@ fn every_route_is_read_as_it_was_printed() {
         Page::POSITION,
         Page::Exercises,
         Page::Teach,
-        Page::Plan(odd()),
-        Page::Print(odd()),
+        Page::Plan(special_text()),
+        Page::Print(special_text()),
         Page::Print(String::new()),
         Page::Material,
         Page::Marking,
-        Page::Search(odd()),
-        // A link that is looked for is not opened.
-        Page::Search(run()),
+        Page::Search(special_text()),
+        // A link used as a search term must not be opened as a run.
+        Page::Search(run_link()),
     ];
     let others = [
         Destination::Run,
-        Destination::Scenario(odd()),
-        Destination::Protocol(odd()),
-        Destination::Example(odd()),
-        Destination::Lesson(odd(), 3),
+        Destination::Scenario(special_text()),
+        Destination::Protocol(special_text()),
+        Destination::Example(special_text()),
+        Destination::Lesson(special_text(), 3),
         Destination::Lesson("paxos".to_owned(), 1),
         Destination::ReleasedStep("paxos".to_owned(), 1),
-        Destination::Challenge(odd()),
-        Destination::Practice(odd(), None),
-        Destination::Practice(odd(), Some("7".to_owned())),
-        Destination::Set(odd()),
-        Destination::Deck(odd(), 2),
+        Destination::Challenge(special_text()),
+        Destination::Practice(special_text(), None),
+        Destination::Practice(special_text(), Some("7".to_owned())),
+        Destination::Set(special_text()),
+        Destination::Deck(special_text(), 2),
         Destination::Deck(String::new(), 0),
-        Destination::Workbench(odd()),
+        Destination::Workbench(special_text()),
         Destination::Workbench(String::new()),
     ];
-    let (node, plain) = (NodeId(12), Layout::default());
+    others.into_iter().chain(pages.map(Destination::Page)).collect()
+}
+
+fn sample_layouts() -> Vec<Layout> {
+    let node = NodeId(12);
+    let base = Layout::default();
     let details = [Details::Node(node), Details::Message(7), Details::Messages, Details::Properties, Details::Events];
     let details = details.into_iter().chain([None, Some(node)].map(Details::Algorithm));
-    let mut layouts = vec![plain, Layout { dialog: Some(Dialog::Check), pane: Pane::Clients, ..plain }];
-    layouts.push(Layout { pane: Pane::Costs, ..plain });
+    let mut layouts = vec![base, Layout { dialog: Some(Dialog::Check), pane: Pane::Clients, ..base }];
+    layouts.push(Layout { pane: Pane::Costs, ..base });
     layouts.push(Layout {
         perspective: Some(node),
         pane: Pane::Compare(Kind::Rule),
         fault: Some(FaultChoice::Liar),
-        ..plain
+        ..base
     });
     layouts.extend(details.map(|details| Layout {
         details: Some(details),
         pane: Pane::Diagram,
         explained: Some(9),
-        ..plain
+        ..base
     }));
+    layouts
+}
+
+#[test]
+fn every_route_round_trips() {
+    let layouts = sample_layouts();
     let contexts =
         ["", "?view=embed&lessons=my%20course/all.json&student=Zo%C3%AB"].map(|address| Route::parse(address).1);
-    for destination in others.into_iter().chain(pages.map(Destination::Page)) {
-        for run in [None, Some(run()), Some(run() + "&impossible")] {
-            for (layout, context) in
-                layouts.iter().flat_map(|layout| contexts.iter().map(move |context| (*layout, context)))
-            {
-                let route = Route { destination: destination.clone(), run: run.clone(), layout };
-                assert_eq!(Route::parse(&route.print(context)), (route.clone(), context.clone()));
-                assert_eq!(Route::parse_in_course(&route.print_in_course(context)), route);
+    for destination in sample_destinations() {
+        for run in [None, Some(run_link()), Some(run_link() + "&impossible")] {
+            for &layout in &layouts {
+                for context in &contexts {
+                    let route = Route { destination: destination.clone(), run: run.clone(), layout };
+                    assert_eq!(Route::parse(&route.print(context)), (route.clone(), context.clone()));
+                    assert_eq!(Route::parse_in_course(&route.print_in_course(context)), route);
+                }
             }
         }
     }
 }
 
 #[test]
-fn a_position_is_in_the_fragment_with_any_text() {
-    for text in ["raft\nn0: 1 1 2\nn1: ?\n", "a+b&ask&as=n1#é%20?", "", &run()] {
+fn any_position_text_round_trips_in_the_fragment() {
+    for text in ["raft\nn0: 1 1 2\nn1: ?\n", "a+b&ask&as=n1#é%20?", "", &run_link()] {
         for (asks, query) in [(false, ""), (true, ""), (true, "?view=embed")] {
             let route = Route::from(Page::Position { text: Some(text.to_owned()), asks });
             let context = Route::parse(query).1;
@@ -135,7 +149,7 @@ fn only_the_bare_address_of_a_course_is_its_front_page() {
     for address in ["", "?lessons=week5.json", "?lessons=week5.json&student=ada#"] {
         assert_eq!(Route::parse_in_course(address), Page::Lessons.into(), "{address}");
     }
-    for rest in ["&lesson=zab", "&challenge=own", "&page=play", "#dialog=check", &run()] {
+    for rest in ["&lesson=zab", "&challenge=own", "&page=play", "#dialog=check", &run_link()] {
         let address = format!("?lessons=week5.json{rest}");
         assert_eq!(Route::parse_in_course(&address), Route::parse(&address).0, "{address}");
     }
@@ -143,15 +157,15 @@ fn only_the_bare_address_of_a_course_is_its_front_page() {
 
 #[test]
 fn an_escaped_link_is_found_and_a_damaged_one_is_kept() {
-    let address = format!("?challenge=own%23{}&amp;as=n1", &run()[1..]);
+    let address = format!("?challenge=own%23{}&amp;as=n1", &run_link()[1..]);
     let layout = Layout { perspective: Some(NodeId(1)), ..Layout::default() };
-    let expected = Route { destination: Destination::Challenge("own".to_owned()), run: Some(run()), layout };
+    let expected = Route { destination: Destination::Challenge("own".to_owned()), run: Some(run_link()), layout };
     assert_eq!(Route::parse(&address).0, expected);
     assert_eq!(Route::parse("#nonsense").0.run.as_deref(), Some("#nonsense"));
 }
 
 #[test]
-fn the_released_pages_of_teach_lead_to_the_material() {
+fn old_page_names_open_the_material_page() {
     for name in ["course", "copy-lesson", "homework"] {
         assert_eq!(Route::parse(&format!("?page={name}")).0, Page::Material.into());
     }

@@ -1,7 +1,7 @@
-//! The audit of a message log for JavaScript; see `docs/histories.md`.
+//! The JavaScript function `audit`, which checks another Raft implementation's message log; see `docs/histories.md`.
 
 use super::options::Options;
-use super::{error, is_binary, object};
+use super::{is_binary, js_error, to_js};
 use consensus_engine::internal::audit::{Names, Reader};
 use js_sys::{Array, Object, Reflect, Uint8Array};
 use wasm_bindgen::prelude::*;
@@ -17,16 +17,17 @@ export interface AuditOptions {
 }
 "#;
 
-/// Checks the message log of a program against the rules of Raft. Takes one file, or an array with one file for each node, and
-/// returns the object that `consensus audit --json` prints.
+/// Checks the message log of a program against the rules of Raft. Takes one file, or an array with one file for each
+/// node, and returns the object that `consensus audit --json` prints.
 #[wasm_bindgen(unchecked_return_type = "AuditReport")]
 pub fn audit(
     #[wasm_bindgen(unchecked_param_type = "LogFile | LogFile[]")] log: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "AuditOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
     // `logs.map(audit)` passes an index here.
-    let options = Options::of("audit", options.filter(|it| it.as_f64().is_none()), &["names"])?;
-    let mut reader = Reader::with_names(names(&options.get("names"))?);
+    let options = options.filter(|value| value.as_f64().is_none());
+    let options = Options::new("audit", options, &["names"])?;
+    let mut reader = Reader::with_names(parse_names(&options.get("names"))?);
     let files = log.dyn_ref::<Array>().map_or_else(|| vec![log.clone()], Array::to_vec);
     for (number, file) in (1..).zip(&files) {
         let bytes = match file.as_string() {
@@ -35,22 +36,23 @@ pub fn audit(
             None => return Err(JsError::new("audit expects the text of a log, or an array of such texts")),
         };
         let name = if files.len() == 1 { "log".to_owned() } else { format!("log {number}") };
-        reader.read(&name, &bytes).map_err(error)?;
+        reader.read(&name, &bytes).map_err(js_error)?;
     }
-    let log = reader.finish().map_err(error)?;
-    object(&log.report().to_json(&log))
+    let log = reader.finish().map_err(js_error)?;
+    to_js(&log.report().to_json(&log))
 }
 
-fn names(option: &JsValue) -> Result<Names, JsError> {
+/// Parses the option `names`, which maps the log's field and type names to those of the Raft paper.
+fn parse_names(option: &JsValue) -> Result<Names, JsError> {
     let mut names = Names::default();
     if option.is_undefined() {
         return Ok(names);
     }
-    let wrong = || JsError::new(r#"the option names must be an object such as { CandidateTerm: "term" }"#);
-    for key in Object::keys(Object::try_from(option).ok_or_else(wrong)?) {
+    let type_error = || JsError::new(r#"the option names must be an object such as { CandidateTerm: "term" }"#);
+    for key in Object::keys(Object::try_from(option).ok_or_else(type_error)?) {
         let meaning = Reflect::get(option, &key).ok().and_then(|meaning| meaning.as_string());
-        let (name, meaning) = key.as_string().zip(meaning).ok_or_else(wrong)?;
-        names.add(&name, &meaning).map_err(error)?;
+        let (name, meaning) = key.as_string().zip(meaning).ok_or_else(type_error)?;
+        names.add(&name, &meaning).map_err(js_error)?;
     }
     Ok(names)
 }

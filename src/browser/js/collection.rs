@@ -1,18 +1,25 @@
-//! Asks a function in JavaScript for the files that a collection names.
+//! Loads the files that a *collection* (a lecturer's list of lessons and homework) refers to, through a JavaScript
+//! callback.
 
-use super::text_or_object;
-use crate::files::sentence;
+use super::read_text_or_json;
+use crate::files;
 use consensus_presentation::collection::Place;
 use js_sys::Function;
 use wasm_bindgen::prelude::*;
 
-/// Returns what `find(path, shipped)` returns for a place. An error is one sentence.
-pub(super) fn ask(find: &Function, place: &Place) -> Result<Option<String>, String> {
-    let content = find.call2(&JsValue::NULL, &place.path.as_str().into(), &place.shipped.into());
-    let content = content.map_err(|error| match error.is_instance_of::<js_sys::Error>() {
-        true => sentence(error),
-        false => format!("the option files failed for {}", place.path),
-    })?;
-    let text = (!content.is_undefined()).then(|| text_or_object(&content, "expected the content of a file"));
-    text.transpose().map_err(|error| format!("{}: {}", place.path, sentence(error.into())))
+/// Calls `find(path, shipped)` for one candidate location, and returns the file's text, or `None` if the callback
+/// returns `undefined`. `shipped` says whether the path refers to one of the playground's built-in files.
+pub(super) fn load_file(find: &Function, location: &Place) -> Result<Option<String>, String> {
+    let path = location.path.as_str();
+    let content = match find.call2(&JsValue::NULL, &path.into(), &location.shipped.into()) {
+        Ok(content) => content,
+        Err(thrown) if thrown.is_instance_of::<js_sys::Error>() => return Err(files::sentence(thrown)),
+        Err(_) => return Err(format!("the option files failed for {path}")),
+    };
+    if content.is_undefined() {
+        return Ok(None);
+    }
+    let text = read_text_or_json(&content, "expected the content of a file")
+        .map_err(|cause| format!("{path}: {}", files::sentence(cause.into())))?;
+    Ok(Some(text))
 }

@@ -1,14 +1,17 @@
-//! What only the command of the npm package calls. Neither the package nor `playground.js` exports it.
+//! Internal JavaScript bindings for the npm package's command-line tool, which grades homework and makes handouts.
+//!
+//! Neither the package nor `playground.js` exports these functions.
 
 use super::options::Options;
-use super::workbench::{self, field, parsed};
-use super::{error, grade, table};
+use super::workbench::{self, field, json_to_js};
+use super::{grade, js_error, table};
 use consensus_presentation::marks::{programs, report, terminal};
 use consensus_workbench::submission::{self, Submission};
 use js_sys::{Array, Function};
 use serde_json::json;
 use wasm_bindgen::prelude::*;
 
+/// Replaces the characters that would control a terminal or change its text direction.
 #[wasm_bindgen(skip_typescript)]
 pub fn printable(text: &str) -> String {
     terminal::printable(text)
@@ -17,18 +20,21 @@ pub fn printable(text: &str) -> String {
 /// Returns what `consensus grade --solution` prints. The options are those of `grade`.
 #[wasm_bindgen(skip_typescript)]
 pub fn solution(file: &JsValue, options: Option<JsValue>) -> Result<String, JsError> {
-    let (assignment, student) = grade::assignment(file, options)?;
-    report::solution(&assignment, student).map_err(error)
+    let (assignment, student) = grade::read_assignment(file, options)?;
+    report::solution(&assignment, student).map_err(js_error)
 }
 
 /// Returns what `consensus handout --link` prints.
 #[wasm_bindgen(js_name = handoutLink, skip_typescript)]
 pub fn handout_link(file: &JsValue, options: Option<JsValue>) -> Result<String, JsError> {
-    grade::source(file, &Options::of("handoutLink", options, &["files"])?)?.link().map_err(error)
+    let options = Options::new("handoutLink", options, &["files"])?;
+    grade::read_source(file, &options)?.link().map_err(js_error)
 }
 
-/// Marks a table of programs, or an array of `{ name, codes, error }`, and returns `{ marks, csv }`. `notice` gets the notices
-/// about a table. `print` gets each piece of the marks as text, the number of marks so far, and the number of all.
+/// Grades the programs that a class submitted for an exercise, and returns `{ marks, csv }`.
+///
+/// `class` is the text or bytes of a table, or an array of `{ name, codes, error }`. `notice` is called with each
+/// warning about the table. `print` is called with each chunk of output, the number of graded rows, and the total.
 #[wasm_bindgen(js_name = gradePrograms, skip_typescript)]
 pub fn grade_programs(
     exercise: &JsValue,
@@ -37,17 +43,27 @@ pub fn grade_programs(
     notice: &Function,
     print: &Function,
 ) -> Result<JsValue, JsError> {
-    let options = Options::of("gradePrograms", options, &["idColumn", "nameColumn", "answerColumn"])?;
-    let table = (!class.is_array()).then(|| table::of_programs(class, &options)).transpose()?;
-    let student = |row: JsValue| {
-        let codes = Array::from(&field(&row, "codes")).iter().filter_map(|code| code.as_string()).collect();
-        Submission::new(field(&row, "name").as_string().unwrap_or_default(), codes, field(&row, "error").as_string())
-    };
-    let rows = table.as_ref().map_or_else(|| Array::from(class).iter().map(student).collect(), submission::of_table);
-    table.iter().flat_map(|table| &table.notices).for_each(|it| drop(notice.call1(&JsValue::NULL, &it.into())));
-    let print =
-        |text: String, done: usize| drop(print.call3(&JsValue::NULL, &text.into(), &done.into(), &rows.len().into()));
-    let marks = programs::mark(&workbench::exercise(exercise)?, &rows, &print).map_err(error)?;
+    let options = Options::new("gradePrograms", options, &["idColumn", "nameColumn", "answerColumn"])?;
+    let table = if class.is_array() { None } else { Some(table::read_programs(class, &options)?) };
     let table = table.as_ref();
-    Ok(parsed(&json!({"marks": programs::to_json(table, &marks), "csv": programs::to_csv(table, &marks)})))
+    let submissions = match table {
+        Some(table) => submission::of_table(table),
+        None => Array::from(class).iter().map(|row| parse_submission(&row)).collect(),
+    };
+    for warning in table.iter().flat_map(|table| &table.notices) {
+        let _ = notice.call1(&JsValue::NULL, &warning.into());
+    }
+    let print_progress = |output: String, done: usize| {
+        let _ = print.call3(&JsValue::NULL, &output.into(), &done.into(), &submissions.len().into());
+    };
+    let exercise = workbench::parse_exercise(exercise)?;
+    let marks = programs::mark(&exercise, &submissions, &print_progress).map_err(js_error)?;
+    Ok(json_to_js(&json!({"marks": programs::to_json(table, &marks), "csv": programs::to_csv(table, &marks)})))
+}
+
+/// Converts an object `{ name, codes, error }` to one student's submission.
+fn parse_submission(row: &JsValue) -> Submission {
+    let codes = Array::from(&field(row, "codes")).iter().filter_map(|code| code.as_string()).collect();
+    let name = field(row, "name").as_string().unwrap_or_default();
+    Submission::new(name, codes, field(row, "error").as_string())
 }

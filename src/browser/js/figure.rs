@@ -1,6 +1,9 @@
-//! Figures of a run for JavaScript; see `docs/embedding.md`.
+//! The JavaScript methods that export a run as SVG figures, Mermaid diagrams or slides; see `docs/embedding.md`.
+//!
+//! The *rows* figure shows each node's state at one moment, the *space–time diagram* shows messages over an interval,
+//! and a *storyboard* shows a series of snapshots. A *beat* is one narrated step of a run.
 
-use super::{Run, error, event_count};
+use super::{Run, event_count, js_error};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::figure::{Figure, Kind, Moment, Options, Request, Slides};
 use js_sys::{Array, Object, Reflect};
@@ -56,6 +59,17 @@ export interface BeatSlides {
 }
 "#;
 
+const MICROS_PER_MS: f64 = 1000.0;
+
+/// The parsed form of `FigureOptions`.
+#[derive(Default)]
+struct ExportSettings {
+    request: Request,
+    choices: Options,
+    /// Whether the output format is Mermaid rather than SVG.
+    mermaid: bool,
+}
+
 #[derive(serde::Serialize)]
 struct BeatSlides<'a> {
     slides: Vec<String>,
@@ -69,87 +83,110 @@ impl Run {
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<String, JsError> {
-        let (request, choices, mermaid) = read(&options)?;
-        let figure = Figure::with(&self.session, 0, &request, &choices).map_err(error)?;
-        if mermaid { figure.mermaid().map_err(error) } else { Ok(figure.svg()) }
+        let ExportSettings { request, choices, mermaid } = parse_settings(&options)?;
+        let figure = Figure::with(&self.session, 0, &request, &choices).map_err(js_error)?;
+        if mermaid { figure.mermaid().map_err(js_error) } else { Ok(figure.svg()) }
     }
 
-    /// Returns what the author should know about the SVG that `export` makes with these options, as sentences.
+    /// Returns warnings and tips about the SVG that `export` produces with these options.
     #[wasm_bindgen(js_name = exportAdvice)]
     pub fn export_advice(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "FigureOptions")] options: JsValue,
     ) -> Result<Vec<String>, JsError> {
-        let (request, choices, _) = read(&options)?;
-        Ok(Figure::with(&self.session, 0, &request, &choices).map_err(error)?.advice().to_vec())
+        let ExportSettings { request, choices, .. } = parse_settings(&options)?;
+        Ok(Figure::with(&self.session, 0, &request, &choices).map_err(js_error)?.advice().to_vec())
     }
 
-    /// Returns a slide for each beat. All have one size and one layout. The cursor stays where it is.
+    /// Returns one slide per beat, all with the same size and layout. The cursor stays where it is.
     #[wasm_bindgen(js_name = exportEachBeat, unchecked_return_type = "BeatSlides")]
     pub fn export_each_beat(
         &self,
         #[wasm_bindgen(unchecked_optional_param_type = "EachBeatOptions")] options: JsValue,
     ) -> Result<JsValue, JsError> {
-        let (request, choices, mermaid) = read(&options)?;
+        let ExportSettings { request, choices, mermaid } = parse_settings(&options)?;
         if mermaid {
             return Err(JsError::new("exportEachBeat makes SVG only"));
         }
-        let slides = Slides::of(&self.session, 0, &request, &choices).map_err(error)?;
+        let slides = Slides::of(&self.session, 0, &request, &choices).map_err(js_error)?;
         Ok(serde_wasm_bindgen::to_value(&BeatSlides { slides: slides.svgs(), advice: slides.advice() })?)
     }
 }
 
-/// Returns the choices in `options`, and whether they ask for Mermaid.
-fn read(options: &JsValue) -> Result<(Request, Options, bool), JsError> {
-    let (mut request, mut choices, mut mermaid) = (Request::default(), Options::default(), false);
+/// Parses a `FigureOptions` object. Options whose value is `undefined` are ignored.
+fn parse_settings(options: &JsValue) -> Result<ExportSettings, JsError> {
+    let mut settings = ExportSettings::default();
     if options.is_undefined() {
-        return Ok((request, choices, mermaid));
+        return Ok(settings);
     }
     let options = Object::try_from(options).ok_or_else(|| JsError::new("export expects an object with options"))?;
     for key in Object::keys(options) {
-        let (name, value) = (key.as_string().unwrap_or_default(), Reflect::get(options, &key).unwrap_or_default());
-        if value.is_undefined() {
-            continue;
+        let name = key.as_string().unwrap_or_default();
+        let value = Reflect::get(options, &key).unwrap_or_default();
+        if !value.is_undefined() {
+            settings.set(&name, &value)?;
         }
-        let wrong = |expected: &str| error(format!("export expects {expected} as \"{name}\""));
-        let (text, number) = (value.as_string(), value.as_f64());
-        let moment = |earlier: Option<Moment>| match number {
-            _ if earlier.is_some() => {
-                Err(JsError::new("export expects each end of an interval as a time or as an event"))
-            }
-            Some(count) if name.ends_with("Event") => Ok(Some(Moment::Event(event_count("export", count)?))),
-            Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => {
-                Ok(Some(Moment::Time((ms * 1000.0).round() as u64)))
-            }
-            _ => Err(wrong("a number from 0 to 86400000")),
+    }
+    Ok(settings)
+}
+
+impl ExportSettings {
+    /// Validates and applies one option.
+    fn set(&mut self, name: &str, value: &JsValue) -> Result<(), JsError> {
+        let ExportSettings { request, choices, mermaid } = self;
+        let invalid = |expected: &str| invalid_option(name, expected);
+        let as_bool = || value.as_bool().ok_or_else(|| invalid("true or false"));
+        let as_integer = || match value.as_f64() {
+            Some(number) if number.fract() == 0.0 => Ok(number as u64),
+            _ => Err(invalid("a whole number")),
         };
-        let flag = || value.as_bool().ok_or_else(|| wrong("true or false"));
-        let whole = || number.filter(|it| it.fract() == 0.0).map(|it| it as u64).ok_or_else(|| wrong("a whole number"));
-        match (name.as_str(), text.as_deref()) {
+        let text = value.as_string();
+        match (name, text.as_deref()) {
             ("figure", Some("rows")) => request.kind = Some(Kind::Rows),
             ("figure", Some("spacetime")) => request.kind = Some(Kind::Spacetime),
             ("figure", Some("storyboard")) => choices.storyboard = true,
             ("figure", Some("best")) => choices.best = true,
-            ("figure", _) => return Err(wrong("\"rows\", \"spacetime\", \"storyboard\" or \"best\"")),
-            ("format", Some(format @ ("svg" | "mermaid"))) => mermaid = format == "mermaid",
-            ("format", _) => return Err(wrong("\"svg\" or \"mermaid\"")),
-            ("from" | "fromEvent", _) => request.from = moment(request.from)?,
-            ("to" | "toEvent", _) => request.to = moment(request.to)?,
-            ("steps", _) => request.steps = Some(flag()?),
-            ("rounds", _) => choices.rounds = flag()?,
-            ("episode", _) => choices.episode = Some(whole()? as usize),
-            ("columns", _) => request.columns = Some(whole()?),
+            ("figure", _) => return Err(invalid("\"rows\", \"spacetime\", \"storyboard\" or \"best\"")),
+            ("format", Some("svg")) => *mermaid = false,
+            ("format", Some("mermaid")) => *mermaid = true,
+            ("format", _) => return Err(invalid("\"svg\" or \"mermaid\"")),
+            ("from" | "fromEvent", _) => set_endpoint(&mut request.from, name, value)?,
+            ("to" | "toEvent", _) => set_endpoint(&mut request.to, name, value)?,
+            ("steps", _) => request.steps = Some(as_bool()?),
+            ("rounds", _) => choices.rounds = as_bool()?,
+            ("episode", _) => choices.episode = Some(as_integer()? as usize),
+            ("columns", _) => request.columns = Some(as_integer()?),
             ("messages", _) => {
-                let names = value.dyn_ref::<Array>().and_then(|names| names.iter().map(|it| it.as_string()).collect());
-                choices.messages = Some(names.ok_or_else(|| wrong("an array of strings"))?);
+                let names =
+                    value.dyn_ref::<Array>().and_then(|names| names.iter().map(|item| item.as_string()).collect());
+                choices.messages = Some(names.ok_or_else(|| invalid("an array of strings"))?);
             }
-            ("heartbeats", _) => choices.heartbeats = Some(flag()?),
-            ("widthMm", _) => choices.width_mm = Some(whole()?),
-            ("bare", _) => choices.bare = flag()?,
-            ("slide", _) => choices.slide = flag()?,
-            ("title", _) => request.title = Some(text.ok_or_else(|| wrong("a string"))?),
-            _ => return Err(error(format!("export has no option \"{name}\""))),
+            ("heartbeats", _) => choices.heartbeats = Some(as_bool()?),
+            ("widthMm", _) => choices.width_mm = Some(as_integer()?),
+            ("bare", _) => choices.bare = as_bool()?,
+            ("slide", _) => choices.slide = as_bool()?,
+            ("title", _) => request.title = Some(text.ok_or_else(|| invalid("a string"))?),
+            _ => return Err(js_error(format!("export has no option \"{name}\""))),
         }
+        Ok(())
     }
-    Ok((request, choices, mermaid))
+}
+
+/// Sets one end of the exported interval to an event count or a time, depending on the option's name. Fails if the
+/// other form has already set it.
+fn set_endpoint(endpoint: &mut Option<Moment>, name: &str, value: &JsValue) -> Result<(), JsError> {
+    if endpoint.is_some() {
+        return Err(JsError::new("export expects each end of an interval as a time or as an event"));
+    }
+    let moment = match value.as_f64() {
+        Some(count) if name.ends_with("Event") => Moment::Event(event_count("export", count)?),
+        Some(ms) if (0.0..=bounds::AT_MS as f64).contains(&ms) => Moment::Time((ms * MICROS_PER_MS).round() as u64),
+        _ => return Err(invalid_option(name, "a number from 0 to 86400000")),
+    };
+    *endpoint = Some(moment);
+    Ok(())
+}
+
+fn invalid_option(name: &str, expected: &str) -> JsError {
+    js_error(format!("export expects {expected} as \"{name}\""))
 }

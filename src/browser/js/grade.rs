@@ -1,7 +1,10 @@
-//! Marking and handouts for JavaScript, with the results of `consensus grade` and `consensus handout`.
+//! The JavaScript equivalents of `consensus grade` and `consensus handout`.
+//!
+//! Homework is a *challenge* (reach a goal by injecting faults), a *practice set* (exam questions) or a *collection* of
+//! these. A *handout* is the students' copy of it. Students answer with a link that encodes their work.
 
 use super::options::Options;
-use super::{error, object, table, text, text_or_object};
+use super::{js_error, read_text, read_text_or_json, table, to_js};
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{Assignment, ClassList, Handout, Source, Student};
 use consensus_presentation::marks::{Submissions, columns, report, terminal};
@@ -104,6 +107,25 @@ export interface Handout {
 }
 "#;
 
+/// WebAssembly grades on the calling thread only.
+const THREADS: usize = 1;
+
+const FILE_TYPE_ERROR: &str = "expected the text of a challenge, a practice set or a collection, or the object in it";
+
+const GRADE_CLASS_OPTIONS: &[&str] = &[
+    "challenge",
+    "idColumn",
+    "nameColumn",
+    "answerColumn",
+    "files",
+    "worksheet",
+    "points",
+    "accept",
+    "regrade",
+    "deadline",
+    "progress",
+];
+
 /// Grades one submission to a challenge or a practice set: a link, or the word "impossible". Returns the object that
 /// `consensus grade` prints.
 #[wasm_bindgen(unchecked_return_type = "Grade")]
@@ -112,60 +134,59 @@ pub fn grade(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] submission: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let (assignment, student) = assignment(file, options)?;
-    let submission = text(submission, "grade expects the text of a link")?;
-    object(&report::grade_one(&assignment, &submission, student.as_ref(), 1).map_err(error)?)
+    let (assignment, student) = read_assignment(file, options)?;
+    let submission = read_text(submission, "grade expects the text of a link")?;
+    to_js(&report::grade_one(&assignment, &submission, student.as_ref(), THREADS).map_err(js_error)?)
 }
 
-/// Marks a table with a link in each row. `marks`, `csv` and `table` are what `consensus grade --submissions` prints with
-/// `--json`, with `--csv` and with neither.
+/// Marks a table with a link in each row. `marks`, `csv` and `table` are what `consensus grade --submissions` prints
+/// with `--json`, with `--csv` and with neither.
 #[wasm_bindgen(js_name = gradeClass, unchecked_return_type = "Marks")]
 pub fn grade_class(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] table: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "GradeClassOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let known = [
-        "challenge",
-        "idColumn",
-        "nameColumn",
-        "answerColumn",
-        "files",
-        "worksheet",
-        "points",
-        "accept",
-        "regrade",
-        "deadline",
-        "progress",
-    ];
-    let options = Options::of("gradeClass", options, &known)?;
-    let source = source(file, &options)?;
+    let options = Options::new("gradeClass", options, GRADE_CLASS_OPTIONS)?;
+    let source = read_source(file, &options)?;
     let bytes = table::bytes(table, "gradeClass expects the text of a table")?;
     let mut table = table::read(&bytes, &options)?;
-    let assignment = report::settle(&source, options.word("challenge")?.as_deref(), &mut table).map_err(error)?;
+    let challenge_id = options.string("challenge")?;
+    // Choose the assignment, and work out which columns hold its answers and the student IDs.
+    let assignment = report::settle(&source, challenge_id.as_deref(), &mut table).map_err(js_error)?;
     if let Some(question) = columns::question(&table) {
-        return Err(table::ask(question));
+        return Err(table::ambiguous_column_error(question));
     }
     let worksheet = table::worksheet(&bytes, &table, &options)?;
-    let (policy, submissions) = (table::policy(&options)?, Submissions::of(&table));
-    let deadline = options.word("deadline")?.map(|text| submissions.deadline(&text)).transpose().map_err(error)?;
-    let (progress, done) = (options.progress()?, Cell::new(0));
-    let mut marks = report::mark_table(&assignment, &table, 1, &|| {
+    let policy = table::policy(&options)?;
+    let submissions = Submissions::of(&table);
+    let deadline = options.string("deadline")?.map(|text| submissions.deadline(&text)).transpose().map_err(js_error)?;
+    let progress = options.progress()?;
+
+    let done = Cell::new(0);
+    let mut marks = report::mark_table(&assignment, &table, THREADS, &|| {
         done.set(done.get() + 1);
         progress(done.get(), table.rows.len());
     });
     submissions.flag(&mut marks, deadline);
     table.notices.extend(submissions.notices(&marks, deadline));
-    let filled =
-        worksheet.map(|(worksheet, points)| worksheet.fill_by(&marks, points, &policy)).transpose().map_err(error)?;
+    let filled = match worksheet {
+        Some((worksheet, points)) => Some(worksheet.fill_by(&marks, points, &policy).map_err(js_error)?),
+        None => None,
+    };
     table.notices.extend(filled.iter().flat_map(|filled| filled.notices.clone()));
-    let (rows, csv) = (report::rows_json(&table, &marks), class::to_csv(&table, &marks));
-    let (columns, text) = (report::columns_json(&table), terminal::table(&assignment, &table, &marks));
-    let mut result = json!({"marks": rows, "notices": table.notices, "columns": columns, "csv": csv, "table": text});
+
+    let mut result = json!({
+        "marks": report::rows_json(&table, &marks),
+        "notices": table.notices,
+        "columns": report::columns_json(&table),
+        "csv": class::to_csv(&table, &marks),
+        "table": terminal::table(&assignment, &table, &marks),
+    });
     if let Some(filled) = filled {
         result["worksheet"] = filled.text.into();
     }
-    object(&result)
+    to_js(&result)
 }
 
 /// Returns the file that students get, as `consensus handout` prints it.
@@ -174,44 +195,52 @@ pub fn handout(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "HandoutOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    let options = Options::of("handout", options, &["hints", "files", "classList", "idColumn", "progress"])?;
-    let mut handout = Handout::begin(&source(file, &options)?).map_err(error)?;
-    let (list, progress) = (table::class_list(&options)?, options.progress()?);
-    handout.set_class(list.iter().flat_map(ClassList::students).collect());
+    let options = Options::new("handout", options, &["hints", "files", "classList", "idColumn", "progress"])?;
+    let mut handout = Handout::begin(&read_source(file, &options)?).map_err(js_error)?;
+    let class_list = table::class_list(&options)?;
+    let progress = options.progress()?;
+    handout.set_class(class_list.iter().flat_map(ClassList::students).collect());
     while handout.advance() {
-        let (done, all) = handout.progress();
-        progress(done, all);
+        let (done, total) = handout.progress();
+        progress(done, total);
     }
-    let notices: Vec<String> = list.iter().map(ClassList::notice).chain(handout.notices()).collect();
-    object(&json!({"text": handout.text(options.get("hints").is_truthy()), "notices": notices}))
+    let notices: Vec<String> = class_list.iter().map(ClassList::notice).chain(handout.notices()).collect();
+    to_js(&json!({"text": handout.text(options.get("hints").is_truthy()), "notices": notices}))
 }
 
-/// Returns the paths of the files that a collection names.
+/// Returns the paths of the files that a collection refers to.
 #[wasm_bindgen(js_name = namedFiles)]
 pub fn named_files(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] file: &JsValue,
 ) -> Result<Vec<String>, JsError> {
-    Ok(Source::named_files(&text_or_object(file, A_FILE)?))
+    Ok(Source::named_files(&read_text_or_json(file, FILE_TYPE_ERROR)?))
 }
 
-/// Returns the assignment and the student that the options of `grade` name.
-pub(super) fn assignment(file: &JsValue, options: Option<JsValue>) -> Result<(Assignment, Option<Student>), JsError> {
-    let options = Options::of("grade", options, &["student", "challenge", "files"])?;
-    let assignment = report::choose(&source(file, &options)?, options.word("challenge")?.as_deref(), None);
-    Ok((assignment.map_err(error)?, options.word("student")?.as_deref().map(Student::new).transpose().map_err(error)?))
+/// Reads a homework file, and returns the assignment and the student selected by the options of `grade`.
+pub(super) fn read_assignment(
+    file: &JsValue,
+    options: Option<JsValue>,
+) -> Result<(Assignment, Option<Student>), JsError> {
+    let options = Options::new("grade", options, &["student", "challenge", "files"])?;
+    let source = read_source(file, &options)?;
+    let challenge_id = options.string("challenge")?;
+    let assignment = report::choose(&source, challenge_id.as_deref(), None).map_err(js_error)?;
+    let student_id = options.string("student")?;
+    let student = student_id.as_deref().map(Student::new).transpose().map_err(js_error)?;
+    Ok((assignment, student))
 }
 
-const A_FILE: &str = "expected the text of a challenge, a practice set or a collection, or the object in it";
-
-pub(super) fn source(file: &JsValue, options: &Options) -> Result<Source, JsError> {
+/// Reads a homework file. The files that it refers to come from the option `files`: a callback, or an object keyed by
+/// path.
+pub(super) fn read_source(file: &JsValue, options: &Options) -> Result<Source, JsError> {
     let files = options.get("files");
+    let json = read_text_or_json(file, FILE_TYPE_ERROR)?;
     if let Some(find) = files.dyn_ref() {
-        return Source::find(&text_or_object(file, A_FILE)?, &|place| super::collection::ask(find, place))
-            .map_err(error);
+        return Source::find(&json, &|location| super::collection::load_file(find, location)).map_err(js_error);
     }
     let load = |path: &str| {
         let content = Reflect::get(&files, &path.into()).unwrap_or_default();
-        text_or_object(&content, A_FILE).map_err(|_| format!("the option files lacks the text of {path}"))
+        read_text_or_json(&content, FILE_TYPE_ERROR).map_err(|_| format!("the option files lacks the text of {path}"))
     };
-    Source::read(&text_or_object(file, A_FILE)?, &load).map_err(error)
+    Source::read(&json, &load).map_err(js_error)
 }

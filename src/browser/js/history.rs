@@ -1,7 +1,8 @@
-//! The verdict on a history file for JavaScript; see `docs/histories.md`.
+//! The JavaScript function `linearize`, which checks a recorded history of client operations for linearizability; see
+//! `docs/histories.md`.
 
 use super::options::Options;
-use super::{error, is_binary, object, text};
+use super::{is_binary, js_error, read_text, to_js};
 use consensus_engine::input;
 use consensus_engine::properties::linearizable::{self, MAX_BYTES, Order};
 use js_sys::{JSON, Uint8Array};
@@ -18,41 +19,44 @@ export interface LinearizeOptions {
 }
 "#;
 
-/// Checks whether a history is linearizable. Takes the text or the bytes of a history file, which may be compressed with
-/// gzip, and returns the object that `consensus linearize` prints. `linearizable` is null if the search is inconclusive
-/// after some seconds.
+/// Checks whether a history is linearizable. Takes the text or the bytes of a history file, which may be compressed
+/// with gzip, and returns the object that `consensus linearize` prints. `linearizable` is null if the search is
+/// inconclusive after some seconds.
 #[wasm_bindgen(js_name = linearize, unchecked_return_type = "Linearizability")]
 pub fn linearize_with(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] history: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "LinearizeOptions")] options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
     // `histories.map(linearize)` passes an index here.
-    let options = read(&Options::of("linearize", options.filter(|it| it.as_f64().is_none()), &["initial", "order"])?)?;
-    let text = match is_binary(history) {
-        true => {
-            let bytes = input::unpacked(Uint8Array::new(history).to_vec(), MAX_BYTES).map_err(error)?;
-            input::text(&bytes).map_err(error)?.into_owned()
-        }
-        false => text(history, "linearize expects the text of a history file")?,
+    let options = options.filter(|value| value.as_f64().is_none());
+    let options = parse_options(&Options::new("linearize", options, &["initial", "order"])?)?;
+    let text = if is_binary(history) {
+        let bytes = input::unpacked(Uint8Array::new(history).to_vec(), MAX_BYTES).map_err(js_error)?;
+        input::text(&bytes).map_err(js_error)?.into_owned()
+    } else {
+        read_text(history, "linearize expects the text of a history file")?
     };
-    let history = linearizable::parse_with(&text, &options).map_err(error)?;
+    let history = linearizable::parse_with(&text, &options).map_err(js_error)?;
     let verdict = linearizable::check(&history);
-    let (notes, mut report) = (linearizable::notes(&history, &verdict.witness), json!(verdict));
+    let notes = linearizable::notes(&history, &verdict.witness);
+    let mut report = json!(verdict);
     if !notes.is_empty() {
         report["notes"] = json!(notes);
     }
-    object(&report)
+    to_js(&report)
 }
 
-fn read(options: &Options) -> Result<linearizable::Options, JsError> {
-    let mut read = linearizable::Options::default();
-    let order = options.word("order")?.as_deref().map(Order::from_word).transpose();
-    read.order = order.map_err(|cause| error(format!("the option order: {cause}")))?;
+fn parse_options(options: &Options) -> Result<linearizable::Options, JsError> {
+    let mut settings = linearizable::Options::default();
+    let order = options.string("order")?.as_deref().map(Order::from_word).transpose();
+    settings.order = order.map_err(|cause| js_error(format!("the option order: {cause}")))?;
     let initial = options.get("initial");
     if !initial.is_undefined() {
         let json = JSON::stringify(&initial).ok().and_then(|json| json.as_string());
+        // `JSON.stringify` also turns `NaN` and the infinities into `null`. Reject those.
         let json = json.filter(|json| json != "null" || initial.is_null());
-        read.set_initial(&json.ok_or_else(|| JsError::new("the option initial must be a value that JSON can hold"))?);
+        settings
+            .set_initial(&json.ok_or_else(|| JsError::new("the option initial must be a value that JSON can hold"))?);
     }
-    Ok(read)
+    Ok(settings)
 }

@@ -1,15 +1,15 @@
-//! The object of options that a function of the JavaScript interface takes.
+//! Validates and reads the options object passed to a function of the JavaScript API.
 
-use super::error;
+use super::js_error;
 use js_sys::{Array, Function, Object, Reflect};
 use wasm_bindgen::prelude::*;
 
-/// Options whose names are known. One that was ignored, such as a misspelt ID, would change a verdict without a word.
+/// An options object with no unknown keys. Ignoring a misspelt option could silently change a grade or a verdict.
 pub struct Options(JsValue);
 
 impl Options {
-    /// Checks that `function` has each of the options.
-    pub fn of(function: &str, options: Option<JsValue>, known: &[&str]) -> Result<Options, JsError> {
+    /// Wraps `options`, and rejects any key that is not in `known`. `function` names the caller in the error message.
+    pub fn new(function: &str, options: Option<JsValue>, known: &[&str]) -> Result<Options, JsError> {
         let options = Options(options.unwrap_or_default());
         if options.0.is_undefined() {
             return Ok(options);
@@ -17,7 +17,7 @@ impl Options {
         let object = Object::try_from(&options.0).ok_or_else(|| JsError::new("the options must be an object"))?;
         let mut names = Object::keys(object).into_iter().filter_map(|name| name.as_string());
         match names.find(|name| !known.contains(&name.as_str()) && !options.get(name).is_undefined()) {
-            Some(name) => Err(error(format!("{function} has no option \"{name}\"; it has {}", known.join(", ")))),
+            Some(name) => Err(js_error(format!("{function} has no option \"{name}\"; it has {}", known.join(", ")))),
             None => Ok(options),
         }
     }
@@ -27,20 +27,26 @@ impl Options {
         Reflect::get(&self.0, &name.into()).unwrap_or_default()
     }
 
-    /// Returns an option that is a string.
-    pub fn word(&self, name: &str) -> Result<Option<String>, JsError> {
+    /// Returns a string option, or `None` if it is not set.
+    pub fn string(&self, name: &str) -> Result<Option<String>, JsError> {
         let value = self.get(name);
-        let wrong = || error(format!("the option {name} must be a string"));
-        (!value.is_undefined()).then(|| value.as_string().ok_or_else(wrong)).transpose()
+        if value.is_undefined() {
+            return Ok(None);
+        }
+        value.as_string().map(Some).ok_or_else(|| js_error(format!("the option {name} must be a string")))
     }
 
-    /// Returns the option `progress`, a function that is told how much of all the work is done.
+    /// Returns a closure that calls the option `progress` with `(done, total)`, or does nothing if it is not set.
     pub fn progress(&self) -> Result<impl Fn(usize, usize) + use<>, JsError> {
-        let value = Some(self.get("progress")).filter(|value| !value.is_undefined());
-        let function = value.map(JsValue::dyn_into::<Function>).transpose();
-        let function = function.map_err(|_| JsError::new("the option progress must be a function"))?;
-        Ok(move |done: usize, all: usize| {
-            function.iter().for_each(|function| drop(function.call2(&JsValue::NULL, &done.into(), &all.into())));
+        let callback = match self.get("progress").dyn_into::<Function>() {
+            Ok(callback) => Some(callback),
+            Err(value) if value.is_undefined() => None,
+            Err(_) => return Err(JsError::new("the option progress must be a function")),
+        };
+        Ok(move |done: usize, total: usize| {
+            if let Some(callback) = &callback {
+                let _ = callback.call2(&JsValue::NULL, &done.into(), &total.into());
+            }
         })
     }
 
@@ -48,12 +54,18 @@ impl Options {
     pub fn columns(&self, name: &str) -> Result<Vec<String>, JsError> {
         let values = match self.get(name).dyn_into::<Array>() {
             Ok(values) => values.to_vec(),
-            Err(value) => Vec::from_iter((!value.is_undefined()).then_some(value)),
+            Err(value) if value.is_undefined() => Vec::new(),
+            Err(value) => vec![value],
         };
-        let text = |value: &JsValue| {
-            value.as_string().or_else(|| Some((value.as_f64().filter(|it| it.fract() == 0.0)? as i64).to_string()))
-        };
-        let wrong = || error(format!("the option {name} must be the heading or the number of a column"));
-        values.iter().map(|value| text(value).ok_or_else(wrong)).collect()
+        let type_error = || js_error(format!("the option {name} must be the heading or the number of a column"));
+        values.iter().map(|value| string_or_integer(value).ok_or_else(type_error)).collect()
+    }
+}
+
+/// Returns a string unchanged, an integer in decimal, and `None` for any other value.
+fn string_or_integer(value: &JsValue) -> Option<String> {
+    match value.as_f64() {
+        Some(number) if number.fract() == 0.0 => Some((number as i64).to_string()),
+        _ => value.as_string(),
     }
 }

@@ -1,6 +1,9 @@
-//! The answer to a position for JavaScript; see `docs/positions.md`.
+//! The JavaScript function `position` and its TypeScript types; see `docs/positions.md`.
+//!
+//! A *position* is a cluster state that a user types in, such as the Raft logs from an exam question, with one row per
+//! node. The report says whether the protocol can reach that state, and links to simulated runs as evidence.
 
-use super::{error, object, text};
+use super::{js_error, read_text, to_js};
 use consensus_presentation::internal::position::report::Report;
 use wasm_bindgen::prelude::*;
 
@@ -54,12 +57,14 @@ export type PositionReport = {
 );
 "#;
 
-/// Decides whether Raft logs, Paxos acceptors or a broadcast diagram can occur, and what follows from them. Takes the text of
-/// a position, the bytes of its file or its link, and returns the object that `consensus position --json` prints.
+/// Decides whether Raft logs, Paxos acceptors or a broadcast diagram can occur, and what follows from them. Takes the
+/// text of a position, the bytes of its file or its link, and returns the object that `consensus position --json`
+/// prints.
 #[wasm_bindgen(unchecked_return_type = "PositionReport")]
 pub fn position(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] source: &JsValue,
 ) -> Result<JsValue, JsError> {
-    let report = Report::of(&text(source, "position expects the text or the link of a position")?);
-    object(&report.map_err(|mistake| error(mistake.to_string()))?.json().map_err(error)?)
+    let source = read_text(source, "position expects the text or the link of a position")?;
+    let report = Report::of(&source).map_err(|cause| js_error(cause.to_string()))?;
+    to_js(&report.json().map_err(js_error)?)
 }

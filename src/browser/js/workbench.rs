@@ -1,7 +1,11 @@
-//! Protocols in JavaScript, for the workbench and for other programs; see `docs/your-own-protocol.md`.
+//! The JavaScript API for loading and testing user-written protocols; see `docs/your-own-protocol.md`.
+//!
+//! A *program* is a protocol written in JavaScript, and its *promises* are the properties that it must satisfy. A
+//! *trial* is the sequence of tests that looks for a violation. Links and scenario files can contain a program, which
+//! runs only after the caller has *allowed* that exact code.
 
 use super::options::Options;
-use super::{Run, error, table, text, text_or_object};
+use super::{Run, js_error, read_text, read_text_or_json, table};
 use consensus_engine::erased::program::{ProgramFailure, Source};
 use consensus_engine::scenario::{link, program};
 use consensus_workbench::{self as workbench, Exercise, Scope, TrialOptions, submission};
@@ -36,9 +40,12 @@ export interface TrialVerdict {
 }
 "#;
 
+/// The largest cluster that a trial accepts.
+const MAX_NODES: u8 = 25;
+
 #[wasm_bindgen]
 extern "C" {
-    /// The interpreter of the host.
+    /// The sandboxed JavaScript interpreter that the caller supplies.
     #[wasm_bindgen(typescript_type = "ProgramInterpreter")]
     pub type HostInterpreter;
 
@@ -51,15 +58,16 @@ extern "C" {
 
 impl workbench::Interpreter for HostInterpreter {
     fn load(&mut self, code: &str) -> String {
-        answer(self.load_code(code))
+        reply_or_error(self.load_code(code))
     }
 
     fn call(&mut self, request: &str) -> String {
-        answer(self.call_handler(request))
+        reply_or_error(self.call_handler(request))
     }
 }
 
-fn answer(result: Result<JsValue, JsValue>) -> String {
+/// Returns the interpreter's JSON reply, or an error reply if it threw or did not return a string.
+fn reply_or_error(result: Result<JsValue, JsValue>) -> String {
     result.ok().and_then(|text| text.as_string()).unwrap_or_else(|| r#"{"error": {}}"#.to_owned())
 }
 
@@ -78,7 +86,7 @@ pub fn use_interpreter(interpreter: HostInterpreter) -> Result<(), JsError> {
 pub fn code_of(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer | object")] source: &JsValue,
 ) -> Option<String> {
-    program::peek(&text_or_object(source, "").ok()?).map(|source| source.code)
+    program::peek(&read_text_or_json(source, "").ok()?).map(|source| source.code)
 }
 
 /// Lets links and scenarios with exactly this code run.
@@ -99,19 +107,24 @@ pub fn describe_code(
         Some(exercise) => exercise.load(&code),
         None => workbench::load(&Source::new(code, None)),
     };
-    Ok(parsed(&loaded.map_or_else(|failure| json!({ "error": failure_json(failure) }), |loaded| loaded.to_json())))
+    let description = match loaded {
+        Ok(program) => program.to_json(),
+        Err(failure) => json!({ "error": failure_json(failure) }),
+    };
+    Ok(json_to_js(&description))
 }
 
-/// Loads and allows a program, and returns a link to the start of a run of it. The run is that of the link or scenario
-/// file `like` if it fits the program, or else that of the exercise, or else the usual one for the problem.
+/// Loads and allows a program, and returns a link to the start of a run of it. The scenario comes from the link or
+/// scenario file `like` if that fits the program, otherwise from the exercise, otherwise from the problem's default.
 #[wasm_bindgen(js_name = linkOfCode)]
 pub fn link_of_code(
     #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue,
     #[wasm_bindgen(unchecked_optional_param_type = "{ exercise?: ExerciseFile; like?: string }")] options: JsValue,
 ) -> Result<String, JsError> {
-    let (exercise, like) = (optional_exercise(&field(&options, "exercise"))?, field(&options, "like").as_string());
+    let exercise = optional_exercise(&field(&options, "exercise"))?;
+    let like = field(&options, "like").as_string();
     let recording = workbench::opening(&source_text(code)?, exercise.as_ref(), like.as_deref());
-    recording.and_then(|recording| link::encode(&recording)).map_err(error)
+    recording.and_then(|recording| link::encode(&recording)).map_err(js_error)
 }
 
 /// Reads and checks the file of an exercise.
@@ -119,7 +132,7 @@ pub fn link_of_code(
 pub fn read_exercise(
     #[wasm_bindgen(unchecked_param_type = "ExerciseFile")] file: &JsValue,
 ) -> Result<JsValue, JsError> {
-    Ok(parsed(&exercise(file)?.to_json()))
+    Ok(json_to_js(&parse_exercise(file)?.to_json()))
 }
 
 /// Returns the code in a JavaScript file, a link or a scenario file, without running it.
@@ -127,7 +140,8 @@ pub fn read_exercise(
 pub fn read_submission(
     #[wasm_bindgen(unchecked_param_type = "string | Uint8Array | ArrayBuffer")] file: &JsValue,
 ) -> Result<String, JsError> {
-    submission::code(text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes()).map_err(error)
+    submission::code(read_text(file, "readSubmission expects the text or the bytes of a file")?.as_bytes())
+        .map_err(js_error)
 }
 
 /// Reads the table of a class, with links in its rows, and returns the code of each student without running it.
@@ -137,14 +151,11 @@ pub fn read_submissions(
     #[wasm_bindgen(unchecked_optional_param_type = "Pick<GradeClassOptions, 'nameColumn' | 'answerColumn'>")]
     options: Option<JsValue>,
 ) -> Result<JsValue, JsError> {
-    // As the callback of `Array.map`, it gets an index in place of options.
-    let options = Options::of("readSubmissions", options.filter(JsValue::is_object), &["nameColumn", "answerColumn"])?;
-    let table = table::of_programs(table, &options)?;
-    let (rows, notices) = (submission::of_table(&table), &table.notices);
-    let row = |row: submission::Submission| {
-        with(json!({ "name": row.name, "line": row.line, "codes": row.codes }), "error", row.error.map(Value::from))
-    };
-    Ok(parsed(&json!({ "rows": rows.into_iter().map(row).collect::<Value>(), "notices": notices })))
+    // `tables.map(readSubmissions)` passes an index in place of the options.
+    let options = Options::new("readSubmissions", options.filter(JsValue::is_object), &["nameColumn", "answerColumn"])?;
+    let table = table::read_programs(table, &options)?;
+    let rows: Value = submission::of_table(&table).into_iter().map(submission_json).collect();
+    Ok(json_to_js(&json!({ "rows": rows, "notices": table.notices })))
 }
 
 /// The fixed runs, the random runs, the searches and the random walks that test a program.
@@ -159,7 +170,8 @@ impl Trial {
         #[wasm_bindgen(unchecked_param_type = "string")] code: &JsValue,
         #[wasm_bindgen(unchecked_optional_param_type = "TrialOptions")] options: JsValue,
     ) -> Result<Trial, JsError> {
-        let (what, nodes) = (field(&options, "what"), field(&options, "nodes"));
+        let what = field(&options, "what");
+        let nodes = field(&options, "nodes");
         let scope = match what.as_string().as_deref() {
             _ if what.is_undefined() => Scope::Grade,
             Some("grade") => Scope::Grade,
@@ -167,34 +179,35 @@ impl Trial {
             Some("check") => Scope::Check,
             _ => return Err(JsError::new("what: expected \"grade\", \"faults\" or \"check\"")),
         };
-        let count = (1..=25).find(|count| nodes.as_f64() == Some(f64::from(*count)));
+        let count = (1..=MAX_NODES).find(|count| nodes.as_f64() == Some(f64::from(*count)));
         if count.is_none() && !nodes.is_undefined() {
             return Err(JsError::new("nodes: expected a number from 1 to 25"));
         }
-        let (exercise, first) =
-            (optional_exercise(&field(&options, "exercise"))?, field(&options, "first").as_string());
+        let exercise = optional_exercise(&field(&options, "exercise"))?;
+        let first = field(&options, "first").as_string();
         let options = TrialOptions { exercise: exercise.as_ref(), scope, first: first.as_deref(), nodes: count };
-        workbench::Trial::new(&source_text(code)?, options).map(Trial).map_err(error)
+        workbench::Trial::new(&source_text(code)?, options).map(Trial).map_err(js_error)
     }
 
-    /// Works for about `ms` milliseconds, and returns the verdict once there is one. The verdict does not depend on `ms`.
+    /// Works for about `ms` milliseconds, and returns the verdict once there is one. The verdict does not depend on
+    /// `ms`.
     #[wasm_bindgen(unchecked_return_type = "TrialVerdict | undefined")]
     pub fn advance(&mut self, ms: f64) -> JsValue {
-        let end = Date::now() + ms.max(0.0);
+        let deadline = Date::now() + ms.max(0.0);
         loop {
             match self.0.advance(1) {
-                Some(verdict) => return parsed(&verdict.to_json()),
-                None if Date::now() >= end => return JsValue::UNDEFINED,
+                Some(verdict) => return json_to_js(&verdict.to_json()),
+                None if Date::now() >= deadline => return JsValue::UNDEFINED,
                 None => {}
             }
         }
     }
 
-    /// How far the trial has come.
+    /// The trial's current stage and counters.
     #[wasm_bindgen(getter, unchecked_return_type = "TrialProgress")]
     pub fn progress(&self) -> JsValue {
         let progress = self.0.progress();
-        parsed(&json!({
+        json_to_js(&json!({
             "stage": progress.stage.word(), "runs": progress.runs, "events": progress.events, "states": progress.states,
             "walks": progress.walks, "sentence": progress.sentence(),
         }))
@@ -203,51 +216,64 @@ impl Trial {
 
 #[wasm_bindgen]
 impl Run {
-    /// Returns what a protocol in JavaScript did in the event before the cursor, or `undefined` if no handler ran in it.
+    /// Returns what a protocol in JavaScript did in the event before the cursor, or `undefined` if no handler ran in
+    /// it.
     #[wasm_bindgen(unchecked_return_type = "ProgramActivity | undefined")]
     pub fn activity(&self) -> JsValue {
         let world = self.session.world();
         let Some(activity) = workbench::activity(world) else { return JsValue::UNDEFINED };
-        let json = json!({ "node": activity.node.0, "handler": activity.handler, "logs": activity.logs });
-        let unless_empty = |lines: Vec<String>| (!lines.is_empty()).then(|| Value::from(lines));
-        let json =
-            with(with(json, "message", unless_empty(activity.message)), "changes", unless_empty(activity.changes));
-        let rule = workbench::broken_rule(world).map(|(name, sentence)| json!({ "name": name, "sentence": sentence }));
-        let json = with(json, "brokenRule", rule);
-        parsed(&with(json, "failure", world.failure().map(failure_json)))
+        let mut json = json!({ "node": activity.node.0, "handler": activity.handler, "logs": activity.logs });
+        if !activity.message.is_empty() {
+            json["message"] = Value::from(activity.message);
+        }
+        if !activity.changes.is_empty() {
+            json["changes"] = Value::from(activity.changes);
+        }
+        if let Some((name, sentence)) = workbench::broken_rule(world) {
+            json["brokenRule"] = json!({ "name": name, "sentence": sentence });
+        }
+        if let Some(failure) = world.failure() {
+            json["failure"] = failure_json(failure);
+        }
+        json_to_js(&json)
     }
 }
 
-/// Returns a field of an object; `undefined` stands for `null` too, and for a value that is no object.
+/// Returns a field of `object`, or `undefined` if the field is missing or `null`, or if `object` is not an object.
 pub(super) fn field(object: &JsValue, name: &str) -> JsValue {
     Reflect::get(object, &name.into()).ok().filter(|value| !value.is_null()).unwrap_or(JsValue::UNDEFINED)
 }
 
-/// Returns code exactly as it is given: a link allows only the same text.
+/// Returns the code without normalizing it, because a link runs only if its code matches the allowed text exactly.
 fn source_text(code: &JsValue) -> Result<String, JsError> {
     code.as_string().ok_or_else(|| JsError::new("expected the code as a string"))
 }
 
-pub(super) fn exercise(file: &JsValue) -> Result<Exercise, JsError> {
-    Exercise::from_json(text_or_object(file, "expected the file of an exercise, or the object in it")?).map_err(error)
+pub(super) fn parse_exercise(file: &JsValue) -> Result<Exercise, JsError> {
+    Exercise::from_json(read_text_or_json(file, "expected the file of an exercise, or the object in it")?)
+        .map_err(js_error)
 }
 
 fn optional_exercise(file: &JsValue) -> Result<Option<Exercise>, JsError> {
-    if file.is_undefined() || file.is_null() { Ok(None) } else { exercise(file).map(Some) }
+    if file.is_undefined() || file.is_null() { Ok(None) } else { parse_exercise(file).map(Some) }
 }
 
 fn failure_json(failure: ProgramFailure) -> Value {
-    with(json!({ "sentence": failure.sentence }), "line", failure.line.map(Value::from))
-}
-
-/// Returns the object with one more field, if that has a value.
-fn with(mut object: Value, name: &str, value: Option<Value>) -> Value {
-    if let Some(value) = value {
-        object[name] = value;
+    let mut json = json!({ "sentence": failure.sentence });
+    if let Some(line) = failure.line {
+        json["line"] = Value::from(line);
     }
-    object
+    json
 }
 
-pub(super) fn parsed(json: &Value) -> JsValue {
+fn submission_json(row: submission::Submission) -> Value {
+    let mut json = json!({ "name": row.name, "line": row.line, "codes": row.codes });
+    if let Some(message) = row.error {
+        json["error"] = Value::from(message);
+    }
+    json
+}
+
+pub(super) fn json_to_js(json: &Value) -> JsValue {
     JSON::parse(&json.to_string()).unwrap_or_default()
 }

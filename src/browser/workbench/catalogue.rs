@@ -1,9 +1,10 @@
-//! The exercises and templates that come with the playground.
+//! The index of built-in programming exercises and code templates for the workbench, the editor for user-written
+//! protocols.
 
 use serde::Deserialize;
 use std::sync::LazyLock;
 
-/// What comes with the playground. The files themselves are loaded on demand.
+/// The index, embedded at compile time. The files that it lists are loaded on demand.
 pub static CATALOGUE: LazyLock<Catalogue> =
     LazyLock::new(|| serde_json::from_str(include_str!("../../../www/exercises/index.json")).expect("a valid index"));
 
@@ -13,14 +14,15 @@ pub struct Catalogue {
     pub templates: Vec<Listed>,
 }
 
-/// An exercise or a template.
+/// The index entry of an exercise or a template.
 #[derive(Deserialize)]
 pub struct Listed {
-    /// A template has none.
+    /// The ID of an exercise. Empty for a template.
     #[serde(default)]
     pub id: String,
     pub title: String,
     #[serde(alias = "about")]
     pub summary: String,
+    /// The path of the file, relative to `www/exercises/`.
     pub(super) file: String,
 }

@@ -1,4 +1,5 @@
-//! What the browser keeps for each exercise: the draft, the versions that something replaced, the last failing run, the pass.
+//! Stores the visitor's work on each programming exercise in the browser: the current code (the *draft*), earlier
+//! versions, the last failing run and the last version that passed.
 
 use crate::courses::store;
 use crate::storage;
@@ -6,9 +7,10 @@ use js_sys::{Date, JSON};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
-/// The name of the programs that the visitor has written and run. The back button leads to their links.
-const OWN: &str = "workbench-own";
-const OWN_KEPT: usize = 10;
+/// The storage key of the programs that the visitor has recently written and run. The back button can lead to links
+/// that contain them, and these run without asking for consent.
+const RECENT_PROGRAMS_KEY: &str = "workbench-own";
+const MAX_RECENT_PROGRAMS: usize = 10;
 
 /// The visitor's work on an exercise.
 #[derive(Default, Serialize, Deserialize)]
@@ -23,8 +25,9 @@ pub struct Work {
     pub ran: Option<String>,
     /// The link to the last run that failed.
     pub failing: Option<String>,
+    /// The last draft that passed the exercise.
     pub pass: Option<Pass>,
-    /// The bytes of an exercise that was opened as a file, one in each character.
+    /// The bytes of an exercise that was opened from a local file, stored as one character per byte.
     pub file: Option<String>,
 }
 
@@ -36,30 +39,32 @@ pub struct Version {
     pub at: f64,
 }
 
-/// The last draft that passed, with the seeds and bounds.
+/// A draft that passed the exercise's tests.
 #[derive(Serialize, Deserialize)]
 pub struct Pass {
     pub code: String,
+    /// A description of what was tested, including the seeds and search bounds.
     pub sentence: String,
 }
 
-/// Reads with the browser's parser: a draft may hold half a character, which would make `serde_json` refuse all of it.
+/// Reads a stored JSON value, or returns the default. Uses the browser's parser, because a draft may contain an
+/// unpaired UTF-16 surrogate, for which `serde_json` would reject the whole value.
 fn read<T: DeserializeOwned + Default>(name: &str) -> T {
     let json = store::read(name).and_then(|text| JSON::parse(&text).ok());
     json.and_then(|json| serde_wasm_bindgen::from_value(json).ok()).unwrap_or_default()
 }
 
-fn name(key: &str) -> String {
+fn storage_key(key: &str) -> String {
     format!("workbench:{key}")
 }
 
 impl Work {
     /// Returns the work on the exercise with this key.
     pub fn of(key: &str) -> Work {
-        read(&name(key))
+        read(&storage_key(key))
     }
 
-    /// Changes the work on an exercise.
+    /// Loads the work on an exercise, applies `change`, and stores the result.
     pub fn update(key: &str, change: impl FnOnce(&mut Work)) {
         let mut work = Work::of(key);
         change(&mut work);
@@ -67,10 +72,10 @@ impl Work {
     }
 
     fn store(&self, key: &str) {
-        store::write(&name(key), &serde_json::to_string(self).expect("plain data"));
+        store::write(&storage_key(key), &serde_json::to_string(self).expect("plain data"));
     }
 
-    /// Keeps a draft that is about to be replaced. No earlier version is ever dropped.
+    /// Archives a draft that is about to be replaced. Earlier versions are never dropped, except for duplicates.
     pub fn keep(&mut self, code: String) {
         self.earlier.retain(|version| version.code != code);
         self.earlier.insert(0, Version { code, at: Date::now() });
@@ -79,19 +84,24 @@ impl Work {
 
 /// Returns whether the work on an exercise will survive a reload.
 pub fn lasts(key: &str) -> bool {
-    storage::lasts(&store::name(&name(key)))
+    storage::lasts(&store::name(&storage_key(key)))
 }
 
-/// Notes that the visitor has run their draft.
-pub fn note_run(key: &str, code: &str) {
+/// Records that the visitor has run `code` as their draft.
+pub fn record_run(key: &str, code: &str) {
     Work::update(key, |work| work.ran = Some(code.to_owned()));
-    let others = read::<Vec<String>>(OWN).into_iter().filter(|other| other != code);
-    let own: Vec<String> = [code.to_owned()].into_iter().chain(others).take(OWN_KEPT).collect();
-    store::write(OWN, &serde_json::Value::from(own).to_string());
+    let mut recent: Vec<String> = read(RECENT_PROGRAMS_KEY);
+    recent.retain(|program| program != code);
+    recent.insert(0, code.to_owned());
+    recent.truncate(MAX_RECENT_PROGRAMS);
+    store::write(RECENT_PROGRAMS_KEY, &serde_json::Value::from(recent).to_string());
 }
 
-/// Returns whether the visitor has run this very code as a draft. Code that was only copied into a draft does not count.
+/// Returns whether the visitor has run exactly this code as a draft. Merely copying it into a draft does not count.
 pub fn is_own(key: &str, code: &str) -> bool {
     let Work { ran, pass, .. } = Work::of(key);
-    ran.into_iter().chain(pass.map(|pass| pass.code)).chain(read::<Vec<String>>(OWN)).any(|own| own == code)
+    let recent: Vec<String> = read(RECENT_PROGRAMS_KEY);
+    ran.as_deref() == Some(code)
+        || pass.is_some_and(|pass| pass.code == code)
+        || recent.iter().any(|program| program == code)
 }

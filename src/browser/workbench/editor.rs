@@ -1,4 +1,5 @@
-//! The two parts of the workbench that are written in JavaScript: the editor and the interpreter. Both are loaded on demand.
+//! Bindings to the code editor and to the sandboxed interpreter that runs user-written protocols. Both are JavaScript
+//! modules that are loaded on demand.
 
 use crate::files;
 use crate::js::workbench::HostInterpreter;
@@ -9,7 +10,7 @@ use web_sys::Node;
 
 #[wasm_bindgen]
 extern "C" {
-    /// A module of `www/scripts/`.
+    /// The module `editor.js` or `interpreter.js`. Each exports one of the two functions below.
     type Module;
 
     #[wasm_bindgen(method, js_name = createInterpreter)]
@@ -18,7 +19,7 @@ extern "C" {
     #[wasm_bindgen(method, js_name = createEditor)]
     fn create_editor(this: &Module, on_edit: &JsValue, on_run: &JsValue) -> Editor;
 
-    /// The class in `www/scripts/editor/editor.js`, which describes its methods.
+    /// The editor class in `www/scripts/editor/editor.js`.
     #[derive(Clone, PartialEq)]
     pub type Editor;
 
@@ -28,27 +29,36 @@ extern "C" {
     #[wasm_bindgen(method, getter)]
     pub fn text(this: &Editor) -> String;
 
+    /// Shows a new document with an empty undo history. This does not count as an edit.
     #[wasm_bindgen(method)]
     pub fn open(this: &Editor, text: &str, read_only: bool);
 
+    /// Replaces the whole text, as one edit that can be undone.
     #[wasm_bindgen(method)]
     pub fn replace(this: &Editor, text: &str);
 
+    /// Highlights a handler, with `label` beside it, and the line of an error. Scrolls there if `scroll` is set.
     #[wasm_bindgen(method)]
     pub fn light(this: &Editor, handler: Option<&str>, label: &str, line: Option<u32>, scroll: bool);
 
+    /// Moves the cursor to a line.
     #[wasm_bindgen(method, js_name = goTo)]
     pub fn go_to(this: &Editor, line: u32);
 }
 
-/// Installs the interpreter, and returns the editor. An error is one sentence.
+/// Loads both modules, installs the interpreter, and returns a new editor. An error is a message for the user.
 pub async fn load(on_edit: impl Fn(String) + 'static, on_run: impl Fn() + 'static) -> Result<Editor, String> {
-    let parts = Array::of3(&files::load("editor.js"), &files::load("interpreter.js"), &files::file("interpreter.wasm"));
-    let parts: Array = JsFuture::from(Promise::all(&parts)).await.map_err(files::sentence)?.unchecked_into();
-    let interpreter = parts.get(1).unchecked_into::<Module>().create_interpreter(&parts.get(2));
+    let requests =
+        Array::of3(&files::load("editor.js"), &files::load("interpreter.js"), &files::file("interpreter.wasm"));
+    let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(files::sentence)?.unchecked_into();
+    let editor_module: Module = loaded.get(0).unchecked_into();
+    let interpreter_module: Module = loaded.get(1).unchecked_into();
+    let interpreter_wasm = loaded.get(2);
+
+    let interpreter = interpreter_module.create_interpreter(&interpreter_wasm);
     let interpreter: HostInterpreter = JsFuture::from(interpreter).await.map_err(files::sentence)?.unchecked_into();
     consensus_workbench::install(Box::new(interpreter));
     let on_edit = Closure::<dyn Fn(String)>::new(on_edit).into_js_value();
     let on_run = Closure::<dyn Fn()>::new(on_run).into_js_value();
-    Ok(parts.get(0).unchecked_into::<Module>().create_editor(&on_edit, &on_run))
+    Ok(editor_module.create_editor(&on_edit, &on_run))
 }

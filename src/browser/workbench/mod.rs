@@ -1,4 +1,8 @@
-//! The workbench, in which a visitor writes a protocol: which exercise and which code are open, and whether that code may run.
+//! The actions of the *workbench*, the screen on which a visitor writes a protocol in JavaScript and tests it.
+//!
+//! This file opens exercises and code, and decides whether that code may run. The editor holds either the visitor's own
+//! *draft*, or a read-only *guest* program from a shared run (a link or a scenario file). Code from someone else runs
+//! only with the visitor's consent. Runs appear on the *stage*, the picture of the nodes beside the editor.
 
 pub mod catalogue;
 pub mod drafts;
@@ -17,13 +21,13 @@ use consensus_engine::scenario::{link, program};
 use consensus_presentation::workbench::words::not_loaded;
 use consensus_workbench::Scope;
 use drafts::Work;
-use model::{Note, Workbench};
+use model::{Document, Note, Workbench};
 use std::rc::Rc;
 use summary::{Offer, Summary};
 use task::Task;
 
 impl Actions {
-    /// Returns the workbench. It exists from the moment when the editor has arrived.
+    /// Returns the workbench's state. Panics if the editor has not loaded yet.
     fn bench(&self) -> Rc<Workbench> {
         self.state().workbench.clone().expect("the workbench is loaded")
     }
@@ -32,82 +36,92 @@ impl Actions {
         self.update(|state| change(Rc::make_mut(state.workbench.as_mut().expect("the workbench is loaded"))));
     }
 
-    /// Opens the workbench on a screen: with the draft, or with the program of a link or a scenario file.
-    pub fn enter_workbench(&self, screen: Screen, carried: Option<String>) {
+    /// Opens the workbench with the program in `shared_run` (a link or a scenario file), or else with the draft.
+    pub fn enter_workbench(&self, screen: Screen, shared_run: Option<String>) {
         let (key, screen) = match screen {
             Screen::Workbench(ref key) => (key.clone(), screen),
             Screen::Slide(_) => (String::new(), screen),
             _ => (String::new(), Screen::Workbench(String::new())),
         };
-        let running = self.running();
-        // The exercise before must not stay in use while this one loads.
+        let running_code = self.running_code();
+        // Stop using the previous exercise while the new one loads.
         if self.state().workbench.as_ref().is_some_and(|bench| bench.task.key != key) {
             self.cancel_trial();
-            self.tell(Summary::default());
+            self.set_summary(Summary::default());
         }
         self.set_screen(screen);
-        self.clear_stage(carried.as_deref());
-        let (actions, visit) = (self.clone(), self.state().visit);
+        self.clear_stage(shared_run.as_deref());
+        let actions = self.clone();
+        let visit = self.state().visit;
         yew::platform::spawn_local(async move {
             let loaded = actions.load_task(&key).await;
+            // Discard the result if the visitor has opened another screen in the meantime.
             if actions.state().visit == visit {
                 match loaded {
-                    Ok((task, refusal)) => actions.open_task(task, carried, running, refusal),
-                    Err(cause) => actions.fail_to_load(not_loaded(&cause)),
+                    Ok((task, load_error)) => actions.open_task(task, shared_run, running_code, load_error),
+                    Err(cause) => actions.show_workbench_error(not_loaded(&cause)),
                 }
             }
         });
     }
 
-    /// Says why the workbench is missing, in its place. A deck stays open, so that the clicker goes on to the next slide.
-    fn fail_to_load(&self, sentence: String) {
+    /// Shows a loading error in place of the workbench. An embedded page or a slide deck only gets a notice, so that
+    /// the presenter can still go to the next slide.
+    fn show_workbench_error(&self, message: String) {
         match (&self.state().screen, self.shown_route()) {
             (Screen::Workbench(_), Ok(route)) if !address::embedded() => {
-                self.set_screen(Screen::Loading(route, Some(sentence)));
+                self.set_screen(Screen::Loading(route, Some(message)));
             }
-            _ => self.refuse(sentence),
+            _ => self.refuse(message),
         }
     }
 
-    /// Loads the editor and a task. In place of a task that cannot be loaded, it returns free work and the reason.
+    /// Loads the editor and a task. If the task fails to load, returns the default task together with the error
+    /// message.
     async fn load_task(&self, key: &str) -> Result<(Rc<Task>, Option<String>), String> {
         if self.state().workbench.is_none() {
-            let (edits, runs) = (self.clone(), self.clone());
-            let editor = editor::load(move |code| edits.edited(code), move || runs.run_code()).await?;
-            let (task, code, guest, permitted, summary, note, agreed, known, document, tests) = Default::default();
-            let bench =
-                Workbench { editor, task, code, guest, permitted, summary, note, agreed, known, document, tests };
+            let edit_actions = self.clone();
+            let run_actions = self.clone();
+            let editor =
+                editor::load(move |code| edit_actions.on_code_edited(code), move || run_actions.run_code()).await?;
+            let bench = Workbench::new(editor);
             self.update(|state| _ = state.workbench.get_or_insert(Rc::new(bench)));
         }
-        let present = self.bench().task.clone();
-        // A file may have been opened again under its key.
-        if present.ours && present.key == key {
-            return Ok((present, None));
+        let current = self.bench().task.clone();
+        // Reuse only built-in tasks: a lecturer's file may have been replaced under the same key.
+        if current.ours && current.key == key {
+            return Ok((current, None));
         }
         match Task::load(key).await {
             Ok(task) => Ok((Rc::new(task), None)),
-            Err(sentence) => Ok((Rc::new(Task::load("").await?), Some(sentence))),
+            Err(message) => Ok((Rc::new(Task::load("").await?), Some(message))),
         }
     }
 
-    /// Shows a task. `running` is the code that was on the stage before.
-    fn open_task(&self, task: Rc<Task>, carried: Option<String>, running: Option<String>, refusal: Option<String>) {
+    /// Shows a loaded task. `running_code` is the program that was on the stage before.
+    fn open_task(
+        &self,
+        task: Rc<Task>,
+        shared_run: Option<String>,
+        running_code: Option<String>,
+        load_error: Option<String>,
+    ) {
         let bench = self.bench();
-        let same = task.key == bench.task.key && bench.permitted && !bench.summary.title.is_empty();
+        let is_already_open = task.key == bench.task.key && bench.permitted && !bench.summary.title.is_empty();
         self.update(|state| {
             if let Screen::Workbench(key) = &mut state.screen {
                 key.clone_from(&task.key);
             }
         });
         self.change_bench(|bench| bench.task = task.clone());
-        match carried.and_then(|text| Some((program::peek(&text)?.code, text))) {
-            // The back button and the page's own dialogs lead to other moments of the program on the stage.
-            Some((code, text)) if same && running.as_ref() == Some(&code) => self.put_on_stage(&text),
+        match shared_run.and_then(|text| Some((program::peek(&text)?.code, text))) {
+            // The back button or a dialog has led to another run of the program that is already on the stage.
+            Some((code, text)) if is_already_open && running_code.as_ref() == Some(&code) => self.put_on_stage(&text),
             Some((code, text)) => self.open_program(text, &code),
             None => {
                 self.show_draft();
-                self.permit();
-                // A draft that has never run may be a copy from a link, a file or a lecturer: it waits for *Run*.
+                self.permit_code();
+                // A draft that has never run may have been copied from someone else, so wait for a click on Run.
                 let code = self.bench().code.clone();
                 if task.trusts(&code) {
                     self.begin_run(code == task.starter);
@@ -115,39 +129,45 @@ impl Actions {
             }
         }
         self.remember();
-        refusal.into_iter().for_each(|sentence| self.refuse(sentence));
+        if let Some(message) = load_error {
+            self.refuse(message);
+        }
     }
 
-    fn open_program(&self, carried: String, code: &str) {
+    /// Shows `code`, the program in `shared_run`. Opens the run if the code is trusted, and otherwise asks for consent.
+    fn open_program(&self, shared_run: String, code: &str) {
         let task = self.bench().task.clone();
-        let (own, work) = (task.trusts(code), Work::of(&task.key));
-        // After a reload, the address has the last run, and the draft may be newer.
-        if own && (work.ran.as_deref() == Some(code) || work.code.as_ref().unwrap_or(&task.starter) == code) {
+        let is_trusted = task.trusts(code);
+        let work = Work::of(&task.key);
+        // After a reload, the URL holds the code that was last run, and the draft may be newer.
+        let was_last_run = work.ran.as_deref() == Some(code);
+        let matches_draft = work.code.as_ref().unwrap_or(&task.starter) == code;
+        if is_trusted && (was_last_run || matches_draft) {
             self.show_draft();
             if !self.bench().shows(code) {
                 self.say(Some(words::EDITED));
             }
         } else {
-            self.show_code(code, Some(carried.clone()));
+            self.show_code(code, Some(shared_run.clone()));
         }
-        if own || self.bench().agreed.iter().any(|agreed| agreed == code) {
-            self.permit();
-            return self.open_run(&carried, code);
+        if is_trusted || self.bench().has_consent_for(code) {
+            self.permit_code();
+            return self.open_run(&shared_run, code);
         }
         self.cancel_trial();
         self.change_bench(|bench| bench.permitted = false);
-        self.tell(Summary { offers: vec![Offer::Agree], ..Summary::new(words::CONSENT.0, words::CONSENT.1) });
+        self.set_summary(Summary { offers: vec![Offer::Agree], ..Summary::new(words::CONSENT.0, words::CONSENT.1) });
     }
 
-    /// Does what the head offers.
+    /// Performs the action of a button in the workbench's header.
     pub fn take_offer(&self, offer: &Offer) {
         match offer {
             Offer::Agree => {
-                let Some(carried) = self.bench().guest.clone() else { return };
-                let Some(source) = program::peek(&carried) else { return };
-                self.change_bench(|bench| bench.agreed.push(source.code.clone()));
-                self.permit();
-                self.open_run(&carried, &source.code);
+                let Some(shared_run) = self.bench().guest.clone() else { return };
+                let Some(source) = program::peek(&shared_run) else { return };
+                self.change_bench(|bench| bench.approved_programs.push(source.code.clone()));
+                self.permit_code();
+                self.open_run(&shared_run, &source.code);
                 self.remember();
             }
             Offer::Stop => self.stop_trial(),
@@ -158,7 +178,7 @@ impl Actions {
         }
     }
 
-    /// Runs the tests of the exercise, or without one the searches and walks.
+    /// Runs the exercise's tests or, without an exercise, the model checker and random walks.
     pub fn check_code(&self) {
         self.test_code(if self.bench().task.exercise.is_some() { Scope::Grade } else { Scope::Check });
     }
@@ -167,95 +187,108 @@ impl Actions {
         let task = self.bench().task.clone();
         let draft = Work::of(&task.key).code;
         self.show_code(draft.as_ref().unwrap_or(&task.starter), None);
-        self.change_bench(|bench| bench.known = draft);
+        self.change_bench(|bench| bench.last_synced_draft = draft);
     }
 
+    /// Shows `code` in the editor. If it comes from a shared run, given as `guest`, the editor is read-only.
     fn show_code(&self, code: &str, guest: Option<String>) {
         let before = self.bench();
-        let document = Some((before.task.key.clone(), guest.is_some()));
-        // The same document keeps its undo history.
+        let document = Some(Document { task_key: before.task.key.clone(), read_only: guest.is_some() });
+        // Reopening clears the undo history, so do it only if something has changed.
         if before.document != document || !before.shows(code) {
             before.editor.open(code, guest.is_some());
         }
         let code = before.editor.text();
         self.change_bench(|bench| {
-            (bench.code, bench.guest, bench.note, bench.document) = (code, guest, None, document)
+            bench.code = code;
+            bench.guest = guest;
+            bench.note = None;
+            bench.document = document;
         });
     }
 
-    /// Stores the draft. What another tab has stored meanwhile becomes an earlier version.
-    fn edited(&self, code: String) {
+    /// Stores the draft after an edit. A draft that another tab has stored meanwhile is archived as an earlier version.
+    fn on_code_edited(&self, code: String) {
         let bench = self.bench();
         Work::update(&bench.task.key, |work| {
-            let is_foreign = |draft: &String| Some(draft) != bench.known.as_ref() && *draft != code;
-            if let Some(draft) = work.code.replace(code.clone()).filter(is_foreign) {
+            let is_from_other_tab = |draft: &String| Some(draft) != bench.last_synced_draft.as_ref() && *draft != code;
+            if let Some(draft) = work.code.replace(code.clone()).filter(is_from_other_tab) {
                 work.keep(draft);
             }
         });
-        self.change_bench(|bench| (bench.known, bench.code) = (Some(code.clone()), code));
-        self.say(self.running().filter(|running| !self.bench().shows(running)).map(|_| words::EDITED));
+        self.change_bench(|bench| {
+            bench.last_synced_draft = Some(code.clone());
+            bench.code = code;
+        });
+        let run_is_outdated = self.running_code().is_some_and(|running_code| !self.bench().shows(&running_code));
+        self.say(run_is_outdated.then_some(words::EDITED));
     }
 
-    /// Replaces the draft, and keeps the one before as an earlier version. `runs`: whether the code may run unasked.
-    pub fn replace_draft(&self, code: &str, runs: bool) {
+    /// Replaces the draft, and archives the previous one. If `is_trusted`, the new code runs without asking.
+    pub fn replace_draft(&self, code: &str, is_trusted: bool) {
         if self.bench().guest.is_some() {
             self.show_draft();
         }
         let before = self.bench();
-        let keeps = !before.shows(code) && !before.shows(&before.task.starter);
-        if keeps {
+        let should_archive = !before.shows(code) && !before.shows(&before.task.starter);
+        if should_archive {
             Work::update(&before.task.key, |work| work.keep(before.code.clone()));
         }
         before.editor.replace(code);
-        self.permit();
-        self.set_failing(None);
-        if runs || before.agreed.iter().any(|agreed| agreed == code) || drafts::is_own(&before.task.key, code) {
+        self.permit_code();
+        self.set_failing_run(None);
+        if is_trusted || before.has_consent_for(code) || drafts::is_own(&before.task.key, code) {
             self.begin_run(true);
         } else {
-            // The link in the address would ask again after a reload.
+            // Remove the shared link from the URL, or a reload would ask for consent again.
             address::write(&self.state().screen.destination().into(), Entry::New);
             self.clear_stage(None);
             self.say(None);
         }
-        if keeps {
+        if should_archive {
             self.change_bench(|bench| bench.note = Some(Note::Replaced(before.code.clone())));
         }
     }
 
-    /// Lets the code in the editor be tested, and shows the task.
-    fn permit(&self) {
+    /// Allows the code in the editor to run, resets the test results, and shows the task in the header.
+    fn permit_code(&self) {
         self.cancel_trial();
-        self.change_bench(|bench| (bench.permitted, bench.tests) = (true, bench.tests.fresh()));
+        self.change_bench(|bench| {
+            bench.permitted = true;
+            bench.tests = bench.tests.fresh();
+        });
         let bench = self.bench();
         let (title, task) =
-            bench.task.exercise.as_ref().map_or(words::FREE, |exercise| (&exercise.title, &exercise.task));
-        self.tell(match bench.guest {
+            bench.task.exercise.as_ref().map_or(words::DEFAULT_TASK, |exercise| (&exercise.title, &exercise.task));
+        self.set_summary(match bench.guest {
             Some(_) => Summary::new(words::GUEST.0, words::GUEST.1),
             None => Summary { introduces: true, ..Summary::new(title, task.lines().next().unwrap_or_default()) },
         });
     }
 
-    /// Puts a line below the editor, or the usual one.
+    /// Sets the status line below the editor. `None` restores the default text.
     pub fn say(&self, note: Option<&str>) {
         self.change_bench(|bench| bench.note = note.map(|note| Note::Text(note.to_owned())));
     }
 
-    fn tell(&self, summary: Summary) {
+    fn set_summary(&self, summary: Summary) {
         self.change_bench(|bench| bench.summary = summary);
     }
 
     /// Returns the code of the run on the stage.
-    fn running(&self) -> Option<String> {
+    fn running_code(&self) -> Option<String> {
         let state = self.state();
         if state.bench == Bench::Running { Some(state.scenario.protocol.source()?.code.clone()) } else { None }
     }
 
-    /// Takes the run off the stage. The address keeps `carried` if it is a link.
-    fn clear_stage(&self, carried: Option<&str>) {
-        let link = carried.filter(|text| link::in_file(text)).map(|text| Route::of_link(text).fragment());
+    /// Removes the run from the stage. If `shared_run` is a link, it stays in the URL.
+    fn clear_stage(&self, shared_run: Option<&str>) {
+        let link = shared_run.filter(|text| link::in_file(text)).map(|text| Route::of_link(text).fragment());
         self.playback.pause();
         self.update(|state| {
-            (state.bench, state.layout, state.lookahead) = (Bench::Waiting(link), Default::default(), None)
+            state.bench = Bench::Waiting(link);
+            state.layout = Default::default();
+            state.lookahead = None;
         });
     }
 
@@ -263,7 +296,7 @@ impl Actions {
     fn put_on_stage(&self, text: &str) {
         let before = self.state();
         self.report(self.open_allowed(text, before.screen.clone()));
-        // A trial can end while a dialog is open.
+        // A test can finish while a dialog is open. Keep that dialog open.
         self.update(|state| state.overlay.clone_from(&before.overlay));
     }
 }

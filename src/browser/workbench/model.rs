@@ -1,64 +1,93 @@
-//! The state of the workbench.
+//! The state of the *workbench*, the screen on which a visitor writes a protocol in JavaScript and tests it.
+//!
+//! The editor holds either the visitor's own *draft*, or a read-only *guest* program that someone has shared.
 
 use super::editor::Editor;
 use super::summary::Summary;
 use super::task::Task;
 use std::rc::Rc;
 
-/// The code and its tests.
+/// The open task, the code in the editor, and its test results.
 #[derive(Clone)]
 pub struct Workbench {
     pub editor: Editor,
     pub task: Rc<Task>,
-    /// What the editor holds.
+    /// The current text of the editor.
     pub code: String,
-    /// The link or the scenario file whose program the editor shows. It can be read and copied, but not edited.
+    /// The link or scenario file that contains the guest program. `None` while the editor holds the draft.
     pub guest: Option<String>,
-    /// Whether the code may run. That of a link waits for consent.
+    /// Whether the code may run. A guest program needs the visitor's consent first.
     pub permitted: bool,
     pub summary: Summary,
-    /// The line below the editor, if it is not the usual one.
+    /// The status line below the editor, or `None` for the default text.
     pub note: Option<Note>,
-    /// The programs of links that the visitor has agreed to run. A reload forgets them.
-    pub(super) agreed: Vec<String>,
-    /// The draft as this tab last read or wrote it.
-    pub(super) known: Option<String>,
-    /// The key of the exercise whose code the editor holds, and whether it is read-only.
-    pub(super) document: Option<(String, bool)>,
-    pub(super) tests: Tests,
+    /// The guest programs that the visitor has agreed to run. They are forgotten on reload.
+    pub(super) approved_programs: Vec<String>,
+    /// The draft as this tab last read or wrote it, for detecting changes by other tabs.
+    pub(super) last_synced_draft: Option<String>,
+    pub(super) document: Option<Document>,
+    pub(super) tests: TestState,
 }
 
-/// A line below the editor.
+/// Identifies the document that is open in the editor.
+#[derive(Clone, PartialEq)]
+pub(super) struct Document {
+    pub task_key: String,
+    pub read_only: bool,
+}
+
+/// A status line below the editor.
 #[derive(Clone)]
 pub enum Note {
     Text(String),
-    /// This draft has just been replaced.
+    /// The draft has just been replaced. Holds the previous code, so that the visitor can restore it.
     Replaced(String),
 }
 
 impl Workbench {
-    /// Returns whether the editor holds this code. It has only one kind of line break.
+    pub(super) fn new(editor: Editor) -> Workbench {
+        Workbench {
+            editor,
+            task: Rc::default(),
+            code: String::new(),
+            guest: None,
+            permitted: false,
+            summary: Summary::default(),
+            note: None,
+            approved_programs: Vec::new(),
+            last_synced_draft: None,
+            document: None,
+            tests: TestState::default(),
+        }
+    }
+
+    /// Returns whether the visitor has agreed to run exactly this code.
+    pub(super) fn has_consent_for(&self, code: &str) -> bool {
+        self.approved_programs.iter().any(|approved| approved == code)
+    }
+
+    /// Returns whether the editor holds `code`, ignoring line endings, which the editor normalizes.
     pub fn shows(&self, code: &str) -> bool {
         code.replace("\r\n", "\n").replace('\r', "\n") == self.code
     }
 }
 
-/// What the tests of one program or draft have shown so far.
+/// The state of testing for the program in the editor.
 #[derive(Clone, Default)]
-pub struct Tests {
-    /// Counts what was begun. A trial ends as soon as it is not the newest.
-    pub(super) begun: u32,
-    /// Whether the next *Run* repeats the nodes, network and faults on the stage.
-    pub(super) repeats: bool,
-    /// Whether the head has told a failure since the code was loaded. A failure is told once.
-    pub(super) told: bool,
-    /// The link to the last failing run of a link's program. That of a draft is stored.
+pub struct TestState {
+    /// Incremented to cancel the running test, which stops as soon as it sees a different value.
+    pub(super) generation: u32,
+    /// Whether the Run button reuses the nodes, network and faults of the current run.
+    pub(super) reuse_scenario: bool,
+    /// Whether a failure has been reported since the code was loaded, so that it is reported only once.
+    pub(super) failure_reported: bool,
+    /// The link to a guest program's last failing run. For a draft, that link is in the browser's storage.
     pub(super) failing: Option<String>,
 }
 
-impl Tests {
-    /// Returns the tests of another program.
-    pub fn fresh(&self) -> Tests {
-        Tests { begun: self.begun, ..Tests::default() }
+impl TestState {
+    /// Returns the initial state for another program. It keeps the generation, so cancelled tests stay cancelled.
+    pub fn fresh(&self) -> TestState {
+        TestState { generation: self.generation, ..TestState::default() }
     }
 }

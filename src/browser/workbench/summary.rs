@@ -1,35 +1,38 @@
-//! What the head of the workbench says: the task or a verdict, and what to do next.
+//! The content of the header above the protocol editor: the task or a test result, and buttons for the next action.
 
 use super::catalogue::Listed;
 use super::words::count;
 
-/// A title with its explanation.
+/// The text and the buttons of the header.
 #[derive(Clone, Default)]
 pub struct Summary {
     pub title: String,
+    /// The paragraph below the title.
     pub lead: String,
-    /// Smaller lines, such as what a pass has tried.
+    /// Details in smaller type, such as what a passing test covered.
     pub notes: Vec<String>,
-    /// The first one stands out.
+    /// The buttons. The first is the primary one.
     pub offers: Vec<Offer>,
-    /// Whether the lead is the first paragraph of the task.
+    /// Whether `lead` is the first paragraph of the task's description.
     pub introduces: bool,
-    /// The code that a verdict is about, and the title for when the editor holds other code.
+    /// For a test result: the tested code, and the title to show instead once that code has been edited.
     pub about: Option<(String, String)>,
 }
 
-/// Something to do next.
+/// An action that the header offers as a button.
 #[derive(Clone)]
 pub enum Offer {
-    /// Runs the program of a link.
+    /// Consents to running a program that someone has shared.
     Agree,
-    /// Ends the trial that is under way.
+    /// Stops the running test.
     Stop,
+    /// Moves the editor's cursor to this line.
     GoTo(u32),
-    /// Plays the run of a link, which has this many steps.
+    /// Replays a failing run, given its link and its number of steps.
     Play(String, u32),
-    /// Looks for a failing run with fewer steps than these.
+    /// Searches for a failing run shorter than this number of steps.
     Shorten(u32),
+    /// Opens the next exercise.
     Next(&'static Listed),
 }
 
@@ -52,12 +55,12 @@ impl Summary {
         Summary { title: title.to_owned(), lead: lead.to_owned(), ..Summary::default() }
     }
 
-    /// Returns the same summary as one about this code.
-    pub fn about(self, code: &str, earlier: &str) -> Summary {
-        Summary { about: Some((code.to_owned(), earlier.to_owned())), ..self }
+    /// Marks the summary as a test result for `code`. `outdated_title` replaces the title once that code is edited.
+    pub fn about(self, code: &str, outdated_title: &str) -> Summary {
+        Summary { about: Some((code.to_owned(), outdated_title.to_owned())), ..self }
     }
 
-    /// Returns whether a trial is under way.
+    /// Returns whether a test is running.
     pub fn working(&self) -> bool {
         matches!(self.offers[..], [Offer::Stop])
     }

@@ -1,4 +1,7 @@
-//! Puts the code in the editor to the test (*Run*, *Try random faults*, *Check*), and tells the outcome.
+//! Runs and tests the protocol in the editor (the buttons Run, Try random faults and Check), and reports the outcome.
+//!
+//! A *trial* is a sequence of tests that looks for a failing run. Runs are passed around as *links* (URL fragments),
+//! and shown on the *stage*, the picture of the nodes. A *guest* program is one that someone else has shared.
 
 use super::drafts::{self, Pass, Work};
 use super::summary::{Offer, Summary};
@@ -10,41 +13,43 @@ use consensus_engine::erased::program::{NO_FAILURE, ProgramFailure, Source};
 use consensus_engine::scenario::{link, program};
 use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
-use consensus_presentation::workbench::steps::{self, Steps};
-use consensus_presentation::workbench::{self as run, words::lit};
+use consensus_presentation::workbench::steps::{self, Step, Steps};
+use consensus_presentation::workbench::{self as run, words::lit as handler_label};
 use consensus_workbench::{Failure, Scope, Stage, Trial, TrialOptions, Verdict};
 use yew::platform::spawn_local;
 
-/// The time for which a trial works before the page gets its turn, ms.
-const SLICE_MS: f64 = 12.0;
+/// How long a trial computes before it yields to the browser's event loop.
+const TIME_SLICE_MS: f64 = 12.0;
 
-const STAGE: &str = ".bench-run .stage";
+const STAGE_SELECTOR: &str = ".bench-run .stage";
 
 /// A failure, and the run that ends in it.
-struct Failed<'a> {
+struct FailureReport<'a> {
     sentence: &'a str,
     line: Option<u32>,
-    /// Whether a promise is broken. Otherwise the program has stopped with an error.
-    violates: bool,
-    /// Whether the run is known to be short.
+    /// Whether a property is violated. Otherwise the program has stopped with an error.
+    is_violation: bool,
+    /// Whether the run has already been minimized.
     shortened: bool,
     link: &'a str,
     note: Option<&'static str>,
 }
 
 impl Actions {
-    /// Ends the trial that is under way.
+    /// Cancels the running trial, if there is one.
     pub(super) fn cancel_trial(&self) {
-        self.change_bench(|bench| bench.tests.begun += 1);
+        self.change_bench(|bench| bench.tests.generation += 1);
     }
 
-    /// Ends the trial that is under way, and says so.
+    /// Cancels the running trial, and reports that in the header.
     pub(super) fn stop_trial(&self) {
         self.cancel_trial();
-        self.announce(Summary::new(words::STOPPED.0, words::STOPPED.1));
+        self.announce_summary(Summary::new(words::STOPPED.0, words::STOPPED.1));
     }
 
-    pub(super) fn set_failing(&self, link: Option<String>) {
+    /// Remembers the last failing run: in memory for a guest program, and in the browser's storage for the visitor's
+    /// own.
+    pub(super) fn set_failing_run(&self, link: Option<String>) {
         match self.bench().guest {
             Some(_) => self.change_bench(|bench| bench.tests.failing = link),
             None => Work::update(&self.bench().task.key, |work| work.failing = link),
@@ -52,7 +57,7 @@ impl Actions {
     }
 
     /// Returns the last failing run, if the code has been edited since. Without an edit, the same run would fail again.
-    fn failing_before(&self, code: &str) -> Option<String> {
+    fn failure_to_retry(&self, code: &str) -> Option<String> {
         let bench = self.bench();
         let failing =
             if bench.guest.is_some() { bench.tests.failing.clone() } else { Work::of(&bench.task.key).failing };
@@ -61,75 +66,77 @@ impl Actions {
 
     /// Opens the run of a link or a scenario file, whose code the visitor has written or agreed to.
     pub(super) fn open_run(&self, text: &str, code: &str) {
-        // The contract in the link can supply what the code does not declare. The page tells any other error.
+        // Stop only for errors in a line of code. The link can supply declarations that the code lacks, and opening the
+        // run reports any other error.
         match consensus_workbench::load(&Source::new(code.to_owned(), None)) {
-            Err(error @ ProgramFailure { line: Some(_), .. }) => self.does_not_load(&error, code),
+            Err(error @ ProgramFailure { line: Some(_), .. }) => self.show_code_error(&error, code),
             _ => {
                 consensus_workbench::allow(code);
                 self.put_on_stage(text);
-                self.change_bench(|bench| bench.tests.repeats = true);
+                self.change_bench(|bench| bench.tests.reuse_scenario = true);
             }
         }
     }
 
     /// Shows the beginning of a run, without trying the last failing one.
-    pub(super) fn begin_run(&self, plays: bool) {
-        self.load_code().iter().for_each(|code| self.start_run(code, plays));
+    pub(super) fn begin_run(&self, autoplay: bool) {
+        if let Some(code) = self.load_code() {
+            self.start_run(&code, autoplay);
+        }
     }
 
     /// Plays the last failing run if it still fails, and otherwise a new run.
     pub fn run_code(&self) {
         let Some(code) = self.load_code() else { return };
-        let Some(first) = self.failing_before(&code) else {
-            self.announce(Summary::new(words::RUNNING.0, words::RUNNING.1));
+        let Some(last_failure) = self.failure_to_retry(&code) else {
+            self.announce_summary(Summary::new(words::RUNNING.0, words::RUNNING.1));
             self.start_run(&code, true);
-            return dom::reveal(STAGE.to_owned(), false);
+            return dom::reveal(STAGE_SELECTOR.to_owned(), false);
         };
-        self.try_code(code, Scope::Faults, Some(first), Some(Stage::First), |actions, code, verdict| {
+        self.start_trial(code, Scope::Faults, Some(last_failure), Some(Stage::First), |actions, code, verdict| {
             if let Some(verdict) = verdict.filter(|verdict| !verdict.passed()) {
-                return actions.fail(&verdict, code);
+                return actions.show_failed_trial(&verdict, code);
             }
-            actions.set_failing(None);
-            actions.announce(Summary::new(words::MENDED.0, words::MENDED.1).about(code, words::MENDED_EARLIER));
+            actions.set_failing_run(None);
+            actions.announce_summary(Summary::new(words::FIXED.0, words::FIXED.1).about(code, words::FIXED_EARLIER));
             actions.start_run(code, true);
-            dom::reveal(STAGE.to_owned(), false);
+            dom::reveal(STAGE_SELECTOR.to_owned(), false);
         });
     }
 
-    /// Looks for a failing run. After an edit, the last one is tried first.
+    /// Searches for a failing run. After an edit, the last failing run is retried first.
     pub fn test_code(&self, scope: Scope) {
         let Some(code) = self.load_code() else { return };
-        let first = self.failing_before(&code);
-        let retried = first.is_some();
-        self.try_code(code, scope, first, None, move |actions, code, verdict| match verdict.unwrap_or_default() {
-            verdict if !verdict.passed() => actions.fail(&verdict, code),
-            verdict if verdict.checked.is_empty() => {
-                actions.announce(Summary::new(words::NOT_TESTED, &verdict.sentence))
+        let last_failure = self.failure_to_retry(&code);
+        let retried = last_failure.is_some();
+        self.start_trial(code, scope, last_failure, None, move |actions, code, verdict| {
+            let verdict = verdict.unwrap_or_default();
+            if !verdict.passed() {
+                return actions.show_failed_trial(&verdict, code);
             }
-            verdict => {
-                if retried {
-                    actions.set_failing(None);
-                }
-                actions.pass(verdict, scope, code);
+            if verdict.checked.is_empty() {
+                return actions.announce_summary(Summary::new(words::NOT_TESTED, &verdict.sentence));
             }
+            if retried {
+                actions.set_failing_run(None);
+            }
+            actions.show_passed_trial(verdict, scope, code);
         });
     }
 
-    /// Asks the checker for a failing run. Without one, the longer run stays.
-    pub(super) fn shorten(&self, steps: u32) {
+    /// Asks the model checker for a failing run of at most `max_steps` steps. If it finds none, the current run stays.
+    pub(super) fn shorten(&self, max_steps: u32) {
         let mut summary = self.bench().summary.clone();
         let Some((code, _)) = summary.about.clone() else { return };
         self.playback.pause();
-        self.try_code(code, Scope::Check, None, None, move |actions, code, verdict| {
+        self.start_trial(code, Scope::Check, None, None, move |actions, code, verdict| {
             let verdict = verdict.unwrap_or_default();
-            let session = |link: &String| Session::open(link::decode(link).ok()?.0).ok();
-            let found = verdict.failure.as_ref().and_then(|failure| session(failure.link.as_ref()?));
-            if found.is_some_and(|session| steps::count(session.world()) <= steps) {
-                return actions.fail(&verdict, code);
+            if failing_run_length(&verdict).is_some_and(|length| length <= max_steps) {
+                return actions.show_failed_trial(&verdict, code);
             }
             summary.offers.retain(|offer| !matches!(offer, Offer::Shorten(_)));
             summary.notes = [words::NONE_SHORTER.to_owned()].into_iter().chain(verdict.checked).collect();
-            actions.announce(summary);
+            actions.announce_summary(summary);
         });
     }
 
@@ -138,135 +145,150 @@ impl Actions {
         self.put_on_stage(link);
         self.playback.change(Player::rewind);
         self.playback.play();
-        // A short run can end within one frame. Without a view of its start, the steps would see no change and stay there.
+        // Publish the start now. A short run can end within one frame, and the step list would then see no change.
         self.playback.publish();
-        dom::reveal(STAGE.to_owned(), false);
+        dom::reveal(STAGE_SELECTOR.to_owned(), false);
     }
 
-    /// Follows the stage: lights the handler of its last step, and tells a failure that a run comes to by itself.
+    /// Highlights the handler of the current step in the editor, and reports a failure that playback has reached.
     pub fn follow_stage(&self, steps: &Steps) {
-        let (bench, Some(code)) = (self.bench(), self.running()) else { return };
-        let (failure, violation, slow) = self.playback.query(|player| {
-            let world = player.session().world();
-            // While the nodes start, the editor shows the beginning of the code.
-            let started = world.events() > world.scenario().nodes.into();
-            (world.failure(), run::violation(world), started && (world.network().manual() || !player.playing()))
-        });
+        let bench = self.bench();
+        let Some(code) = self.running_code() else { return };
+        let failure = self.playback.read(|session, _| session.world().failure());
+        let violation = self.playback.read(|session, _| run::violation(session.world()));
         let line = failure.as_ref().and_then(|failure| failure.line);
         if bench.shows(&code) {
-            let present = steps.present.map_or(&[][..], |place| &steps.rows[..=place]);
-            // What a node does after a disk write, its last handler has asked for.
-            let step = present.last().and_then(|last| match last.number {
-                Some(_) => Some(last),
-                None => present.iter().rfind(|step| step.node == last.node && step.handler.is_some()),
-            });
-            let label = step.map(|step| lit(step.number, step.node)).unwrap_or_default();
-            // The editor follows the steps that an eye can follow.
-            bench.editor.light(step.and_then(|step| step.handler.as_deref()), &label, line, line.is_some() || slow);
+            let step = step_to_highlight(steps);
+            let label = step.map(|step| handler_label(step.number, step.node)).unwrap_or_default();
+            let scroll = line.is_some() || self.playback.query(should_scroll_to_handler);
+            bench.editor.light(step.and_then(|step| step.handler.as_deref()), &label, line, scroll);
         }
-        let violates = failure.is_none();
+        let is_violation = failure.is_none();
         let Some(sentence) = failure.map(|failure| failure.sentence).or(violation) else { return };
-        if bench.tests.told || bench.summary.working() {
+        if bench.tests.failure_reported || bench.summary.working() {
             return;
         }
         let Ok(link) = self.playback.query(Player::link) else { return };
         if bench.shows(&code) {
-            self.set_failing(Some(link.clone()));
+            self.set_failing_run(Some(link.clone()));
         }
-        let failed = Failed { sentence: &sentence, line, violates, shortened: false, link: &link, note: None };
-        self.tell_failure(failed, &code);
+        let failed =
+            FailureReport { sentence: &sentence, line, is_violation, shortened: false, link: &link, note: None };
+        self.announce_failure(failed, &code);
     }
 
     /// Loads the code in the editor, and returns it if it may run and has no error.
     fn load_code(&self) -> Option<String> {
-        let bench = Some(self.bench()).filter(|bench| bench.permitted)?;
+        let bench = self.bench();
+        if !bench.permitted {
+            return None;
+        }
         self.cancel_trial();
         self.playback.pause();
         if bench.guest.is_none() {
-            drafts::note_run(&bench.task.key, &bench.code);
+            drafts::record_run(&bench.task.key, &bench.code);
         }
         let loaded = match &bench.task.exercise {
             Some(exercise) => exercise.load(&bench.code),
             None => consensus_workbench::load(&Source::new(bench.code.clone(), None)),
         };
-        let description = loaded.map_err(|error| self.does_not_load(&error, &bench.code)).ok()?.to_json();
+        let description = match loaded {
+            Ok(program) => program.to_json(),
+            Err(error) => {
+                self.show_code_error(&error, &bench.code);
+                return None;
+            }
+        };
         let warnings: Vec<String> =
             description["warnings"].as_array().into_iter().flatten().map(words::warning).collect();
-        self.say(Some(warnings.join(" ")).filter(|note| !note.is_empty()).as_deref());
+        let note = warnings.join(" ");
+        self.say(if note.is_empty() { None } else { Some(note.as_str()) });
         Some(bench.code.clone())
     }
 
-    fn does_not_load(&self, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
+    /// Clears the stage, and reports why `code` fails to load.
+    fn show_code_error(&self, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
         let bench = self.bench();
         self.clear_stage(bench.guest.as_deref());
         self.remember();
-        // A note below the editor may speak of the stage.
+        // Clear the status line, which may refer to the run that was just removed.
         self.say(None);
         let summary = Summary::new(&words::does_not_load(*line), &words::capitalised(sentence));
         let offers = line.iter().copied().map(Offer::GoTo).collect();
-        self.announce(Summary { offers, ..summary }.about(code, words::DOES_NOT_LOAD_EARLIER));
+        self.announce_summary(Summary { offers, ..summary }.about(code, words::DOES_NOT_LOAD_EARLIER));
         if bench.shows(code) {
             bench.editor.light(None, "", *line, true);
         }
     }
 
-    fn start_run(&self, code: &str, plays: bool) {
+    /// Puts a new run of `code` on the stage, reusing the current run's scenario where possible.
+    fn start_run(&self, code: &str, autoplay: bool) {
         let bench = self.bench();
         let manual = self.playback.read(|session, _| session.world().network().manual());
-        let repeats = bench.tests.repeats && self.running().is_some() && !manual;
-        let like = if repeats { self.playback.query(Player::link).ok() } else { None };
-        let opening = consensus_workbench::opening(code, bench.task.exercise.as_ref(), like.as_deref());
+        let reuse_scenario = bench.tests.reuse_scenario && self.running_code().is_some() && !manual;
+        let previous_run = if reuse_scenario { self.playback.query(Player::link).ok() } else { None };
+        let opening = consensus_workbench::opening(code, bench.task.exercise.as_ref(), previous_run.as_deref());
         match opening.and_then(|recording| link::encode(&recording)) {
             Ok(link) => self.put_on_stage(&link),
-            Err(sentence) => return self.does_not_load(&ProgramFailure { sentence, line: None }, code),
+            Err(sentence) => return self.show_code_error(&ProgramFailure { sentence, line: None }, code),
         }
-        self.change_bench(|bench| (bench.tests.repeats, bench.tests.told) = (true, false));
+        self.change_bench(|bench| {
+            bench.tests.reuse_scenario = true;
+            bench.tests.failure_reported = false;
+        });
         self.playback.change(Player::rewind);
-        if plays {
+        if autoplay {
             self.play();
         }
         self.remember();
     }
 
-    /// Tells the outcome of a test. In a narrow window, the head may be out of sight.
-    fn announce(&self, summary: Summary) {
-        self.tell(summary);
+    /// Shows `summary` in the header and scrolls to it, because it may be off screen in a narrow window.
+    fn announce_summary(&self, summary: Summary) {
+        self.set_summary(summary);
         dom::reveal(".bench > .headline".to_owned(), false);
     }
 
-    /// Runs a trial in slices, and shows its progress. Unless it is stopped or refused, `done` gets its verdict, or `None`
-    /// if the trial has left the stage `only` without one.
-    fn try_code(
+    /// Runs a trial in time slices, and shows its progress. `first` is the link of a failing run to retry first.
+    ///
+    /// Calls `on_done` with the verdict, or with `None` if the trial finishes the phase `only_stage` without one. Does
+    /// not call it if the trial is cancelled or cannot start.
+    fn start_trial(
         &self,
         code: String,
         scope: Scope,
         first: Option<String>,
-        only: Option<Stage>,
-        done: impl FnOnce(&Actions, &str, Option<Verdict>) + 'static,
+        only_stage: Option<Stage>,
+        on_done: impl FnOnce(&Actions, &str, Option<Verdict>) + 'static,
     ) {
         self.cancel_trial();
-        let title = if only.is_some() { words::TRYING_FIRST } else { words::under_way(scope) };
-        self.announce(Summary { offers: vec![Offer::Stop], ..Summary::new(title, "") });
-        let (actions, bench) = (self.clone(), self.bench());
-        let nodes = (self.running().is_some() && only.is_none()).then(|| self.state().scenario.nodes);
-        let (exercise, first) = (bench.task.exercise.as_ref(), first.as_deref());
-        let mut trial = match Trial::new(&code, TrialOptions { exercise, scope, first, nodes }) {
+        let title = if only_stage.is_some() { words::TRYING_FIRST } else { words::progress_title(scope) };
+        self.announce_summary(Summary { offers: vec![Offer::Stop], ..Summary::new(title, "") });
+        let actions = self.clone();
+        let bench = self.bench();
+        let keep_cluster_size = self.running_code().is_some() && only_stage.is_none();
+        let nodes = if keep_cluster_size { Some(self.state().scenario.nodes) } else { None };
+        let options = TrialOptions { exercise: bench.task.exercise.as_ref(), scope, first: first.as_deref(), nodes };
+        let mut trial = match Trial::new(&code, options) {
             Ok(trial) => trial,
-            Err(sentence) => return self.announce(Summary::new(words::NOT_TESTED, &words::capitalised(&sentence))),
+            Err(sentence) => {
+                return self.announce_summary(Summary::new(words::NOT_TESTED, &words::capitalised(&sentence)));
+            }
         };
         spawn_local(async move {
             let verdict = 'trial: loop {
                 dom::next_turn().await;
-                if actions.bench().tests.begun != bench.tests.begun {
+                let is_cancelled = actions.bench().tests.generation != bench.tests.generation;
+                if is_cancelled {
                     return;
                 }
                 if actions.state().bench == Bench::Closed {
                     return actions.stop_trial();
                 }
                 actions.change_bench(|bench| bench.summary.lead = trial.progress().sentence());
-                let end = dom::now() + SLICE_MS;
-                while dom::now() < end {
-                    if only.is_some_and(|stage| trial.progress().stage != stage) {
+                let deadline = dom::now() + TIME_SLICE_MS;
+                while dom::now() < deadline {
+                    if only_stage.is_some_and(|stage| trial.progress().stage != stage) {
                         break 'trial None;
                     }
                     if let Some(verdict) = trial.advance(1) {
@@ -274,59 +296,98 @@ impl Actions {
                     }
                 }
             };
-            done(&actions, &code, verdict);
+            on_done(&actions, &code, verdict);
         });
     }
 
-    fn pass(&self, verdict: Verdict, scope: Scope, code: &str) {
+    /// Reports a pass, and stores it if the visitor's own code has solved the exercise.
+    fn show_passed_trial(&self, verdict: Verdict, scope: Scope, code: &str) {
         let bench = self.bench();
-        let solves = scope == Scope::Grade && bench.guest.is_none();
-        if solves {
+        let solves_exercise = scope == Scope::Grade && bench.guest.is_none();
+        if solves_exercise {
             let pass = Pass { code: code.to_owned(), sentence: verdict.checked.join(" ") };
             Work::update(&bench.task.key, |work| work.pass = Some(pass));
         }
-        let [title, lead, earlier] = words::passed(scope);
+        let [title, lead, outdated_title] = words::passed(scope);
         let summary = Summary::new(title, lead);
-        let offers = if solves { Vec::from_iter(bench.task.next().map(Offer::Next)) } else { Vec::new() };
-        self.announce(Summary { notes: verdict.checked, offers, ..summary }.about(code, earlier));
-        if self.running().as_deref() != Some(code) {
+        let offers = if solves_exercise { Vec::from_iter(bench.task.next().map(Offer::Next)) } else { Vec::new() };
+        self.announce_summary(Summary { notes: verdict.checked, offers, ..summary }.about(code, outdated_title));
+        if self.running_code().as_deref() != Some(code) {
             self.start_run(code, false);
         }
     }
 
-    /// Puts a failing run on the stage.
-    fn fail(&self, verdict: &Verdict, code: &str) {
+    /// Reports a failed trial, and puts its failing run on the stage if there is one.
+    fn show_failed_trial(&self, verdict: &Verdict, code: &str) {
         let Some(Failure { stage, property, line, link, shortest, steps, .. }) = &verdict.failure else { return };
         let Some(link) = link else {
-            let summary = Summary { notes: steps.clone(), ..Summary::new(words::NO_RUN, &verdict.sentence) };
-            return self.announce(summary.about(code, words::NO_RUN_EARLIER));
+            let summary =
+                Summary { notes: steps.clone(), ..Summary::new(words::FAILED_WITHOUT_RUN, &verdict.sentence) };
+            return self.announce_summary(summary.about(code, words::FAILED_WITHOUT_RUN_EARLIER));
         };
-        self.set_failing(Some(link.clone()));
-        self.change_bench(|bench| bench.tests.repeats = false);
+        self.set_failing_run(Some(link.clone()));
+        self.change_bench(|bench| bench.tests.reuse_scenario = false);
         self.put_on_stage(link);
         self.remember();
-        // A trial has shortened every failure that it found itself.
-        let (sentence, shortened) = (&verdict.sentence, *stage != Stage::First);
-        let note = shortest.then_some(words::SHORTEST).or((!shortened).then_some(words::TRIED_FIRST));
-        let violates = *property != NO_FAILURE;
-        self.tell_failure(Failed { sentence, line: *line, violates, shortened, link, note }, code);
+        // A trial minimizes every failure except the one that it was given to retry.
+        let shortened = *stage != Stage::First;
+        let note = if *shortest {
+            Some(words::SHORTEST)
+        } else if shortened {
+            None
+        } else {
+            Some(words::TRIED_FIRST)
+        };
+        let is_violation = *property != NO_FAILURE;
+        let report = FailureReport { sentence: &verdict.sentence, line: *line, is_violation, shortened, link, note };
+        self.announce_failure(report, code);
     }
 
-    /// Tells the failure at which the stage stands.
-    fn tell_failure(&self, Failed { sentence, line, violates, shortened, link, note }: Failed<'_>, code: &str) {
+    /// Describes the failure that the stage shows, with buttons to locate, replay and shorten it.
+    fn announce_failure(&self, report: FailureReport<'_>, code: &str) {
+        let FailureReport { sentence, line, is_violation, shortened, link, note } = report;
         let steps = self.playback.read(|session, _| steps::count(session.world()));
-        let offers = [
-            line.map(Offer::GoTo),
-            (steps > 0).then(|| Offer::Play(link.to_owned(), steps)),
-            (steps > 1 && !shortened).then_some(Offer::Shorten(steps)),
-        ];
+        let mut offers = Vec::from_iter(line.map(Offer::GoTo));
+        if steps > 0 {
+            offers.push(Offer::Play(link.to_owned(), steps));
+        }
+        if steps > 1 && !shortened {
+            offers.push(Offer::Shorten(steps));
+        }
         let subject = if self.bench().guest.is_some() { words::THIS_PROTOCOL } else { words::YOUR_PROTOCOL };
         let summary = Summary {
             notes: note.into_iter().map(str::to_owned).collect(),
-            offers: offers.into_iter().flatten().collect(),
-            ..Summary::new(&words::fails(subject, steps, violates), sentence)
+            offers,
+            ..Summary::new(&words::fails(subject, steps, is_violation), sentence)
         };
-        self.change_bench(|bench| bench.tests.told = true);
-        self.announce(summary.about(code, &words::fails(words::EARLIER_VERSION, steps, violates)));
+        self.change_bench(|bench| bench.tests.failure_reported = true);
+        self.announce_summary(summary.about(code, &words::fails(words::EARLIER_VERSION, steps, is_violation)));
     }
+}
+
+/// Returns the number of steps in the verdict's failing run, if it has one.
+fn failing_run_length(verdict: &Verdict) -> Option<u32> {
+    let failure = verdict.failure.as_ref()?;
+    let (recording, _) = link::decode(failure.link.as_ref()?).ok()?;
+    let session = Session::open(recording).ok()?;
+    Some(steps::count(session.world()))
+}
+
+/// Returns the step whose handler caused the current event.
+fn step_to_highlight(steps: &Steps) -> Option<&Step> {
+    let played = &steps.rows[..=steps.present?];
+    let last = played.last()?;
+    if last.number.is_some() {
+        return Some(last);
+    }
+    // An unnumbered event, such as a completed disk write, continues the node's most recent handler.
+    played.iter().rfind(|step| step.node == last.node && step.handler.is_some())
+}
+
+/// Returns whether the editor should scroll along with the run, which it does only while the visitor steps manually.
+fn should_scroll_to_handler(player: &Player) -> bool {
+    let world = player.session().world();
+    // While the nodes start, the editor stays at the beginning of the code.
+    let nodes_have_started = world.events() > world.scenario().nodes.into();
+    nodes_have_started && (world.network().manual() || !player.playing())
 }

@@ -1,17 +1,24 @@
-//! The words of the workbench. The sentences about a failure and about what was tried come from the engine.
+//! The user-visible text of the workbench, the screen on which a visitor writes a protocol and tests it.
+//!
+//! Pairs are `(title, description)`. A constant ending in `_EARLIER` replaces a result's title once the tested code has
+//! been edited. The descriptions of failures and of test coverage come from the engine.
 
 use consensus_presentation::english::{thousands, upper};
 use consensus_workbench::Scope;
 use js_sys::{Date, JSON};
 use serde_json::Value;
 
-pub const FREE: (&str, &str) = (
+/// The maximum length of the first line in a preview of code.
+const MAX_PREVIEW_CHARS: usize = 60;
+
+/// The header when no exercise is open.
+pub const DEFAULT_TASK: (&str, &str) = (
     "Write your own protocol",
     "Each node runs these handlers. Run shows one run. Check tries every order of events within bounds, and longer random \
      ones, to find one that breaks a promise.",
 );
 
-// The code.
+// The editor panel.
 pub const CODE: &str = "The code";
 pub const LEAVE: &str = "Esc, then Tab leaves the editor.";
 pub const YOURS: &str = "Your protocol, in JavaScript";
@@ -25,12 +32,13 @@ pub fn hint(number: usize) -> String {
     format!("Hint {number}")
 }
 
+/// Formats a JSON warning from loading a program, with its line number if it has one.
 pub fn warning(warning: &Value) -> String {
     let line = warning["line"].as_u64().map(|line| format!("Line {line}: ")).unwrap_or_default();
     line + warning["sentence"].as_str().unwrap_or_default()
 }
 
-// The program of a link.
+// A program that someone has shared in a link.
 pub const CONSENT: (&str, &str) = (
     "This run needs a program. Do you want to run it?",
     "Its code is shown below, and has not run yet. It would run in a sandbox, without access to this page, your storage \
@@ -57,14 +65,17 @@ pub const REPLACED: &str = "Your previous draft is kept under Templates.";
 pub const RESTORE: &str = "Restore it";
 pub const PASSED_BEFORE: &str = "✓ You have passed this exercise.";
 
-pub fn version(at: f64) -> String {
+/// Returns the label of an earlier version of the draft, given when it was replaced.
+pub fn version(unix_ms: f64) -> String {
     let style = JSON::parse(r#"{"dateStyle": "medium", "timeStyle": "short"}"#).unwrap_or_default();
-    format!("Replaced on {}", String::from(Date::new(&at.into()).to_locale_string("en-GB", &style)))
+    format!("Replaced on {}", String::from(Date::new(&unix_ms.into()).to_locale_string("en-GB", &style)))
 }
 
+/// Returns a preview of `code`: its line count and the start of its first line.
 pub fn outline(code: &str) -> String {
-    let first: String = code.trim_start().chars().take_while(|letter| *letter != '\n').take(60).collect();
-    format!("{}: {first}", count(code.trim_end().lines().count(), "line"))
+    let first_line = code.trim_start().chars().take_while(|character| *character != '\n');
+    let preview: String = first_line.take(MAX_PREVIEW_CHARS).collect();
+    format!("{}: {preview}", count(code.trim_end().lines().count(), "line"))
 }
 
 pub fn not_loaded(name: &str) -> String {
@@ -75,7 +86,7 @@ pub fn no_exercise(key: &str) -> String {
     format!("This browser knows no exercise “{key}”. Choose one under Exercises, or open its file there.")
 }
 
-// The tests.
+// Test buttons, progress and results.
 pub const RUN: &str = "Run";
 pub const RUN_KEY: &str = "Ctrl+Enter";
 pub const FAULTS: &str = "Try random faults";
@@ -85,15 +96,15 @@ pub const TRYING_FIRST: &str = "Trying the last failing run …";
 pub const STOPPED: (&str, &str) =
     ("The test was stopped.", "It had found no failing run so far, but that is not a pass.");
 pub const NOT_TESTED: &str = "The code could not be tested.";
-pub const NO_RUN: &str = "The test has failed.";
-pub const NO_RUN_EARLIER: &str = "An earlier version failed the test.";
+pub const FAILED_WITHOUT_RUN: &str = "The test has failed.";
+pub const FAILED_WITHOUT_RUN_EARLIER: &str = "An earlier version failed the test.";
 pub const RUNNING: (&str, &str) =
     ("One run of many", "A single run proves little. Try random faults and Check look for one that fails.");
-pub const MENDED: (&str, &str) = (
+pub const FIXED: (&str, &str) = (
     "The last failure has not come back.",
     "Its run passes now, or its steps no longer fit your code. Here is another run. Try random faults and Check look further.",
 );
-pub const MENDED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
+pub const FIXED_EARLIER: &str = "With an earlier version, the last failure did not come back.";
 pub const DOES_NOT_LOAD_EARLIER: &str = "An earlier version did not load.";
 pub const SHORTEST: &str = "Within its bounds, the checker found no failing run with fewer steps.";
 pub const TRIED_FIRST: &str = "The run that failed before your edit was tried first, and led to this failure.";
@@ -102,11 +113,11 @@ pub const YOUR_PROTOCOL: &str = "Your protocol";
 pub const THIS_PROTOCOL: &str = "This protocol";
 pub const EARLIER_VERSION: &str = "An earlier version";
 
-pub fn under_way(scope: Scope) -> &'static str {
+pub fn progress_title(scope: Scope) -> &'static str {
     if scope == Scope::Faults { "Trying random faults …" } else { "Checking …" }
 }
 
-/// The title of a pass, its lead, and its title once the code has been edited.
+/// Returns the text for a passed test: the title, the description, and the title once the code has been edited.
 pub fn passed(scope: Scope) -> [&'static str; 3] {
     match scope {
         Scope::Faults => [
@@ -131,18 +142,20 @@ pub fn does_not_load(line: Option<u32>) -> String {
     line.map_or("The code does not load.".to_owned(), |line| format!("The code has an error in line {line}."))
 }
 
-/// Returns a sentence of the engine with a capital letter, unless it begins with a name from the code.
+/// Capitalises an engine message, unless its first word looks like an identifier, such as `onMessage`.
 pub fn capitalised(sentence: &str) -> String {
-    let plain = sentence.split_once(' ').is_some_and(|(first, _)| first.bytes().all(|byte| byte.is_ascii_lowercase()));
-    if plain { upper(sentence) } else { sentence.to_owned() }
+    let starts_with_plain_word =
+        sentence.split_once(' ').is_some_and(|(first, _)| first.bytes().all(|byte| byte.is_ascii_lowercase()));
+    if starts_with_plain_word { upper(sentence) } else { sentence.to_owned() }
 }
 
-/// The title over a failing run. `violates`: whether a promise is broken.
-pub fn fails(subject: &str, steps: u32, violates: bool) -> String {
+/// Returns the title for a failing run. `is_violation` distinguishes a violated property from a program error.
+pub fn fails(subject: &str, steps: u32, is_violation: bool) -> String {
     let when = if steps == 0 { "at its start".to_owned() } else { format!("after {}", count(steps as usize, "step")) };
-    format!("{subject} {} {when}.", if violates { "breaks" } else { "fails" })
+    format!("{subject} {} {when}.", if is_violation { "breaks" } else { "fails" })
 }
 
+/// Formats a count with its noun, as in "1 step" or "3 steps".
 pub(super) fn count(number: usize, noun: &str) -> String {
     format!("{} {noun}{}", thousands(number), if number == 1 { "" } else { "s" })
 }

@@ -1,5 +1,11 @@
-//! The released sentences of the headline. The page says `consensus_presentation::claims` instead, which are checked against
-//! the run.
+//! Builds the *headline*, the text that describes the state of the cluster above the picture of the nodes.
+//!
+//! Kept for backward compatibility. The application now uses `consensus_presentation::claims`, whose statements are
+//! checked against the run.
+//!
+//! A returned pair is `(title, explanation)`. The output is for beginners, so it says "list" for log, "place" for
+//! index, and "confirmed" for committed. A `term` parameter is the protocol's word for a term, such as "view" or
+//! "epoch".
 
 pub use consensus_presentation::headline::words::*;
 
@@ -17,34 +23,37 @@ use consensus_presentation::stage::logs::Logs;
 use consensus_presentation::stage::violation::{BrokenGuarantee, Disagreement};
 use consensus_presentation::stage::words::{BROKEN, SHOULD_HOLD};
 
-/// The first sight of a replicated log.
-pub fn opening(n: usize) -> String {
-    if n == 1 {
+/// Returns the opening title for a replicated log.
+pub fn opening(node_count: usize) -> String {
+    if node_count == 1 {
         "One node, one list.".to_owned()
     } else {
-        format!("{} nodes, one list. Try to break it.", upper(&number(n)))
+        format!("{} nodes, one list. Try to break it.", upper(&number(node_count)))
     }
 }
 
-/// What the leader does.
-pub fn leads(leader: NodeId, need: usize, n: usize) -> (String, String) {
-    let who =
-        if need == n && n > 1 { "all nodes".to_owned() } else { format!("{} of the {}", number(need), number(n)) };
-    let rest = format!("It passes every command on, and confirms a command once {who} say they have it.");
-    (format!("{leader} leads."), rest)
+/// Describes the leader's job.
+pub fn leads(leader: NodeId, quorum: usize, node_count: usize) -> (String, String) {
+    let who = if quorum == node_count && node_count > 1 {
+        "all nodes".to_owned()
+    } else {
+        format!("{} of the {}", number(quorum), number(node_count))
+    };
+    let explanation = format!("It passes every command on, and confirms a command once {who} say they have it.");
+    (format!("{leader} leads."), explanation)
 }
 
-/// There is a leader after a crash or a cut.
+/// Announces a new leader after a crash or a partition.
 pub fn leads_now(leader: NodeId) -> String {
     format!("{leader} leads now.")
 }
 
-/// The same node has led since before the last fault or repair.
+/// Says that the leader has not changed since before the last fault or repair.
 pub fn still_leads(leader: NodeId) -> String {
     format!("{leader} still leads.")
 }
 
-/// A node has crashed that did not lead.
+/// Says that a follower has crashed and the leader is unchanged.
 pub fn crashed_and_leads(crashed: NodeId, leader: NodeId) -> String {
     format!("{crashed} has crashed. {leader} still leads.")
 }
@@ -52,43 +61,43 @@ pub fn crashed_and_leads(crashed: NodeId, leader: NodeId) -> String {
 /// An `expect` step of the scenario has ended the run.
 pub const UNMET: &str = "This is not what the scenario expects.";
 
-/// The leader changes again and again since some links were cut. The same node can be elected twice.
+/// Counts the elections since some links were cut. The same node may have won several.
 pub fn elections(times: usize) -> String {
     format!("{} since the cut.", upper(&count(times, "election", "elections")))
 }
 
-/// Why that happens although all nodes work.
+/// Explains why elections repeat although no node has crashed.
 pub fn unheard(term: &str) -> String {
     format!(
         "A node that does not hear the leader begins a new {term}. The leader hears of it from the others, and steps down."
     )
 }
 
-/// The network is not divided, but some nodes do not reach each other.
+/// Shown when some links are cut, but the network is not partitioned.
 pub const SOME_CUTS: &str = "Some nodes still do not reach each other.";
 
 /// Some links are still cut, but the leader reaches every other node.
 pub const REACHES_ALL: &str = "It reaches every other node, although some links are cut.";
 
-/// A node that was cut off asks for votes.
+/// Warns that a previously isolated node is campaigning and will depose the leader.
 pub fn will_step_down(node: NodeId, leader: NodeId, term: &str) -> String {
     format!(
         "{node} heard from no leader for a while, and began a new {term}. When {leader} hears of that, it steps down."
     )
 }
 
-/// A leader stepped down because of a message from `node`.
+/// Explains that the leader stepped down on learning of the newer term of `node`.
 pub fn stepped_down(leader: NodeId, node: NodeId, term: &str) -> String {
     format!("{node} had begun a newer {term}. When {leader} heard of that, it stepped down.")
 }
 
-/// The network was divided, and some nodes still have commands that were never confirmed.
+/// Shown after a partition heals, while the minority still has uncommitted entries.
 pub const REPLACED_NOW: &str = "The smaller side takes over the new leader’s list.";
 
-/// No confirmed command has disappeared.
+/// Shown when every committed entry has survived.
 pub const NOTHING_LOST: &str = "No confirmed command was lost.";
 
-/// Commands that were not confirmed before the network was healed, and whether their clients repeat them.
+/// Describes the uncommitted commands that were overwritten after a partition. `repeated` says whether clients retry.
 pub fn replaced(names: &[String], repeated: bool) -> String {
     let list = english::and(names);
     let sentence = match (names.len(), repeated) {
@@ -100,7 +109,7 @@ pub fn replaced(names: &[String], repeated: bool) -> String {
     upper(&sentence)
 }
 
-/// The next command was written in an earlier term.
+/// Explains that an entry from an earlier term can be committed only together with a new entry.
 pub fn of_an_earlier_term(command: &str, leader: NodeId, term: &str) -> String {
     format!(
         "{} is from an earlier {term}. However many nodes have it, {leader} can confirm it only together with a new command.",
@@ -108,31 +117,32 @@ pub fn of_an_earlier_term(command: &str, leader: NodeId, term: &str) -> String {
     )
 }
 
-/// Which nodes are down or have no list yet, and how many more crashes the cluster tolerates.
-pub fn spare(crashed: NodeSet, recovering: NodeSet, need: usize, n: usize) -> String {
+/// Says which nodes are down or recovering, and how many more crashes the cluster tolerates.
+pub fn spare(crashed: NodeSet, recovering: NodeSet, quorum: usize, node_count: usize) -> String {
     if crashed.is_empty() && recovering.is_empty() {
         return "Every node gets the same list again.".to_owned();
     }
-    let verb = |nodes: NodeSet, one, more| if nodes.len() == 1 { one } else { more };
+    let verb = |subject: NodeSet, singular, plural| if subject.len() == 1 { singular } else { plural };
     let down = if crashed.is_empty() {
         String::new()
     } else {
         format!("{} {} down. ", nodes(crashed), verb(crashed, "is", "are"))
     };
-    let asks = if recovering.is_empty() {
+    let recovery = if recovering.is_empty() {
         String::new()
     } else {
         format!("{} {} the others for the list. ", nodes(recovering), verb(recovering, "still asks", "still ask"))
     };
-    let more = match (n - crashed.len() - recovering.len()).saturating_sub(need) {
+    let available = node_count - crashed.len() - recovering.len();
+    let tolerance = match available.saturating_sub(quorum) {
         0 => "If one more node crashes, nothing can be confirmed any more.".to_owned(),
         1 => "The cluster goes on after one more crash, but not after two more.".to_owned(),
         more => format!("The cluster goes on even after {} more crashes.", number(more)),
     };
-    format!("{down}{asks}{more}")
+    format!("{down}{recovery}{tolerance}")
 }
 
-/// No node leads. `last`: the last node that led.
+/// Returns the title for a cluster without a leader. `last` is the most recent leader.
 pub fn nobody_leads(last: Option<NodeId>, crashed: NodeSet) -> String {
     match last {
         Some(node) if crashed.contains(node) => format!("{node} has crashed. Who leads next?"),
@@ -141,9 +151,9 @@ pub fn nobody_leads(last: Option<NodeId>, crashed: NodeSet) -> String {
     }
 }
 
-/// How a protocol finds a leader.
-pub fn election(scenario: &Scenario, need: usize, n: usize) -> String {
-    let enough = format!("{} of {}", number(need), number(n));
+/// Explains how the scenario's protocol elects a leader.
+pub fn election(scenario: &Scenario, quorum: usize, node_count: usize) -> String {
+    let enough = format!("{} of {}", number(quorum), number(node_count));
     match scenario.protocol.id {
         "vr" => {
             format!("The nodes take turns: if the leader is silent, the next one takes over as soon as {enough} agree.")
@@ -155,89 +165,95 @@ pub fn election(scenario: &Scenario, need: usize, n: usize) -> String {
             )
         }
         _ => {
-            let polls = !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false)));
-            let first = if polls { ", after a trial vote that does not count" } else { "" };
+            let uses_pre_vote = !scenario.settings.contains(&("pre_vote", SettingValue::Flag(false)));
+            let pre_vote = if uses_pre_vote { ", after a trial vote that does not count" } else { "" };
             format!(
-                "A node that hears from no leader asks the others for their votes{first}. With {enough} votes, it leads."
+                "A node that hears from no leader asks the others for their votes{pre_vote}. With {enough} votes, it leads."
             )
         }
     }
 }
 
-/// The network is divided.
+/// Describes a partitioned cluster, depending on which leaders can reach a quorum.
 pub fn divided(cluster: &Cluster, logs: &Logs) -> (String, String) {
     let leaders = cluster.leaders();
-    let (able, unable): (Vec<&Node>, Vec<&Node>) =
+    let (with_quorum, without_quorum): (Vec<&Node>, Vec<&Node>) =
         leaders.iter().copied().partition(|leader| cluster.side(leader.id).enough);
-    let n = cluster.nodes.len();
-    let reached = |node: NodeId| format!("{} of the {} nodes", number(cluster.side(node).up), number(n));
-    let need = number(cluster.need.unwrap_or(n));
-    match (&able[..], &unable[..]) {
+    let node_count = cluster.nodes.len();
+    let reached = |node: NodeId| format!("{} of the {} nodes", number(cluster.side(node).up), number(node_count));
+    let quorum = number(cluster.need.unwrap_or(node_count));
+    match (&with_quorum[..], &without_quorum[..]) {
         ([winner, ..], [loser, ..]) => (
             format!("{} and {} both lead. Only {} can confirm.", loser.id, winner.id, winner.id),
             format!(
-                "This split brain does no harm: {} reaches {}, and needs {need}. Clients that get no answer from it ask the other side, too.",
+                "This split brain does no harm: {} reaches {}, and needs {quorum}. Clients that get no answer from it ask the other side, too.",
                 loser.id,
                 reached(loser.id)
             ),
         ),
         ([], [loser, ..]) => {
-            let waiting = logs.lines.iter().zip(&cluster.sides).find(|(_, side)| side.nodes.contains(loser.id));
-            leads_in_vain(loser.id, cluster.side(loser.id).up, cluster, waiting.map_or(0, |(line, _)| line.waiting))
+            let partition = logs.lines.iter().zip(&cluster.sides).find(|(_, side)| side.nodes.contains(loser.id));
+            let waiting = partition.map_or(0, |(line, _)| line.waiting);
+            leads_in_vain(loser.id, cluster.side(loser.id).up, cluster, waiting)
         }
         ([winner, ..], []) => {
-            let behind: NodeSet =
+            let minority: NodeSet =
                 cluster.sides.iter().filter(|side| !side.enough).flat_map(|side| side.nodes.iter()).collect();
-            let lead = format!("It reaches {}: enough to confirm.", reached(winner.id));
-            (format!("{} leads, without {}.", winner.id, nodes(behind)), lead)
+            let explanation = format!("It reaches {}: enough to confirm.", reached(winner.id));
+            (format!("{} leads, without {}.", winner.id, nodes(minority)), explanation)
         }
         ([], []) if cluster.sides.iter().any(|side| side.enough) => (
             "The network is cut. Who will lead?".to_owned(),
-            format!("Only a side with {need} nodes can elect a leader."),
+            format!("Only a side with {quorum} nodes can elect a leader."),
         ),
-        ([], []) => ("Nobody can lead.".to_owned(), format!("No side has {need} nodes.")),
+        ([], []) => ("Nobody can lead.".to_owned(), format!("No side has {quorum} nodes.")),
     }
 }
 
-/// A leader reaches `reached` running nodes, itself included, and these are too few.
+/// Describes a leader without a quorum. It reaches `reached` live nodes, itself included, and has `waiting` uncommitted
+/// commands.
 pub fn leads_in_vain(leader: NodeId, reached: usize, cluster: &Cluster, waiting: usize) -> (String, String) {
-    let n = cluster.nodes.len();
+    let node_count = cluster.nodes.len();
     let waiting = match waiting {
         0 => String::new(),
         waiting => format!(" {}.", upper(&count(waiting, "command waits", "commands wait"))),
     };
-    let (reached, need) = (number(reached), number(cluster.need.unwrap_or(n)));
+    let reached = number(reached);
+    let quorum = number(cluster.need.unwrap_or(node_count));
     (
         format!("{leader} still leads, but it can confirm nothing."),
-        format!("It reaches {reached} of the {} nodes, itself included, and needs {need}.{waiting}", number(n)),
+        format!(
+            "It reaches {reached} of the {} nodes, itself included, and needs {quorum}.{waiting}",
+            number(node_count)
+        ),
     )
 }
 
-/// Nothing can be confirmed or decided without a change.
+/// Explains why the cluster cannot make progress until a fault is repaired.
 pub fn stuck(diagnosis: &Diagnosis, cluster: &Cluster, logs: &Logs) -> (String, String) {
-    let need = cluster.need.unwrap_or(0);
+    let quorum = cluster.need.unwrap_or(0);
     let up = cluster.nodes.len() - cluster.crashed().len();
-    if diagnosis.cause != "no quorum reachable" || up >= need || cluster.divided() {
+    if diagnosis.cause != "no quorum reachable" || up >= quorum || cluster.divided() {
         return ("Nothing can be confirmed any more.".to_owned(), diagnosis.why.clone());
     }
     let verb = if up == 1 { "is" } else { "are" };
     let title = format!(
         "Nothing can be confirmed: {} of {} nodes must be up, and {} {verb}.",
-        number(need),
+        number(quorum),
         number(cluster.nodes.len()),
         number(up)
     );
     let waiting = logs.lines.first().map_or(0, |line| line.waiting);
-    let lead = match cluster.leaders().first() {
+    let explanation = match cluster.leaders().first() {
         Some(leader) if waiting > 0 => {
             format!("{} still leads and still takes commands. They pile up, and no client gets an answer.", leader.id)
         }
         _ => "Clients ask again and again, and no node can answer.".to_owned(),
     };
-    (title, lead)
+    (title, explanation)
 }
 
-/// A guarantee is broken: what has happened, and what it means.
+/// Describes a violated property. Returns the title and a two-part explanation, whose first part is always empty.
 pub fn broken(guarantee: &BrokenGuarantee, problem: Problem) -> (String, (String, String)) {
     let Some(Disagreement { place, sides: [(one, first), (other, second)], told, .. }) = &guarantee.disagreement else {
         return (
@@ -250,17 +266,17 @@ pub fn broken(guarantee: &BrokenGuarantee, problem: Problem) -> (String, (String
         Problem::Replication => format!("{one} and {other} confirmed different commands in place {place}."),
         Problem::Broadcast => format!("{one} and {other} delivered different messages in place {place}."),
     };
-    let lead = match (problem, told) {
+    let explanation = match (problem, told) {
         (Problem::Replication, true) => {
             format!("A client was told that {first} is confirmed. {other} has {second} in its place.")
         }
         (Problem::Replication, false) => format!("{one} has {first}, and {other} has {second}."),
         _ => format!("{BROKEN}: {}. {SHOULD_HOLD}{}.", guarantee.name, guarantee.says),
     };
-    (title, (String::new(), lead))
+    (title, (String::new(), explanation))
 }
 
-/// Puts the words of this page in place of those of the papers.
+/// Replaces the papers' terminology in `sentence` with the wording for beginners.
 pub fn plainly(sentence: &str) -> String {
     let words = [
         ("committed", "confirmed"),
@@ -270,29 +286,30 @@ pub fn plainly(sentence: &str) -> String {
         (", which may have caused it: ", ". "),
         ("was in the past of", "was known to"),
     ];
-    words.iter().fold(sentence.to_owned(), |sentence, (theirs, ours)| sentence.replace(theirs, ours))
+    words.iter().fold(sentence.to_owned(), |sentence, (technical, simple)| sentence.replace(technical, simple))
 }
 
 /// No value is decided.
 pub const UNDECIDED: &str = "Nothing is decided yet.";
 /// An adversary keeps the run undecided.
 pub const NEVER_DECIDED: &str = "Every message arrives. No node crashes. Still nothing is decided.";
+/// Explains how the adversary prevents a decision.
 pub const TOO_LATE: &str = "An adversary chooses which message arrives next. Whenever a ballot is about to succeed, it lets the other node begin a new one.";
-/// The same at the end of the recording.
+/// Explains, at the end of an undecided run, that the ballots could continue forever.
 pub fn could_go_on(attempts: usize) -> String {
     format!("The page stops after {} ballots. The nodes could go on like this for ever.", thousands(attempts))
 }
 
-/// The nodes that propose a value.
-pub fn proposers(asks: NodeSet) -> String {
-    match asks.len() {
+/// Says which nodes propose a value.
+pub fn proposers(proposers: NodeSet) -> String {
+    match proposers.len() {
         0 => "The nodes must agree on one of the proposed values.".to_owned(),
-        1 => format!("{} proposes a value. The nodes must agree on one.", nodes(asks)),
-        _ => format!("{} propose different values. The nodes must agree on one.", nodes(asks)),
+        1 => format!("{} proposes a value. The nodes must agree on one.", nodes(proposers)),
+        _ => format!("{} propose different values. The nodes must agree on one.", nodes(proposers)),
     }
 }
 
-/// The last ballot of Paxos.
+/// Describes the progress of `attempt`, the latest Paxos ballot.
 pub fn attempt(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     let Attempt { proposer, wanted, proposes, .. } = attempt;
     let enough = format!("{} of the {}", number(attempts.need), number(attempt.acceptors.len()));
@@ -329,8 +346,8 @@ pub fn attempt(attempt: &Attempt, attempts: &Attempts) -> (String, String) {
     }
 }
 
-/// Why a value is decided.
-pub fn reason(chosen: &Attempt, need: usize) -> String {
+/// Explains why the successful Paxos ballot proposed the value that it did.
+pub fn reason(chosen: &Attempt, quorum: usize) -> String {
     let Attempt { proposer, wanted, proposes, .. } = chosen;
     match (wanted, proposes) {
         (Some(wanted), Some(value)) if chosen.gave_up() => {
@@ -353,7 +370,7 @@ pub fn reason(chosen: &Attempt, need: usize) -> String {
                 }
                 None => format!(
                     "{asked} {} nodes answered: nothing yet. So it could propose its own value, {text}.",
-                    upper(&number(need))
+                    upper(&number(quorum))
                 ),
             }
         }
@@ -361,7 +378,7 @@ pub fn reason(chosen: &Attempt, need: usize) -> String {
     }
 }
 
-/// A proposer has ignored a value that `node` had accepted, which the rule forbids.
+/// Says that a proposer broke the Paxos rule by ignoring a value that `node` had accepted.
 pub fn ignored(attempt: &Attempt, node: NodeId, value: &str) -> String {
     format!(
         "{} ignored that {node} had accepted {value}. If {value} had been chosen already, there could now be two decisions.",
@@ -369,28 +386,28 @@ pub fn ignored(attempt: &Attempt, node: NodeId, value: &str) -> String {
     )
 }
 
-/// Two nodes have decided different values.
+/// Says that two nodes have decided different values.
 pub fn disagree(one: (NodeId, &str), other: (NodeId, &str)) -> String {
     format!("{} decided {}, and {} decided {}.", one.0, one.1, other.0, other.1)
 }
 
-/// The button that leaves out the rule that a proposer has to repeat an accepted value.
+/// Returns the label of the button that disables the rule that a proposer must adopt an accepted value.
 pub fn insist(attempt: &Attempt) -> String {
     let wanted = attempt.wanted.as_ref().map_or("its value", |value| &*value.text);
     format!("Let {} insist on {wanted}", attempt.proposer)
 }
 
-/// The nodes that have decided.
-pub fn decided(deciders: NodeSet, n: usize, value: &str, correct: bool) -> (String, String) {
-    if deciders.len() == n {
+/// Says which nodes have decided `value`. `correct` is false for a deliberately broken variant of the protocol.
+pub fn decided(deciders: NodeSet, node_count: usize, value: &str, correct: bool) -> (String, String) {
+    if deciders.len() == node_count {
         return (
-            format!("All {} decided {value}.", number(n)),
+            format!("All {} decided {value}.", number(node_count)),
             "One value on every node: consensus. It is final.".to_owned(),
         );
     }
     let verb = if deciders.len() == 1 { "has" } else { "have" };
-    let rest = if correct { "No other value can be decided any more. The other nodes will follow." } else { "" };
-    (format!("{} {verb} decided {value}.", nodes(deciders)), rest.to_owned())
+    let explanation = if correct { "No other value can be decided any more. The other nodes will follow." } else { "" };
+    (format!("{} {verb} decided {value}.", nodes(deciders)), explanation.to_owned())
 }
 
 /// How FloodSet works.
@@ -399,12 +416,12 @@ pub const FLOODSET: &str = "In each round, every node tells the others all that 
 pub const FLOODSET_GOAL: &str =
     "After the last round, all know the same values, even if nodes have crashed. They decide the one that came first.";
 
-/// A round of FloodSet.
+/// Returns the title for a round of FloodSet.
 pub fn floods(round: u64) -> String {
     format!("Round {round}: every node says what it knows.")
 }
 
-/// Crashes have hidden a value for all rounds but the last one.
+/// Explains that crashes have hidden a value in every FloodSet round but the last.
 pub fn hidden(value: &str, rounds: usize, crashes: usize) -> (String, String) {
     let title = format!(
         "{} can hide {value} for {}, but not for {}.",
@@ -419,13 +436,14 @@ pub fn hidden(value: &str, rounds: usize, crashes: usize) -> (String, String) {
 pub const BEN_OR: &str =
     "No leader, no clock. A value needs the votes of more than half of the nodes. Who hears of too few tosses a coin.";
 
-/// The votes of a round of Ben-Or.
+/// Summarizes the votes for 0 and for 1 in a round of Ben-Or.
 pub fn voting([zeros, ones]: [usize; 2], nodes: usize) -> String {
     let (more, fewer) = (zeros.max(ones), zeros.min(ones));
     let tally = format!("{} against {}", upper(&number(more)), number(fewer));
+    let has_majority = 2 * more > nodes;
     match fewer {
-        0 if 2 * more > nodes => "All votes are the same. Now the nodes can decide.".to_owned(),
-        _ if 2 * more > nodes => {
+        0 if has_majority => "All votes are the same. Now the nodes can decide.".to_owned(),
+        _ if has_majority => {
             format!("{tally}. A node that hears of {} equal votes follows them.", number(nodes / 2 + 1))
         }
         _ if more + fewer < nodes => format!("{tally}, so far."),
@@ -433,7 +451,7 @@ pub fn voting([zeros, ones]: [usize; 2], nodes: usize) -> String {
     }
 }
 
-/// How many coins a decision of Ben-Or has taken.
+/// Says how many rounds and coin tosses Ben-Or needed to decide.
 pub fn coins(coins: usize, rounds: u64) -> String {
     let rounds = count(rounds as usize, "round", "rounds");
     match coins {
@@ -442,12 +460,12 @@ pub fn coins(coins: usize, rounds: u64) -> String {
     }
 }
 
-/// What the nodes have delivered in a broadcast.
-pub fn broadcast(n: usize, orders: &Orders) -> (String, String) {
+/// Says whether the nodes have delivered the broadcast messages in the same order.
+pub fn broadcast(node_count: usize, orders: &Orders) -> (String, String) {
     let same = count(orders.common, "message", "messages");
     match (orders.common, orders.orders, orders.sequencer) {
         (0 | 1, ..) => (
-            format!("{} nodes send messages to each other.", upper(&number(n))),
+            format!("{} nodes send messages to each other.", upper(&number(node_count))),
             "Does every node get them in the same order?".to_owned(),
         ),
         (_, 1, Some(node)) => (
@@ -465,19 +483,19 @@ pub fn broadcast(n: usize, orders: &Orders) -> (String, String) {
     }
 }
 
-/// The knowledge of one node.
+/// Returns the title for the view that shows only what `viewer` knows.
 pub fn knows(viewer: NodeId) -> String {
     format!("This is all that {viewer} can know.")
 }
 
-/// When a node last heard of the others.
+/// Says when a node last heard from each of the others.
 pub fn heard(others: &[(NodeId, LastSeen)]) -> String {
-    let one = |(node, seen): &(NodeId, LastSeen)| match seen {
+    let describe = |(node, seen): &(NodeId, LastSeen)| match seen {
         LastSeen::Ago(ms) => format!("{node} {ms} ms ago"),
         LastSeen::Never => format!("{node} never"),
         LastSeen::Now => node.to_string(),
     };
-    let others = others.iter().map(one).collect::<Vec<_>>().join(", ");
+    let others = others.iter().map(describe).collect::<Vec<_>>().join(", ");
     format!(
         "Its last news from the others: {others}. Each row shows how things stood when that news left, even if it said less."
     )
