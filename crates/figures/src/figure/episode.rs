@@ -4,7 +4,7 @@
 //! of *attempts*, such as candidacies or ballots. If it does not fit on a slide, its least important attempts and
 //! protocol phases are omitted, and a placeholder box marks each omission.
 
-use super::closing::next_fault_or_violation;
+use super::causal_closure::next_fault_or_violation;
 use super::excerpt::{Excerpt, Filter, Remark, describe_initial_state, describe_omitted};
 use super::spacetime::rounds::{self, Density};
 use super::words;

@@ -1,9 +1,9 @@
 //! Exposes internals of figures to the web page and the command line, such as the data from which a PDF is written.
 //! Other programs should not use this module.
 
-pub use super::best::has_storyboard;
 pub use super::document::{Document, Size};
 pub use super::palette::{FAINT, SHADE, colour, fill};
+pub use super::storyboard_choice::has_storyboard;
 pub use super::svg::inline_svg;
 pub use consensus_stage::text::printable;
 

@@ -43,23 +43,22 @@
 //! | a Mermaid diagram | 50,000 bytes, Mermaid's own limit | It is rejected. |
 //! | a PNG | 3 pixels for each pixel of the SVG, and 16 million in all | The scale is smaller. |
 
-mod best;
-mod closing;
+mod beat_slides;
+mod causal_closure;
 mod document;
-mod each_beat;
 mod episode;
+mod episode_figure;
 mod excerpt;
 mod extent;
 #[doc(hidden)]
 pub mod internal;
 mod mermaid;
-mod one_episode;
 mod options;
 mod palette;
 #[doc(hidden)]
 pub mod pixels;
-mod point;
 mod rows;
+mod scenario_range;
 #[doc(hidden)]
 pub mod sheet;
 #[doc(hidden)]
@@ -67,15 +66,16 @@ pub mod slide;
 mod spacetime;
 #[doc(hidden)]
 pub mod storyboard;
+mod storyboard_choice;
 #[doc(hidden)]
 pub mod svg;
 #[doc(hidden)]
 pub mod symbol;
 pub mod words;
 
-pub use each_beat::{MOST_SLIDES, Slides};
+pub use beat_slides::{MOST_SLIDES, Slides};
 #[doc(hidden)]
-pub use one_episode::episode_names;
+pub use episode_figure::episode_names;
 pub use options::{Options, WIDTH_MM};
 
 use crate::spacetime::columns::MOST_NODES;
@@ -289,7 +289,7 @@ impl<'a> Figure<'a> {
                         Some(columns) => rows::draw(session, self.shown, *columns, *perspective),
                         None => rows::draw_legibly(session, self.shown, *perspective),
                     };
-                    let compact = once_with(|| rows::steady::drafts(session, self.shown, *columns, *perspective));
+                    let compact = once_with(|| rows::series::drafts(session, self.shown, *columns, *perspective));
                     Box::new(once(usual).chain(compact.flatten()).map(|sheet| (sheet, self.advice_on_rows())))
                 }
                 Kind::Spacetime => Box::new(self.options.widths_mm().map(|width| self.spacetime(width))),
@@ -393,7 +393,7 @@ impl<'a> Figure<'a> {
         };
         let whole_point = self.demonstrated_events().and_then(|point| {
             let (session, _) = replay(self.original, Moment::Event(point.end)).ok()?;
-            draw(&session, &point::whole(&session, point.start), false)
+            draw(&session, &scenario_range::whole(&session, point.start), false)
         });
         whole_point.or_else(|| {
             let DiagramRange { extent, demonstration_end, .. } = self.range();
@@ -440,7 +440,7 @@ impl<'a> Figure<'a> {
             if let Some(point) = self.demonstrated_events()
                 && let Ok((session, _)) = replay(self.original, Moment::Event(point.end))
             {
-                let (extent, default) = point::extent(&session, point.start);
+                let (extent, default) = scenario_range::extent(&session, point.start);
                 return DiagramRange { extent, demonstration_end: Some(session), default };
             }
             let recent = Beginning::Recent { has_explicit_end: self.request.to.is_some() };

@@ -13,7 +13,7 @@ mod flights;
 mod logs;
 mod pictures;
 mod role;
-pub mod steady;
+pub mod series;
 mod table;
 
 use super::pixels::{self, At};

@@ -4,7 +4,7 @@
 //! diagram wraps into page-wide *strips*, like lines of text. A label is *cramped* if it is omitted, hides an arrow or
 //! had to move away from its line.
 
-mod foot;
+mod footer;
 pub mod rounds;
 mod spacing;
 
@@ -274,6 +274,6 @@ impl Diagram<'_> {
             y += self.bottom() + AXIS_HEIGHT;
         }
         let used = strips.iter().flat_map(|strip| strip.markers.iter().copied()).collect();
-        foot::write(sheet, self.world, self.excerpt, &used, y);
+        footer::write(sheet, self.world, self.excerpt, &used, y);
     }
 }

@@ -3,7 +3,7 @@
 //! The columns wrap into page-wide *strips*, like the words of a text. An [`Exchange`] holds the messages to draw, and
 //! a [`Plan`] assigns them to columns. Circled numbers refer to the sentences below the diagram.
 
-use super::{PAGE_HEIGHT_MM, blank_sheet, foot, lane_height};
+use super::{PAGE_HEIGHT_MM, blank_sheet, footer, lane_height};
 use crate::drawing::{Align, Form, Ink, Style, Text, line_height};
 use crate::figure::excerpt::{Excerpt, Filter};
 use crate::figure::extent::Extent;
@@ -138,7 +138,7 @@ fn write(
     let mut writer = StripWriter { plan: &plan, world, spans, headings, is_timed, y: 0.0 };
     let used: BTreeSet<_> =
         strips.iter().flat_map(|columns| writer.draw_strip(&mut sheet, columns.clone()).markers).collect();
-    foot::write(&mut sheet, world, &excerpt, &used, writer.y);
+    footer::write(&mut sheet, world, &excerpt, &used, writer.y);
     let mut advice = excerpt.advice;
     if sheet.height_mm() > PAGE_HEIGHT_MM {
         advice.push(words::TALLER_THAN_PAGE.to_owned());

@@ -2,13 +2,13 @@
 //! paper.
 //!
 //! ```text
-//! turns      finds the candidate moments for a panel: before each fault, epoch and new leader
-//! snapshot   reads what each node holds at such a moment
-//! selection  keeps the snapshots that show something that their neighbours do not
-//! change     says what has happened from one snapshot to the next
-//! columns    chooses the columns that all panels share
-//! panel      draws one panel
-//! grid       arranges the panels, each with its title and its caption
+//! turning_points  finds the candidate moments for a panel: before each fault, epoch and new leader
+//! snapshot        reads what each node holds at such a moment
+//! selection       keeps the snapshots that show something that their neighbours do not
+//! change          says what has happened from one snapshot to the next
+//! columns         chooses the columns that all panels share
+//! panel           draws one panel
+//! grid            arranges the panels, each with its title and its caption
 //! ```
 //!
 //! The caption under a panel is made of [changes](Change), which `crates/stage/tests/claims/storyboard.rs`
@@ -21,7 +21,7 @@ pub mod grid;
 mod panel;
 mod selection;
 mod snapshot;
-mod turns;
+mod turning_points;
 mod words;
 
 pub use change::Change;
@@ -66,8 +66,8 @@ pub fn suits(world: &World) -> bool {
     // Faults that a script injects into a log before the first message are setup, not turning points.
     let is_scripted_log = run::is_log(world) && world.interventions().is_empty();
     let start = if is_scripted_log { world.trace().messages.get(0).map_or(0, |first| first.sent) } else { 0 };
-    let has_faults =
-        !world.lying().is_empty() || run::faults(world).any(|(event, fault)| event >= start && turns::is_shown(&fault));
+    let has_faults = !world.lying().is_empty()
+        || run::faults(world).any(|(event, fault)| event >= start && turning_points::is_shown(&fault));
     has_faults && world.scenario().nodes <= MAX_NODES && world.frontier() <= MAX_ENTRIES
 }
 
@@ -80,9 +80,9 @@ impl Storyboard {
         if [Some(session), other_ending].into_iter().flatten().any(|run| run.world().frontier() > MAX_ENTRIES) {
             return Err(words::too_long(MAX_ENTRIES));
         }
-        let fork = other_ending.map(|other| turns::fork(session.world(), other.world(), from)).transpose()?;
+        let fork = other_ending.map(|other| turning_points::fork(session.world(), other.world(), from)).transpose()?;
         let mut reader = Reader::default();
-        let snapshots = reader.read(session, &turns::between(session, from, fork));
+        let snapshots = reader.read(session, &turning_points::between(session, from, fork));
         let kept = selection::choose(&snapshots, fork);
         let mut panels = Vec::new();
         let mut start = 0;
@@ -96,7 +96,7 @@ impl Storyboard {
             start = end;
         }
         if let Some((other, fork)) = other_ending.zip(fork) {
-            let ending = reader.read(other, &turns::between(other, fork, None));
+            let ending = reader.read(other, &turning_points::between(other, fork, None));
             let follows = panels.iter().position(|panel| panel.snapshot.world.events() == fork);
             let changes = change::along(&ending, true, other.world());
             panels.extend(ending.into_iter().last().map(|snapshot| Panel { snapshot, changes, follows }));

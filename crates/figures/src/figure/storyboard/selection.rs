@@ -4,7 +4,7 @@
 //! score is removed repeatedly, until few enough remain.
 
 use super::snapshot::{Row, Snapshot};
-use super::turns;
+use super::turning_points;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_stage::protocols::broadcast::held_back;
 use consensus_stage::protocols::picture::Picture;
@@ -148,7 +148,8 @@ pub fn choose(snapshots: &[Snapshot], fork: Option<u32>) -> Vec<usize> {
     let summaries: Vec<Summary> = snapshots.iter().map(Summary::of).collect();
     // A violation needs its own panel only if a fault follows it. Otherwise the last panel shows it equally well.
     let violation = snapshots.last().and_then(|last| {
-        turns::violation(&last.world).filter(|moment| run::faults(&last.world).any(|(event, _)| event >= *moment))
+        turning_points::violation(&last.world)
+            .filter(|moment| run::faults(&last.world).any(|(event, _)| event >= *moment))
     });
     let is_removable = |index: usize| ![fork, violation].contains(&Some(snapshots[index].world.events()));
     let mut kept: Vec<usize> = (0..snapshots.len()).collect();

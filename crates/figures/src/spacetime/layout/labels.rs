@@ -1,5 +1,5 @@
 //! Builds the text labels of a space–time diagram, for messages and for marks (notable events such as a commit). The
-//! messages of a broadcast share one label, as do identical replies to it. `spots` then positions the labels.
+//! messages of a broadcast share one label, as do identical replies to it. `label_placement` then positions the labels.
 
 use crate::drawing::Ink;
 use crate::spacetime::content::{Content, MarkKind, Message, Weight};

@@ -7,11 +7,11 @@
 mod arrows;
 mod axis;
 mod folds;
+mod label_placement;
 mod labels;
 mod lanes;
 #[doc(hidden)]
 pub mod space;
-mod spots;
 mod stamps;
 
 pub(crate) use axis::{Axis, Place};

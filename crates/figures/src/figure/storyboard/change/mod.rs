@@ -4,10 +4,10 @@
 //! The comment on each [`Change`] states exactly when it holds. *Epoch* is the general name for a term, ballot or view.
 //! An entry is *chosen* once it meets the protocol's commit condition, and *committed* once some node knows that.
 
-mod open;
+mod pending;
 
 use super::snapshot::{DECISION, Entry, Snapshot};
-use super::turns;
+use super::turning_points;
 use consensus_engine::protocol::{Effect, LivenessCondition, NodeId, NodeSet};
 use consensus_engine::simulation::{Event, EventKind, MessageStatus, MilestoneKind, World};
 use consensus_stage::claims::log::Election;
@@ -127,7 +127,7 @@ pub fn along(snapshots: &[Snapshot], is_last_panel: bool, end: &World) -> Vec<Ch
     }
     if let [first, .., last] = snapshots {
         let grown = last.nodes(|node| last.rows[node.id.index()].len() > first.rows[node.id.index()].len());
-        let open = open::at_end(first, last, is_last_panel);
+        let open = pending::at_end(first, last, is_last_panel);
         if changes.is_empty() && open.is_empty() && !grown.is_empty() {
             changes.push(Change::Gain { nodes: grown, values: Vec::new() });
         }
@@ -239,7 +239,7 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
     let mut crashed = NodeSet::default();
     let mut violations = Vec::new();
     // A snapshot is taken just before a message fault, so these faults come first.
-    let message_faults = turns::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
+    let message_faults = turning_points::message_faults(world).into_iter().filter(|(event, _)| events.contains(event));
     changes.extend(message_faults.map(|(_, event)| Change::Faults(vec![event])));
     let mut milestones =
         Vec::from_iter(world.trace().milestones.iter().filter(|milestone| events.contains(&milestone.event)));
@@ -251,7 +251,7 @@ fn between(before: &Snapshot, after: &Snapshot) -> Vec<Change> {
             MilestoneKind::Fault if event.kind == EventKind::Partition && last_link_change == Some(milestone.event) => {
                 changes.push(Change::Partitioned(after.sides()));
             }
-            MilestoneKind::Fault if turns::is_shown(&event) => {
+            MilestoneKind::Fault if turning_points::is_shown(&event) => {
                 if matches!(event.kind, EventKind::Crash | EventKind::Wipe) {
                     crashed.insert(event.node);
                 }

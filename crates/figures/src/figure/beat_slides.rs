@@ -3,7 +3,7 @@
 //! Each slide shows the beat's narration above the state of the nodes, which is drawn as one row per node.
 
 use super::document::Document;
-use super::rows::steady::{self, Still};
+use super::rows::series::{self, Still};
 use super::slide::{self, Slide};
 use super::symbol::Symbol;
 use super::{Figure, Kind, Moment, Options, Request, replay, svg, words};
@@ -57,7 +57,7 @@ impl Slides {
         let beats = &story.known()[..story.known().len().min(MOST_SLIDES)];
         let last = beats.last().ok_or(words::NO_BEATS)?;
         let (mut run, _) = replay(session, Moment::Event(0))?;
-        let series = steady::Series::fitting(request.columns, |columns| {
+        let series = series::Series::fitting(request.columns, |columns| {
             let still = |beat: &Beat| {
                 run.seek(beat.events.end);
                 Still::of(&run, run.world().now(), columns, None, Some(beat))
@@ -100,7 +100,7 @@ fn event_range(figure: &Figure<'_>) -> Range<u32> {
 }
 
 /// Draws one slide for each beat.
-fn draw_slides(figure: &Figure<'_>, series: &steady::Series, beats: &[Beat], row_height: i32) -> Vec<Slide> {
+fn draw_slides(figure: &Figure<'_>, series: &series::Series, beats: &[Beat], row_height: i32) -> Vec<Slide> {
     // The legend only grows, so that its entries do not move and reveal nothing early.
     let mut legend: Vec<(Symbol, String)> = Vec::new();
     let mut slides = Vec::new();
