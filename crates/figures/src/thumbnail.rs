@@ -116,7 +116,7 @@ impl Pictures {
     pub fn advance(&mut self, events: u32) -> bool {
         let Some((session, until)) = &mut self.running else {
             let Some((scenario, until)) = self.waiting.pop() else { return false };
-            match Session::new(scenario) {
+            match Session::try_new(scenario) {
                 Ok(session) => {
                     self.running = Some((session, until));
                     self.past = Past::default();

@@ -192,7 +192,7 @@ fn a_vote_of_zab_names_its_candidate() {
 }
 
 #[test]
-fn while_a_beat_is_told_its_messages_stand_out() {
+fn while_a_beat_is_narrated_its_messages_stand_out() {
     let session = after_an_election("vr");
     let beats = consensus_presentation::beats::between(&session, 0..session.world().events());
     let beat = beats.into_iter().rfind(|beat| beat.name.ends_with(" leads")).unwrap();

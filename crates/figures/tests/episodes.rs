@@ -28,10 +28,10 @@ fn crash(protocol: &str, nodes: u8, node: u8, at_ms: f64, until_ms: u64) -> Sess
 /// Asserts that the default diagram has at most two strips, and says all that is `expected` and nothing that is `wrong`.
 fn assert_shows(session: &Session, expected: &[&str], wrong: &[&str]) {
     let svg = draw(session, &spacetime(), &Options::default()).0;
-    let said = words(&svg);
-    assert!(texts(&svg, "text").iter().filter(|label| *label == "n0").count() <= 2, "{said}");
-    expected.iter().for_each(|part| assert!(said.contains(part), "{part}: {said}"));
-    wrong.iter().for_each(|part| assert!(!said.contains(part), "{part}: {said}"));
+    let visible_text = words(&svg);
+    assert!(texts(&svg, "text").iter().filter(|label| *label == "n0").count() <= 2, "{visible_text}");
+    expected.iter().for_each(|part| assert!(visible_text.contains(part), "{part}: {visible_text}"));
+    wrong.iter().for_each(|part| assert!(!visible_text.contains(part), "{part}: {visible_text}"));
 }
 
 #[test]
@@ -95,7 +95,7 @@ fn each_episode_can_be_chosen_on_each_axis() {
     }
     let beside_menu = advice_beside_menu(&Figure::with(&session, 0, &spacetime(), &choose(2)).unwrap());
     assert!(beside_menu.ends_with(&format!("This is episode 2 of {}.", names.len())), "{beside_menu}");
-    let refusal = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
-    assert!([0, names.len() + 1].iter().all(|number| refusal(&spacetime(), *number).contains("numbers 1 to")));
-    assert!(refusal(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));
+    let rejection = |request: &Request, number| Figure::with(&session, 0, request, &choose(number)).err().unwrap();
+    assert!([0, names.len() + 1].iter().all(|number| rejection(&spacetime(), *number).contains("numbers 1 to")));
+    assert!(rejection(&Request { from: Some(Moment::Event(0)), ..spacetime() }, 1).contains("its own beginning"));
 }

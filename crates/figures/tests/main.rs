@@ -11,6 +11,7 @@ mod claims {
 mod clocks;
 mod diagram;
 mod episodes;
+mod errors;
 mod leaders;
 mod positions;
 mod print;
@@ -118,7 +119,7 @@ fn the_rows_have_the_entries_of_the_stage() {
 }
 
 #[test]
-fn the_note_of_a_side_stands_above_its_rows_as_on_the_stage() {
+fn the_note_of_a_side_is_above_its_rows_as_on_the_stage() {
     let svg = svg(&shipped("raft-split-brain", 4500), &Request::default());
     let document = Document::parse(&svg).unwrap();
     let height = |words: &str| {
@@ -209,13 +210,13 @@ fn the_sequence_diagram_has_every_arrival_in_its_order() {
 }
 
 #[test]
-fn a_proposal_without_a_value_is_no_refusal() {
+fn a_proposal_without_a_value_is_not_a_rejection() {
     let diagram = mermaid(&shipped("ben-or-coin", 50), &from(0)).unwrap();
     assert!(diagram.contains("Proposal(round 1, no value)") && !diagram.contains("refused"), "{diagram}");
 }
 
 #[test]
-fn a_stretch_names_its_faults_and_those_that_last() {
+fn a_range_names_its_faults_and_those_that_last() {
     let session = shipped("raft-split-brain", 3400);
     let sides = "the network is partitioned into {n0, n4} and {n1, n2, n3}";
     let mut bare = consensus_presentation::figure::Options::default();
@@ -230,7 +231,7 @@ fn a_stretch_names_its_faults_and_those_that_last() {
 }
 
 #[test]
-fn a_long_stretch_says_what_it_leaves_out() {
+fn a_long_range_says_what_it_leaves_out() {
     let session = shipped("raft-split-brain", 12_000);
     let whole = Figure::of(&session, 0, &from(0)).unwrap();
     assert!(words(&whole.svg()).contains("other routine messages are not drawn"));

@@ -200,9 +200,9 @@ fn a_slide_says_what_it_leaves_out() {
     answer.details[0].findings = vec![finding("They are one click away."); 100];
     let slide = sheet(&read(LOGS), &answer, Shows::Storyboard, true);
     assert!(words(&slide.svg()).contains("The assumptions") && !slide.alt().contains("one click away"));
-    let is_said =
+    let is_reported =
         matches!(slide.advice(), [details, run] if details.contains("“The details”") && run.contains("no run"));
-    assert!(is_said, "{:?}", slide.advice());
+    assert!(is_reported, "{:?}", slide.advice());
 }
 
 #[test]

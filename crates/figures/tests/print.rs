@@ -38,9 +38,12 @@ fn text_box(text: Node<'_, '_>) -> [f64; 4] {
     let moved = text.parent().unwrap().attribute("transform").unwrap_or("translate(0 0)");
     let by: Vec<f64> = moved[10..moved.len() - 1].split(' ').map(|number| number.parse().unwrap()).collect();
     let (x, y, size) = (number("x") + by[0], number("y") + by[1], number("font-size"));
-    let letters =
-        text.text().unwrap().chars().map(|letter| if " iljIJftr.,:;'’()-/!".contains(letter) { 0.28 } else { 0.54 });
-    let width = letters.sum::<f64>() * size;
+    let widths = text
+        .text()
+        .unwrap()
+        .chars()
+        .map(|character| if " iljIJftr.,:;'’()-/!".contains(character) { 0.28 } else { 0.54 });
+    let width = widths.sum::<f64>() * size;
     let left = match text.attribute("text-anchor") {
         Some("middle") => x - width / 2.0,
         Some("end") => x - width,
@@ -78,23 +81,23 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
         let (svg, advice) = draw(&session, &spacetime(), &options(|options| options.whole_point = true));
         let height = assert_legible(&svg, 160, name);
         assert!(advice.is_empty() && height <= 250.0, "{name}: {height} mm, {advice:?}");
-        let (said, labels) = (words(&svg), texts(&svg, "text"));
+        let (visible_text, labels) = (words(&svg), texts(&svg, "text"));
         let told = beats::between(&session, beats::point(&session));
         let last = told.last().unwrap_or_else(|| panic!("{name} has no point"));
         // Its last round may end after the point.
-        let (_, range) = said.split_once("(events ").unwrap();
+        let (_, range) = visible_text.split_once("(events ").unwrap();
         let end: u32 = range.split([' ', ')']).nth(2).unwrap().parse().unwrap();
-        assert!((last.events.end - 1..last.events.end + 400).contains(&end), "{name}: {said}");
+        assert!((last.events.end - 1..last.events.end + 400).contains(&end), "{name}: {visible_text}");
         let mut at_point = shipped(name, 0);
         at_point.seek(last.events.end);
-        assert_eq!(said.contains("Broken: "), at_point.world().monitor().violated().is_some(), "{name}");
+        assert_eq!(visible_text.contains("Broken: "), at_point.world().monitor().violated().is_some(), "{name}");
         let labelled = |name: &str| labels.iter().any(|label| label.split(['(', ' ']).any(|word| word == name));
         for kind in session.scenario().protocol.message_kinds() {
             let is_heartbeat = ["Heartbeat", "HeartbeatResponse", "Alive", "PING", "PONG"].contains(&kind.name);
             let in_label = |text: &String| text.rsplit("× ").next().unwrap().split('(').next() == Some(kind.name);
-            // A heartbeat is drawn only as the cause of a refusal.
-            let refuses = ["refused", "Nack"].iter().any(|word| said.contains(word));
-            assert!(!is_heartbeat || refuses || !labels.iter().any(in_label), "{name}: {}", kind.name);
+            // A heartbeat is drawn only as the cause of a rejection.
+            let has_rejection = ["refused", "Nack"].iter().any(|word| visible_text.contains(word));
+            assert!(!is_heartbeat || has_rejection || !labels.iter().any(in_label), "{name}: {}", kind.name);
             assert!(
                 !labels.iter().any(|label| label.starts_with(&format!("{}(", kind.short))),
                 "{name}: {}",
@@ -112,7 +115,7 @@ fn the_default_of_every_shipped_scenario_shows_its_point_on_one_page() {
 }
 
 #[test]
-fn any_stretch_of_any_run_can_be_read() {
+fn any_range_of_any_run_can_be_read() {
     let mut incomplete = Vec::new();
     for seed in 0..120 {
         let protocol = registry::ALL[seed as usize % registry::ALL.len()];
@@ -171,23 +174,24 @@ fn floodset_shows_which_broadcasts_are_cut_short() {
 #[test]
 fn heartbeats_and_kinds_of_message_can_be_chosen() {
     let session = shipped("raft-split-brain", 3450);
-    let said = |options: Options| words(&draw(&session, &from(3200), &options).0);
-    let usual = said(Options::default());
+    let visible_text = |options: Options| words(&draw(&session, &from(3200), &options).0);
+    let usual = visible_text(Options::default());
     assert!(usual.contains("RequestVoteResponse") && usual.contains("Heartbeats are not drawn"), "{usual}");
     assert!(
-        !usual.contains("(term 1)") && said(options(|options| options.heartbeats = Some(true))).contains("(term 1)")
+        !usual.contains("(term 1)")
+            && visible_text(options(|options| options.heartbeats = Some(true))).contains("(term 1)")
     );
-    let votes = said(options(|options| options.messages = Some(vec!["requestvote".to_owned()])));
+    let votes = visible_text(options(|options| options.messages = Some(vec!["requestvote".to_owned()])));
     assert!(votes.contains("Only RequestVote messages are drawn") && !votes.contains("Response"), "{votes}");
     let unknown = options(|options| options.messages = Some(vec!["Prepare".to_owned()]));
-    let refusal = Figure::with(&session, 0, &Request::default(), &unknown).err().unwrap();
-    assert!(refusal.starts_with("Raft has no message \"Prepare\"; its messages are RequestVote, "), "{refusal}");
+    let rejection = Figure::with(&session, 0, &Request::default(), &unknown).err().unwrap();
+    assert!(rejection.starts_with("Raft has no message \"Prepare\"; its messages are RequestVote, "), "{rejection}");
     let rows = Request { kind: Some(Kind::Rows), ..Request::default() };
     assert!(Figure::with(&session, 0, &rows, &options(|options| options.bare = true)).is_err());
 }
 
 #[test]
-fn a_bare_figure_tells_no_outcome() {
+fn a_bare_figure_reveals_no_outcome() {
     let bare = options(|options| options.bare = true);
     for name in ["paxos-own-value", "paxos-one-value", "raft-split-brain", "raft-commit-older-term", "fifo-two-orders"]
     {
@@ -196,10 +200,10 @@ fn a_bare_figure_tells_no_outcome() {
         let diagram = Figure::with(&session, 0, &Request::default(), &bare).unwrap().mermaid().unwrap();
         let full = draw(&session, &spacetime(), &Options::default()).0;
         let title = session.scenario().title.clone();
-        let telling =
+        let spoilers =
             ["becomes", "decide", "Decided", "commit", "deliver", "iolat", "Broken", "missing", "seed", &title];
-        assert!(telling.iter().filter(|word| full.contains(*word)).count() >= 3, "{name}");
-        for word in telling {
+        assert!(spoilers.iter().filter(|word| full.contains(*word)).count() >= 3, "{name}");
+        for word in spoilers {
             assert!(!svg.contains(word) && !diagram.contains(word), "{name}: {word}");
         }
         assert!(svg.matches("z\" fill").count() >= 2 && advice[0].contains("may still reveal the outcome"), "{name}");
@@ -253,7 +257,7 @@ fn what_changes_among_repetitions_changes_at_their_break() {
 }
 
 #[test]
-fn the_number_of_a_toss_stands_above_a_coin() {
+fn the_number_of_a_toss_is_above_a_coin() {
     let svg = draw(&finished("ben-or-coin"), &steps(), &Options::default()).0;
     let document = Document::parse(&svg).unwrap();
     let circles = |radius| {
@@ -285,7 +289,7 @@ fn the_title_of_an_opening_does_not_describe_another_moment() {
 }
 
 #[test]
-fn the_default_of_a_scenario_with_a_liar_shows_the_lie_and_what_comes_of_it() {
+fn the_default_of_a_scenario_with_a_byzantine_node_shows_the_lie_and_what_comes_of_it() {
     let mut seen = 0;
     for scenario in
         library::all().chain(library::BUGS).filter(|shipped| shipped.scenario().unwrap().setup().has_liars())
@@ -294,9 +298,9 @@ fn the_default_of_a_scenario_with_a_liar_shows_the_lie_and_what_comes_of_it() {
         let usual = words(&draw(&finished(scenario.stem), &spacetime(), &Options::default()).0);
         assert!(["copy 1", "copy 2", "Byzantine", outcome].iter().all(|part| usual.contains(part)), "{usual}");
         let svg = draw(&finished(scenario.stem), &steps(), &Options::default()).0;
-        let said = words(&svg);
+        let visible_text = words(&svg);
         for part in ["copy 1)", "copy 2)", " instead.", outcome] {
-            assert!(said.contains(part), "{}: {part}: {said}", scenario.stem);
+            assert!(visible_text.contains(part), "{}: {part}: {visible_text}", scenario.stem);
         }
         let legend = texts(&svg, "text");
         assert!(["Byzantine", "from copy 2"].iter().all(|sign| legend.iter().any(|entry| entry == sign)), "{legend:?}");

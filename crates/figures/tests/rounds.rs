@@ -57,7 +57,7 @@ fn rounds_can_be_asked_for_and_say_when_they_cannot_be_drawn() {
     let (session, rounds) = (shipped("raft-split-brain", 3450), options(|options| options.rounds = true));
     let is_in_rounds = |svg: &str| texts(svg, "text").iter().any(|label| label == "RequestVoteResponse");
     assert!(!is_in_rounds(&draw(&session, &from(3300), &Options::default()).0));
-    // The election has begun before the stretch.
+    // The election has begun before the range.
     let (svg, advice) = draw(&session, &from(3330), &rounds);
     assert!(is_in_rounds(&svg) && words(&svg).contains("PreVote ") && advice.is_empty(), "{advice:?}");
     let (_, advice) = draw(&session, &Request { to: Some(Moment::Event(1)), ..spacetime() }, &rounds);

@@ -8,19 +8,19 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::beats;
 use consensus_presentation::figure::internal::{self, Document};
-use consensus_presentation::figure::{Figure, MOST_SLIDES, Moment, Options, Request, Slides};
+use consensus_presentation::figure::{Figure, MAX_SLIDES, Moment, Options, Request, Slides};
 use consensus_presentation::geometry::{Point, Rect};
 use consensus_presentation::internal::drawing::{Form, Shape, Text};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
 
-/// The parts of a slide, by their places in its drawing.
+/// The parts of a slide, by their locations in its drawing.
 const HEAD: usize = 1;
 const DRAWING: usize = 2;
 const KEY: usize = 3;
 const CAPTION: usize = 5;
 
-/// Returns the texts and the boxes among `shapes`, with their places on the slide.
+/// Returns the texts and the boxes among `shapes`, with their locations on the slide.
 pub fn placed(shapes: &[Shape]) -> (Vec<Text>, Vec<Rect>) {
     let (mut texts, mut boxes) = (Vec::new(), Vec::new());
     for shape in shapes {
@@ -71,13 +71,13 @@ fn assert_steady(session: &Session, name: &str) -> usize {
         return 0;
     };
     let documents = internal::documents(&slides);
-    assert_eq!(documents.len(), beats.len().min(MOST_SLIDES), "{name}");
+    assert_eq!(documents.len(), beats.len().min(MAX_SLIDES), "{name}");
     let scrolls = slides.advice().iter().any(|sentence| sentence.contains("take the places of earlier ones"));
-    let (mut places, mut columns) = (BTreeMap::new(), Vec::<(f64, f64)>::new());
+    let (mut locations, mut columns) = (BTreeMap::new(), Vec::<(f64, f64)>::new());
     for (slide, beat) in documents.iter().zip(&beats) {
         let name = &format!("{name}, {}", beat.name);
         let mut keeps =
-            |what: String, at: Point| assert_eq!(*places.entry(what.clone()).or_insert(at), at, "{name}: {what}");
+            |what: String, at: Point| assert_eq!(*locations.entry(what.clone()).or_insert(at), at, "{name}: {what}");
         assert_fits(slide, slides.advice(), name);
         keeps("the size".to_owned(), Point { x: slide.width.into(), y: slide.height.into() });
         keeps("the title".to_owned(), part(slide, HEAD).0[0].anchor());
@@ -202,11 +202,11 @@ fn a_long_run_has_its_first_beats_and_says_where_to_go_on() {
     let fault = |step: u64| json!({ "at_ms": 10 * step + 10, "do": if step.is_multiple_of(2) { "crash" } else { "restart" }, "node": 4 });
     let session = scripted("fifo", (0..110).map(fault).collect(), 1200);
     let (first, all) = (each_beat(&session, &Request::default()), beats::between(&session, 0..u32::MAX));
-    let next = all[MOST_SLIDES - 1].events.end;
-    assert_eq!(first.svgs().len(), MOST_SLIDES);
+    let next = all[MAX_SLIDES - 1].events.end;
+    assert_eq!(first.svgs().len(), MAX_SLIDES);
     assert!(first.advice()[0].contains(&format!("--from-event {next}")), "{:?}", first.advice());
     let rest = each_beat(&session, &Request { from: Some(Moment::Event(next)), ..Request::default() });
-    assert_eq!(rest.svgs().len(), all.len() - MOST_SLIDES);
+    assert_eq!(rest.svgs().len(), all.len() - MAX_SLIDES);
 }
 
 fn on_slide<'a>(session: &'a Session, request: &Request) -> Figure<'a> {

@@ -6,13 +6,15 @@ use super::document::Document;
 use super::rows::series::{self, Still};
 use super::slide::{self, Slide};
 use super::symbol::Symbol;
-use super::{Figure, Kind, Moment, Options, Request, replay, svg, words};
+use super::{Figure, FigureError, Kind, Moment, Options, Request, replay, svg, words};
 use consensus_engine::session::Session;
 use consensus_stage::beats::{Beat, Story};
 use std::ops::Range;
 
 /// The maximum number of slides in a series.
-pub const MOST_SLIDES: usize = 100;
+pub const MAX_SLIDES: usize = 100;
+/// The earlier name of [`MAX_SLIDES`].
+pub const MOST_SLIDES: usize = MAX_SLIDES;
 
 /// One 16:9 slide for each beat of a run. All slides share one size and layout, so the nodes, columns, legend and
 /// caption do not move between them.
@@ -21,11 +23,11 @@ pub const MOST_SLIDES: usize = 100;
 /// use consensus_engine::{scenario::library, session::Session};
 /// use consensus_presentation::figure::{Options, Request, Slides};
 ///
-/// let mut session = Session::new(library::find("paxos-two-phases").unwrap().scenario()?)?;
+/// let mut session = Session::try_new(library::find("paxos-two-phases").unwrap().try_scenario()?)?;
 /// session.run();
-/// let slides = Slides::of(&session, 0, &Request::default(), &Options::default())?;
+/// let slides = Slides::try_of(&session, 0, &Request::default(), &Options::default())?;
 /// assert!(slides.svgs()[0].contains("Prepare"));
-/// # Ok::<(), String>(())
+/// # Ok::<(), Box<dyn std::error::Error>>(())
 /// ```
 pub struct Slides {
     pub(super) documents: Vec<Document>,
@@ -37,25 +39,26 @@ impl Slides {
     ///
     /// By default, the slides cover the run from its start to the cursor, or to the end of what the scenario
     /// demonstrates if that is later. Fails if an option does not apply to slides, or if the range has no beats.
-    pub fn of(session: &Session, shown: u64, request: &Request, options: &Options) -> Result<Slides, String> {
+    pub fn try_of(session: &Session, shown: u64, request: &Request, options: &Options) -> Result<Slides, FigureError> {
         if request.kind == Some(Kind::Spacetime)
             || request.steps.is_some()
             || options.ask_for_spacetime()
             || options.storyboard
             || options.best
         {
-            return Err(words::BEATS_SHOW_ROWS.to_owned());
+            return Err(FigureError::UnsupportedSlidesOption);
         }
         if request.perspective.is_some() {
-            return Err(words::NODE_HAS_NO_BEATS.to_owned());
+            return Err(FigureError::SlidesWithPerspective);
         }
         // Resolve the range as for a space–time diagram, the only kind of figure that accepts one.
         let with_range = Request { kind: Some(Kind::Spacetime), ..request.clone() };
-        let figure = Figure::with(session, shown, &with_range, &Options { whole_point: true, ..Options::default() })?;
+        let figure =
+            Figure::try_with(session, shown, &with_range, &Options { whole_point: true, ..Options::default() })?;
         let mut story = Story::new(figure.session(), event_range(&figure));
-        let is_truncated = story.get(MOST_SLIDES).is_some();
-        let beats = &story.known()[..story.known().len().min(MOST_SLIDES)];
-        let last = beats.last().ok_or(words::NO_BEATS)?;
+        let is_truncated = story.get(MAX_SLIDES).is_some();
+        let beats = &story.known()[..story.known().len().min(MAX_SLIDES)];
+        let last = beats.last().ok_or(FigureError::NoBeats)?;
         let (mut run, _) = replay(session, Moment::Event(0))?;
         let series = series::Series::fitting(request.columns, |columns| {
             let still = |beat: &Beat| {
@@ -66,7 +69,7 @@ impl Slides {
         });
         let mut advice = Vec::new();
         if is_truncated {
-            advice.push(words::too_many_beats(MOST_SLIDES, last.events.end));
+            advice.push(words::too_many_beats(MAX_SLIDES, last.events.end));
         }
         if series.scrolls {
             advice.push(words::SCROLLS.to_owned());

@@ -113,7 +113,7 @@ impl Episodes {
             let episode = &mut all[index];
             if fault >= episode.events.end && (is_last || stall.is_some() && episode.result.is_none()) {
                 episode.events.end = fault + 1;
-                episode.horizon = None;
+                episode.cutoff = None;
             }
         }
         Episodes { transcript, milestones, events, all, default, stall }
@@ -156,7 +156,7 @@ impl Episodes {
         ];
         excerpt.notes = notes.into_iter().flatten().collect();
         excerpt.set_content(&self.transcript, &self.milestones, source.marks, drawn, &exchange);
-        excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
+        excerpt.content.messages.iter_mut().for_each(|message| message.truncate_at(events.end));
         if bare {
             excerpt.broken = None;
             excerpt.remarks.clear();
@@ -172,7 +172,7 @@ impl Episodes {
     /// Returns what happens during an episode, without the requests, replies and deliveries of other commands.
     fn source(&self, episode: &Episode) -> Source<'_> {
         let start = episode.events.start.saturating_sub(WARM_UP_EVENTS).max(self.events.start);
-        let end = episode.horizon.unwrap_or(self.events.end);
+        let end = episode.cutoff.unwrap_or(self.events.end);
         let mut source = Source::of(self.world(), &self.transcript, &self.milestones, start..end);
         let last_id = episode.messages().chain(episode.announcement.iter().copied()).max();
         source.messages.retain(|message| {
@@ -385,8 +385,8 @@ fn least_important_phase(source: &Source<'_>, episode: &Episode, drawn: &BTreeSe
             source.actions.iter().filter(delivers).filter_map(|action| source.trigger(action.event)),
         );
         let without_needed = |ids: Vec<u32>| Vec::from_iter(ids.into_iter().filter(|id| !needed.contains(id)));
-        let origin = episode.attempts[episode.main].origin;
-        let later = phases.into_values().filter(|ids| !ids.contains(&origin));
+        let first_message = episode.attempts[episode.main].first_message;
+        let later = phases.into_values().filter(|ids| !ids.contains(&first_message));
         return later.map(without_needed).filter(|ids| !ids.is_empty()).max_by_key(Vec::len);
     }
     let trigger = episode.result.and_then(|event| source.trigger(event));

@@ -7,7 +7,7 @@ use super::episode::Episodes;
 use super::excerpt::{Excerpt, Filter};
 use super::sheet::Sheet;
 use super::{Figure, Kind, spacetime, words};
-use crate::spacetime::columns::{Exchange, MOST_NODES};
+use crate::spacetime::columns::{Exchange, MAX_NODES};
 use crate::spacetime::episodes::Topic;
 use consensus_stage::english::upper;
 
@@ -65,7 +65,7 @@ impl Figure<'_> {
     pub(super) fn draw_episode(&self, index: usize, width: u64) -> (Sheet, Vec<String>) {
         let world = self.episodes().world();
         let steps = self.request.steps;
-        let prefers_rounds = self.options.rounds || (steps.is_none() && world.scenario().nodes <= MOST_NODES);
+        let prefers_rounds = self.options.rounds || (steps.is_none() && world.scenario().nodes <= MAX_NODES);
         let in_rounds = if prefers_rounds {
             let (excerpt, exchange) = self.excerpt_of(index);
             spacetime::rounds::draw_episode(world, excerpt, exchange, width)

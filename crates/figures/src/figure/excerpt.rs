@@ -113,7 +113,7 @@ impl Excerpt {
         // Within an event, a node delivers before a guarantee breaks.
         excerpt.content.marks.sort_by_key(|mark| (mark.event, mark.kind == MarkKind::Violation));
         // The range may end before the cursor.
-        excerpt.content.messages.iter_mut().for_each(|message| message.cut_short(events.end));
+        excerpt.content.messages.iter_mut().for_each(|message| message.truncate_at(events.end));
         let is_narrated = !bare && !excerpt.is_crowded && beats.len() <= MAX_SENTENCES;
         excerpt.number_sentences(world, if is_narrated { beats } else { &[] });
         excerpt
@@ -173,7 +173,7 @@ impl Excerpt {
         let reveals_outcome =
             |mark: &Mark| matches!(mark.kind, MarkKind::Elected | MarkKind::Delivery | MarkKind::Violation);
         self.content.marks.retain(|mark| !reveals_outcome(mark));
-        self.content.spans.retain(|span| matches!(span.state, State::Down(_) | State::Lies(_)));
+        self.content.spans.retain(|span| matches!(span.state, State::Down(_) | State::Byzantine(_)));
     }
 
     /// Marks the violation that the page currently reports. The milestones contain only the first one of a run.

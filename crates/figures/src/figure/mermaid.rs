@@ -1,7 +1,7 @@
 //! Writes an excerpt of a run (its selected messages and annotated events) as a Mermaid sequence diagram.
 
 use super::excerpt::Excerpt;
-use super::words;
+use super::{FigureError, words};
 use crate::spacetime::content::{MarkKind, Message};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
@@ -15,7 +15,7 @@ const MAX_BYTES: usize = 50_000;
 
 /// Returns the diagram's source text, or an error if it is too long. A `bare` diagram, for an exam, does not name the
 /// run.
-pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, String> {
+pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Result<String, FigureError> {
     let scenario = world.scenario();
     let content = &excerpt.content;
     let mut diagram = "sequenceDiagram\n".to_owned();
@@ -72,7 +72,7 @@ pub fn write(world: &World, excerpt: &Excerpt, title: &str, bare: bool) -> Resul
         }
     }
     if excerpt.is_crowded || diagram.len() > MAX_BYTES {
-        return Err(words::TOO_LONG_FOR_MERMAID.to_owned());
+        return Err(FigureError::TooLongForMermaid);
     }
     Ok(diagram)
 }

@@ -48,6 +48,7 @@ mod causal_closure;
 mod document;
 mod episode;
 mod episode_figure;
+mod error;
 mod excerpt;
 mod extent;
 #[doc(hidden)]
@@ -73,13 +74,14 @@ pub mod svg;
 pub mod symbol;
 pub mod words;
 
-pub use beat_slides::{MOST_SLIDES, Slides};
+pub use beat_slides::{MAX_SLIDES, MOST_SLIDES, Slides};
 #[doc(hidden)]
 pub use episode_figure::episode_names;
+pub use error::FigureError;
 pub use options::{Options, WIDTH_MM};
 
-use crate::spacetime::columns::MOST_NODES;
-use consensus_engine::protocol::NodeId;
+use crate::spacetime::columns::MAX_NODES;
+use consensus_engine::protocol::{NodeId, SettingsError};
 use consensus_engine::scenario::{Recording, Scheduler};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::World;
@@ -193,14 +195,19 @@ struct DiagramRange {
 }
 
 impl<'a> Figure<'a> {
-    /// Prepares a figure of `session` without moving its cursor. `shown` is the simulated time on the page, µs. Returns
-    /// a message for the user if the request is invalid.
-    pub fn of(session: &'a Session, shown: u64, request: &Request) -> Result<Figure<'a>, String> {
-        Figure::with(session, shown, request, &Options::default())
+    /// Prepares a figure of `session` without moving its cursor. `shown` is the simulated time on the page, µs. Fails
+    /// if the request is invalid.
+    pub fn try_of(session: &'a Session, shown: u64, request: &Request) -> Result<Figure<'a>, FigureError> {
+        Figure::try_with(session, shown, request, &Options::default())
     }
 
-    /// Does the same as [`Figure::of`], with further choices. Any of them makes the space–time diagram the default.
-    pub fn with(session: &'a Session, shown: u64, request: &Request, options: &Options) -> Result<Figure<'a>, String> {
+    /// Does the same as [`Figure::try_of`], with further choices. Any of them makes the space–time diagram the default.
+    pub fn try_with(
+        session: &'a Session,
+        shown: u64,
+        request: &Request,
+        options: &Options,
+    ) -> Result<Figure<'a>, FigureError> {
         let kind = if options.storyboard || options.best || (request.kind.is_none() && options.ask_for_spacetime()) {
             Some(Kind::Spacetime)
         } else {
@@ -209,26 +216,26 @@ impl<'a> Figure<'a> {
         let script_end = end_of_script(session.world(), request);
         let request = Request { kind, to: request.to.or(script_end), ..request.clone() };
         if request.kind() == Kind::Rows && options.ask_for_spacetime() {
-            return Err(words::ROWS_HAVE_NO_OPTIONS.to_owned());
+            return Err(FigureError::RowsWithDiagramOptions);
         }
         if options.episode.is_some() && request.from.is_some() {
-            return Err(words::EPISODE_HAS_NO_BEGINNING.to_owned());
+            return Err(FigureError::EpisodeWithStart);
         }
         if options.rounds && request.steps.is_some() {
-            return Err(words::TWO_AXES.to_owned());
+            return Err(FigureError::ConflictingAxes);
         }
         if options.width_mm.is_some_and(|width| !(WIDTH_MM.0..=WIDTH_MM.1).contains(&width)) {
-            return Err(format!("a diagram is {} to {} mm wide", WIDTH_MM.0, WIDTH_MM.1));
+            return Err(FigureError::WidthOutOfRange { min_mm: WIDTH_MM.0, max_mm: WIDTH_MM.1 });
         }
         if options.slide && options.width_mm.is_some() {
-            return Err(words::SLIDE_HAS_NO_WIDTH.to_owned());
+            return Err(FigureError::SlideWithWidth);
         }
         let kinds = options.kinds(session.scenario().protocol)?;
         if request.kind() == Kind::Rows && request.from.is_some() {
-            return Err(words::ROWS_HAVE_NO_START.to_owned());
+            return Err(FigureError::RowsWithStart);
         }
         if request.columns.is_some_and(|columns| !(COLUMNS.0..=COLUMNS.1).contains(&columns)) {
-            return Err(format!("a row has room for {} to {} columns", COLUMNS.0, COLUMNS.1));
+            return Err(FigureError::ColumnsOutOfRange { min: COLUMNS.0, max: COLUMNS.1 });
         }
         let world = session.world();
         let lacks_trace = world.trace().events.len() < world.events() as usize;
@@ -254,15 +261,22 @@ impl<'a> Figure<'a> {
             figure.shown = shown;
         }
         if figure.options.episode.is_some_and(|number| !(1..=figure.episodes().all.len()).contains(&number)) {
-            return Err(words::no_such_episode(figure.episodes().all.len()));
+            return Err(match figure.episodes().all.len() {
+                0 => FigureError::NoEpisodes,
+                count => FigureError::EpisodeOutOfRange { count },
+            });
         }
         let world = figure.session().world();
         let shown = figure.shown.max(world.now());
-        match from {
-            Some(Moment::Time(from)) if from > shown => Err(words::begins_too_late(world, shown)),
-            Some(Moment::Event(from)) if from >= world.events() => Err(words::begins_too_late(world, shown)),
-            _ => Figure { shown, ..figure }.with_storyboard(),
+        let starts_after_end = match from {
+            Some(Moment::Time(from)) => from > shown,
+            Some(Moment::Event(from)) => from >= world.events(),
+            None => false,
+        };
+        if starts_after_end {
+            return Err(FigureError::StartAfterEnd { end_us: shown, end_events: world.events() });
         }
+        Figure { shown, ..figure }.with_storyboard()
     }
 
     /// Returns the figure as a complete SVG document. It has no style sheet, no ids and no references.
@@ -375,7 +389,7 @@ impl<'a> Figure<'a> {
         let Request { from, to, steps, .. } = &self.request;
         let options = &self.options;
         let allows_rounds = from.is_none() && steps.is_none() && options.heartbeats != Some(true);
-        if !options.rounds && (!allows_rounds || self.session().scenario().nodes > MOST_NODES) {
+        if !options.rounds && (!allows_rounds || self.session().scenario().nodes > MAX_NODES) {
             return None;
         }
         let default_options = Options::default();
@@ -402,9 +416,9 @@ impl<'a> Figure<'a> {
     }
 
     /// Returns the range as a Mermaid sequence diagram. Fails for the rows, a storyboard or too long a range.
-    pub fn mermaid(&self) -> Result<String, String> {
+    pub fn try_mermaid(&self) -> Result<String, FigureError> {
         if self.request.kind == Some(Kind::Rows) || self.options.storyboard {
-            return Err(words::ROWS_HAVE_NO_MERMAID.to_owned());
+            return Err(FigureError::UnsupportedByMermaid);
         }
         let heartbeats = self.request.from.is_some();
         self.with_excerpt(heartbeats, |world, excerpt| mermaid::write(world, excerpt, self.title(), self.options.bare))
@@ -482,8 +496,8 @@ fn end_of_script(world: &World, request: &Request) -> Option<Moment> {
 }
 
 /// Plays the run of `session` again up to `to`, or to its end if that is earlier. Returns it with its time, µs.
-fn replay(session: &Session, to: Moment) -> Result<(Session, u64), String> {
-    let mut replayed = Session::open(Recording { cursor: Some(0), ..session.recording() })?;
+fn replay(session: &Session, to: Moment) -> Result<(Session, u64), SettingsError> {
+    let mut replayed = Session::try_open(Recording { cursor: Some(0), ..session.recording() })?;
     let mut shown = 0;
     match to {
         Moment::Event(event) => replayed.seek(event),

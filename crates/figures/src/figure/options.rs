@@ -1,6 +1,6 @@
 //! The options for a figure, in addition to the basic ones in a [`Request`](super::Request).
 
-use super::{slide, words};
+use super::{FigureError, slide};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::scenario::Recording;
 
@@ -63,12 +63,16 @@ impl Options {
     }
 
     /// Resolves the names in `messages` to indices into the message kinds of `protocol`. Fails on an unknown name.
-    pub(super) fn kinds(&self, protocol: &AnyProtocol) -> Result<Option<Vec<u8>>, String> {
+    pub(super) fn kinds(&self, protocol: &AnyProtocol) -> Result<Option<Vec<u8>>, FigureError> {
         let kinds = protocol.message_kinds();
         let index_of = |name: &String| {
             let exact = kinds.iter().position(|kind| kind.name == name);
             let found = exact.or_else(|| kinds.iter().position(|kind| kind.name.eq_ignore_ascii_case(name.trim())));
-            found.map(|index| index as u8).ok_or_else(|| words::no_such_kind(protocol, name))
+            found.map(|index| index as u8).ok_or_else(|| FigureError::UnknownMessageKind {
+                protocol: protocol.title.to_owned(),
+                name: name.clone(),
+                known: kinds.iter().map(|kind| kind.name.to_owned()).collect(),
+            })
         };
         self.messages.as_ref().map(|names| names.iter().map(index_of).collect()).transpose()
     }

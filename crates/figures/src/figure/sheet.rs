@@ -58,7 +58,7 @@ pub struct Sheet {
     /// The violated property, if any.
     pub broken: Option<BrokenGuarantee>,
     /// Whether more nodes are Byzantine than the protocol tolerates.
-    pub has_too_many_liars: bool,
+    pub has_too_many_byzantine_nodes: bool,
     /// The drawing's content as text, for screen readers.
     pub description: String,
 }
@@ -66,14 +66,14 @@ pub struct Sheet {
 impl Sheet {
     /// Adds a note that says which nodes are Byzantine, which nodes hear which of their two versions, and whether the
     /// protocol tolerates that.
-    pub fn name_liars(&mut self, world: &World) {
+    pub fn add_byzantine_note(&mut self, world: &World) {
         let is_fact = |claim: &LiarClaim| !matches!(claim, LiarClaim::Replaced { .. } | LiarClaim::CannotFork { .. });
         let sentences: Vec<String> =
             LiarClaim::about(world).into_iter().filter(is_fact).map(|claim| claim.sentence()).collect();
         if !sentences.is_empty() {
             self.notes.push(sentences.join(" "));
         }
-        self.has_too_many_liars = world.too_many_liars().is_some();
+        self.has_too_many_byzantine_nodes = world.too_many_liars().is_some();
     }
 
     /// Adds a symbol to the legend, unless its meaning is there already.
@@ -126,7 +126,7 @@ impl Sheet {
         let row_height = if has_cells { LEGEND_ROW_HEIGHT_WITH_CELLS } else { LEGEND_ROW_HEIGHT };
         page.key(&self.key, BODY, (row_height, HALF_CELL));
         if let Some(broken) = &self.broken {
-            let (name, why) = words::broken(broken, self.has_too_many_liars);
+            let (name, why) = words::broken(broken, self.has_too_many_byzantine_nodes);
             page.paragraph(&name, bold, Ink::Alarm);
             page.paragraph(&why, body, Ink::Text);
         }

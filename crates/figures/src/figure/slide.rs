@@ -9,9 +9,9 @@
 //! ```
 //!
 //! Font sizes are fixed in pixels and the slide is scaled to the screen, so fewer pixels mean larger text. A slide
-//! grows until everything fits, but stops before its text becomes [illegible](LEAST_TYPE). It then shortens the
-//! numbered sentences and omits the last notes. If that is not enough, it grows further. Each of these compromises is
-//! reported in the *advice*, a list of warnings for the author.
+//! grows until everything fits, but stops before its text becomes [illegible](MAX_HEIGHT_TO_FONT_RATIO). It then
+//! shortens the numbered sentences and omits the last notes. If that is not enough, it grows further. Each of these
+//! compromises is reported in the *advice*, a list of warnings for the author.
 //!
 //! The slides of a series share one size and one layout.
 
@@ -23,7 +23,7 @@ use consensus_engine::simulation::World;
 use consensus_stage::text::{self, BOLD, Font, SMALL, TITLE};
 
 /// The maximum ratio of a slide's height to its smallest font size. It corresponds to 13.5 pt in PowerPoint.
-pub const LEAST_TYPE: i32 = 40;
+pub const MAX_HEIGHT_TO_FONT_RATIO: i32 = 40;
 /// The figure widths to try, mm. The first is the largest that is legible.
 pub const WIDTHS_MM: [u64; 8] = [170, 190, 215, 240, 270, 305, 350, 400];
 /// The maximum width of a drawing on a legible slide.
@@ -33,7 +33,7 @@ pub const LEAST_WIDTH: i32 = 16 * MIN_UNIT - 2 * MARGIN;
 
 /// A slide measures 16 by 9 *units*. This is the smallest unit, px.
 const MIN_UNIT: i32 = 40;
-const MAX_LEGIBLE_UNIT: i32 = SMALL.0 * LEAST_TYPE / 9;
+const MAX_LEGIBLE_UNIT: i32 = SMALL.0 * MAX_HEIGHT_TO_FONT_RATIO / 9;
 const MIN_UNIT_STEP: i32 = 2;
 const MARGIN: i32 = 10;
 /// The space above and below the drawing.
@@ -87,8 +87,11 @@ impl Slide {
             sheet.drawing.shapes.truncate(numbered.first_shape);
             sheet.height = numbered.top;
         }
-        let (broken, why) =
-            sheet.broken.as_ref().map(|broken| words::broken(broken, sheet.has_too_many_liars)).unwrap_or_default();
+        let (broken, why) = sheet
+            .broken
+            .as_ref()
+            .map(|broken| words::broken(broken, sheet.has_too_many_byzantine_nodes))
+            .unwrap_or_default();
         let rule = sheet.rule(world, names_rule);
         let paragraphs = sheet.notes.iter().chain([&why, &rule]);
         let notes = paragraphs.flat_map(|paragraph| sentences(paragraph)).map(str::to_owned).collect();
@@ -310,7 +313,11 @@ impl Frame {
         if self.unit > MAX_LEGIBLE_UNIT
             && let Some(Slide { remedy, .. }) = slides.first()
         {
-            advice.push(words::small_font_warning((9 * self.unit + SMALL.0 - 1) / SMALL.0, LEAST_TYPE, remedy));
+            advice.push(words::small_font_warning(
+                (9 * self.unit + SMALL.0 - 1) / SMALL.0,
+                MAX_HEIGHT_TO_FONT_RATIO,
+                remedy,
+            ));
         }
         if amounts.iter().any(|amount| amount.brief) {
             advice.push(words::SHORTENED.to_owned());

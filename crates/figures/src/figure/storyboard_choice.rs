@@ -4,7 +4,7 @@
 //! one, or leave the choice between it and a space–time diagram to [`Options::best`].
 
 use super::storyboard::{self, Storyboard};
-use super::{Figure, Moment, Options, Request, words};
+use super::{Figure, FigureError, Moment, Options, Request};
 use consensus_engine::scenario::{Recording, library};
 use consensus_engine::session::Session;
 
@@ -24,10 +24,10 @@ fn play_to_end(session: &Session) -> Option<Session> {
     if !session.interventions().is_empty() || session.world().now() > session.scenario().opens_at_us? {
         return None;
     }
-    let mut finished = Session::open(Recording { cursor: Some(0), ..session.recording() }).ok()?;
+    let mut finished = Session::try_open(Recording { cursor: Some(0), ..session.recording() }).ok()?;
     finished.step_until(MAX_EVENTS, |world| !world.scripted());
     if finished.world().network().manual() {
-        finished.rest();
+        finished.run_pending_events();
     } else {
         finished.play(finished.world().now() + AFTER_SCRIPT_US, MAX_EVENTS);
     }
@@ -44,23 +44,23 @@ impl Figure<'_> {
     }
 
     /// Adds the storyboard if the options ask for one. Fails if the options conflict or the run cannot be shown.
-    pub(super) fn with_storyboard(mut self) -> Result<Self, String> {
+    pub(super) fn with_storyboard(mut self) -> Result<Self, FigureError> {
         let Options { storyboard, best, otherwise, messages, heartbeats, episode, bare, rounds, whole_point, .. } =
             &self.options;
         let Request { steps, columns, to, .. } = &self.request;
         if !storyboard && !best {
-            return if otherwise.is_some() { Err(words::OTHER_ENDING_NEEDS_STORYBOARD.to_owned()) } else { Ok(self) };
+            return if otherwise.is_some() { Err(FigureError::EndingWithoutStoryboard) } else { Ok(self) };
         }
         let has_unsupported_option = messages.is_some() || episode.is_some() || steps.is_some() || columns.is_some();
         if has_unsupported_option || *heartbeats == Some(true) || *bare || *rounds {
-            return if *storyboard { Err(words::STORYBOARD_HAS_NO_MESSAGES.to_owned()) } else { Ok(self) };
+            return if *storyboard { Err(FigureError::UnsupportedStoryboardOption) } else { Ok(self) };
         }
         let finished = if *whole_point && to.is_none() { play_to_end(self.session()) } else { None };
         let session = finished.as_ref().unwrap_or(self.session());
         if !storyboard && otherwise.is_none() && !storyboard::suits(session.world()) {
             return Ok(self);
         }
-        let mut other_ending = otherwise.clone().map(Session::open).transpose()?;
+        let mut other_ending = otherwise.clone().map(Session::try_open).transpose()?;
         let from = match self.request.from {
             Some(Moment::Event(event)) => event,
             Some(Moment::Time(at)) => session.world().trace().events.partition_point(|event| event.at < at) as u32,
@@ -69,7 +69,7 @@ impl Figure<'_> {
         // A shipped scenario can have an alternative ending. Show it if the whole script has run unchanged.
         if other_ending.is_none() && from == 0 && session.interventions().is_empty() && !session.world().scripted() {
             other_ending =
-                library::second_ending(session.scenario()).map(Recording::new).map(Session::open).transpose()?;
+                library::second_ending(session.scenario()).map(Recording::new).map(Session::try_open).transpose()?;
         }
         self.storyboard = Some(Storyboard::of(session, from, other_ending.as_ref())?);
         Ok(self)

@@ -1,4 +1,4 @@
-//! The user-facing text for figures: dialog labels, error messages, captions, legends and warnings.
+//! The user-facing text for figures: dialog labels, captions, legends and warnings.
 //!
 //! A figure shows the *rows* (each node's state at one moment), a *storyboard* (several such moments) or a space–time
 //! diagram. An *episode* is a self-contained part of a run, such as an election. A *bare* figure hides the outcome.
@@ -50,21 +50,6 @@ pub const SAVE: [&str; 3] = ["Save SVG", "Save PNG", "Save Mermaid"];
 pub const NOT_A_MOMENT: &str = "enter a whole number, or leave the field empty";
 pub const NO_PNG: &str = "this browser could not make the PNG; save the SVG instead";
 
-// Errors for invalid requests.
-pub(super) const ROWS_HAVE_NO_START: &str = "the rows show one moment; only the space–time diagram has a start time";
-pub(super) const ROWS_HAVE_NO_OPTIONS: &str =
-    "only the space–time diagram has a width, a choice of messages and a bare form";
-pub(super) const ROWS_HAVE_NO_MERMAID: &str =
-    "Mermaid draws the messages of an interval, and not the rows or a storyboard";
-pub(super) const STORYBOARD_HAS_NO_MESSAGES: &str =
-    "a storyboard shows logs in columns of its own choice, so it has no messages, episodes, axis or bare form";
-pub(super) const OTHER_ENDING_NEEDS_STORYBOARD: &str = "only a storyboard can show another ending";
-pub(super) const NO_COMMON_BEGINNING: &str = "the other ending must belong to a run that begins like this one";
-pub(super) const NO_OTHER_ENDING: &str = "the two runs do not part, so there is no other ending";
-pub(super) const TOO_LONG_FOR_MERMAID: &str = "the interval is too long for a sequence diagram; choose a shorter one";
-pub(super) const TWO_AXES: &str = "a diagram has one axis: rounds, time or steps";
-pub(super) const EPISODE_HAS_NO_BEGINNING: &str = "an episode has its own beginning; choose an episode or an interval";
-
 // Legend entries and headings.
 pub(super) const DIFFERS: &str = "nodes have committed different commands here";
 pub(super) const ACCEPTED: &str = "accepted";
@@ -110,8 +95,8 @@ pub(super) fn time(us: u64) -> String {
     format!("{} s", seconds(us))
 }
 
-pub(super) fn moment(world: &World, shown: u64) -> String {
-    format!("at {}, after {}", time(shown), events(world.events()))
+pub(super) fn moment(event_count: u32, shown: u64) -> String {
+    format!("at {}, after {}", time(shown), events(event_count))
 }
 
 /// Returns the title for rows that show a moment other than the one at which the scenario opens.
@@ -143,13 +128,9 @@ pub(super) fn range((from, to): (u64, u64), Range { start, end }: &Range<u32>) -
     format!("from {} to {} ({events})", time(from), time(to))
 }
 
-pub(super) fn begins_too_late(world: &World, shown: u64) -> String {
-    format!("the interval must begin before its end, which is {}", moment(world, shown))
-}
-
 /// Returns the heading and the text for a broken guarantee.
-pub(super) fn broken(broken: &BrokenGuarantee, has_too_many_liars: bool) -> (String, String) {
-    let promise = stage::promise(broken, has_too_many_liars);
+pub(super) fn broken(broken: &BrokenGuarantee, has_too_many_byzantine_nodes: bool) -> (String, String) {
+    let promise = stage::promise(broken, has_too_many_byzantine_nodes);
     let why =
         if broken.why.is_empty() { String::new() } else { format!(" {}.", upper(broken.why.trim_end_matches('.'))) };
     let text = format!("{promise}{}.{why}{}", broken.says, stage::more_broken(broken.more));
@@ -196,13 +177,6 @@ pub(super) fn episode_title(title: &str, episode: &str) -> String {
     format!("{} (from “{title}”)", upper(episode))
 }
 
-pub(super) fn no_such_episode(episodes: usize) -> String {
-    match episodes {
-        0 => "the run has no episode up to this moment".to_owned(),
-        _ => format!("the episodes of the run up to this moment have the numbers 1 to {episodes}"),
-    }
-}
-
 /// Says which episode is shown, and lists some `others` with their numbers.
 pub(super) fn other_episodes(shown: usize, total: usize, others: &[(usize, &str)]) -> String {
     let others = Vec::from_iter(others.iter().map(|(number, name)| format!("{number} ({name})")));
@@ -223,16 +197,6 @@ pub(super) fn only_kinds(protocol: &AnyProtocol, kinds: &[u8]) -> String {
 pub(super) fn not_to_scale(strips: usize) -> String {
     let wrapped = if strips > 1 { ", and each strip continues the one above" } else { "" };
     format!("Events are in their true order, but time is not to scale{wrapped}.")
-}
-
-pub(super) fn no_such_kind(protocol: &AnyProtocol, name: &str) -> String {
-    let names: Vec<String> = protocol.message_kinds().iter().map(|kind| kind.name.to_owned()).collect();
-    format!(
-        "{} has no message \"{}\"; its messages are {}",
-        protocol.title,
-        consensus_stage::text::shortened(name),
-        joined(&names)
-    )
 }
 
 pub(super) fn too_many_messages(limit: usize) -> String {

@@ -13,7 +13,9 @@ pub mod words;
 pub use diagram::{Arrow, Diagram, HEAD};
 pub use selection::{PAGE, Scope, Selection};
 
-use consensus_engine::internal::audit::{Finding, Log, Names, Reader, Report, UnknownName};
+use consensus_engine::internal::audit::{
+    Finding, Log, Names, NoMessagesError, ReadError, Reader, Report, UnknownMeaningError, UnknownName,
+};
 use std::rc::Rc;
 
 /// The file name and contents of an example log, in which a node votes twice in one term.
@@ -28,6 +30,21 @@ type Files = Vec<(String, Vec<u8>)>;
 
 /// A name in the log that the audit does not recognise, and the standard name to which the user has mapped it, if any.
 pub type Naming = (UnknownName, Option<&'static str>);
+
+/// The reason why log files cannot be opened. It displays as a message for the user.
+#[derive(Debug, thiserror::Error)]
+#[non_exhaustive]
+pub enum OpenError {
+    /// A name is mapped to something that is not a standard name.
+    #[error(transparent)]
+    UnknownMeaning(#[from] UnknownMeaningError),
+    /// A file cannot be read.
+    #[error(transparent)]
+    Read(#[from] ReadError),
+    /// The files contain no messages.
+    #[error(transparent)]
+    NoMessages(#[from] NoMessagesError),
+}
 
 /// A parsed log with its audit report.
 pub struct Opened {
@@ -44,17 +61,17 @@ pub struct Opened {
 }
 
 impl Opened {
-    /// Parses and audits the files. An error is a sentence to show to the user.
-    pub fn read(files: Files) -> Result<Opened, String> {
+    /// Parses and audits the files.
+    pub fn read(files: Files) -> Result<Opened, OpenError> {
         Opened::read_with(Rc::new(files), Vec::new())
     }
 
     /// Parses and audits the files again, with new mappings for the unrecognised names.
-    pub fn renamed(&self, names: Vec<Naming>) -> Result<Opened, String> {
+    pub fn renamed(&self, names: Vec<Naming>) -> Result<Opened, OpenError> {
         Opened::read_with(self.sources.clone(), names)
     }
 
-    fn read_with(sources: Rc<Files>, mut names: Vec<Naming>) -> Result<Opened, String> {
+    fn read_with(sources: Rc<Files>, mut names: Vec<Naming>) -> Result<Opened, OpenError> {
         let mut known = Names::default();
         for (unknown, meaning) in &names {
             if let Some(meaning) = *meaning {
@@ -84,7 +101,7 @@ impl Opened {
     }
 
     /// Reads the example.
-    pub fn example() -> Result<Opened, String> {
+    pub fn example() -> Result<Opened, OpenError> {
         Opened::read(vec![(EXAMPLE.0.to_owned(), EXAMPLE.1.into())])
     }
 

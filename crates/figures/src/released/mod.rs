@@ -3,3 +3,4 @@
 
 pub mod history;
 pub mod shapes;
+mod string_errors;

@@ -1,6 +1,6 @@
 //! The choices for the horizontal axis of the space–time diagram, and the user-facing text of the related controls.
 
-use super::columns::MOST_NODES;
+use super::columns::MAX_NODES;
 use consensus_engine::scenario::Scenario;
 
 /// What the horizontal axis measures.
@@ -31,7 +31,7 @@ impl Axis {
 
     /// Returns the default axis for a scenario: rounds, unless there are too many nodes for their labels to fit.
     pub fn clearest(scenario: &Scenario) -> Axis {
-        if scenario.nodes <= MOST_NODES { Axis::Rounds } else { Axis::Time }
+        if scenario.nodes <= MAX_NODES { Axis::Rounds } else { Axis::Time }
     }
 
     pub fn name(self) -> &'static str {

@@ -56,22 +56,22 @@ impl Barrier {
 
 /// How the network is partitioned from the event `since` on. An unpartitioned network has one side.
 #[derive(Clone, Debug)]
-pub(crate) struct Division {
+pub(crate) struct Partition {
     pub since: u32,
     /// The groups of connected nodes, ordered by their lowest node id.
     pub sides: Vec<NodeSet>,
 }
 
-impl Division {
+impl Partition {
     /// Returns the current partition of `world`.
-    pub fn of(world: &World) -> Division {
+    pub fn of(world: &World) -> Partition {
         let mut sides: Vec<NodeSet> = Vec::new();
         for node in run::nodes(world) {
             if !sides.iter().any(|side| side.contains(node)) {
                 sides.push(run::nodes(world).filter(|other| !world.network().is_parted(node, *other)).collect());
             }
         }
-        Division { since: world.events().saturating_sub(1), sides }
+        Partition { since: world.events().saturating_sub(1), sides }
     }
 
     /// Returns the y coordinates of the borders between the sides. Returns none if the nodes of a side are not adjacent

@@ -1,6 +1,6 @@
 //! The user-facing text about Lamport and vector clocks in the space–time diagram.
 
-use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, MOST_NODES};
+use super::clocks::{Broadcasts, Causality, ClockKind, Clocks, MAX_NODES};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::session::Session;
 use consensus_stage::english::thousands;
@@ -19,7 +19,7 @@ pub const WHAT_COUNTS: &str = "An observer keeps these clocks, and counts each s
 pub fn title(kind: ClockKind, nodes: usize) -> String {
     match kind {
         ClockKind::Lamport => "Lamport clocks".to_owned(),
-        ClockKind::Vector if nodes > MOST_NODES => "The vector clock of the chosen event".to_owned(),
+        ClockKind::Vector if nodes > MAX_NODES => "The vector clock of the chosen event".to_owned(),
         ClockKind::Vector => {
             format!("Vector clocks [{}]", Vec::from_iter(NodeId::all(nodes).map(|node| node.to_string())).join(", "))
         }

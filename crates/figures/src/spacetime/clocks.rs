@@ -10,7 +10,9 @@ use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::{Event, EventKind, Trace};
 
 /// The maximum cluster size for which every event's vector clock is stored. Longer vectors do not fit in a diagram.
-pub const MOST_NODES: usize = 7;
+pub const MAX_NODES: usize = 7;
+/// The earlier name of [`MAX_NODES`].
+pub const MOST_NODES: usize = MAX_NODES;
 
 /// A kind of logical clock.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -59,7 +61,7 @@ pub struct Clocks {
 impl Clocks {
     /// Creates the clocks of a run before its first event.
     pub fn new(nodes: usize) -> Clocks {
-        let vector_len = if nodes <= MOST_NODES { nodes } else { 0 };
+        let vector_len = if nodes <= MAX_NODES { nodes } else { 0 };
         Clocks { lamport: Vec::new(), vectors: Vec::new(), vector_len, latest_events: vec![None; nodes] }
     }
 
@@ -90,7 +92,7 @@ impl Clocks {
         self.lamport.get(event as usize).copied().filter(|clock| *clock > 0)
     }
 
-    /// Returns the vector clock of an event; `None` also if the run has more than [`MOST_NODES`] nodes.
+    /// Returns the vector clock of an event; `None` also if the run has more than [`MAX_NODES`] nodes.
     pub fn vector(&self, event: u32) -> Option<&[u32]> {
         if self.vector_len == 0 || self.lamport(event).is_none() {
             return None;

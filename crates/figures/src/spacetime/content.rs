@@ -48,7 +48,7 @@ pub(crate) struct Message {
     /// Whether an earlier message on its link had the same kind and label, or it answers such a repetition.
     pub repeats: bool,
     /// If the sender is Byzantine, which of its two twins sent the message.
-    pub face: Option<Face>,
+    pub twin: Option<Face>,
     pub traced: Rc<TraceMessage>,
     /// The message's role in the protocol.
     pub part: Part,
@@ -68,7 +68,7 @@ impl Message {
     }
 
     /// Discards what happens to the message from the event `end` on, so that it may be in flight again.
-    pub fn cut_short(&mut self, end: u32) {
+    pub fn truncate_at(&mut self, end: u32) {
         if self.record.ended >= end {
             self.record.ended = MessageRecord::IN_FLIGHT;
             self.record.status = MessageStatus::InFlight;
@@ -95,13 +95,13 @@ impl Message {
 
     /// Returns the part of the label that follows the message's name: its payload and twin, in parentheses.
     pub fn details(&self) -> String {
-        let face = self.face.map(|face| consensus_stage::stage::words::face(face as usize));
-        consensus_stage::protocols::payload::in_parentheses(&[&self.payload, face.as_deref().unwrap_or_default()])
+        let twin = self.twin.map(|twin| consensus_stage::stage::words::face(twin as usize));
+        consensus_stage::protocols::payload::in_parentheses(&[&self.payload, twin.as_deref().unwrap_or_default()])
     }
 
     /// Returns a key that is equal for messages with the same label.
     pub fn label_key(&self) -> (u8, &str, Option<Face>) {
-        (self.record.kind, &self.payload, self.face)
+        (self.record.kind, &self.payload, self.twin)
     }
 
     pub fn ink(&self) -> Ink {
@@ -182,7 +182,7 @@ pub(crate) enum State {
     Leads(NodeId),
     Down(NodeId),
     /// The node is Byzantine.
-    Lies(NodeId),
+    Byzantine(NodeId),
     Leaderless,
 }
 

@@ -129,7 +129,7 @@ pub struct SpacetimeDiagram {
     cone: Option<Cone>,
     clocks: Option<ClockView>,
     cached_plan: Option<rounds::CachedPlan>,
-    most_back: usize,
+    max_scroll_back: usize,
 }
 
 impl SpacetimeDiagram {
@@ -144,8 +144,13 @@ impl SpacetimeDiagram {
     }
 
     /// Returns the maximum useful [`Window::back`] for the most recently drawn diagram of rounds.
+    pub fn max_scroll_back(&self) -> usize {
+        self.max_scroll_back
+    }
+
+    /// The earlier name of [`Self::max_scroll_back`].
     pub fn most_back(&self) -> usize {
-        self.most_back
+        self.max_scroll_back()
     }
 
     /// Returns the width for a window that follows the present: that of `window`, or less if the labels of an election
@@ -183,7 +188,7 @@ impl SpacetimeDiagram {
             &mut content,
             if is_zoomed_out { events.end..events.end } else { events.clone() },
         );
-        let lane = window.row_spacing();
+        let row_spacing = window.row_spacing();
         let scale = window.size.0 / window.width as f64;
         let origin = -(window.from as f64) * scale;
         let x = |events: u32, at: u64| origin + scale * if window.steps { u64::from(events) * STEP } else { at } as f64;
@@ -203,15 +208,15 @@ impl SpacetimeDiagram {
             area,
             header: area.y,
             rows: &window.rows,
-            lane,
+            row_spacing,
             font: FONT,
             end: x(head.events(), head.now().max(window.shown)),
-            longest: window.size.0,
-            most_hidden: 2,
+            max_arrow_width: window.size.0,
+            max_hidden_arrows: 2,
             folds: true,
             present: Some(x(session.world().events(), window.shown)),
-            worded: true,
-            far: is_zoomed_out,
+            has_span_labels: true,
+            is_zoomed_out,
         };
         let mut layout = lay_out(&content, &Label::all(&content, head.scenario().protocol), &frame);
         let corner = point(2.0, area.bottom() + 10.0 + line_height(FONT));
@@ -280,7 +285,7 @@ impl SpacetimeDiagram {
             let known = |event: u32| self.cone.as_ref().is_some_and(|cone| cone.past(event) || cone.event() == event);
             content.messages.retain(|message| known(message.record.sent) && known(message.record.ended));
             for message in &mut content.messages {
-                message.face = None;
+                message.twin = None;
                 message.barrier = None;
             }
             content.marks.retain(|mark| known(mark.event));
@@ -467,7 +472,7 @@ fn explain_commit(content: &mut Content, round: u32, commit: u32) {
 
 /// Returns the event nearest to a point, if one is near enough.
 fn nearest_event(frame: &Frame<'_>, events: impl Iterator<Item = u32>, at: Point) -> Option<u32> {
-    let row = frame.rows.iter().position(|row| (row - at.y).abs() < frame.lane / 2.0)?;
+    let row = frame.rows.iter().position(|row| (row - at.y).abs() < frame.row_spacing / 2.0)?;
     let node = NodeId(row as u8);
     let node_events = events.filter(|event| frame.trace.events[*event as usize].node == node);
     let distances = node_events.map(|event| ((frame.at(event, node).x - at.x).abs(), event));

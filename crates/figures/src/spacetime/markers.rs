@@ -50,7 +50,7 @@ pub enum Marker {
     /// The colour of election messages. The next two are arrow colours as well.
     Election,
     Command,
-    Refusal,
+    Rejection,
     Repeated,
     /// A message that the narration skips.
     Untold,
@@ -60,7 +60,7 @@ pub enum Marker {
     Quorum,
     Leads,
     /// The line of a Byzantine node.
-    Lies,
+    Byzantine,
     Heartbeat,
     Delivery,
     Coin,
@@ -90,7 +90,7 @@ impl Marker {
         match ink {
             Ink::Vote => Some(Marker::Election),
             Ink::Command(_) => Some(Marker::Command),
-            Ink::Alarm => Some(Marker::Refusal),
+            Ink::Alarm => Some(Marker::Rejection),
             _ => None,
         }
     }
@@ -188,7 +188,7 @@ impl Marker {
                 head(drawing, path[2], path[3], Ink::Text, false);
             }
             Marker::Election => drawing.line(from, to, Stroke::solid(Ink::Vote, 2.0)),
-            Marker::Refusal => {
+            Marker::Rejection => {
                 drawing.line(from, to, Stroke { ink: Ink::Alarm, width: 2.0, dashes: Marker::Reply.dashes() })
             }
             Marker::Command => {
@@ -220,7 +220,7 @@ impl Marker {
                 self.draw(drawing, middle);
             }
             Marker::Leads => drawing.line(from, to, LEADS),
-            Marker::Lies => {
+            Marker::Byzantine => {
                 drawing.line(from, to, Stroke::solid(Ink::Soft, 1.0));
                 rails(drawing, from, to);
             }
@@ -252,11 +252,11 @@ impl Marker {
             Marker::Reply => "reply",
             Marker::Late => "arrives later",
             Marker::SecondFace => "from copy 2",
-            Marker::Lies => "Byzantine",
+            Marker::Byzantine => "Byzantine",
             Marker::Election => "election",
             Marker::Command if protocol.problem == Problem::Replication => "carries a command",
             Marker::Command => "carries a value",
-            Marker::Refusal => "refusal",
+            Marker::Rejection => "refusal",
             Marker::Repeated => "same kind again",
             Marker::Untold => "not narrated",
             Marker::NotNeeded => "not needed",

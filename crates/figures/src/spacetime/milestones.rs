@@ -107,7 +107,7 @@ impl Milestones {
             spans.push(Span { state: State::Down(node), from, to, words });
         }
         let from = trace.events.partition_point(|event| event.at < world.liars().from_us) as u32;
-        let byzantine_span = |node| Span { state: State::Lies(node), from, to: None, words: Vec::new() };
+        let byzantine_span = |node| Span { state: State::Byzantine(node), from, to: None, words: Vec::new() };
         spans.extend(world.lying().iter().map(byzantine_span));
         spans.retain(|span| is_visible(span.from, span.to));
         spans

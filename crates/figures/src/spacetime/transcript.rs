@@ -2,7 +2,7 @@
 //! such as timeouts), the nodes' other actions, and partitions. Reading is incremental, so that a transcript can be
 //! reused between animation frames.
 
-use super::barrier::{Barrier, Division};
+use super::barrier::{Barrier, Partition};
 use super::content::{Mark, MarkKind, Message, Weight};
 use super::words;
 use consensus_engine::internal::trace::{TraceEvent, TraceMessage, Tracer};
@@ -42,8 +42,8 @@ pub(crate) enum NodeActionKind {
     Tally(NodeSet, usize),
     /// The node applies a rule, which has this label.
     Rule(String),
-    /// The node delivers commands. In a log, `is_news` holds only for the first delivery of an entry.
-    Delivery { commands: Vec<Command>, is_news: bool },
+    /// The node delivers commands. In a log, `is_new` holds only for the first delivery of an entry.
+    Delivery { commands: Vec<Command>, is_new: bool },
 }
 
 /// Identifies a request, to detect retransmissions: its sender, receiver, kind, label, last command and round.
@@ -62,7 +62,7 @@ pub(crate) struct Transcript {
     /// The requests since the last election was won.
     requests: IndexSet<RequestKey>,
     /// The sides of the network at the beginning, and after each change.
-    divisions: Vec<Division>,
+    partitions: Vec<Partition>,
 }
 
 impl Transcript {
@@ -71,7 +71,7 @@ impl Transcript {
         let tracer = Tracer::new(session.at(first));
         let in_flight: Vec<_> = tracer.in_flight().cloned().collect();
         let narration = &protocols::view(session.scenario().protocol).narration;
-        let divisions = vec![Division::of(tracer.world())];
+        let partitions = vec![Partition::of(tracer.world())];
         let mut transcript = Transcript {
             first,
             tracer,
@@ -80,7 +80,7 @@ impl Transcript {
             marks: Vec::new(),
             actions: Vec::new(),
             requests: IndexSet::new(),
-            divisions,
+            partitions,
         };
         in_flight.iter().for_each(|message| transcript.read_message(message));
         transcript
@@ -141,8 +141,8 @@ impl Transcript {
     }
 
     /// Returns the successive partitions of the network before the event `end`.
-    pub fn divisions(&self, end: u32) -> impl Iterator<Item = Division> {
-        self.divisions.iter().filter(move |division| division.since < end).cloned()
+    pub fn partitions(&self, end: u32) -> impl Iterator<Item = Partition> {
+        self.partitions.iter().filter(move |partition| partition.since < end).cloned()
     }
 
     /// Updates the barriers (partitions and cut links) of messages when the network changes or a message is lost.
@@ -155,7 +155,7 @@ impl Transcript {
                 }
             }
             EventKind::Partition | EventKind::Heal | EventKind::Cut | EventKind::Join => {
-                self.divisions.push(Division::of(world));
+                self.partitions.push(Partition::of(world));
                 for (_, flight) in world.in_flight() {
                     let Some(message) = self.messages.get_mut(&flight.id) else { continue };
                     let active = message.barrier.filter(|barrier| barrier.until.is_none());
@@ -213,7 +213,7 @@ impl Transcript {
             heartbeat,
             uncounted: self.narration.coin_rounds.is_some(),
             repeats: answers_repetition,
-            face: Face::of(sent),
+            twin: Face::of(sent),
             traced: sent.clone(),
             part: beats::part(world.scenario().protocol, record.kind, purpose),
             senders_epoch: world.cluster().summary(record.from).map_or(0, |summary| summary.epoch),
@@ -287,16 +287,16 @@ impl Transcript {
             kinds.push(NodeActionKind::Tally(have, need));
         }
         kinds.extend(beats::reasons::note(world, event).map(NodeActionKind::Rule));
-        let is_news = |delivery: &&Delivery| problem != Problem::Replication || is_first(event, delivery);
+        let is_new = |delivery: &&Delivery| problem != Problem::Replication || is_first(event, delivery);
         let new_commands: Vec<Command> =
-            event.delivered.iter().filter(is_news).map(|delivery| delivery.command).collect();
+            event.delivered.iter().filter(is_new).map(|delivery| delivery.command).collect();
         if !new_commands.is_empty() {
             let text = format!("{} {}", payload::delivers(problem).0, payload::commands(world, &new_commands));
             self.marks.push(Mark::new(event.number, node, MarkKind::Delivery, text));
-            kinds.push(NodeActionKind::Delivery { commands: new_commands, is_news: true });
+            kinds.push(NodeActionKind::Delivery { commands: new_commands, is_new: true });
         } else if !event.delivered.is_empty() {
             let commands = event.delivered.iter().map(|delivery| delivery.command).collect();
-            kinds.push(NodeActionKind::Delivery { commands, is_news: false });
+            kinds.push(NodeActionKind::Delivery { commands, is_new: false });
         }
         kinds.extend(event.answered.iter().copied().map(NodeActionKind::Reply));
         self.actions.extend(kinds.into_iter().map(|kind| NodeAction { event: event.number, node, kind }));

@@ -140,7 +140,7 @@ impl Rows {
     /// Returns the nodes in the order of the table, in which the second twins come last.
     fn nodes(&self) -> Vec<&Node> {
         let second_twins = self.faces.iter().flat_map(|faces| &faces.second);
-        self.cluster.nodes.iter().chain(second_twins.map(|face| &face.node)).collect()
+        self.cluster.nodes.iter().chain(second_twins.map(|twin| &twin.node)).collect()
     }
 
     /// Returns the [`twin_label`] for this row of the table, or `None` if no node is Byzantine.
@@ -174,12 +174,12 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     let viewer = cluster.perspective;
     let protocol = world.scenario().protocol;
     let mut sheet = Sheet {
-        when: words::moment(world, shown) + &viewer.map(words::known_to).unwrap_or_default(),
+        when: words::moment(world.events(), shown) + &viewer.map(words::known_to).unwrap_or_default(),
         broken: if viewer.is_none() { BrokenGuarantee::of(world) } else { None },
         ..Sheet::default()
     };
     if viewer.is_none() {
-        sheet.name_liars(world);
+        sheet.add_byzantine_note(world);
     }
     let mut logs = run.logs(columns, None);
     let disputed = sheet.broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
@@ -192,7 +192,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
     // In the table, the second twins follow the nodes.
     let mut table = Table::new(cluster.nodes.len() + second_twins.len());
     table.is_tight = is_tight;
-    let lists = logs.lists.iter().chain(second_twins.iter().map(|face| &face.list)).cloned().collect();
+    let lists = logs.lists.iter().chain(second_twins.iter().map(|twin| &twin.list)).cloned().collect();
     let all_logs = Logs { lists, ..logs.clone() };
     match &picture {
         Picture::Lists => logs::fill(&mut table, &mut sheet, &all_logs, cluster, protocol),
@@ -209,7 +209,7 @@ fn read(run: &Run<'_>, columns: u64, is_tight: bool) -> (Sheet, Rows) {
         // One commit line cannot represent two conflicting logs.
         table.has_commit_lines = false;
     } else if let Some(mut work) = work.clone() {
-        let work_of_twins: Vec<_> = second_twins.iter().map(|face| work.of_face(face.node.id, 1).cloned()).collect();
+        let work_of_twins: Vec<_> = second_twins.iter().map(|twin| work.of_face(twin.node.id, 1).cloned()).collect();
         work.nodes.extend(work_of_twins.into_iter().map(Option::unwrap_or_default));
         pictures::add_pending_work(&mut table, &mut sheet, &work);
     }
@@ -310,7 +310,7 @@ fn draw_nodes(
     let mut rows: Vec<&Row> = board.rows.iter().chain(&board.second_faces).collect();
     rows.sort_by(|one, other| one.area.y.total_cmp(&other.area.y));
     for row in rows {
-        let twin = second_twins.iter().position(|face| row.face > 0 && face.node.id == row.node);
+        let twin = second_twins.iter().position(|twin| row.face > 0 && twin.node.id == row.node);
         let index = twin.map_or(row.node.index(), |twin| cluster.nodes.len() + twin);
         let node = nodes[index];
         let (x, y) = (row.disc.middle().x as i32 - crop, row.disc.middle().y as i32);

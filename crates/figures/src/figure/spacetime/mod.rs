@@ -13,7 +13,7 @@ use super::sheet::{self, Sheet};
 use super::words;
 use crate::drawing::{Align, Drawing, Ink, Text};
 use crate::spacetime::content::Heading;
-use crate::spacetime::layout::{Axis, Cramped, Frame, Label, Layout, lay_out};
+use crate::spacetime::layout::{Axis, CrampedLabel, Frame, Label, Layout, lay_out};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Scheduler;
 use consensus_engine::simulation::{MessageStatus, World};
@@ -55,7 +55,7 @@ struct Diagram<'a> {
     /// The y coordinate of each node's line within a strip.
     rows: Vec<f64>,
     /// The distance between two nodes' lines.
-    lane: f64,
+    row_spacing: f64,
     header: f64,
     width: f64,
 }
@@ -64,12 +64,12 @@ struct Diagram<'a> {
 ///
 /// `steps` selects a step axis or a time axis. The default is time if that is legible.
 pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64) -> (Sheet, Vec<String>) {
-    let lane = lane_height(world);
+    let row_spacing = lane_height(world);
     let header = if excerpt.sentences.is_empty() { 0.0 } else { HEADER_HEIGHT };
-    let rows = (0..world.scenario().nodes).map(|node| header + OUTER_MARGIN + lane * f64::from(node)).collect();
+    let rows = (0..world.scenario().nodes).map(|node| header + OUTER_MARGIN + row_spacing * f64::from(node)).collect();
     let labels = Label::all(&excerpt.content, world.scenario().protocol);
     let width = sheet::width_of(width_mm);
-    let diagram = Diagram { world, excerpt, labels, rows, lane, header, width: width.into() };
+    let diagram = Diagram { world, excerpt, labels, rows, row_spacing, header, width: width.into() };
     let time_strip = diagram.on_time_axis();
     let wants_steps = steps.unwrap_or_else(|| !excerpt.is_crowded && !diagram.is_legible(&time_strip));
     let step_strips = if wants_steps { diagram.on_step_axis() } else { None };
@@ -79,7 +79,7 @@ pub fn draw(world: &World, excerpt: &Excerpt, steps: Option<bool>, width_mm: u64
     notes.extend(step_strips.as_ref().map(|strips| words::not_to_scale(strips.len())));
     sheet.notes.push(notes.join(" "));
     if sheet.broken.is_some() {
-        sheet.name_liars(world);
+        sheet.add_byzantine_note(world);
     }
     let strips = step_strips.unwrap_or_else(|| vec![time_strip]);
     diagram.write(&strips, &mut sheet);
@@ -117,7 +117,7 @@ fn lane_height(world: &World) -> f64 {
     }
 }
 
-fn cramped(strips: &[Layout]) -> impl Iterator<Item = &Cramped> {
+fn cramped(strips: &[Layout]) -> impl Iterator<Item = &CrampedLabel> {
     strips.iter().flat_map(|strip| &strip.cramped)
 }
 
@@ -134,15 +134,15 @@ impl Diagram<'_> {
             area: Rect::from_edges(NAME_WIDTH, self.header, right, self.bottom()),
             header: self.header,
             rows: &self.rows,
-            lane: self.lane,
+            row_spacing: self.row_spacing,
             font: SMALL,
             end: f64::INFINITY,
-            longest: (self.width - NAME_WIDTH) * 0.9,
-            most_hidden: usize::MAX,
+            max_arrow_width: (self.width - NAME_WIDTH) * 0.9,
+            max_hidden_arrows: usize::MAX,
             folds: false,
             present: None,
-            worded: false,
-            far: false,
+            has_span_labels: false,
+            is_zoomed_out: false,
         };
         lay_out(&self.excerpt.content, &self.labels, &frame)
     }
@@ -212,7 +212,7 @@ impl Diagram<'_> {
         &self,
         spacing: &mut Spacing,
         arrange: fn(&Spacing) -> Strips,
-        needs_space: fn(&Cramped) -> bool,
+        needs_space: fn(&CrampedLabel) -> bool,
     ) -> Vec<Layout> {
         let (mut cost, mut layouts) = self.strips(&arrange(spacing));
         let mut unimprovable = Vec::new();
@@ -249,7 +249,7 @@ impl Diagram<'_> {
         let strip = |index: usize| {
             let axis = Axis::Spaced {
                 origin: NAME_WIDTH - index as f64 * width,
-                places: &strips.positions,
+                offsets: &strips.positions,
                 timed: self.is_timed(),
             };
             self.strip(axis, NAME_WIDTH + if index + 1 == strips.count { strips.last_width } else { width })

@@ -127,7 +127,7 @@ fn write(
     let mut sheet = Sheet { description, ..blank_sheet(&excerpt, width_mm) };
     sheet.notes.push(excerpt.notes.join(" "));
     if sheet.broken.is_some() {
-        sheet.name_liars(world);
+        sheet.add_byzantine_note(world);
     }
     let plan = Plan::of(exchange, SMALL, lane_height(world) > TALL_LANE);
     let strips = wrap_columns(&plan, f64::from(sheet.width) - NAME_WIDTH)?;
@@ -144,7 +144,7 @@ fn write(
         advice.push(words::TALLER_THAN_PAGE.to_owned());
     }
     let is_clear = strips.len() <= MAX_CLEAR_STRIPS
-        && plan.late() <= MAX_CLEAR_LATE_MESSAGES
+        && plan.late_message_count() <= MAX_CLEAR_LATE_MESSAGES
         && sheet.height_mm() <= MAX_CLEAR_HEIGHT_MM
         && advice.is_empty();
     Some(Drawn { sheet, advice, is_clear })
@@ -209,30 +209,33 @@ struct StripWriter<'a> {
 impl StripWriter<'_> {
     fn draw_strip(&mut self, sheet: &mut Sheet, columns: Range<usize>) -> Strip {
         let nodes = usize::from(self.world.scenario().nodes);
-        let mut lane = lane_height(self.world);
+        let mut row_spacing = lane_height(self.world);
         if nodes >= MIN_COMPACT_NODES && columns.len() < self.plan.columns() {
-            lane = lane.min(COMPACT_LANE);
+            row_spacing = row_spacing.min(COMPACT_LANE);
         }
         let top = (line_height(SMALL) + 1.0) * self.plan.heading_lines(columns.clone()) as f64 + OUTER_MARGIN;
         let client_y = self.plan.exchange.has_clients().then_some(top - 6.0);
         let first_node_y = client_y.map_or(top, |y| y + CLIENT_LANE);
         // Order the lines so that the nodes on each side of the last partition are adjacent.
-        let division = self.plan.exchange.divisions.iter().rfind(|division| division.sides.len() > 1);
+        let partition = self.plan.exchange.partitions.iter().rfind(|partition| partition.sides.len() > 1);
         let mut order = Vec::from_iter(NodeId::all(nodes));
-        order.sort_by_key(|node| division.map(|division| division.sides.iter().position(|side| side.contains(*node))));
-        let row =
-            |node: NodeId| first_node_y + lane * order.iter().position(|other| *other == node).unwrap_or(0) as f64;
+        order.sort_by_key(|node| {
+            partition.map(|partition| partition.sides.iter().position(|side| side.contains(*node)))
+        });
+        let row = |node: NodeId| {
+            first_node_y + row_spacing * order.iter().position(|other| *other == node).unwrap_or(0) as f64
+        };
         let rows: Vec<f64> = NodeId::all(nodes).map(row).chain(client_y).collect();
         let mut area = Rect::from_edges(
             NAME_WIDTH,
             0.0,
             sheet.width.into(),
-            first_node_y + lane * (nodes - 1) as f64 + OUTER_MARGIN,
+            first_node_y + row_spacing * (nodes - 1) as f64 + OUTER_MARGIN,
         );
         let is_last = columns.end == self.plan.columns();
         let mut strip = self
             .plan
-            .draw(columns.clone(), &Frame { area, rows: &rows, spans: self.spans, align: Align::Left, told: &[] });
+            .draw(columns.clone(), &Frame { area, rows: &rows, spans: self.spans, align: Align::Left, narrated: &[] });
         let names = NodeId::all(nodes).map(|node| node.to_string()).chain([CLIENT.to_owned()]);
         for (name, y) in names.zip(&rows) {
             strip.drawing.write(Text::new(&name, point(0.0, *y), Align::Left, BOLD), Ink::Text);

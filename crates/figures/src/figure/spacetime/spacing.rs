@@ -1,11 +1,11 @@
 //! Computes the x coordinates of the events in a space–time diagram whose axis is not to scale.
 //!
 //! Events keep their order, and each gets the space that it needs. The axis wraps into page-wide *strips*, like lines
-//! of text. An event has two coordinates (a [`Place`]): where its message *arrives*, and where the node then *acts*. A
+//! of text. An event has two [`EventCoordinates`]: where its message *arrives*, and where the node then *acts*. A
 //! *heading* is the number above an event that refers to a sentence below the diagram.
 
 use crate::spacetime::content::{Content, MarkKind};
-use crate::spacetime::layout::Place;
+use crate::spacetime::layout::EventCoordinates;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::MessageStatus;
 use std::collections::BTreeMap;
@@ -70,7 +70,7 @@ pub struct Spacing {
 
 /// The positions of the events on strips that lie end to end.
 pub struct Strips {
-    pub positions: BTreeMap<u32, Place>,
+    pub positions: BTreeMap<u32, EventCoordinates>,
     pub count: usize,
     pub last_width: f64,
 }
@@ -138,7 +138,7 @@ impl Spacing {
     }
 
     /// Returns the x coordinate at which an event's margin ends.
-    fn right_edge(&self, (event, position): (&u32, &Place)) -> f64 {
+    fn right_edge(&self, (event, position): (&u32, &EventCoordinates)) -> f64 {
         position.acts + self.events[event].margin
     }
 
@@ -171,7 +171,7 @@ impl Spacing {
             let scale = if next.is_none() && strip > 0 { fill_scale.min(MAX_LAST_STRIP_SCALE) } else { fill_scale };
             let stretch = |x: f64| strip as f64 * self.width + INSET + (x - left - INSET) * scale;
             for (_, position) in positions.range_mut(events) {
-                *position = Place { arrives: stretch(position.arrives), acts: stretch(position.acts) };
+                *position = EventCoordinates { arrives: stretch(position.arrives), acts: stretch(position.acts) };
             }
             if strip > 0 {
                 last_width = (used * scale + 2.0 * INSET + self.width / 6.0).min(self.width);
@@ -182,8 +182,8 @@ impl Spacing {
 
     /// Places each event as far left as possible on one long axis. `starts` has the first event and the left edge of
     /// each strip.
-    fn pack_left(&self, starts: &[(u32, f64)]) -> BTreeMap<u32, Place> {
-        let mut positions: BTreeMap<u32, Place> = BTreeMap::new();
+    fn pack_left(&self, starts: &[(u32, f64)]) -> BTreeMap<u32, EventCoordinates> {
+        let mut positions: BTreeMap<u32, EventCoordinates> = BTreeMap::new();
         let mut node_free_x: BTreeMap<NodeId, f64> = BTreeMap::new();
         let mut min_arrival_x = 0.0_f64;
         let mut last_action_x = 0.0_f64;
@@ -209,7 +209,7 @@ impl Spacing {
                 acts = acts.max(last_heading_x + MIN_HEADING_GAP);
                 last_heading_x = acts;
             }
-            positions.insert(*event, Place { arrives, acts });
+            positions.insert(*event, EventCoordinates { arrives, acts });
             node_free_x
                 .extend(constraints.nodes.iter().map(|node| (node, acts + MIN_SAME_NODE_GAP + constraints.after)));
             min_arrival_x = if constraints.clearance.is_some() || after > 0.0 {
@@ -224,8 +224,8 @@ impl Spacing {
 
     /// Chooses where to break the strip that begins with event `first` at x = `left`, so that few arrows are cut and
     /// little space is wasted. Returns the first event of the next strip, or `None` if all remaining events fit.
-    fn find_break(&self, positions: &BTreeMap<u32, Place>, (first, left): (u32, f64)) -> Option<u32> {
-        let filled = |last: (&u32, &Place)| (self.right_edge(last) + INSET - left) / self.width;
+    fn find_break(&self, positions: &BTreeMap<u32, EventCoordinates>, (first, left): (u32, f64)) -> Option<u32> {
+        let filled = |last: (&u32, &EventCoordinates)| (self.right_edge(last) + INSET - left) / self.width;
         let remaining_strips = filled(positions.last_key_value()?);
         if remaining_strips <= 1.0 {
             return None;

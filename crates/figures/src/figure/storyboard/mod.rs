@@ -31,6 +31,7 @@ pub use snapshot::{Entry, Row, Snapshot};
 #[doc(hidden)]
 pub use words::{LOST, NEW, letter};
 
+use super::FigureError;
 use super::sheet::{self, Sheet};
 use columns::Columns;
 use consensus_engine::session::Session;
@@ -76,9 +77,9 @@ impl Storyboard {
     /// beginning, whose end becomes the last panel.
     ///
     /// Fails if a log is too long, or if the two runs do not share a beginning and then diverge.
-    pub fn of(session: &Session, from: u32, other_ending: Option<&Session>) -> Result<Storyboard, String> {
+    pub fn of(session: &Session, from: u32, other_ending: Option<&Session>) -> Result<Storyboard, FigureError> {
         if [Some(session), other_ending].into_iter().flatten().any(|run| run.world().frontier() > MAX_ENTRIES) {
-            return Err(words::too_long(MAX_ENTRIES));
+            return Err(FigureError::LogTooLong { max_entries: MAX_ENTRIES });
         }
         let fork = other_ending.map(|other| turning_points::fork(session.world(), other.world(), from)).transpose()?;
         let mut reader = Reader::default();

@@ -3,7 +3,7 @@
 //!
 //! A moment is given as the number of events before it.
 
-use crate::figure::words;
+use crate::figure::FigureError;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, EventKind, MilestoneKind, World};
 use consensus_stage::state::{requests, run};
@@ -128,21 +128,21 @@ fn byzantine_moments(session: &Session, from: u32) -> Vec<u32> {
 
 /// Returns the number of events after which two runs diverge. Fails if they share nothing beyond `from` and the start
 /// of the nodes, or if one is a prefix of the other.
-pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, String> {
+pub fn fork(one: &World, other: &World, from: u32) -> Result<u32, FigureError> {
     let (ours, theirs) = (one.scenario(), other.scenario());
     let pairs = one.trace().events.iter().zip(other.trace().events.iter());
     let same_events = pairs.take_while(|(ours, theirs)| ours == theirs).count() as u32;
     // Two events can look the same although their commands differ, but the hash of the trace covers those, too.
     let hashes = |world: &World| {
-        let mut world = world.at_start().ok();
+        let mut world = world.try_at_start().ok();
         std::iter::from_fn(move || world.as_mut().and_then(|world| world.step().then(|| world.trace().hash())))
     };
     let common = hashes(one).zip(hashes(other)).take(same_events as usize).take_while(|(ours, theirs)| ours == theirs);
     let common = common.count() as u32;
     if (ours.protocol.id, ours.nodes) != (theirs.protocol.id, theirs.nodes) || common <= from.max(ours.nodes.into()) {
-        Err(words::NO_COMMON_BEGINNING.to_owned())
+        Err(FigureError::NoCommonBeginning)
     } else if common == one.events() || common == other.events() {
-        Err(words::NO_OTHER_ENDING.to_owned())
+        Err(FigureError::NoDivergence)
     } else {
         Ok(common)
     }

@@ -1,4 +1,4 @@
-//! The user-facing text for slides: dialog labels, error messages, notes on the slides, and warnings for their author.
+//! The user-facing text for slides: dialog labels, notes on the slides, and warnings for their author.
 //!
 //! A series has one slide for each *beat*, a narrated step of the run.
 
@@ -15,10 +15,6 @@ pub fn slide_of(number: usize, count: usize) -> String {
     format!("Slide {number} of {count}")
 }
 
-pub(crate) const SLIDE_HAS_NO_WIDTH: &str = "a slide has its own width; choose a slide or a width";
-pub(crate) const BEATS_SHOW_ROWS: &str = "the slides of the beats show the rows, so they take no other figure, episode, axis, width, choice of messages or bare form";
-pub(crate) const NODE_HAS_NO_BEATS: &str = "the view of one node has no beats";
-pub(crate) const NO_BEATS: &str = "the interval has no beat; choose a longer one";
 pub(crate) const SHORTENED: &str = "Each number has only its first sentence, because the slide has no room for more.";
 pub(crate) const SCROLLS: &str = "The run has more columns than fit on a slide, so later ones take the places of earlier ones. To avoid that, choose a shorter interval.";
 pub(crate) const BETWEEN_SIDES: &str = "No message passes between the sides.";

@@ -7,7 +7,7 @@ use super::closure::causal_closure;
 use super::grouping::Grouping;
 use super::source::Source;
 use crate::drawing::Ink;
-use crate::spacetime::barrier::{Barrier, Division};
+use crate::spacetime::barrier::{Barrier, Partition};
 use crate::spacetime::content::{MarkKind, Message};
 use crate::spacetime::transcript::{NodeAction, NodeActionKind};
 use crate::spacetime::words;
@@ -104,7 +104,7 @@ pub(crate) struct Exchange {
     pub(super) notes: Vec<Note>,
     pub(super) clients: Lane,
     /// The partition of the network at the start of the excerpt, and after each change.
-    pub divisions: Vec<Division>,
+    pub partitions: Vec<Partition>,
     /// Whether the diagram shows who leads. It does not for a single decision, whose proposers are not leaders.
     pub(super) has_leaders: bool,
 }
@@ -124,7 +124,7 @@ impl Exchange {
         let mut exchange = Exchange::from_indices(source, &Grouping::of(source), indices, events);
         // Do not fade every message, as would happen if all go to crashed nodes.
         if exchange.arrows.iter().all(|arrow| arrow.is_faded || arrow.id.is_none()) {
-            exchange.stress(|_| true);
+            exchange.fade_all_except(|_| true);
         }
         exchange
     }
@@ -142,7 +142,7 @@ impl Exchange {
             messages: kept.iter().map(|(message, _)| message.id).collect(),
             arrows: kept.iter().map(|(message, round)| Arrow::of(source, message, *round)).collect(),
             notes: Vec::new(),
-            divisions: Vec::new(),
+            partitions: Vec::new(),
             clients: source.world.scenario().nodes.into(),
             has_leaders: run::is_log(source.world),
         };
@@ -161,9 +161,9 @@ impl Exchange {
             exchange.events = exchange.events.start.min(event)..exchange.events.end.max(event + 1);
         }
         exchange.add_faults(source);
-        let first = source.divisions.iter().rposition(|division| division.since < exchange.events.start);
-        let divisions = source.divisions[first.unwrap_or(0)..].iter();
-        exchange.divisions = divisions.filter(|division| division.since < exchange.events.end).cloned().collect();
+        let first = source.partitions.iter().rposition(|partition| partition.since < exchange.events.start);
+        let partitions = source.partitions[first.unwrap_or(0)..].iter();
+        exchange.partitions = partitions.filter(|partition| partition.since < exchange.events.end).cloned().collect();
         exchange
     }
 
@@ -177,7 +177,7 @@ impl Exchange {
     }
 
     /// Fades exactly those messages for which `matters` returns `false`.
-    pub fn stress(&mut self, matters: impl Fn(u32) -> bool) {
+    pub fn fade_all_except(&mut self, matters: impl Fn(u32) -> bool) {
         self.arrows.iter_mut().for_each(|arrow| arrow.is_faded = arrow.id.is_some_and(|id| !matters(id)));
     }
 
@@ -215,13 +215,13 @@ impl Exchange {
             self.note(mark.event, mark.node, NoteKind::Result, words);
         }
         for action in source.actions.iter().filter(|action| has_cause(action.event)) {
-            let NodeActionKind::Delivery { commands, is_news } = &action.kind else { continue };
+            let NodeActionKind::Delivery { commands, is_new } = &action.kind else { continue };
             let trigger = source.trigger(action.event).and_then(|id| source.index_of(id));
             let is_notified = trigger.is_some_and(|index| source.messages[index].purpose == Purpose::Confirm);
             let violates =
                 source.marks.iter().any(|mark| (mark.event, mark.kind) == (action.event, MarkKind::Violation));
             let is_notable =
-                *is_news || is_notified || violates || origin::commits_all_to_all(world.scenario().protocol);
+                *is_new || is_notified || violates || origin::commits_all_to_all(world.scenario().protocol);
             let is_carried = || {
                 let earlier = &messages[..messages.partition_point(|message| message.record.sent < action.event)];
                 // The sender of a broadcast may deliver it before it sends it.
@@ -417,7 +417,7 @@ impl Arrow {
         let trace = source.world.trace();
         let traced = &message.traced;
         let mut parts = payload::key_fields(source.world, message.kind, record.from, &traced.contents, &traced.fields);
-        parts.extend(message.face.map(|face| stage::words::face(face as usize)));
+        parts.extend(message.twin.map(|twin| stage::words::face(twin as usize)));
         let is_copy = message.traced.original != message.id;
         if message.repeats && !message.kind.reply && !is_copy {
             parts.push(words::AGAIN.to_owned());

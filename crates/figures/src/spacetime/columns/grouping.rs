@@ -75,7 +75,7 @@ impl Grouping {
             }
             by_handler.insert((message.handler, key), round);
             rounds[round].messages.push(index);
-            rounds[round].links.insert((message.record.from, message.record.to, message.face));
+            rounds[round].links.insert((message.record.from, message.record.to, message.twin));
             round_of.push(round);
         }
         Grouping { rounds, round_of }
@@ -115,6 +115,6 @@ impl Round {
                 && !others.clone().any(|other| other.record.to == record.from && other.has_arrived(record.sent))
         };
         let is_sent_by_all = matches!(message.part, Part::Round | Part::Echo | Part::Call | Part::Report);
-        !self.links.contains(&(record.from, record.to, message.face)) && (is_sent_by_all || is_concurrent())
+        !self.links.contains(&(record.from, record.to, message.twin)) && (is_sent_by_all || is_concurrent())
     }
 }

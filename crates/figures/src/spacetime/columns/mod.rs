@@ -26,4 +26,4 @@ pub(crate) use source::Source;
 pub(crate) use strip::{Frame, Strip};
 
 /// The maximum cluster size for which this layout is the default. With more nodes, the labels do not fit.
-pub(crate) const MOST_NODES: u8 = 9;
+pub(crate) const MAX_NODES: u8 = 9;

@@ -104,7 +104,7 @@ impl Plan {
     }
 
     /// Counts the late messages: those that are not faded and that end in a later column than they start in.
-    pub fn late(&self) -> usize {
+    pub fn late_message_count(&self) -> usize {
         let is_late = |step: &&Step| match step.kind {
             StepKind::Receive(arrow) => {
                 !self.exchange.arrows[arrow].is_faded && self.steps[self.send_steps[arrow]].column < step.column

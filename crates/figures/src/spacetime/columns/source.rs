@@ -1,7 +1,7 @@
 //! The input for a space–time diagram with one column per round: all messages, notable events and partitions in a range
 //! of a run, with lookups by id and by cause.
 
-use crate::spacetime::barrier::Division;
+use crate::spacetime::barrier::Partition;
 use crate::spacetime::content::{Mark, MarkKind, Message};
 use crate::spacetime::milestones::Milestones;
 use crate::spacetime::transcript::{NodeAction, Transcript};
@@ -18,19 +18,19 @@ pub(crate) struct Source<'a> {
     pub marks: Vec<Mark>,
     pub actions: Vec<NodeAction>,
     /// The successive partitions of the network.
-    pub divisions: Vec<Division>,
+    pub partitions: Vec<Partition>,
 }
 
 impl<'a> Source<'a> {
     /// Collects what happens in `events`. `world` must have executed all of them.
     pub fn of(world: &'a World, transcript: &Transcript, milestones: &Milestones, events: Range<u32>) -> Source<'a> {
         let mut messages: Vec<Message> = transcript.messages(world.trace(), events.clone()).collect();
-        messages.iter_mut().for_each(|message| message.cut_short(events.end));
+        messages.iter_mut().for_each(|message| message.truncate_at(events.end));
         let mut marks = milestones.marks(events.clone()).to_vec();
         marks.extend(transcript.marks(events.clone()).filter(|mark| mark.kind != MarkKind::Delivery));
         let actions = transcript.actions(events.clone()).collect();
-        let divisions = transcript.divisions(events.end).collect();
-        Source { world, events, messages, marks, actions, divisions }
+        let partitions = transcript.partitions(events.end).collect();
+        Source { world, events, messages, marks, actions, partitions }
     }
 
     /// Restricts the source to one node's point of view, given the events that are `known` to that node.
@@ -38,10 +38,10 @@ impl<'a> Source<'a> {
         self.messages.retain(|message| message.record.status == MessageStatus::Arrived && known(message.record.ended));
         // A node can see neither which twin of a Byzantine node sent a message, nor partitions.
         for message in &mut self.messages {
-            message.face = None;
+            message.twin = None;
             message.barrier = None;
         }
-        self.divisions.clear();
+        self.partitions.clear();
         self.marks.retain(|mark| known(mark.event));
         self.actions.retain(|action| known(action.event));
     }

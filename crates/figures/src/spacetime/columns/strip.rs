@@ -49,7 +49,7 @@ pub(crate) struct Frame<'a> {
     /// The alignment of the columns if they do not fill the area.
     pub align: Align,
     /// The ids of the messages that are currently being narrated. Their columns are outlined.
-    pub told: &'a [u32],
+    pub narrated: &'a [u32],
 }
 
 /// The drawing of a range of columns.
@@ -146,7 +146,7 @@ impl StripPainter<'_> {
     fn outline_narrated_columns(&mut self) {
         let Self { plan, frame, .. } = *self;
         let arrows = plan.exchange.arrows.iter().zip(&plan.send_steps);
-        let narrated = arrows.filter(|(arrow, _)| arrow.id.is_some_and(|id| frame.told.contains(&id)));
+        let narrated = arrows.filter(|(arrow, _)| arrow.id.is_some_and(|id| frame.narrated.contains(&id)));
         let columns: BTreeSet<usize> = narrated.map(|(_, start)| plan.steps[*start].column).collect();
         for index in columns.range(self.columns.clone()).map(|column| column - self.columns.start) {
             let top = (frame.area.y - 3.0).max(1.0);
@@ -185,7 +185,7 @@ impl StripPainter<'_> {
         let (mut left, right) = self.lane_ends();
         let plain = Stroke::solid(Ink::Soft, 1.0);
         for span in self.frame.spans {
-            let (State::Leads(node) | State::Down(node) | State::Lies(node)) = span.state else { continue };
+            let (State::Leads(node) | State::Down(node) | State::Byzantine(node)) = span.state else { continue };
             let is_shown =
                 node.index() == lane && (self.plan.exchange.has_leaders || !matches!(span.state, State::Leads(_)));
             if !is_shown {
@@ -201,9 +201,9 @@ impl StripPainter<'_> {
                     left = to.x;
                     Marker::Down
                 }
-                State::Lies(_) => {
+                State::Byzantine(_) => {
                     markers::rails(drawing, from, to);
-                    Marker::Lies
+                    Marker::Byzantine
                 }
                 _ => {
                     drawing.line(from, to, Stroke { width: 3.5, ..LEADS });
@@ -224,9 +224,9 @@ impl StripPainter<'_> {
             step.map_or(left, |step| (self.point_of(step).x + MARKER_WIDTH / 2.0).clamp(left, right))
         };
         let starts: Vec<f64> =
-            plan.exchange.divisions.iter().map(|division| x(division.since)).chain([right]).collect();
-        for (division, ends) in plan.exchange.divisions.iter().zip(starts.windows(2)).filter(|(_, x)| x[0] < x[1]) {
-            for y in division.borders(&self.frame.rows[..plan.exchange.clients]) {
+            plan.exchange.partitions.iter().map(|partition| x(partition.since)).chain([right]).collect();
+        for (partition, ends) in plan.exchange.partitions.iter().zip(starts.windows(2)).filter(|(_, x)| x[0] < x[1]) {
+            for y in partition.borders(&self.frame.rows[..plan.exchange.clients]) {
                 self.strip.drawing.line(point(ends[0], y), point(ends[1], y), CUT);
                 self.strip.markers.insert(Marker::Partition);
             }
@@ -351,7 +351,7 @@ impl StripPainter<'_> {
         let legend_entries = [
             (arrow.end == End::InFlight, Marker::InFlight),
             (arrow.is_faded && arrow.end != End::Lost, Marker::NotNeeded),
-            (arrow.ink == Ink::Alarm, Marker::Refusal),
+            (arrow.ink == Ink::Alarm, Marker::Rejection),
             (ends_in_cross, Marker::Lost),
             (arrow.end == End::Blocked, Marker::Blocked),
             (marker == Marker::Reply, Marker::Reply),

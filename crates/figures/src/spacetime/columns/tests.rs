@@ -89,20 +89,20 @@ fn quorum_counts_and_results_follow_from_drawn_messages() {
 
 #[test]
 fn a_rejection_is_drawn_with_the_competing_ballot() {
-    let mut refusals = 0;
+    let mut rejections = 0;
     for_random_excerpts(|source, plan, case| {
         let drawn = || source.messages.iter().filter(|message| plan.exchange.messages.contains(&message.id));
         let is_single_decree = source.world.scenario().protocol.problem == Problem::Consensus;
-        for refusal in
+        for rejection in
             drawn().filter(|message| is_single_decree && message.kind.reply && message.purpose == Purpose::Refuse)
         {
-            let promised = refusal.traced.field("maxBal").unwrap();
+            let promised = rejection.traced.field("maxBal").unwrap();
             let mut rivals = drawn().filter(|other| other.traced.field("bal") == Some(promised));
-            assert!(rivals.any(|rival| rival.handler < refusal.handler), "{case}: {refusal:?}");
-            refusals += 1;
+            assert!(rivals.any(|rival| rival.handler < rejection.handler), "{case}: {rejection:?}");
+            rejections += 1;
         }
     });
-    assert!(refusals > 5, "{refusals}");
+    assert!(rejections > 5, "{rejections}");
 }
 
 #[test]

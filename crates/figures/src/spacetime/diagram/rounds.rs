@@ -64,8 +64,8 @@ impl SpacetimeDiagram {
         // Show as many columns as fit, ending at the one to which the user has scrolled.
         let width = window.size.0 - 1.0;
         let columns_on_first_page = (1..=plan.columns()).take_while(|end| plan.width(0..*end) <= width).count().max(1);
-        self.most_back = plan.columns().saturating_sub(columns_on_first_page);
-        let end = plan.columns() - window.back.min(self.most_back);
+        self.max_scroll_back = plan.columns().saturating_sub(columns_on_first_page);
+        let end = plan.columns() - window.back.min(self.max_scroll_back);
         let start = (0..end).find(|start| plan.width(*start..end) <= width).unwrap_or(end.saturating_sub(1));
 
         // Draw them, with a line for the clients above the nodes and the headings above that.
@@ -75,7 +75,7 @@ impl SpacetimeDiagram {
         let heading_height = (line_height(font) + 1.0) * plan.heading_lines(0..plan.columns()) as f64;
         let top = (client_y.map_or(top_y - VERTICAL_MARGIN, |y| y - VERTICAL_MARGIN / 2.0) - heading_height).max(0.0);
         let area = Rect::from_edges(0.5, top, window.size.0 - 0.5, bottom_y + VERTICAL_MARGIN);
-        let frame = Frame { area, rows: &rows, spans, align: Align::Right, told: &key.narrated };
+        let frame = Frame { area, rows: &rows, spans, align: Align::Right, narrated: &key.narrated };
         let mut strip = plan.draw(start..end, &frame);
         if let Some(y) = client_y {
             let at = point(area.right(), y + 3.0 + line_height(font) / 2.0);
@@ -118,7 +118,7 @@ impl SpacetimeDiagram {
         let first = send_events.min().unwrap_or(events.start);
         let mut exchange = Exchange::of(&source, &chosen, first..events.end, |_| true);
         if window.selected.is_some() && window.perspective.is_none() {
-            exchange.stress(|id| {
+            exchange.fade_all_except(|id| {
                 head.trace().messages.get(id as usize).is_some_and(|record| is_in_causal_past(record.ended))
             });
         }

@@ -60,7 +60,7 @@ pub(crate) struct Attempt {
     /// The last event in which one of the messages is sent or arrives.
     pub last: u32,
     /// The id of the first message.
-    pub origin: u32,
+    pub first_message: u32,
     /// The ids of the messages to draw.
     pub messages: BTreeSet<u32>,
     /// The ids of the redundant messages, such as retransmissions.
@@ -84,7 +84,7 @@ pub(crate) struct Episode {
     /// Its events, with the faults that lead into it.
     pub events: Range<u32>,
     /// The first fault or repair after the result. The episode is cut off at this event.
-    pub horizon: Option<u32>,
+    pub cutoff: Option<u32>,
 }
 
 impl Episode {
@@ -117,7 +117,7 @@ impl Episode {
             result,
             commands: Vec::new(),
             events,
-            horizon: None,
+            cutoff: None,
         }
     }
 }
@@ -159,8 +159,8 @@ pub(crate) fn list(source: &Source<'_>, events: Range<u32>, present: &World) -> 
     let faults = Vec::from_iter(source.marks.iter().filter(|mark| mark.kind.is_fault()).map(|mark| mark.event));
     for episode in &mut episodes {
         let result = episode.result.map(|result| result.max(episode.first()));
-        episode.horizon = result.and_then(|result| faults.iter().copied().find(|fault| *fault > result));
-        episode.events.end = episode.events.end.min(episode.horizon.unwrap_or(u32::MAX));
+        episode.cutoff = result.and_then(|result| faults.iter().copied().find(|fault| *fault > result));
+        episode.events.end = episode.events.end.min(episode.cutoff.unwrap_or(u32::MAX));
     }
     episodes
 }
@@ -186,7 +186,7 @@ impl EpisodeFinder<'_> {
             first,
             node,
             last: messages().map(last).max().unwrap_or(first),
-            origin: messages().next().map_or(0, |message| message.id),
+            first_message: messages().next().map_or(0, |message| message.id),
             messages: messages().map(|message| message.id).collect(),
             repetitions: repetitions.iter().map(|index| self.source.messages[*index].id).collect(),
         }
@@ -323,10 +323,10 @@ impl EpisodeFinder<'_> {
     fn end_of_commit(&self, first: u32) -> u32 {
         let later = self.source.actions.iter().filter(|action| action.event > first);
         let deliveries = later.filter_map(|action| match action.kind {
-            NodeActionKind::Delivery { is_news, .. } => Some((action.event, is_news)),
+            NodeActionKind::Delivery { is_new, .. } => Some((action.event, is_new)),
             _ => None,
         });
-        let repeated = deliveries.take(self.present.up().len().saturating_sub(1)).take_while(|(_, is_news)| !is_news);
+        let repeated = deliveries.take(self.present.up().len().saturating_sub(1)).take_while(|(_, is_new)| !is_new);
         repeated.last().map_or(first, |(event, _)| event) + 1
     }
 

@@ -82,7 +82,7 @@ impl<'a> Threads<'a> {
     pub fn of(source: &'a Source<'a>) -> Threads<'a> {
         let mut deliveries: IndexMap<Command, Vec<_>> = IndexMap::new();
         for action in &source.actions {
-            let NodeActionKind::Delivery { commands, is_news: true } = &action.kind else { continue };
+            let NodeActionKind::Delivery { commands, is_new: true } = &action.kind else { continue };
             for command in commands {
                 deliveries.entry(*command).or_default().push((action.event, action.node));
             }
@@ -137,11 +137,11 @@ impl<'a> Threads<'a> {
         let mut has_arrived = IndexMap::new();
         for &index in &self.all[key] {
             let message = &self.source.messages[index];
-            let Message { record, purpose, face, traced, .. } = message;
+            let Message { record, purpose, twin, traced, .. } = message;
             // A command may be resent in a batch with later ones, so ignore the payload when comparing.
             let label = if matches!(key.topic, Topic::Command(_)) { "" } else { &*message.payload };
             let copy = (traced.original != message.id).then_some(message.id);
-            let identity = (record.from, record.to, record.kind, *purpose as u8, *face, label, message.round(), copy);
+            let identity = (record.from, record.to, record.kind, *purpose as u8, *twin, label, message.round(), copy);
             let arrives = record.status == MessageStatus::Arrived;
             let is_ignored = arrives && message.uncounted;
             let is_new = has_arrived.get(&identity).is_none_or(|arrived_before: &bool| arrives && !arrived_before);

@@ -75,7 +75,7 @@ pub fn decision(world: &World, decided: &[Command]) -> String {
 }
 
 /// Lists the first few items, and counts the others.
-pub fn few(items: &[String]) -> String {
+pub fn short_list(items: &[String]) -> String {
     match items.len().saturating_sub(MAX_LISTED) {
         0 | 1 => joined(items),
         more => format!("{} and {more} more", items[..MAX_LISTED].join(", ")),
@@ -96,8 +96,8 @@ pub fn attempts_left_out(world: &World, attempts: &[(&str, NodeId)], are_failed_
     let names = Vec::from_iter(attempts.iter().map(name).collect::<IndexSet<_>>());
     let (one, many) = succession(world).attempt();
     match (are_failed_elections, attempts.len()) {
-        (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), few(&names)),
-        _ => format!("Not drawn: the messages of {}.", few(&names)),
+        (true, number) => format!("Not drawn: {} without success ({}).", count(number, one, many), short_list(&names)),
+        _ => format!("Not drawn: the messages of {}.", short_list(&names)),
     }
 }
 
@@ -112,12 +112,12 @@ pub fn repetitions_left_out(world: &World, messages: usize) -> String {
 }
 
 pub fn results_left_out(results: &[String]) -> String {
-    format!("Not drawn: {}.", few(results))
+    format!("Not drawn: {}.", short_list(results))
 }
 
 pub fn deliveries_left_out(world: &World, commands: &[Command]) -> String {
     let names = Vec::from_iter(commands.iter().map(|command| payload::commands(world, &[*command])));
-    format!("Not drawn: deliveries of {}.", few(&names))
+    format!("Not drawn: deliveries of {}.", short_list(&names))
 }
 
 pub fn stall(reason: &str) -> String {
@@ -125,5 +125,5 @@ pub fn stall(reason: &str) -> String {
 }
 
 pub fn later(events: &[String]) -> String {
-    format!("Later, {}.", few(events))
+    format!("Later, {}.", short_list(events))
 }

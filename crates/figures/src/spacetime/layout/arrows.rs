@@ -40,7 +40,7 @@ impl Frame<'_> {
         let arrow = |from, to, marker| Some(Arrow { message, from, to, marker });
         let from = self.at(record.sent, record.from);
         let y = self.y(record.to);
-        let gap = (y - from.y).signum() * self.lane * LOOSE_END_GAP;
+        let gap = (y - from.y).signum() * self.row_spacing * LOOSE_END_GAP;
         let is_sent_here = record.sent >= events.start;
         let departure_stub =
             |marker| if is_sent_here { arrow(from, point(from.x + STUB_WIDTH, y - gap), marker) } else { None };
@@ -50,16 +50,16 @@ impl Frame<'_> {
             if !is_sent_here {
                 return [None, None];
             }
-            let x = self.place(barrier.since.max(record.sent)).acts + STUB_WIDTH;
+            let x = self.coordinates(barrier.since.max(record.sent)).acts + STUB_WIDTH;
             let tip = point(x, barrier.height(self.rows, from.y, y));
             return [arrow(from, tip, Marker::Blocked), None];
         }
         let x = match record.status {
             MessageStatus::LostAtOnce => return [departure_stub(Marker::Lost), None],
             MessageStatus::InFlight => return [departure_stub(Marker::InFlight), None],
-            _ => self.place(record.ended).arrives,
+            _ => self.coordinates(record.ended).arrives,
         };
-        let is_drawn_whole = is_sent_here && x - from.x <= self.longest;
+        let is_drawn_whole = is_sent_here && x - from.x <= self.max_arrow_width;
         match record.status {
             MessageStatus::Lost if is_drawn_whole => [arrow(from, point(x, y - gap), Marker::Lost), None],
             MessageStatus::Lost => [departure_stub(Marker::Lost), None],
@@ -147,7 +147,7 @@ impl LayoutBuilder<'_> {
                 continue;
             }
             let mut ends = Drawing::default();
-            if message.face == Some(Face::Second) {
+            if message.twin == Some(Face::Second) {
                 Marker::SecondFace.draw(&mut ends, line.0.towards(line.1, TWIN_MARKER_FRACTION));
                 self.layout.markers.insert(Marker::SecondFace);
             }

@@ -19,7 +19,7 @@ const TRAILING_GAP: f64 = 8.0;
 
 /// The x coordinates of an event: where its message arrives, and where the node then acts and sends.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub(crate) struct Place {
+pub(crate) struct EventCoordinates {
     pub arrives: f64,
     pub acts: f64,
 }
@@ -31,23 +31,26 @@ pub(crate) enum Axis<'a> {
     Time { origin: f64, scale: f64 },
     /// Linear in the event number, with `scale` pixels per event.
     Steps { origin: f64, scale: f64 },
-    /// Non-linear: `places` holds the offset of each drawn event. Ticks show times if `timed`, or else event numbers.
-    Spaced { origin: f64, places: &'a BTreeMap<u32, Place>, timed: bool },
+    /// Non-linear: `offsets` holds the offset of each drawn event. Ticks show times if `timed`, or else event numbers.
+    Spaced { origin: f64, offsets: &'a BTreeMap<u32, EventCoordinates>, timed: bool },
 }
 
 impl Axis<'_> {
     /// Returns the x coordinates of an event. On a non-linear axis, an event that is not drawn lies halfway between its
     /// drawn neighbours.
-    pub fn place(&self, trace: &consensus_engine::simulation::Trace, event: u32) -> Place {
+    pub fn coordinates(&self, trace: &consensus_engine::simulation::Trace, event: u32) -> EventCoordinates {
         let x = match *self {
             Axis::Time { origin, scale } => {
                 trace.events.get(event as usize).map_or(f64::INFINITY, |event| origin + event.at as f64 * scale)
             }
             Axis::Steps { origin, scale } => origin + (f64::from(event) + 1.0) * scale,
-            Axis::Spaced { origin, places, .. } => {
-                match (places.range(..event).next_back(), places.range(event..).next()) {
-                    (_, Some((found, place))) if *found == event => {
-                        return Place { arrives: origin + place.arrives, acts: origin + place.acts };
+            Axis::Spaced { origin, offsets, .. } => {
+                match (offsets.range(..event).next_back(), offsets.range(event..).next()) {
+                    (_, Some((found, coordinates))) if *found == event => {
+                        return EventCoordinates {
+                            arrives: origin + coordinates.arrives,
+                            acts: origin + coordinates.acts,
+                        };
                     }
                     (Some((_, before)), Some((_, after))) => origin + (before.acts + after.acts) / 2.0,
                     (Some((_, last)), None) => origin + last.acts + TRAILING_GAP,
@@ -55,7 +58,7 @@ impl Axis<'_> {
                 }
             }
         };
-        Place { arrives: x, acts: x }
+        EventCoordinates { arrives: x, acts: x }
     }
 }
 
@@ -79,14 +82,14 @@ impl Frame<'_> {
                 _ => format!("{} s", seconds(ms * 1000)),
             }),
             Axis::Steps { origin, scale } => uniform(origin + scale, scale, &|event, _| event.to_string()),
-            Axis::Spaced { places, timed, .. } => {
+            Axis::Spaced { offsets, timed, .. } => {
                 let label = |event: u32| match self.trace.events.get(event as usize) {
                     Some(event) if timed => format!("{} s", seconds(event.at)),
                     _ => words::event_number(event),
                 };
                 // Also offer every third event, in case there are few headings.
-                let others = places.keys().copied().step_by(3);
-                let events = headings.chain(others).map(|event| (self.place(event).acts, event));
+                let others = offsets.keys().copied().step_by(3);
+                let events = headings.chain(others).map(|event| (self.coordinates(event).acts, event));
                 events.filter(|(x, _)| self.shows(*x)).map(|(x, event)| (x, label(event))).collect()
             }
         }

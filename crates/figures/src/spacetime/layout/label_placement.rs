@@ -6,7 +6,7 @@
 
 use super::folds::Folded;
 use super::labels::{Label, MAX_LABELS_PER_EVENT, Rank};
-use super::{Cramped, LayoutBuilder, space};
+use super::{CrampedLabel, LayoutBuilder, space};
 use crate::drawing::{Align, Form, Ink, Stroke, Style, Text, line_height};
 use consensus_engine::protocol::NodeId;
 use consensus_stage::geometry::{Point, Rect, point};
@@ -95,8 +95,8 @@ impl LayoutBuilder<'_> {
         let frame = self.frame;
         let arrivals = std::mem::take(&mut self.arrivals);
         let anchor_point = |label: &Label, (event, node): (u32, NodeId)| {
-            let place = frame.place(event);
-            point(if label.on_arrival { place.arrives } else { place.acts }, frame.y(node))
+            let coordinates = frame.coordinates(event);
+            point(if label.on_arrival { coordinates.arrives } else { coordinates.acts }, frame.y(node))
         };
         let visible_anchors = |label: &Label| {
             label
@@ -127,7 +127,7 @@ impl LayoutBuilder<'_> {
             let flaws = best.as_ref().map(|spot| spot.hidden_arrows + usize::from(spot.is_detached));
             if flaws != Some(0) {
                 let width = label.forms.iter().map(|lines| label.width(lines, frame.font)).fold(f64::MAX, f64::min);
-                self.layout.cramped.push(Cramped { event, width, flaws });
+                self.layout.cramped.push(CrampedLabel { event, width, flaws });
             }
             match (best, label.kind) {
                 (Some(spot), _) => self.draw_label(label, &spot),
@@ -147,7 +147,7 @@ impl LayoutBuilder<'_> {
     fn best_spot<'a>(&self, label: &'a Label, at: Point, crowded: bool) -> Option<Spot<'a>> {
         let frame = self.frame;
         let text_height = line_height(frame.font);
-        let max_hidden_arrows = frame.most_hidden.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 });
+        let max_hidden_arrows = frame.max_hidden_arrows.saturating_mul(if label.rank == Rank::Outcome { 2 } else { 1 });
         let reach = label.width(&label.forms[0], frame.font) + 2.0 * EDGE_TOLERANCE;
         let space = self.space.between(at.x - reach, at.x + reach);
         let mut best: Option<Spot<'a>> = None;
@@ -249,8 +249,8 @@ impl LayoutBuilder<'_> {
                 Align::Right => area.right(),
             };
             let text = Text::new(words, point(x, area.y + line_height(font) * (line as f64 + 0.5)), *align, font);
-            // The web page's diagram (`worded`) also has faint arrows, which `hidden_arrows` does not count.
-            if spot.hidden_arrows > 0 || spot.hidden_guides > 0 || self.frame.worded {
+            // The web page's diagram (`has_span_labels`) also has faint arrows, which `hidden_arrows` does not count.
+            if spot.hidden_arrows > 0 || spot.hidden_guides > 0 || self.frame.has_span_labels {
                 self.erase_lines(text.area);
             }
             self.front.write(text, label.ink);

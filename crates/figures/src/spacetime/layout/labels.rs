@@ -193,7 +193,7 @@ fn labels_by_kind(messages: &[&Message]) -> Vec<Label> {
         if group.iter().all(|message| message.label_key() == first.label_key()) {
             return Label::of(first, "", "", anchors);
         }
-        let bare = Message { payload: "".into(), face: None, ..first.clone() };
+        let bare = Message { payload: "".into(), twin: None, ..first.clone() };
         Label::of(&bare, &format!("{} × ", group.len()), "", anchors)
     };
     kinds.into_values().map(label).collect()

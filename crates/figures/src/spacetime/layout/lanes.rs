@@ -29,11 +29,11 @@ impl LayoutBuilder<'_> {
 
     /// Returns the x coordinate of a state change in `event`. If the event is omitted, that is at the break symbol.
     fn state_change_x(&self, event: u32) -> f64 {
-        let place = self.frame.place(event);
+        let coordinates = self.frame.coordinates(event);
         let marks = self.content.marks.iter().filter(|mark| mark.event == event);
         match marks.map(|mark| mark.kind).min() {
-            Some(MarkKind::Folded) => place.arrives - BREAK_OFFSET,
-            _ => place.acts,
+            Some(MarkKind::Folded) => coordinates.arrives - BREAK_OFFSET,
+            _ => coordinates.acts,
         }
     }
 
@@ -73,14 +73,14 @@ impl LayoutBuilder<'_> {
             self.back.line(point(x, y), point(area.right(), y), stroke);
         }
         for (span, (left, right)) in spans {
-            if let State::Lies(node) = span.state {
+            if let State::Byzantine(node) = span.state {
                 markers::rails(&mut self.back, point(left, frame.y(node)), point(right, frame.y(node)));
-                self.layout.markers.insert(Marker::Lies);
+                self.layout.markers.insert(Marker::Byzantine);
             }
             let State::Leads(node) = span.state else { continue };
             let y = frame.y(node);
             self.layout.markers.insert(Marker::Leads);
-            if frame.far {
+            if frame.is_zoomed_out {
                 self.draw_leader_block(
                     span,
                     Rect::around(point((left + right) / 2.0, y), right - left, self.block_height()),
@@ -92,7 +92,7 @@ impl LayoutBuilder<'_> {
     }
 
     fn block_height(&self) -> f64 {
-        (self.frame.lane * 0.7).clamp(8.0, 48.0)
+        (self.frame.row_spacing * 0.7).clamp(8.0, 48.0)
     }
 
     /// Draws a leadership in a zoomed-out diagram as a block, with as many lines of its label as fit.
@@ -135,7 +135,10 @@ impl LayoutBuilder<'_> {
                 MarkKind::Heartbeat => Marker::Heartbeat,
                 MarkKind::Folded => {
                     for y in frame.rows {
-                        self.try_draw_marker(Marker::Folded, point(frame.place(mark.event).arrives - BREAK_OFFSET, *y));
+                        self.try_draw_marker(
+                            Marker::Folded,
+                            point(frame.coordinates(mark.event).arrives - BREAK_OFFSET, *y),
+                        );
                     }
                     continue;
                 }
@@ -263,13 +266,13 @@ impl LayoutBuilder<'_> {
                 State::Down(node) => {
                     let at = point(left + 12.0, frame.y(node) - 4.0 - line_height(frame.font) / 2.0);
                     let text = Text::new(words, at, Align::Left, frame.font);
-                    let fits = text.area.right() < right && frame.lane > 2.0 * line_height(frame.font);
+                    let fits = text.area.right() < right && frame.row_spacing > 2.0 * line_height(frame.font);
                     if !fits {
                         continue;
                     }
                     (vec![text], Ink::Soft)
                 }
-                State::Leads(_) | State::Lies(_) => continue,
+                State::Leads(_) | State::Byzantine(_) => continue,
             };
             let try_reserve = |text: &Text| {
                 frame.fits_horizontally(text.area)

@@ -14,7 +14,7 @@ mod lanes;
 pub mod space;
 mod stamps;
 
-pub(crate) use axis::{Axis, Place};
+pub(crate) use axis::{Axis, EventCoordinates};
 pub(crate) use labels::Label;
 
 use super::content::Content;
@@ -38,22 +38,22 @@ pub(crate) struct Frame<'a> {
     /// The y coordinate of each node's line.
     pub rows: &'a [f64],
     /// The distance between two lines.
-    pub lane: f64,
+    pub row_spacing: f64,
     pub font: Font,
     /// The x coordinate up to which the run has been simulated. It may lie outside `area`.
     pub end: f64,
     /// The maximum width of an arrow. A message that takes longer is drawn as two short arrows.
-    pub longest: f64,
+    pub max_arrow_width: f64,
     /// The maximum number of arrows that a label may overlap. The label of an outcome may overlap twice as many.
-    pub most_hidden: usize,
+    pub max_hidden_arrows: usize,
     /// Whether labels that do not fit next to their lines are folded. A printed figure spreads its events out instead.
     pub folds: bool,
     /// The x coordinate of the vertical line at the current playback time, if any. No label crosses that line.
     pub present: Option<f64>,
     /// Whether outages and periods without a leader are labelled.
-    pub worded: bool,
+    pub has_span_labels: bool,
     /// Whether the diagram is zoomed out, so that leaderships are drawn as blocks and events have no labels.
-    pub far: bool,
+    pub is_zoomed_out: bool,
 }
 
 impl Frame<'_> {
@@ -61,13 +61,13 @@ impl Frame<'_> {
         self.rows.get(node.index()).copied().unwrap_or(0.0)
     }
 
-    fn place(&self, event: u32) -> Place {
-        self.axis.place(self.trace, event)
+    fn coordinates(&self, event: u32) -> EventCoordinates {
+        self.axis.coordinates(self.trace, event)
     }
 
     /// Returns the point at which `node` acts in an event.
     pub fn at(&self, event: u32, node: NodeId) -> Point {
-        point(self.place(event).acts, self.y(node))
+        point(self.coordinates(event).acts, self.y(node))
     }
 
     pub fn shows(&self, x: f64) -> bool {
@@ -82,7 +82,7 @@ impl Frame<'_> {
 
 /// A badly placed label: it is omitted, overlaps an arrow, or is detached from its node's line.
 #[derive(Clone, Copy, Debug)]
-pub(crate) struct Cramped {
+pub(crate) struct CrampedLabel {
     pub event: u32,
     /// The width of its narrowest form.
     pub width: f64,
@@ -96,7 +96,7 @@ pub(crate) struct Layout {
     pub drawing: Drawing,
     /// The symbols that the legend must explain.
     pub markers: BTreeSet<Marker>,
-    pub cramped: Vec<Cramped>,
+    pub cramped: Vec<CrampedLabel>,
     /// The number of markers and headings that have no space.
     pub left_out: usize,
     /// The number of messages of elections that are folded into brackets.
@@ -144,10 +144,10 @@ pub(crate) fn lay_out(content: &Content, labels: &[Label], frame: &Frame<'_>) ->
     builder.draw_playhead();
     builder.draw_clocks();
     builder.draw_headings();
-    if !frame.far {
+    if !frame.is_zoomed_out {
         builder.draw_labels(labels);
     }
-    if frame.worded {
+    if frame.has_span_labels {
         builder.draw_span_labels();
     }
     builder.draw_axis();

@@ -105,7 +105,7 @@ impl LayoutBuilder<'_> {
         let frame = self.frame;
         let height = line_height(font);
         let text = |align, x: f64, y: f64| Text::new(clock, point(at.x + x, at.y + y), align, font);
-        let candidates: Vec<Text> = if frame.lane >= 2.0 * LABEL_OFFSET + height + 4.0 {
+        let candidates: Vec<Text> = if frame.row_spacing >= 2.0 * LABEL_OFFSET + height + 4.0 {
             let sides = |(align, x)| [-1.0, 1.0].map(|side| text(align, x, side * (LABEL_OFFSET + height / 2.0)));
             [(Align::Middle, 0.0), (Align::Right, -3.5), (Align::Left, 3.5)].into_iter().flat_map(sides).collect()
         } else {

@@ -17,7 +17,7 @@ use super::snapshot::{DECISION, Snapshot};
 use super::{Panel, Storyboard};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::World;
-use consensus_stage::english::{count, joined, short_seconds, thousands};
+use consensus_stage::english::{count, joined, short_seconds};
 use consensus_stage::protocols::picture::Picture;
 use consensus_stage::state::cluster::Status;
 use consensus_stage::state::entry_status::EntryStatus;
@@ -36,10 +36,6 @@ pub const NEW: &str = "new in this panel";
 pub const LOST: &str = "the earlier one is gone";
 pub const MERGED: &str = "several entries";
 pub const OMITTED: &str = "more, not drawn";
-
-pub fn too_long(max_entries: u64) -> String {
-    format!("a storyboard shows up to {} entries; choose an earlier end", thousands(max_entries as usize))
-}
 
 /// Returns the label of a panel: "(a)", "(b)", and so on.
 pub fn letter(index: usize) -> String {
