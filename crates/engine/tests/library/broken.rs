@@ -128,18 +128,26 @@ fn pinned(attacks: &[Attack]) -> String {
 const HEAD: &str = "\
 # Broken variants
 
-Each variant in this list is a protocol without one of its rules. It shows what the rule is for: play the scenario, and
-a property is violated or the run stops making progress. Play the same scenario with the variant `correct`, and nothing
-goes wrong.
+To see why a protocol needs one of its rules, run the protocol without it. Each *broken variant* below omits one rule,
+and comes with a scenario in which a property is violated or the run stops making progress. With the variant `correct`,
+nothing goes wrong in the same scenario.
 
-Each scenario below is a link. On the page, they are under **Explore** → **Scenarios**. On the command line, a scenario's name is that of
-its protocol and its variant:
+To play a scenario, follow its link below, or choose **Explore** → **Scenarios** in the playground. On the command line,
+join the ids of the protocol and the variant. For example, this runs Raft's variant `commit-older-term`:
 
 ```sh
 consensus run raft-commit-older-term
 ```
 
-`cargo xtask update` writes this file from the variants in `crates/protocols/src/protocols/` and the results of their scenarios.
+Each heading ends with the variant's id and starts with a short label, such as E1, by which other pages refer to it. The
+capital letters identify the protocol (E for reliable broadcast, R for Raft), and the number counts that protocol's
+variants. A lower-case suffix, as in P5a and P5b, distinguishes variants that omit different parts of one rule.
+
+In the results, n0, n1 and so on are nodes. A liveness property is *pending* if it is not yet satisfied but still can
+be, and *stalled* if it cannot be satisfied unless something changes.
+
+`cargo xtask update` generates this page from the variants in `crates/protocols/src/protocols/` and the results of their
+scenarios.
 ";
 
 /// Returns the text of `docs/broken-variants.md`.
