@@ -4,6 +4,7 @@
 //! the methods of one feature. The *stage* is the picture of the nodes, the *headline* is the text above it, and the
 //! *cursor* is the event of the run that is being shown.
 
+mod byzantine;
 mod challenge;
 mod changes;
 mod course;
@@ -13,11 +14,10 @@ mod files;
 mod homework;
 mod item;
 mod learning;
-mod liars;
 mod navigation;
-mod place;
 mod position;
 mod practice;
+mod snapshot;
 mod steps;
 
 pub use drafts::stored_authoring_state;

@@ -5,15 +5,15 @@
 
 use crate::actions::{Actions, use_activity};
 use crate::components::{
-    announcer, beats, branches, challenge, check, clients, clock, command, compare, deck, details, figure, focus,
-    glossary, headline, help, keys, lesson, links, lookahead, making, map, more, pages, partition, printed, run,
-    settings, share, spacetime, stage, top, workbench,
+    announcer, authoring_bar, beats, branches, challenge, check, clients, command, compare, deck, details, figure,
+    focus, glossary, header, headline, help, keys, lesson, lookahead, map, more, network_links, pages, partition,
+    playback_bar, printed, run, settings, share, spacetime, stage, workbench,
 };
 use crate::parts::Part;
 use crate::playback::Playback;
 use crate::route::{Destination, Layout, Page, Pane};
 use crate::state::{Activity, Bench, LessonProgress, LookaheadStatus, Overlay, Parked, Screen, State, Theme, Tool};
-use crate::{address, dom, panic_panel, places, storage};
+use crate::{address, dom, panic_panel, sections, storage};
 use consensus_engine::protocol::Problem;
 use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
 use consensus_presentation::learning::course::Wanted;
@@ -127,8 +127,8 @@ pub fn App(properties: &AppProps) -> Html {
         <ContextProvider<Actions> context={actions.clone()}>
             <div {class} ref={page} data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}>
                 if !embed {
-                    { top::top(&actions, &state) }
-                    { making::bar(&actions, &state) }
+                    { header::top(&actions, &state) }
+                    { authoring_bar::bar(&actions, &state) }
                 }
                 if let Screen::Slide(place) = &state.screen {
                     { deck::line(&actions, place) }
@@ -141,7 +141,7 @@ pub fn App(properties: &AppProps) -> Html {
                 }
                 // Hide the playback controls while a lesson waits for an answer.
                 if shows_single_run && !state.activity().is_some_and(Activity::asks) {
-                    { clock::bar(&actions, &state, embed) }
+                    { playback_bar::bar(&actions, &state, embed) }
                 }
                 { announcements }
                 <glossary::OpenEntry />
@@ -345,7 +345,7 @@ fn use_title(state: &State) {
             Screen::Activity(Activity::Challenge(attempt)) => {
                 Some(format!("{} – {site_title}", attempt.challenge.title))
             }
-            _ => places::feature_of(state).map(|feature| format!("{} – {site_title}", feature.title)),
+            _ => sections::feature_of(state).map(|feature| format!("{} – {site_title}", feature.title)),
         };
         move |_| document().set_title(screen_title.as_ref().unwrap_or(&site_title))
     });
@@ -420,8 +420,8 @@ fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
     match overlay {
         Overlay::Settings => html! { <settings::Settings scenario={state.scenario.clone()} /> },
         Overlay::Partition => html! { <partition::Partition cluster={view.cluster.clone()} /> },
-        Overlay::Faces => html! { <crate::components::liars::Faces /> },
-        Overlay::Links(node) => links::links(actions, &view.cluster, *node),
+        Overlay::Faces => html! { <crate::components::byzantine::Faces /> },
+        Overlay::Links(node) => network_links::links(actions, &view.cluster, *node),
         Overlay::Check => html! { <check::Check scenario={state.scenario.clone()} /> },
         Overlay::Branches => branches::branches(actions, &view.clock),
         Overlay::Share(playing) => html! { <share::Share playing={*playing} /> },

@@ -5,14 +5,14 @@
 
 mod fetching;
 mod items;
-mod kept;
+mod saved;
 pub mod store;
 
 pub use fetching::fetch;
 pub use items::{
     find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
 };
-pub use kept::{Opened, keep_course, kept_course, kept_sheet, store_file, store_sheet, stored_file};
+pub use saved::{Opened, keep_course, kept_course, kept_sheet, store_file, store_sheet, stored_file};
 
 use crate::route::{Destination, Route};
 use crate::workbench::catalogue::{CATALOGUE, Listed};

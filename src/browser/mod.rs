@@ -1,7 +1,7 @@
 //! The code that runs only in WebAssembly: the Yew application and the JavaScript API.
 //!
 //! - `app`: the root component.
-//! - `address`, `places`: the browser's URL and history, and the site's navigation.
+//! - `address`, `sections`: the browser's URL and history, and the site's navigation.
 //! - `playback`: the animation loop, which plays the simulation outside the virtual DOM.
 //! - `state`, `actions`: the application state, and the operations with which components change it.
 //! - `courses`, `learner`: loading of lessons and challenges, and the visitor's progress in them.
@@ -30,10 +30,10 @@ pub mod js;
 pub(crate) mod learner;
 pub(crate) mod panic_panel;
 pub(crate) mod parts;
-pub(crate) mod places;
 pub(crate) mod playback;
 pub(crate) mod print;
 pub(crate) mod results;
+pub(crate) mod sections;
 pub(crate) mod single_file;
 pub(crate) mod state;
 pub(crate) mod storage;

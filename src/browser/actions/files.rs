@@ -11,7 +11,7 @@ use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
 use crate::state::Screen;
 use crate::workbench::task::Task;
-use crate::{learner, places, single_file};
+use crate::{learner, sections, single_file};
 use consensus_engine::input;
 use consensus_engine::learning::Document;
 use consensus_engine::learning::class::Table;
@@ -122,7 +122,7 @@ impl Actions {
                 // Mark the open submissions again, now that more assignments are known.
                 return self.open_course_file(table).await;
             }
-            self.notify(places::words::open_for_marking(source.title()));
+            self.notify(sections::words::open_for_marking(source.title()));
             return Ok(());
         }
         let header = Header::read(&file);

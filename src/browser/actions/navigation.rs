@@ -6,8 +6,8 @@
 use super::Actions;
 use crate::address::{self, Entry};
 use crate::dom;
-use crate::places::{Place, words};
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
+use crate::sections::{Place, words};
 use crate::state::{Activity, Bench, LookaheadStatus, Notice, Overlay, Parked, Screen};
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::{NodeId, Problem};

@@ -1,12 +1,12 @@
 //! Canvas painters for everything that changes in each animation frame. They bypass Yew's virtual DOM.
 
 mod drawing;
-mod flights;
-mod signs;
+mod icons;
+mod messages;
 mod spacetime;
 mod surface;
 
-pub use flights::{Flights, Report, Shared};
+pub use messages::{Flights, Report, Shared};
 pub use spacetime::{LEFT, OPENING_US, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 

@@ -241,7 +241,7 @@ fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
 fn all_challenges_link(actions: &Actions) -> Html {
     html! {
         if actions.state().only_task().is_none() {
-            <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::places::words::ALL_CHALLENGES }</Link>
+            <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::sections::words::ALL_CHALLENGES }</Link>
         }
     }
 }

@@ -3,7 +3,7 @@
 
 use super::file::OpenFiles;
 use super::headline::notice_line;
-use super::judging::{HistoryOptions, Judging};
+use super::history_check::{HistoryOptions, Judging};
 use crate::actions::use_actions;
 use crate::dom;
 use crate::route::{Layout, Page, Pane, Route};

@@ -1,7 +1,7 @@
 //! Buttons that open the browser's file picker and read the selected files, as text or as bytes, up to a size limit.
 
 use crate::actions::{Actions, use_actions};
-use crate::places;
+use crate::sections;
 use consensus_engine::input;
 use consensus_engine::learning::class;
 use consensus_presentation::labels;
@@ -15,7 +15,7 @@ pub fn open_button(actions: &Actions, class: &'static str) -> Html {
     let open =
         actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_file(&bytes).await));
     html! {
-        <OpenBytes label={places::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
+        <OpenBytes label={sections::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
             most={class::bounds::BYTES} {open} />
     }
 }

@@ -196,7 +196,7 @@ fn byzantine_tool(actions: &Actions) -> Option<Html> {
         let scenario = session.scenario();
         scenario.protocol.tolerates_liars() || scenario.setup().has_liars()
     });
-    if is_relevant { super::liars::button(actions, "lie-tool", "tool") } else { None }
+    if is_relevant { super::byzantine::button(actions, "lie-tool", "tool") } else { None }
 }
 
 /// Renders the tools for node faults and partitions. A challenge restricts them to its `allowed` verbs.

@@ -34,7 +34,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
     // The button configures an existing Byzantine node or, if there is none, makes the leader Byzantine.
     let is_eligible = if has_byzantine_nodes { is_byzantine } else { node.status == Status::Leads };
     let is_offered = is_eligible && matches!(actions.state().screen, Screen::Run);
-    let byzantine_button = if is_offered { super::liars::explained_button(actions, "lie-node") } else { None };
+    let byzantine_button = if is_offered { super::byzantine::explained_button(actions, "lie-node") } else { None };
     let proposal = Intervention::Step(Verb::Propose { node: id, value: String::new() });
     let takes_commands = node.up() && actions.playback.query(|player| player.allows(&proposal));
     html! {

@@ -4,7 +4,7 @@
 use super::glossary::Explained;
 use super::headline::{delivery_buttons, tools};
 use super::link::Link;
-use super::{help, remember};
+use super::{help, takeaways};
 use crate::actions::Actions;
 use crate::route::{Destination, Page};
 use crate::state::{Activity, LessonProgress, State};
@@ -148,7 +148,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
             }
         }
         Exercise::Read if progress.sums_up() => {
-            html! { <><h1>{ words::REMEMBER }</h1>{ remember::takeaways(&progress.lesson, lang(), true) }</> }
+            html! { <><h1>{ words::REMEMBER }</h1>{ takeaways::takeaways(&progress.lesson, lang(), true) }</> }
         }
         Exercise::Read => {
             let (first, rest) = first_sentence(text);
@@ -168,7 +168,7 @@ fn exercise(actions: &Actions, progress: &LessonProgress, state: &State, dead_en
                 <>
                     if progress.sums_up() {
                         <h1>{ words::REMEMBER }</h1>
-                        { remember::takeaways(&progress.lesson, lang(), true) }
+                        { takeaways::takeaways(&progress.lesson, lang(), true) }
                         <h2>{ title }</h2>
                     } else {
                         <h1>{ title }</h1>

@@ -7,7 +7,7 @@ use crate::actions::Actions;
 use crate::courses::Course;
 use crate::download::save;
 use crate::route::{Destination, Filter, Page};
-use crate::{learner, places};
+use crate::{learner, sections};
 use consensus_engine::learning::class;
 use consensus_engine::learning::{Challenge, Lesson};
 use consensus_presentation::homework::words::internal::CHANGED_SINCE;
@@ -160,7 +160,7 @@ pub fn challenges(actions: &Actions, course: &Course, filter: &Filter) -> Html {
     html! {
         <>
             <h1>{ words::CHALLENGES }</h1>
-            <p class="lead">{ places::words::CHALLENGES_NOTE }</p>
+            <p class="lead">{ sections::words::CHALLENGES_NOTE }</p>
             { filter::menus(actions, filter, Page::Challenges, [shown, course.listed_challenges().count()]) }
             if shown == 0 {
                 <p>{ topics::words::NO_CHALLENGE }</p>

@@ -96,7 +96,7 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 if state.activity().is_none() && Position::suits(state.scenario.protocol.id) {
                     <li>
                         <button type="button" id="edit-state" onclick={actions.on(edit_state)}>
-                            { crate::places::words::EDIT_STATE }
+                            { crate::sections::words::EDIT_STATE }
                         </button>
                     </li>
                 }
@@ -114,12 +114,12 @@ pub fn more(actions: &Actions, state: &State) -> Html {
                 if matches!(state.screen, Screen::Run) {
                     <li>
                         <button type="button" id="making" onclick={start_authoring}>
-                            { crate::places::words::MAKE }
+                            { crate::sections::words::MAKE }
                         </button>
                     </li>
                 }
                 { overlay_item("keys", words::KEYS, Overlay::Keys) }
-                if let Some(button) = super::liars::explained_button(actions, "lie")
+                if let Some(button) = super::byzantine::explained_button(actions, "lie")
                     && matches!(state.screen, Screen::Run) {
                     <li>{ button }</li>
                 }

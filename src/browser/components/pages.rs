@@ -1,12 +1,14 @@
 //! Selects the component for each screen that shows no simulation, such as the lesson list or the glossary.
 
 use super::link::Link;
-use super::{clients, deck, editor, handout, headline, homework, lessons, map, marks, message_log, practice, remember};
-use super::{file, front_page, scenarios, search, teach, terms, test, workbench};
+use super::{
+    clients, deck, editor, handout, headline, homework, lessons, map, marks, message_log, practice, takeaways,
+};
+use super::{file, front_page, glossary_page, quiz, scenarios, search, teach, workbench};
 use crate::actions::Actions;
 use crate::courses::{self, Course};
-use crate::places::{Place, words};
 use crate::route::{Destination, Page, Route};
+use crate::sections::{Place, words};
 use crate::state::{Screen, State};
 use consensus_engine::learning::lesson::Exercise;
 use consensus_presentation::learning;
@@ -70,10 +72,10 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
         },
         Page::Lessons => with_course(&|course| lessons::lessons(actions, course), lessons::files(actions)),
         Page::Challenges(filter) => with_course(&|course| lessons::challenges(actions, course, filter), html! {}),
-        Page::Remember => with_course(&remember::page, html! {}),
+        Page::Remember => with_course(&takeaways::page, html! {}),
         Page::Practice => practice::kinds(actions),
-        Page::Test => html! { <test::TestMe course={loaded_course} /> },
-        Page::Glossary(term) => html! { <terms::AllTerms term={term.clone()} course={loaded_course} /> },
+        Page::Test => html! { <quiz::TestMe course={loaded_course} /> },
+        Page::Glossary(term) => html! { <glossary_page::AllTerms term={term.clone()} course={loaded_course} /> },
         Page::Scenarios(filter) => html! { <scenarios::Scenarios filter={filter.clone()} /> },
         Page::Map { crash } => map::page(actions, *crash),
         Page::Exercises => workbench::exercises::page(actions),

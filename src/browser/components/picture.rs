@@ -1,7 +1,7 @@
 //! Dispatches to the protocol-specific visualisation (`Picture`) of the nodes' rows. Each has column headings, content
 //! beside every node, and notes below. Plain logs (`Picture::Lists`) are rendered by the rows themselves.
 
-use super::{attempts, known_values, orders, votes};
+use super::{ballots, known_values, orders, votes};
 use crate::actions::Actions;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::protocols::broadcast::held_back;
@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub fn headings(picture: &Picture) -> Html {
     match picture {
         Picture::Lists | Picture::Orders(_) => html! {},
-        Picture::Attempts(attempts) => attempts::headings(attempts),
+        Picture::Attempts(attempts) => ballots::headings(attempts),
         Picture::Knowledge(knowledge) => known_values::headings(knowledge),
         Picture::Votes(votes) => votes::headings(votes),
     }
@@ -23,7 +23,7 @@ pub fn notes(picture: &Picture) -> Html {
     match picture {
         Picture::Lists => html! {},
         Picture::Knowledge(knowledge) => known_values::notes(knowledge),
-        Picture::Attempts(attempts) => attempts::notes(attempts),
+        Picture::Attempts(attempts) => ballots::notes(attempts),
         Picture::Votes(votes) => votes::notes(votes),
         Picture::Orders(orders) => orders::notes(orders),
     }
@@ -33,7 +33,7 @@ pub fn notes(picture: &Picture) -> Html {
 pub fn beside(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
     match picture {
         Picture::Lists => html! {},
-        Picture::Attempts(attempts) => attempts::beside(attempts, node),
+        Picture::Attempts(attempts) => ballots::beside(attempts, node),
         Picture::Knowledge(knowledge) => known_values::beside(knowledge, node),
         Picture::Votes(votes) => votes::beside(votes, node),
         Picture::Orders(orders) => {

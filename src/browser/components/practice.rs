@@ -3,8 +3,8 @@
 use super::glossary::Explained;
 use super::link::Link;
 use crate::actions::{Actions, use_actions};
-use crate::places::words::{ALL_PRACTICE, EDIT_STATE};
 use crate::route::{Destination, Page};
+use crate::sections::words::{ALL_PRACTICE, EDIT_STATE};
 use crate::state::Drill;
 use crate::{address, dom, learner};
 use consensus_engine::session::Explanation;

@@ -3,8 +3,8 @@
 use super::link::Link;
 use crate::actions::use_actions;
 use crate::courses::{self, Course};
-use crate::places::features;
 use crate::route::{Context, Destination, Dialog, Layout, Page, Route};
+use crate::sections::features;
 use crate::state::Screen;
 use crate::workbench::catalogue::CATALOGUE;
 use crate::{address, dom};

@@ -2,8 +2,8 @@
 
 use super::dialog::Dialog;
 use crate::actions::{Actions, use_actions};
-use crate::places::words as page_words;
 use crate::route::{Destination, Page, Route};
+use crate::sections::words as page_words;
 use crate::state::{Activity, Screen};
 use crate::{address, courses};
 use consensus_presentation::labels::dialog as words;

@@ -8,8 +8,8 @@ mod inbox;
 mod legend;
 mod notes;
 mod painter;
-mod place;
 mod pointer;
+mod positioning;
 mod row;
 mod rows;
 mod waves;
@@ -150,13 +150,13 @@ pub fn Stage(props: &StageProps) -> Html {
     let report = painter::use_painter(&canvas, &shared);
     let inboxes = &report.inboxes;
     let playing = report.is_playing;
-    let measured = place::use_available_space(&rows);
+    let measured = positioning::use_available_space(&rows);
     let content = props.content(inboxes, *opened);
     let shows_terms = content.shows_terms();
     let open_work = content.open_work();
     let space = measured.unwrap_or(Room::new(DEFAULT_WIDTH, DEFAULT_HEIGHT, DEFAULT_FONT_SIZE));
     let board = use_board(content, space, playing);
-    place::use_sizes(&stage, &board);
+    positioning::use_sizes(&stage, &board);
     // Scroll an opened inbox into view. This must come after `use_sizes`, which makes the page tall enough for it.
     use_effect_with(board.tray.map(|(node, _)| node), |tray| {
         if tray.is_some() {
@@ -208,7 +208,7 @@ pub fn Stage(props: &StageProps) -> Html {
                     { work::render(&board, open) }
                 }
                 if let Some(area) = board.aside {
-                    <place::Placed class="aside" {area}>{ guarantee.clone() }</place::Placed>
+                    <positioning::Placed class="aside" {area}>{ guarantee.clone() }</positioning::Placed>
                 }
             </div>
             // Screen readers get these facts from each node's accessible name.

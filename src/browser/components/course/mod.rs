@@ -9,7 +9,7 @@ use super::draft_field::{text_field, typed_field};
 use crate::actions::{Actions, use_actions};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
-use crate::{courses, places};
+use crate::{courses, sections};
 use consensus_presentation::authoring::{self, Draft};
 use consensus_presentation::collection::Part;
 use consensus_presentation::deck::internal::words::PRINT;
@@ -92,7 +92,7 @@ pub fn Editor(EditorProps { number, draft }: &EditorProps) -> Html {
     };
     let first_deck = Destination::Deck(format!("{}1", courses::IN_COURSE), 0);
     let has_deck = context.outline.entries().any(|entry| entry.part == Part::Deck);
-    let present_button = has_deck.then(|| preview(places::words::PRESENT, first_deck));
+    let present_button = has_deck.then(|| preview(sections::words::PRESENT, first_deck));
     html! {
         <>
             <p class="onward">

@@ -1,6 +1,6 @@
 //! Renders the contents of each node's state machine, and the client whose command the user is following.
 
-use super::place::Placed;
+use super::positioning::Placed;
 use consensus_presentation::internal::command::client::Client;
 use consensus_presentation::internal::command::{CommandView, words};
 use consensus_presentation::stage::layout::{Board, ClientBox, StateBox};

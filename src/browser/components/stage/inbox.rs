@@ -1,7 +1,7 @@
 //! Renders a node's inbox. Pending messages appear as cards in the node's row, and can be expanded into a full list,
 //! the *tray*, below the row.
 
-use super::place::use_area;
+use super::positioning::use_area;
 use super::row::focus_node;
 use crate::actions::{Actions, use_actions};
 use crate::components::focus::use_first_focus;

@@ -1,7 +1,7 @@
 //! The legend below the nodes' rows, which explains the styles of log entries and the message icons in view.
 
 use super::inbox::message_icon;
-use super::place::Placed;
+use super::positioning::Placed;
 use crate::dom;
 use consensus_presentation::internal::EntryKey;
 use consensus_presentation::stage::layout::{Entry, Legend, Sample};

@@ -1,7 +1,7 @@
 //! Renders the annotations between and across the nodes' rows: partition boundaries (*walls*), commit lines, text notes
 //! and the violated property.
 
-use super::place::Placed;
+use super::positioning::Placed;
 use crate::components::symbols::count_of;
 use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::stage::layout::{Board, Note, NoteKind};

@@ -2,7 +2,7 @@
 //!
 //! A Byzantine node is simulated by two *twins* that talk to different peers. The second twin gets an extra row.
 
-use super::place::use_area;
+use super::positioning::use_area;
 use crate::actions::use_actions;
 use crate::dom;
 use crate::state::Tool;

@@ -2,7 +2,7 @@
 //! messages that share one caption.
 
 use super::inbox::message_icon;
-use super::place::use_available_space;
+use super::positioning::use_available_space;
 use consensus_presentation::internal::waves::{FittedLine, KindLabel, WaveLabels, WaveLine};
 use consensus_presentation::stage::signs::{Glyph, Sign};
 use yew::prelude::*;

@@ -1,7 +1,7 @@
 //! Renders each node's *open work*: what it is still processing and has not delivered yet. A *chip* is a small badge
 //! for one pending item, and a *tally* shows the votes collected towards a quorum.
 
-use super::place::Placed;
+use super::positioning::Placed;
 use consensus_presentation::geometry::Rect;
 use consensus_presentation::protocols::logs::Look;
 use consensus_presentation::protocols::work::{Chip, OpenWork, Work};

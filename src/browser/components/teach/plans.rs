@@ -3,10 +3,10 @@
 use crate::actions::{Actions, use_actions};
 use crate::components::download::Download;
 use crate::components::link::{Link, card};
-use crate::components::paper;
+use crate::components::printed_course;
 use crate::courses::{self, Course};
-use crate::places::words;
 use crate::route::{Destination, Page};
+use crate::sections::words;
 use consensus_engine::scenario::json;
 use consensus_presentation::deck::internal::Deck;
 use consensus_presentation::learning::words::LOADING;
@@ -48,7 +48,7 @@ async fn load_page(actions: &Actions, page: &Page) -> Result<Html, String> {
     };
     // An empty name refers to the current course.
     let course = if name.is_empty() { courses::load().await } else { courses::load_from(&courses::plan(name)).await }?;
-    Ok(if matches!(page, Page::Print(_)) { paper::page(&course) } else { plan_page(actions, name, &course) })
+    Ok(if matches!(page, Page::Print(_)) { printed_course::page(&course) } else { plan_page(actions, name, &course) })
 }
 
 fn plan_list(index: &Value) -> Html {

@@ -3,8 +3,8 @@
 
 use super::link::{self, Link};
 use crate::actions::Actions;
-use crate::places::{Feature, Place, feature_of, features, is_offered, words};
 use crate::route::{Page, Route};
+use crate::sections::{Feature, Place, feature_of, features, is_offered, words};
 use crate::state::{Screen, State};
 use consensus_presentation::labels::{self, top};
 use yew::prelude::*;

@@ -29,7 +29,7 @@ fn tools(actions: &Actions, state: &State) -> Html {
         <section class="making" aria-label={words::BAR}>
             { challenge_tools(actions, state) }
             { super::steps::buttons(actions) }
-            <Link class="link" to={Page::Material}>{ crate::places::words::MATERIAL }</Link>
+            <Link class="link" to={Page::Material}>{ crate::sections::words::MATERIAL }</Link>
             <button type="button" class="icon" aria-label={words::CLOSE_BAR}
                 onclick={actions.on(|actions| actions.set_making(None))}>
                 { "×" }

@@ -3,7 +3,7 @@
 //!
 //! The geometry of each frame comes from a [`Flow`]. A [`Way`] is an emphasised path between two nodes.
 
-use super::{Paint, Scene, Surface, signs};
+use super::{Paint, Scene, Surface, icons};
 use crate::dom;
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::geometry::Point;
@@ -136,7 +136,7 @@ impl Flights {
         for way in &flow.ways {
             self.paint_way(scene, way, width);
         }
-        signs::paint(&self.surface, palette, &flow.marks);
+        icons::paint(&self.surface, palette, &flow.marks);
         self.paint_countdowns_and_labels(scene, flow, font);
     }
 
@@ -201,7 +201,7 @@ impl Flights {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;
         let colour = match *kind {
-            WayKind::Message(glyph, colour) => signs::colour(palette, glyph, colour),
+            WayKind::Message(glyph, colour) => icons::colour(palette, glyph, colour),
             _ => &palette.way,
         };
         ctx.set_stroke_style_str(colour);
@@ -210,7 +210,7 @@ impl Flights {
             // The message is lost partway: end its path with a cross.
             self.stroke_polyline(arc.points(0.0, fraction));
             ctx.set_line_width(CROSS_LINE_WIDTH * width);
-            return signs::cross(&self.surface, arc.at(fraction), CROSS_ARM_LENGTH * width, &palette.no);
+            return icons::cross(&self.surface, arc.at(fraction), CROSS_ARM_LENGTH * width, &palette.no);
         }
         ctx.begin_path();
         self.add_arc(arc);
@@ -224,7 +224,7 @@ impl Flights {
             let length = ARROWHEAD_LENGTH * width;
             let tip = arc.at(1.0);
             ctx.begin_path();
-            signs::arrowhead(&self.surface, tip, arc.direction(1.0 - length / 2.0 / arc.length()), length);
+            icons::arrowhead(&self.surface, tip, arc.direction(1.0 - length / 2.0 / arc.length()), length);
             ctx.set_fill_style_str(colour);
             ctx.fill();
         }

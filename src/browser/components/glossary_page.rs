@@ -51,7 +51,7 @@ fn render_entry(entry: &Entry, is_target: bool, course: Option<&Course>) -> Html
     let example_label = example.tool.map(words::see_tool).or(example.scenario.map(|_| words::SEE_RUN));
     let lesson =
         example.lesson.and_then(|(id, step)| Some((course?.all_lessons().find(|lesson| lesson.id == id)?, step)));
-    let manual_label = |title: &str| html! { format!("{}: {title}", crate::places::words::MANUAL) };
+    let manual_label = |title: &str| html! { format!("{}: {title}", crate::sections::words::MANUAL) };
     html! {
         <div key={entry.id} id={format!("term-{}", entry.id)} class={is_target.then_some("named")}>
             <dt>{ entry.term }</dt>
