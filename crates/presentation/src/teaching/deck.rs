@@ -2,7 +2,7 @@
 //!
 //! Most slides play a simulated run. A narrated slide pauses at *stops*, where it shows a text by its author.
 
-mod paper;
+mod printed_slide;
 mod title;
 
 /// The labels and messages of the slide viewer.
@@ -52,7 +52,7 @@ pub mod internal {
     use consensus_stage::player::Player;
     use std::rc::Rc;
 
-    pub use super::paper::PrintedSlide;
+    pub use super::printed_slide::PrintedSlide;
     pub use super::title::{shows_own_words, under_title};
 
     /// Returns whether a narrated slide may still ask a question: its last stop is still ahead, or it has no stops.

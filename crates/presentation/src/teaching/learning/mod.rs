@@ -7,11 +7,11 @@
 //! - [`refusal`]: why a node rejected a message that the learner delivered.
 //! - [`right_answer`]: the right answer to a question of a lesson.
 
+mod announcements;
 pub mod course;
 pub mod dead_end;
 pub mod help;
 pub mod meter;
 pub mod refusal;
 pub mod right_answer;
-mod verdicts;
 pub mod words;

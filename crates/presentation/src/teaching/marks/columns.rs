@@ -4,9 +4,9 @@
 //! for personal homework, their ID, so this module refines the guess by decoding the links. If several candidates
 //! remain, the lecturer must choose.
 
+use super::id_matching::closeness;
 use super::layout::Layout;
 use super::roster::Roster;
-use super::spelling::closeness;
 use super::{Class, words};
 use crate::teaching::homework::{Assignment, Sheet, Student, student_of};
 use consensus_engine::InputError;

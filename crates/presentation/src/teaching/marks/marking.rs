@@ -3,9 +3,9 @@
 //! Each student submits a link that encodes their work and, for personal homework, their ID. A student can also *claim*
 //! that the challenge is impossible.
 
+use super::id_matching::{ids_match, is_in_name, same_name};
 use super::marker::{JudgeClaim, Marker};
 use super::roster::Roster;
-use super::spelling::{ids_match, is_in_name, same_name};
 use super::{columns, words};
 use crate::teaching::homework::{Assignment, Student, id_key};
 use consensus_engine::learning::class::{self, Flag, Mark, Row, Status, Table};

@@ -31,6 +31,8 @@
 //! fill in that column themselves, because they can enter any ID.
 
 pub mod columns;
+mod csv_spans;
+mod id_matching;
 mod layout;
 mod lock;
 mod marker;
@@ -40,8 +42,6 @@ pub mod programs;
 pub mod report;
 mod resubmission;
 mod roster;
-mod spans;
-mod spelling;
 mod submissions;
 pub mod terminal;
 mod time;

@@ -3,9 +3,9 @@
 //! A submission is usually a link that encodes the student's work. It can also be a *claim* that the challenge is
 //! impossible, which the model checker verifies. A *personal* assignment differs for each student ID.
 
+use super::id_matching::ids_match;
 use super::marker::Marker;
 use super::marking::Marking;
-use super::spelling::ids_match;
 use super::{Class, columns, words};
 use crate::teaching::homework::{Assignment, Instances, Sheet, Source, Student, instance};
 use consensus_engine::InputError;

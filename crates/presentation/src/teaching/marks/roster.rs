@@ -3,7 +3,7 @@
 //! The table's ID column is searched first. If it has no match, the other identifying columns (e-mail address, login,
 //! student number) are searched, and a match there counts if it is unique to one student.
 
-use super::spelling::{Closeness, closeness, keys, same_id};
+use super::id_matching::{Closeness, closeness, keys, same_id};
 use crate::teaching::homework::Student;
 use consensus_engine::learning::class::{Mark, Row, Status, Table};
 use indexmap::IndexMap;

@@ -8,11 +8,11 @@
 
 pub use super::points::Points;
 
+use super::csv_spans::{self, Record};
 use super::layout::{Layout, Maximum};
 use super::lock::Lock;
 use super::points::has_decimal_comma;
 use super::resubmission::Resubmission;
-use super::spans::{self, Record};
 use super::submissions::Submissions;
 use super::words;
 use consensus_engine::InputError;
@@ -152,7 +152,7 @@ impl Worksheet {
     pub fn parse(file: &[u8], table: &Table) -> Result<Worksheet, WorksheetError> {
         let text = str::from_utf8(file).ok().filter(|text| !text.contains('\0'));
         let text = text.ok_or(WorksheetError::NotUtf8)?;
-        let records: Vec<Record> = spans::records(text, table.separator()).collect();
+        let records: Vec<Record> = csv_spans::records(text, table.separator()).collect();
         let (heading, layout) = find_heading_row(text, &records, table).ok_or(WorksheetError::NoGrades)?;
         let Layout { grade, changeable, times, .. } = layout;
         let is_quiz = layout.is_quiz();

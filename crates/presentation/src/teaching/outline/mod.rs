@@ -4,14 +4,14 @@
 //! can be linked to another draft, and then picks up the changes to that draft. [`Part`] is the kind of an entry.
 
 mod entry;
+mod practice_set;
 mod reopening;
-mod set;
 mod students;
 pub mod words;
 
 pub use entry::{Entry, Offer};
+pub use practice_set::{count_questions, new_set, set_count};
 pub use reopening::{course_of, on_desk, reopen};
-pub use set::{count_questions, new_set, set_count};
 pub use students::StudentsCopy;
 
 use super::authoring::internal::{Fields, Header};

@@ -4,7 +4,7 @@
 use super::moment::{Moment, nodes};
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels};
 use super::run::{self, Run};
-use super::{Kind, drawn, find_question, words};
+use super::{Kind, find_question, positions, words};
 use crate::teaching::topics;
 use consensus_engine::protocol::{Command, NodeId, Protocol};
 use consensus_engine::protocols::causal::{CausalOrder, Vector};
@@ -226,5 +226,5 @@ fn diagram<R: Order>(
         }
         events
     };
-    drawn::diagram(NodeId::all(NODES).map(events_of))
+    positions::diagram(NodeId::all(NODES).map(events_of))
 }

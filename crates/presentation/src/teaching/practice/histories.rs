@@ -2,7 +2,7 @@
 //! whether the history of its clients is linearizable.
 
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
-use super::{Kind, drawn, find_question, run, words};
+use super::{Kind, find_question, positions, run, words};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::properties::linearizable::{self, Witness};
@@ -102,7 +102,7 @@ fn order_question(random: &mut Random, (protocol, wanted): (&str, [bool; 3])) ->
         if step.is_delivery { Event::Deliver(message) } else { Event::Send(message) }
     };
     let events_of = |node: NodeId| steps_of(world, node).into_iter().map(to_event).collect::<Vec<_>>();
-    let position = drawn::diagram(NodeId::all(NODES).map(events_of));
+    let position = positions::diagram(NodeId::all(NODES).map(events_of));
     let cell = |(column, step): (usize, NodeStep)| {
         let plain = Cell::new(column, world.values().show(step.command.value));
         if !step.is_delivery {

@@ -10,7 +10,6 @@
 mod ben_or;
 mod ben_or_log;
 mod broadcast;
-mod drawn;
 mod floodset;
 mod floodset_log;
 mod histories;
@@ -20,6 +19,7 @@ mod moment;
 mod networks;
 mod paxos;
 mod pbft;
+mod positions;
 mod question;
 mod quorums;
 mod raft;

@@ -6,7 +6,7 @@
 use super::moment::Moment;
 use super::question::{Cell, Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
 use super::run::{self, NODES, QUORUM, Run};
-use super::{Kind, drawn, find_question};
+use super::{Kind, find_question, positions};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{NodeId, Protocol};
@@ -83,7 +83,7 @@ fn proposal_cell(moment: &Moment<'_, Paxos>, proposal: Proposal) -> Cell {
 
 /// Returns the state of an acceptor for a position. `promised` is `None` if the question does not show it.
 fn acceptor_state(moment: &Moment<'_, Paxos>, promised: Option<u64>, accepted: Option<Proposal>) -> AcceptorState {
-    drawn::acceptor(promised, accepted.map(|proposal| (proposal.ballot.0, moment.text(proposal.command))))
+    positions::acceptor(promised, accepted.map(|proposal| (proposal.ballot.0, moment.text(proposal.command))))
 }
 
 /// Returns a table with one column under `heading`.
@@ -154,7 +154,7 @@ fn accept_question(moment: &Moment<'_, Paxos>, wanted: AcceptCase) -> Option<Pos
     let question =
         question.with_answers(Paxos::INFO.variants, &[], |variant| vec![usize::from(!accepts(moment, variant))]);
     let shown_state = |node: NodeId| (node == to).then(|| acceptor_state(moment, Some(promised), disk.accepted));
-    Some(question.with_position(drawn::acceptors(NodeId::all(NODES.into()).map(shown_state))))
+    Some(question.with_position(positions::acceptors(NodeId::all(NODES.into()).map(shown_state))))
 }
 
 /// The situation of a proposer that receives a promise.
@@ -232,7 +232,7 @@ fn value_question(moment: &Moment<'_, Paxos>, wanted: ValueCase) -> Option<Posed
         let (_, accepted) = promises.iter().find(|(sender, _)| *sender == node)?;
         Some(acceptor_state(moment, Some(ballot.0), *accepted))
     };
-    Some(question.with_position(drawn::acceptors(NodeId::all(NODES.into()).map(shown_state))))
+    Some(question.with_position(positions::acceptors(NodeId::all(NODES.into()).map(shown_state))))
 }
 
 /// Explains what proposer `to` proposes. `highest` is the value and ballot of the report with the highest ballot.
@@ -349,5 +349,5 @@ fn chosen_question(
         let last = acceptances.iter().rfind(|(acceptor, _)| *acceptor == node);
         Some(acceptor_state(moment, None, last.map(|(_, proposal)| *proposal)))
     };
-    Some(question.with_position(drawn::acceptors(NodeId::all(NODES.into()).map(shown_state))))
+    Some(question.with_position(positions::acceptors(NodeId::all(NODES.into()).map(shown_state))))
 }

@@ -8,7 +8,7 @@
 use super::moment::{MAX_ENTRIES, Moment, log_entries};
 use super::question::{Posed, Question, Row, Table, indexes_where, labels, sorted_unique};
 use super::run::{self, NODES, QUORUM, Run};
-use super::{Kind, drawn, find_question};
+use super::{Kind, find_question, positions};
 use crate::teaching::topics;
 use consensus_engine::internal::english;
 use consensus_engine::protocol::{Inspect, LogEntry, NodeId, Protocol};
@@ -186,8 +186,8 @@ fn vote_question(moment: &Moment<'_, Raft>, wanted: VoteCase) -> Option<Posed> {
 
 /// Returns the position in which only the log and the current term of `node` are known.
 fn single_node_position(node: NodeId, log: &[LogEntry], term: u32) -> Option<Position> {
-    let mut logs = drawn::logs(NodeId::all(NODES.into()).map(|other| (other == node).then_some(log)))?;
-    logs.nodes[node.index()].term = Some(drawn::term(term.into())?);
+    let mut logs = positions::logs(NodeId::all(NODES.into()).map(|other| (other == node).then_some(log)))?;
+    logs.nodes[node.index()].term = Some(positions::term(term.into())?);
     Some(Position::Raft(logs))
 }
 
@@ -412,8 +412,8 @@ fn commit_question(moment: &Moment<'_, Raft>, wanted: CommitCase) -> Option<Pose
         Some((_, index)) => Some(&entries[..*index]),
         None => Some(&entries[..]),
     };
-    let logs = drawn::logs(NodeId::all(NODES.into()).map(known_log));
-    let position = logs.zip(drawn::term(term)).map(|(logs, term)| {
+    let logs = positions::logs(NodeId::all(NODES.into()).map(known_log));
+    let position = logs.zip(positions::term(term)).map(|(logs, term)| {
         Position::Raft(Logs { leader: Some(Leader { node: to.index(), term: Some(term) }), ..logs })
     });
     Some(question.with_position(position))
@@ -478,7 +478,7 @@ fn electable_question(moment: &Moment<'_, Raft>, want_longer_loser: bool) -> Opt
     let question = question.with_answers(Raft::INFO.variants, &["vote-ignores-log"], |variant| {
         indexes_where(&live, |node| voters_for(node, variant).len() >= QUORUM)
     });
-    let position = drawn::logs(logs.iter().map(|log| Some(&log[..]))).map(|mut logs| {
+    let position = positions::logs(logs.iter().map(|log| Some(&log[..]))).map(|mut logs| {
         logs.nodes[crashed.index()].down = true;
         Position::Raft(logs)
     });

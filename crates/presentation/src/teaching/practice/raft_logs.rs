@@ -5,7 +5,7 @@
 //! the solver's verdict, but never on its wording or its example runs.
 
 use super::question::{Cell, Mistake, Posed, Question, Row, Table, labels};
-use super::{Kind, drawn, find_question};
+use super::{Kind, find_question, positions};
 use crate::teaching::topics;
 use consensus_engine::protocol::{NodeId, Protocol};
 use consensus_engine::protocols::raft::Raft;
@@ -83,7 +83,7 @@ fn latest_term(logs: &[Log]) -> Term {
 fn position(logs: &[Log], leader: Option<usize>) -> Position {
     let latest_term = Some(latest_term(logs));
     let leader = leader.map(|node| Leader { node, term: latest_term });
-    Position::Raft(Logs { leader, latest_term, ..drawn::logs_from_terms(logs.iter().cloned().map(Some)) })
+    Position::Raft(Logs { leader, latest_term, ..positions::logs_from_terms(logs.iter().cloned().map(Some)) })
 }
 
 fn table(logs: &[Log]) -> Table {

@@ -2,7 +2,7 @@
 //! bivalent if either of two values can still be decided, and univalent if only one can.
 
 use super::question::{Cell, Posed, Question, Row, Table, labels, sorted_unique};
-use super::{Kind, drawn, find_question, run};
+use super::{Kind, find_question, positions, run};
 use crate::teaching::topics;
 use consensus_engine::evaluation::holds;
 use consensus_engine::internal::english;
@@ -146,6 +146,6 @@ fn question_at(session: &Session, wanted: Case) -> Option<Posed> {
         run: Some(session.recording()),
         ..Question::default()
     };
-    let acceptors = NodeId::all(NODES).map(|node| Some(drawn::acceptor(None, accepted(node))));
-    Some(question.with_position(drawn::acceptors(acceptors)))
+    let acceptors = NodeId::all(NODES).map(|node| Some(positions::acceptor(None, accepted(node))));
+    Some(question.with_position(positions::acceptors(acceptors)))
 }

@@ -1,6 +1,6 @@
 //! Reads and writes a learner's progress as JSON. `docs/file-formats.md` describes the fields.
 
-use super::test::{Item, QUESTIONS, Test};
+use super::self_test::{Item, QUESTIONS, Test};
 use super::{Answer, DUE_AFTER, KEPT_ANSWERS, Mistake, Record, internal};
 use crate::teaching::practice::Kind;
 use serde_json::{Value, json};

@@ -6,10 +6,10 @@
 mod file;
 #[doc(hidden)]
 pub mod internal;
-mod test;
+mod self_test;
 pub mod words;
 
-pub use test::{Item, Test, Weakness};
+pub use self_test::{Item, Test, Weakness};
 
 use super::learning::course::pages;
 use super::practice::{KINDS, Kind};

@@ -1,6 +1,6 @@
 //! The labels and messages for a learner's progress, practice scores and the "Test me" self-test.
 
-use super::test::MAX_REVIEWED_MISTAKES;
+use super::self_test::MAX_REVIEWED_MISTAKES;
 use super::{Added, Score, Test, Weakness};
 use crate::teaching::learning::course::pages;
 use consensus_engine::learning::Lesson;

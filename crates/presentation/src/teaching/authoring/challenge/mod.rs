@@ -1,7 +1,7 @@
 //! Builds a challenge from a lecturer's run. In a challenge, students take control of a run at some point (the
 //! takeover), and must reach a goal with moves such as crashing a node.
 //!
-//! `moves` splits the run into a scenario and a solution, [`proposals`](proposals()) lists the goals that this solution
+//! `split` divides the run into a scenario and a solution, [`proposals`](proposals()) lists the goals that the solution
 //! reaches, and [`Review`] test-plays the result. The functions here store all of that in a [`Draft`].
 //!
 //! The lecturer's run is simulated for 10 s after the last move, or for as long as the lecturer watched it, up to 60 s
@@ -11,17 +11,17 @@
 
 mod allowed;
 mod goal;
-mod moves;
 mod proposals;
 mod random_play;
 mod review;
+mod split;
 pub mod words;
 
 pub use allowed::{GROUPS, Group};
 pub use goal::Goal;
-pub use moves::{Takeover, takeovers};
 pub use proposals::{Proposal, proposals};
 pub use review::{Review, text_fault, without_goal, without_texts};
+pub use split::{Takeover, takeovers};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
@@ -66,7 +66,7 @@ pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draf
     // A script can act faster than a student can. Try later takeovers, which leave the fast part in the setup.
     let has_violation_goal =
         |draft: &Draft| matches!(Goal::of(&ChallengeFile::read(&draft.file).goal), Some(Goal::Violated(_)));
-    let later_takeovers = moves::script_step_events(run).into_iter().take(MAX_TAKEOVER_ATTEMPTS);
+    let later_takeovers = split::script_step_events(run).into_iter().take(MAX_TAKEOVER_ATTEMPTS);
     later_takeovers
         .filter_map(|event| with_takeover(Some(event)).ok())
         .find(has_violation_goal)
@@ -98,7 +98,7 @@ pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
 /// Replaces the run of a draft. Keeps the lecturer's texts, and the goal if the new run reaches it. On error, the draft
 /// is unchanged.
 pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), String> {
-    let split = moves::split_run(run, takeover)?;
+    let split = split::split_run(run, takeover)?;
     let mut next = draft.clone();
     let variant = |Header { protocol, variant, .. }| (protocol, variant);
     ChallengeFile::edit(&mut next.file, |file| {

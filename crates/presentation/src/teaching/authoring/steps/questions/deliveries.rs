@@ -3,7 +3,7 @@
 //! Each generator reads the right answer from the [`Continuation`], the run after the point at which the lesson step
 //! opens. It returns `None` if the answer would be ambiguous or is already visible.
 
-use super::future::{Continuation, until_event};
+use super::continuation::{Continuation, until_event};
 use super::{Answers, Candidate, count_phrase};
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::session::Session;

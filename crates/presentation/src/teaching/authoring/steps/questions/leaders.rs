@@ -2,7 +2,7 @@
 //! [`Continuation`], the run after the point at which the lesson step opens, and returns `None` if its question does
 //! not apply.
 
-use super::future::Continuation;
+use super::continuation::Continuation;
 use super::{Answers, Candidate, count_phrase};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::simulation::{LeadershipInterval, World};

@@ -3,8 +3,8 @@
 //! The right answers come from simulating the rest of the run. A question is offered only if the code that grades
 //! students accepts exactly that answer.
 
+mod continuation;
 mod deliveries;
-mod future;
 mod leaders;
 mod properties;
 mod situation;
@@ -17,7 +17,7 @@ use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::scenario::Recording;
 use consensus_engine::session::Session;
 use consensus_stage::english;
-use future::Continuation;
+use continuation::Continuation;
 use serde_json::{Value, json};
 
 /// The lesson steps that the lecturer can choose from at one point of a run.

@@ -1,6 +1,6 @@
 //! Generates the lesson question of which safety property, if any, the rest of a simulated run violates first.
 
-use super::future::{Continuation, until_event};
+use super::continuation::{Continuation, until_event};
 use super::{Answers, Candidate};
 use consensus_engine::properties::Status;
 use consensus_stage::state::names::name_commands;
