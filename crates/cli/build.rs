@@ -1,4 +1,5 @@
-//! Lists the shipped files that a collection can name. `src/input.rs` includes the list.
+//! Generates the table of lessons, challenges, slide decks and exercises that are embedded in the program, so that a
+//! lecturer's course file can refer to them by name. `src/input.rs` includes the table.
 
 use std::path::{Path, PathBuf};
 use std::{env, fs};
@@ -6,7 +7,7 @@ use std::{env, fs};
 fn main() {
     let mut list = String::new();
     for name in ["challenges", "decks", "exercises", "lessons"] {
-        let folder = folder(name);
+        let folder = content_folder(name);
         println!("cargo::rerun-if-changed={}", folder.display());
         let mut files: Vec<_> = fs::read_dir(&folder).unwrap().map(|entry| entry.unwrap().path()).collect();
         files.sort();
@@ -19,10 +20,12 @@ fn main() {
     fs::write(Path::new(&env::var("OUT_DIR").unwrap()).join("shipped.rs"), format!("&[{list}]")).unwrap();
 }
 
-/// Returns a folder of the site. In a checkout, `shipped` has symbolic links into `www`, which `cargo package` replaces with
-/// copies. Git on Windows may check a link out as a plain file.
-fn folder(name: &str) -> PathBuf {
+/// Returns the path of the content folder `name`.
+///
+/// In a checkout, `shipped` holds symbolic links into `www`, which `cargo package` replaces with copies. Git on Windows
+/// may check a link out as a plain file, in which case `www` is read directly.
+fn content_folder(name: &str) -> PathBuf {
     let package = PathBuf::from(env::var_os("CARGO_MANIFEST_DIR").unwrap());
-    let own = package.join("shipped").join(name);
-    if own.is_dir() { own } else { package.join("../../www").join(name) }
+    let packaged = package.join("shipped").join(name);
+    if packaged.is_dir() { packaged } else { package.join("../../www").join(name) }
 }

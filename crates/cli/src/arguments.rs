@@ -1,4 +1,4 @@
-//! Reads the command line. A mistake becomes one line, like every other error of the program.
+//! Parses the command line with clap, and rewrites clap's errors as single lines like the program's other errors.
 
 use crate::commands::Command;
 use crate::exit::{self, Error, Result};
@@ -19,15 +19,16 @@ struct Arguments {
 /// What the command line asks for.
 pub enum Request {
     Run(Box<Command>),
-    /// The help or the version.
+    /// Print this help or version text.
     Print(String),
 }
 
-/// Returns the description of all commands and options.
+/// Returns clap's definition of all commands and options.
 pub fn definition(program: &'static str) -> clap::Command {
     let version = format!("{} (engine {ENGINE})", env!("CARGO_PKG_VERSION"));
-    // The word after an option is its value, so `--runs -1` is a wrong number and not an unknown option.
-    let any_value = |argument: clap::Arg| {
+    // Always treat the argument after an option as its value, so that `--runs -1` is reported as an invalid number and
+    // not as an unknown option.
+    let allow_hyphen_values = |argument: clap::Arg| {
         let is_option = argument.get_long().is_some() && argument.get_action().takes_values();
         argument.allow_hyphen_values(is_option)
     };
@@ -35,49 +36,49 @@ pub fn definition(program: &'static str) -> clap::Command {
         .name(program)
         .bin_name(program)
         .version(version)
-        .mut_subcommands(|command| command.mut_args(any_value))
+        .mut_subcommands(|command| command.mut_args(allow_hyphen_values))
 }
 
-/// Reads `words`, the first of which is the name of the program.
-pub fn parse(program: &'static str, words: Vec<OsString>) -> Result<Request> {
+/// Parses `args`, whose first element is the program name.
+pub fn parse(program: &'static str, args: Vec<OsString>) -> Result<Request> {
     let mut definition = definition(program);
     definition.build();
-    if let Some(help) = help(&mut definition, words.get(1..).unwrap_or_default()) {
+    if let Some(help) = requested_help(&mut definition, args.get(1..).unwrap_or_default()) {
         return Ok(Request::Print(help));
     }
-    let matches = definition.try_get_matches_from_mut(&words);
+    let matches = definition.try_get_matches_from_mut(&args);
     match matches.and_then(|matches| Arguments::from_arg_matches(&matches)) {
         Ok(arguments) => Ok(Request::Run(Box::new(arguments.command))),
         Err(error) if !error.use_stderr() => Ok(Request::Print(error.to_string())),
         Err(error) => {
-            let command = words.get(1).and_then(|name| definition.find_subcommand(name));
-            Err(Error(sentence(&error, &definition, command)))
+            let command = args.get(1).and_then(|name| definition.find_subcommand(name));
+            Err(Error(describe_error(&error, &definition, command)))
         }
     }
 }
 
-/// Returns the help if `words` ask for it. Asking is never a mistake, whatever the other words are.
-fn help(definition: &mut clap::Command, words: &[OsString]) -> Option<String> {
-    let asks = words.first().is_none_or(|first| first == "help");
-    if !asks && !words.iter().any(|word| word == "--help" || word == "-h") {
+/// Returns the help text if `args` is empty or asks for help, even if the other arguments are invalid.
+fn requested_help(definition: &mut clap::Command, args: &[OsString]) -> Option<String> {
+    let is_help_command = args.first().is_none_or(|first| first == "help");
+    if !is_help_command && !args.iter().any(|arg| arg == "--help" || arg == "-h") {
         return None;
     }
-    let named = words.iter().find(|word| *word != "help" && definition.find_subcommand(word).is_some());
-    let command = match named {
+    let command_name = args.iter().find(|arg| *arg != "help" && definition.find_subcommand(arg).is_some());
+    let command = match command_name {
         Some(name) => definition.find_subcommand_mut(name)?,
         None => definition,
     };
     Some(command.render_help().to_string())
 }
 
-/// Explains a mistake in the arguments of `command`, or of the program itself.
-fn sentence(error: &clap::Error, definition: &clap::Command, command: Option<&clap::Command>) -> String {
+/// Formats a usage error as one line. `command` is the subcommand, if a valid one was given.
+fn describe_error(error: &clap::Error, definition: &clap::Command, command: Option<&clap::Command>) -> String {
     let context = |kind| error.get(kind).map(ToString::to_string).unwrap_or_default();
     let argument = context(ContextKind::InvalidArg);
-    // An option comes with the name of its value: `--runs <N>`.
+    // clap reports an option with its placeholder, as in `--runs <N>`. Keep only the option.
     let option = argument.split(' ').next().unwrap_or_default();
     let program = definition.get_name();
-    let see = match command {
+    let help_hint = match command {
         Some(command) => format!("see `{program} {} --help`", command.get_name()),
         None => format!("see `{program} --help`"),
     };
@@ -88,19 +89,21 @@ fn sentence(error: &clap::Error, definition: &clap::Command, command: Option<&cl
         }
         (ErrorKind::UnknownArgument, _) if argument.starts_with('-') => match error.get(ContextKind::SuggestedArg) {
             Some(similar) => format!("invalid option '{argument}'; did you mean '{similar}'?"),
-            None => format!("invalid option '{argument}'; {see}"),
+            None => format!("invalid option '{argument}'; {help_hint}"),
         },
-        (ErrorKind::UnknownArgument, _) => format!("unexpected argument {argument:?}; {see}"),
+        (ErrorKind::UnknownArgument, _) => format!("unexpected argument {argument:?}; {help_hint}"),
         (ErrorKind::MissingRequiredArgument, _) if argument.contains("<FILE|LINK>") => {
-            format!("expected a file or a link; {see}")
+            format!("expected a file or a link; {help_hint}")
         }
-        (ErrorKind::MissingRequiredArgument, _) if argument.contains("<FILE>") => format!("expected a file; {see}"),
-        (ErrorKind::MissingRequiredArgument, _) => format!("expected {argument}; {see}"),
+        (ErrorKind::MissingRequiredArgument, _) if argument.contains("<FILE>") => {
+            format!("expected a file; {help_hint}")
+        }
+        (ErrorKind::MissingRequiredArgument, _) => format!("expected {argument}; {help_hint}"),
         (ErrorKind::ValueValidation, Some(reason)) => format!("{option}: {reason}"),
         _ => {
             let text = error.to_string();
-            let first = text.trim_start_matches("error: ").lines().take_while(|line| !line.is_empty());
-            format!("{}; {see}", first.map(str::trim).collect::<Vec<_>>().join(" "))
+            let first_paragraph = text.trim_start_matches("error: ").lines().take_while(|line| !line.is_empty());
+            format!("{}; {help_hint}", first_paragraph.map(str::trim).collect::<Vec<_>>().join(" "))
         }
     }
 }

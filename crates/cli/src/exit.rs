@@ -1,14 +1,14 @@
-//! How a command ends.
+//! The program's exit codes.
 
-/// The exit code.
+/// The outcome of a command. The discriminant is the exit code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Exit {
     Success = 0,
     /// The input is wrong, or the output cannot be written.
     Error = 2,
-    /// A promised property is violated, or a challenge is not met.
+    /// A property that the protocol guarantees is violated, or another check has failed: see [`HELP`].
     Violated = 3,
-    /// An expectation of the script or of an option is not met.
+    /// The run did not meet an expectation in the scenario's script, or ended before `--at` or `--until` was reached.
     Unmet = 4,
     /// A search has reached a bound, and `--require-complete` is given.
     Inconclusive = 5,
@@ -21,7 +21,7 @@ impl Exit {
     }
 }
 
-/// The exit codes, for the help.
+/// The list of exit codes at the end of `--help`.
 pub const HELP: &str = "\
 Exit codes:
   0  success
@@ -35,8 +35,8 @@ Exit codes:
 pub struct Error(pub String);
 
 impl<Sentence: Into<String>> From<Sentence> for Error {
-    fn from(sentence: Sentence) -> Self {
-        Error(sentence.into())
+    fn from(message: Sentence) -> Self {
+        Error(message.into())
     }
 }
 

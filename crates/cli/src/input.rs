@@ -1,4 +1,9 @@
-//! Reads files, standard input, links and shipped scenarios. Every error names its source once.
+//! Reads the inputs of commands from files, standard input, links and the scenarios that ship with the program.
+//!
+//! A *scenario* describes a cluster and a script of commands and faults. A *recording* adds a user's actions and a
+//! cursor, which is the number of events to replay. A *link* is a URL that encodes a recording.
+//!
+//! Errors from reading a file already include its name, so callers need not add it.
 
 use crate::exit::{Error, Result};
 use crate::output::notice;
@@ -13,13 +18,14 @@ use std::io::{self, Read};
 use std::path::Path;
 use std::sync::atomic::{AtomicBool, Ordering};
 
-/// Stands for standard input in place of a file.
+/// The file name that means standard input.
 const STDIN: &str = "-";
 
-/// The shipped files that a collection can name, by their paths in the site.
+/// The path and text of each built-in file that a collection (a lecturer's course file) can refer to.
 const SHIPPED: &[(&str, &str)] = include!(concat!(env!("OUT_DIR"), "/shipped.rs"));
 
-// The argument of each command that takes a run. A doc comment would replace the help of the command.
+// The positional argument of every command that takes a run. Not a doc comment, because clap would show it in place of
+// the command's help.
 #[derive(clap::Args)]
 pub struct Source {
     /// A scenario file, a link, a file with a link, the name of a shipped scenario, or - for standard input
@@ -28,34 +34,34 @@ pub struct Source {
 }
 
 impl Source {
-    /// Reads the recording.
+    /// Reads the recording, and prints any warning about it.
     pub fn recording(&self) -> Result<Recording> {
-        let (recording, remark) = Recording::from_file(content(&self.source)?.as_bytes())?;
-        remark.into_iter().for_each(notice);
+        let (recording, warning) = Recording::from_file(resolve_source(&self.source)?.as_bytes())?;
+        warning.into_iter().for_each(notice);
         Ok(recording)
     }
 
-    /// Reads the recording and runs it up to its moment.
+    /// Reads the recording, and replays it up to its cursor.
     pub fn session(&self) -> Result<Session> {
-        session(self.recording()?)
+        replay(self.recording()?)
     }
 }
 
-/// Runs a recording up to its moment.
-pub fn session(recording: Recording) -> Result<Session> {
+/// Replays a recording up to its cursor. Fails if the simulation rejects one of its steps.
+pub fn replay(recording: Recording) -> Result<Session> {
     let session = Session::open(recording)?;
     match session.world().ended() {
-        Some(EndReason::Refused(sentence)) => Err(Error(sentence.clone())),
+        Some(EndReason::Refused(message)) => Err(Error(message.clone())),
         _ => Ok(session),
     }
 }
 
-/// Returns the name of `path` in a sentence.
-pub fn name(path: &str) -> &str {
+/// Returns the name to use for `path` in messages.
+pub fn display_name(path: &str) -> &str {
     if path == STDIN { "standard input" } else { path }
 }
 
-/// Opens a file, or standard input.
+/// Opens a file or standard input. Standard input can be opened only once.
 pub fn open(path: &str) -> Result<Box<dyn Read>> {
     static STDIN_READ: AtomicBool = AtomicBool::new(false);
     Ok(match path {
@@ -65,50 +71,54 @@ pub fn open(path: &str) -> Result<Box<dyn Read>> {
     })
 }
 
-/// Reads a file, or standard input, of at most `most` bytes.
-pub fn bytes(path: &str, most: usize) -> Result<Vec<u8>> {
-    let failed = |error: io::Error| Error(format!("{}: {error}", name(path)));
+/// Reads a file, or standard input, of at most `max_bytes` bytes.
+pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
+    let failed = |error: io::Error| Error(format!("{}: {error}", display_name(path)));
     let reader = open(path)?;
     let mut bytes = Vec::new();
-    // Reading one byte more than allowed is enough, even for an endless file.
-    reader.take(most as u64 + 1).read_to_end(&mut bytes).map_err(failed)?;
-    if bytes.len() > most {
-        return Err(Error(format!("{}: larger than {most} bytes", name(path))));
+    // One extra byte is enough to detect oversized input, even if it is endless.
+    reader.take(max_bytes as u64 + 1).read_to_end(&mut bytes).map_err(failed)?;
+    if bytes.len() > max_bytes {
+        return Err(Error(format!("{}: larger than {max_bytes} bytes", display_name(path))));
     }
     Ok(bytes)
 }
 
-/// Reads a text file, or standard input, of at most `most` bytes, in any encoding that the engine knows.
-pub fn text(path: &str, most: usize) -> Result<String> {
-    let bytes = bytes(path, most)?;
-    let text = consensus_engine::input::text(&bytes).map_err(|sentence| format!("{}: {sentence}", name(path)))?;
+/// Reads a text file, or standard input, of at most `max_bytes` bytes, in any encoding that the engine knows.
+pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
+    let bytes = read_bytes(path, max_bytes)?;
+    let text = consensus_engine::input::text(&bytes).map_err(|message| format!("{}: {message}", display_name(path)))?;
     Ok(text.into_owned())
 }
 
-/// Returns the text of a file that the collection at `path` names, or `None` if that place has no file.
-pub fn named(path: &str, place: &Place) -> std::result::Result<Option<String>, String> {
-    if place.shipped {
-        return Ok(SHIPPED.iter().find(|(path, _)| *path == place.path).map(|(_, text)| (*text).to_owned()));
+/// Reads a file that the collection at `path` refers to. Returns `None` if there is no file at `location`.
+pub fn read_referenced_file(path: &str, location: &Place) -> std::result::Result<Option<String>, String> {
+    if location.shipped {
+        return Ok(SHIPPED.iter().find(|(path, _)| *path == location.path).map(|(_, text)| (*text).to_owned()));
     }
-    let path = Path::new(path).parent().unwrap_or(Path::new("")).join(&place.path);
-    path.exists().then(|| text(&path.to_string_lossy(), bounds::FILE_BYTES).map_err(|Error(why)| why)).transpose()
+    let path = Path::new(path).parent().unwrap_or(Path::new("")).join(&location.path);
+    if !path.exists() {
+        return Ok(None);
+    }
+    read_text(&path.to_string_lossy(), bounds::FILE_BYTES).map(Some).map_err(|Error(message)| message)
 }
 
-/// Reads a lecturer's file, with the files that it names.
-pub fn homework(path: &str) -> Result<homework::Source> {
-    let source = homework::Source::find(&text(path, bounds::FILE_BYTES)?, &|place| named(path, place));
-    source.map_err(|sentence| Error(format!("{}: {sentence}", name(path))))
+/// Reads a lecturer's homework file, and the files that it refers to.
+pub fn read_homework(path: &str) -> Result<homework::Source> {
+    let source =
+        homework::Source::find(&read_text(path, bounds::FILE_BYTES)?, &|location| read_referenced_file(path, location));
+    source.map_err(|message| Error(format!("{}: {message}", display_name(path))))
 }
 
-/// Returns the scenario or the link for which a [`Source`] stands. A file takes precedence over a shipped scenario.
-/// The link of a position stands for the run that reaches it.
-pub fn content(source: &str) -> Result<String> {
+/// Resolves a [`Source`] argument to the text of a scenario or a link. A file takes precedence over a shipped scenario.
+/// A link to a position (a protocol state that a user has typed) resolves to a run that reaches that state.
+pub fn resolve_source(source: &str) -> Result<String> {
     if source != STDIN && !Path::new(source).exists() {
         if link::find(source).next().is_some() || address::text(source).is_some() {
             return Ok(runs::resolve(source.to_owned())?);
         }
         if source.contains("#v") {
-            // The reader of links says what is wrong with it.
+            // This looks like a damaged link. Decode it to get a specific error.
             link::decode(source)?;
         }
         if source.contains("://") {
@@ -117,9 +127,9 @@ pub fn content(source: &str) -> Result<String> {
         if let Some(shipped) = library::find(source) {
             return Ok(shipped.scenario()?.to_json());
         }
-        if source.chars().all(|letter| letter.is_ascii_alphanumeric() || letter == '-') {
+        if source.chars().all(|character| character.is_ascii_alphanumeric() || character == '-') {
             return Err(Error(format!("{source}: no such file or scenario; see `consensus list --scenarios`")));
         }
     }
-    Ok(runs::resolve(text(source, bounds::FILE_BYTES)?)?)
+    Ok(runs::resolve(read_text(source, bounds::FILE_BYTES)?)?)
 }

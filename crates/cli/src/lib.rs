@@ -1,11 +1,12 @@
 //! The program `consensus`: the engine on the command line. `docs/command-line.md` is its manual.
 //!
-//! This library is internal to the two programs in `src/bin`, and can change in any release. Start reading at `commands/run.rs`.
+//! This library is internal to the two programs in `src/bin`, and can change in any release.
+//! Start reading at `commands/run.rs`.
 //!
 //! - `commands`: one module for each command, with its arguments.
-//! - `arguments`, `numbers`: read the command line, and explain a mistake in one line.
+//! - `arguments`, `numbers`: parse the command line.
 //! - `input`, `output`, `progress`: files and standard streams.
-//! - `png`, `pdf`: turn a figure into pixels, or into a page.
+//! - `png`, `pdf`: render figures in these formats.
 //! - `exit`: errors and exit codes.
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -23,7 +24,7 @@ use arguments::Request;
 use exit::{Error, Exit};
 use std::process::ExitCode;
 
-/// Threads that search together would often wait for the standard allocator.
+/// Replaces the system allocator, on which the threads of a parallel search would contend.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
 
@@ -33,8 +34,8 @@ pub fn run(program: &'static str) -> ExitCode {
         Request::Run(command) => command.run(|| arguments::definition(program)),
         Request::Print(text) => output::print(text.trim_end()).map(|()| Exit::Success),
     });
-    let exit = outcome.unwrap_or_else(|Error(sentence)| {
-        output::notice(sentence);
+    let exit = outcome.unwrap_or_else(|Error(message)| {
+        output::notice(message);
         Exit::Error
     });
     ExitCode::from(exit as u8)

@@ -1,4 +1,4 @@
-//! Standard output, for results, and standard error, for everything else.
+//! Writes results to standard output, and errors and warnings to standard error.
 
 use crate::exit::{Error, Result};
 use consensus_presentation::marks::terminal::printable;
@@ -6,18 +6,18 @@ use serde::Serialize;
 use std::fmt::Display;
 use std::io::{self, BufWriter, ErrorKind, Write};
 
-/// Writes to standard output. A reader that has closed the pipe, as `head` does, has all that it wants: that is no error,
-/// and the command still ends with the exit code of its verdict.
-pub fn write(content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
+/// Calls `write_content` with buffered standard output. A broken pipe, as caused by `head`, is ignored, so that the
+/// command still exits with the code for its result.
+pub fn write(write_content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let mut output = BufWriter::new(io::stdout().lock());
-    match content(&mut output).and_then(|()| output.flush()) {
+    match write_content(&mut output).and_then(|()| output.flush()) {
         Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Error(format!("standard output: {error}"))),
         _ => Ok(()),
     }
 }
 
-/// Prints a text on standard output, as it is.
-pub fn text(text: &str) -> Result<()> {
+/// Prints `text` on standard output without adding a newline.
+pub fn print_raw(text: &str) -> Result<()> {
     write(|output| output.write_all(text.as_bytes()))
 }
 
@@ -34,7 +34,7 @@ pub fn print_json(value: &impl Serialize) -> Result<()> {
     })
 }
 
-/// Prints one line on standard error. If that fails, there is no place left to say so.
-pub fn notice(sentence: impl Display) {
-    let _ = writeln!(io::stderr(), "{}", printable(&sentence.to_string()));
+/// Prints one line on standard error. A failed write is ignored, because it could not be reported anywhere.
+pub fn notice(message: impl Display) {
+    let _ = writeln!(io::stderr(), "{}", printable(&message.to_string()));
 }

@@ -3,17 +3,17 @@
 use indicatif::{ProgressBar, ProgressFinish, ProgressStyle};
 use std::time::Duration;
 
-/// The line. Drop it before printing the result, or print inside [`StatusLine::suspend`].
+/// A progress bar or spinner. Drop it before printing the result, or print inside [`StatusLine::suspend`].
 pub struct StatusLine(ProgressBar);
 
 impl StatusLine {
-    /// Shows work of a known size: `total` of these `units`.
+    /// Starts a bar for `total` units of work. `units` is their label, such as "runs".
     pub fn bar(total: u64, units: &str) -> StatusLine {
         let template = format!("{{bar:24}} {{human_pos}} of {{human_len}} {units}, {{eta}} left  {{wide_msg}}");
         StatusLine::start(ProgressBar::new(total), &template)
     }
 
-    /// Shows work of an unknown size.
+    /// Starts a spinner for an unknown amount of work.
     pub fn spinner(message: impl Into<String>) -> StatusLine {
         StatusLine::start(ProgressBar::new_spinner().with_message(message.into()), "{spinner} {elapsed} {wide_msg}")
     }
@@ -32,13 +32,13 @@ impl StatusLine {
         self.0.inc(1);
     }
 
-    /// Says how many units are done.
-    pub fn reach(&self, done: u64) {
+    /// Sets how many units are done.
+    pub fn set_completed(&self, done: u64) {
         self.0.set_position(done);
     }
 
     /// Replaces the text of the line. Without a terminal, `message` is not called.
-    pub fn describe(&self, message: impl FnOnce() -> String) {
+    pub fn set_message(&self, message: impl FnOnce() -> String) {
         if !self.0.is_hidden() {
             self.0.set_message(message());
         }

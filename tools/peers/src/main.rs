@@ -4,8 +4,8 @@
 //! follower waits for its leader for 10 ticks, and the leader gets one proposal in each millisecond. Links keep the order
 //! of messages. Everything runs in memory, and on one thread unless a row says otherwise.
 //!
-//! The rows of a table run in turn, so that a busy machine slows all of them. Compare the ratios of one table, not the
-//! absolute numbers.
+//! The benchmarks of one table are interleaved, so that other load on the machine slows them equally. Compare the ratios
+//! within a table, not the absolute numbers.
 
 mod cluster;
 mod omni_paxos;
@@ -20,9 +20,11 @@ use consensus_engine::checker::two_phase::TwoPhase;
 use paxos_tla::{Paxos, Rule};
 use std::time::{Duration, Instant};
 
-/// As in `consensus`.
+/// The same allocator as in the `consensus` program.
 #[global_allocator]
 static ALLOCATOR: mimalloc::MiMalloc = mimalloc::MiMalloc;
+
+const REPETITIONS: usize = 10;
 
 fn main() {
     compare(
@@ -34,19 +36,29 @@ fn main() {
             ("OmniPaxos", &cluster::run::<omni_paxos::Node>),
         ],
     );
-    let (two_phase, paxos) = (TwoPhase::new(7), Paxos::new(3, Rule::Highest));
+    let two_phase = TwoPhase::new(7);
+    let paxos = Paxos::new(3, Rule::Highest);
     compare(
         ["states of two-phase commit"],
-        &[("playground", &|| [search::here(two_phase, 1)]), ("Stateright", &|| [search::there(two_phase)])],
+        &[
+            ("playground", &|| [search::with_playground(two_phase, 1)]),
+            ("Stateright", &|| [search::with_stateright(two_phase)]),
+        ],
     );
     compare(
         ["states of Paxos.tla"],
-        &[("playground", &|| [search::here(paxos, 1)]), ("Stateright", &|| [search::there(paxos)])],
+        &[
+            ("playground", &|| [search::with_playground(paxos, 1)]),
+            ("Stateright", &|| [search::with_stateright(paxos)]),
+        ],
     );
     let two_phase = TwoPhase::new(9);
     compare(
         ["states of two-phase commit with 9 managers"],
-        &[("one thread", &|| [search::here(two_phase, 1)]), ("two threads", &|| [search::here(two_phase, 2)])],
+        &[
+            ("one thread", &|| [search::with_playground(two_phase, 1)]),
+            ("two threads", &|| [search::with_playground(two_phase, 2)]),
+        ],
     );
     compare(
         ["states of Raft"],
@@ -54,10 +66,11 @@ fn main() {
     );
 }
 
-/// Runs each row ten times and prints its shortest time. A row returns how many `units` it has processed.
+/// Prints a table with the best time of each row. A row is a name and a benchmark, which returns one count for each of
+/// `units`. Ratios are relative to the first row.
 fn compare<const N: usize>(units: [&str; N], rows: &[(&str, &dyn Fn() -> [u64; N])]) {
     let mut best = vec![(Duration::MAX, [0; N]); rows.len()];
-    for _ in 0..10 {
+    for _ in 0..REPETITIONS {
         for ((_, run), best) in rows.iter().zip(&mut best) {
             let start = Instant::now();
             let count = run();

@@ -1,4 +1,4 @@
-//! OmniPaxos over its in-memory storage.
+//! Adapts the OmniPaxos library, with in-memory storage, to the benchmark's simulated cluster.
 
 use crate::cluster::{self, ELECTION_TICKS};
 use omnipaxos::macros::Entry;
@@ -20,9 +20,9 @@ pub struct Node {
 impl cluster::Node for Node {
     type Message = Message<Proposal>;
 
-    fn new(id: u64, all: Vec<u64>) -> Self {
+    fn new(id: u64, members: Vec<u64>) -> Self {
         let config = OmniPaxosConfig {
-            cluster_config: ClusterConfig { configuration_id: 1, nodes: all, ..ClusterConfig::default() },
+            cluster_config: ClusterConfig { configuration_id: 1, nodes: members, ..ClusterConfig::default() },
             server_config: ServerConfig {
                 pid: id,
                 election_tick_timeout: ELECTION_TICKS as u64,
@@ -33,7 +33,7 @@ impl cluster::Node for Node {
         Node { id, omni, outgoing: Vec::new(), committed: Vec::new() }
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.omni.get_current_leader() == Some((self.id, true))
     }
 
@@ -49,7 +49,7 @@ impl cluster::Node for Node {
         self.omni.handle_incoming(message);
     }
 
-    fn collect(&mut self, out: &mut Vec<(u64, Message<Proposal>)>) {
+    fn process_output(&mut self, outbox: &mut Vec<(u64, Message<Proposal>)>) {
         if self.omni.get_decided_idx() > self.committed.len() {
             for entry in self.omni.read_decided_suffix(self.committed.len()).unwrap_or_default() {
                 let LogEntry::Decided(Proposal(value)) = entry else { unreachable!("no log is compacted") };
@@ -57,7 +57,7 @@ impl cluster::Node for Node {
             }
         }
         self.omni.take_outgoing_messages(&mut self.outgoing);
-        out.extend(self.outgoing.drain(..).map(|message| (message.get_receiver(), message)));
+        outbox.extend(self.outgoing.drain(..).map(|message| (message.get_receiver(), message)));
     }
 
     fn committed(&self) -> &[u64] {

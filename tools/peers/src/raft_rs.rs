@@ -1,4 +1,5 @@
-//! raft-rs: `RawNode` over `MemStorage`, driven by the loop that its documentation asks for.
+//! Adapts raft-rs to the benchmark's simulated cluster: a `RawNode` with `MemStorage`, driven by the `Ready` loop from
+//! the library's documentation.
 
 use crate::cluster::{self, ELECTION_TICKS};
 use raft::eraftpb::{Entry, Message};
@@ -13,7 +14,7 @@ pub struct Node {
 impl cluster::Node for Node {
     type Message = Message;
 
-    fn new(id: u64, all: Vec<u64>) -> Self {
+    fn new(id: u64, members: Vec<u64>) -> Self {
         let config = Config {
             id,
             election_tick: ELECTION_TICKS,
@@ -22,13 +23,13 @@ impl cluster::Node for Node {
             max_inflight_msgs: 256,
             ..Config::default()
         };
-        let storage = MemStorage::new_with_conf_state((all, vec![]));
+        let storage = MemStorage::new_with_conf_state((members, vec![]));
         let logger = slog::Logger::root(slog::Discard, slog::o!());
         let raw = RawNode::new(&config, storage, &logger).expect("a valid configuration");
         Node { raw, committed: Vec::new() }
     }
 
-    fn leads(&self) -> bool {
+    fn is_leader(&self) -> bool {
         self.raw.raft.state == StateRole::Leader
     }
 
@@ -44,8 +45,9 @@ impl cluster::Node for Node {
         self.raw.step(message).expect("a message of the cluster");
     }
 
-    fn collect(&mut self, out: &mut Vec<(u64, Message)>) {
-        let mut send = |messages: Vec<Message>| out.extend(messages.into_iter().map(|message| (message.to, message)));
+    fn process_output(&mut self, outbox: &mut Vec<(u64, Message)>) {
+        let mut send =
+            |messages: Vec<Message>| outbox.extend(messages.into_iter().map(|message| (message.to, message)));
         while self.raw.has_ready() {
             let mut ready = self.raw.ready();
             send(ready.take_messages());
@@ -56,12 +58,12 @@ impl cluster::Node for Node {
                 storage.wl().set_hardstate(hard_state.clone());
             }
             send(ready.take_persisted_messages());
-            let mut light = self.raw.advance(ready);
-            if let Some(commit) = light.commit_index() {
+            let mut light_ready = self.raw.advance(ready);
+            if let Some(commit) = light_ready.commit_index() {
                 storage.wl().mut_hard_state().set_commit(commit);
             }
-            send(light.take_messages());
-            self.apply(&light.take_committed_entries());
+            send(light_ready.take_messages());
+            self.apply(&light_ready.take_committed_entries());
             self.raw.advance_apply();
         }
     }
@@ -73,7 +75,7 @@ impl cluster::Node for Node {
 
 impl Node {
     fn apply(&mut self, entries: &[Entry]) {
-        // The first entry of a leader is empty.
+        // Skip the empty entry that each new leader appends.
         let values = entries.iter().filter_map(|entry| entry.data[..].try_into().ok());
         self.committed.extend(values.map(u64::from_le_bytes));
     }

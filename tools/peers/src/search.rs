@@ -1,28 +1,30 @@
-//! Exhaustive search of one model by both programs. Each returns how many states it has generated.
+//! Runs a breadth-first search of the same model with this project's model checker and with Stateright, to compare
+//! their speed.
 
 use consensus_engine::checker::{Bounds, Model, Order, Search, Steps};
 use stateright::{Checker, Model as _, Property};
 use std::fmt::Debug;
 use std::hash::Hash;
 
-/// Searches with the playground.
-pub fn here<M: Model<State: Send, Action: Send> + Send + Sync>(model: M, threads: usize) -> u64 {
+/// Searches with this project's checker, and returns the number of generated states.
+pub fn with_playground<M: Model<State: Send, Action: Send> + Send + Sync>(model: M, threads: usize) -> u64 {
     Search::new(model, Order::Breadth, Bounds::NONE).run_on(threads, u64::MAX).generated
 }
 
-/// Searches with Stateright.
-pub fn there<M>(model: M) -> u64
+/// Searches with Stateright, and returns the number of generated states.
+pub fn with_stateright<M>(model: M) -> u64
 where
     M: Model + Send + Sync + 'static,
     M::State: Debug + PartialEq + Hash + Send + Sync + 'static,
 {
-    Adapted(model).checker().spawn_bfs().join().state_count() as u64
+    StaterightAdapter(model).checker().spawn_bfs().join().state_count() as u64
 }
 
-/// A model of the playground as a model of Stateright. An action is the state that it leads to, so that both programs
-/// compute successors once.
-struct Adapted<M>(M);
+/// Implements Stateright's `Model` for one of our models. An action is represented by its successor state, so that both
+/// checkers compute each successor only once.
+struct StaterightAdapter<M>(M);
 
+/// Collects successor states, and discards their actions.
 struct Successors<'a, S>(&'a mut Vec<S>);
 
 impl<M: Model> Steps<M> for Successors<'_, M::State> {
@@ -31,7 +33,7 @@ impl<M: Model> Steps<M> for Successors<'_, M::State> {
     }
 }
 
-impl<M: Model> stateright::Model for Adapted<M>
+impl<M: Model> stateright::Model for StaterightAdapter<M>
 where
     M::State: Debug + PartialEq,
 {
@@ -51,6 +53,7 @@ where
     }
 
     fn properties(&self) -> Vec<Property<Self>> {
+        // `judge` returns a bit mask of the properties that the state violates.
         vec![Property::always("the first property", |model, state| model.0.judge(state) & 1 == 0)]
     }
 }

@@ -1,4 +1,4 @@
-//! Where the browser for the tests is.
+//! Finds Chrome or Chromium and its driver, and builds the commands that run browser tests with them.
 
 use crate::project::{self, Result, command, find, node_script, output, run};
 use std::ffi::OsString;
@@ -6,48 +6,56 @@ use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{env, fs};
 
-/// The variable that names the browser. The scripts in `tests/e2e` read it, too.
-const VARIABLE: &str = "PLAYGROUND_BROWSER";
+/// The environment variable that overrides the path of the browser. The scripts in `tests/e2e` also read it.
+const BROWSER_VARIABLE: &str = "PLAYGROUND_BROWSER";
 
-/// Chromium without windows. It renders in the same way, and opens a page in half the time.
+/// Chromium's headless build. It renders like the full browser, and opens a page in half the time.
 pub const HEADLESS_SHELL: &str = "chromium-headless-shell";
 
-/// Returns the browser that the user has named, or else the first Chromium or Chrome that is installed.
+/// Returns the browser in [`BROWSER_VARIABLE`], or else an installed Chromium or Chrome.
 pub fn locate() -> Option<PathBuf> {
     let on_path = ["chromium", "chromium-browser", "google-chrome"].into_iter().filter_map(find);
-    let installed = usual_places(|name| env::var_os(name)).into_iter().filter(|file| file.is_file());
-    env::var_os(VARIABLE).map(PathBuf::from).or_else(|| preferred(on_path.chain(installed)))
+    let installed = default_install_paths(|name| env::var_os(name)).into_iter().filter(|file| file.is_file());
+    env::var_os(BROWSER_VARIABLE).map(PathBuf::from).or_else(|| preferred(on_path.chain(installed)))
 }
 
-/// Returns the first browser that is no snap, or else the first one.
+/// Returns the first browser that is not a snap package, or the first one if all are.
 fn preferred(browsers: impl Iterator<Item = PathBuf>) -> Option<PathBuf> {
     browsers.min_by_key(|browser| is_snap(browser))
 }
 
 /// Returns whether a program is one of Ubuntu's snaps: a link to `snap`, or a short script that starts one.
 pub fn is_snap(program: &Path) -> bool {
-    let is_short = fs::metadata(program).is_ok_and(|file| file.len() < 64_000);
+    const MAX_WRAPPER_SCRIPT_BYTES: u64 = 64_000;
+    let is_short = fs::metadata(program).is_ok_and(|file| file.len() < MAX_WRAPPER_SCRIPT_BYTES);
     fs::canonicalize(program).is_ok_and(|target| target.ends_with("snap"))
         || is_short && fs::read_to_string(program).is_ok_and(|script| script.contains("/snap/bin/"))
 }
 
-/// Gives the tests a temporary folder that `browser` can read. The snap called `snap` has a `/tmp` of its own.
-pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap: &str) {
-    let shared = env::home_dir().filter(|_| is_snap(browser)).map(|home| home.join("snap").join(snap).join("common"));
-    tests.envs(shared.filter(|folder| fs::create_dir_all(folder).is_ok()).map(|folder| ("TMPDIR", folder)));
+/// Points `TMPDIR` to a folder that `browser` can read, if it is a snap package. Snaps have a private `/tmp`.
+pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap_name: &str) {
+    if !is_snap(browser) {
+        return;
+    }
+    let Some(home) = env::home_dir() else { return };
+    let shared = home.join("snap").join(snap_name).join("common");
+    if fs::create_dir_all(&shared).is_ok() {
+        tests.env("TMPDIR", shared);
+    }
 }
 
-/// Refuses a named browser that does not exist.
-pub fn check_named() -> Result<()> {
-    match env::var_os(VARIABLE) {
-        Some(named) if !Path::new(&named).is_file() => {
-            Err(format!("{VARIABLE} must be the path of a browser's program, but {} is no file", named.display()))
-        }
+/// Fails if [`BROWSER_VARIABLE`] is set to something other than an existing file.
+pub fn check_override() -> Result<()> {
+    match env::var_os(BROWSER_VARIABLE) {
+        Some(path) if !Path::new(&path).is_file() => Err(format!(
+            "{BROWSER_VARIABLE} must be the path of a browser's program, but {} is no file",
+            path.display()
+        )),
         _ => Ok(()),
     }
 }
 
-/// Says how to get the right driver.
+/// The advice in errors about a missing or mismatched chromedriver.
 pub const DRIVER_ADVICE: &str = "put the chromedriver of your browser's version on the search path; \
     see https://googlechromelabs.github.io/chrome-for-testing/";
 
@@ -62,7 +70,10 @@ pub fn check_driver() -> Result<()> {
     if cfg!(windows) {
         return Ok(());
     }
-    locate().zip(driver()).map_or(Ok(()), |(browser, driver)| compare_versions(&browser, &driver))
+    match (locate(), driver()) {
+        (Some(browser), Some(driver)) => compare_versions(&browser, &driver),
+        _ => Ok(()),
+    }
 }
 
 fn compare_versions(browser: &Path, driver: &Path) -> Result<()> {
@@ -82,13 +93,13 @@ fn major_version(program: &Path) -> Option<u32> {
     printed.split(|character: char| !character.is_ascii_digit()).find_map(|digits| digits.parse().ok())
 }
 
-/// Returns the places in which macOS and Windows install the browser, for all users or for one.
-fn usual_places(variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
-    let home = variable("HOME").map(|home| Path::new(&home).join("Applications"));
+/// Returns the system-wide and per-user paths of the browser on macOS and Windows.
+fn default_install_paths(read_variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
+    let home = read_variable("HOME").map(|home| Path::new(&home).join("Applications"));
     let macos = [PathBuf::from("/Applications")].into_iter().chain(home).flat_map(|folder| {
         ["Google Chrome", "Chromium"].map(|name| folder.join(format!("{name}.app/Contents/MacOS/{name}")))
     });
-    let windows = ["ProgramFiles", "ProgramFiles(x86)", "LocalAppData"].into_iter().filter_map(&variable);
+    let windows = ["ProgramFiles", "ProgramFiles(x86)", "LocalAppData"].into_iter().filter_map(&read_variable);
     let windows = windows.flat_map(|folder| {
         ["Google/Chrome", "Chromium"].map(|name| Path::new(&folder).join(name).join("Application/chrome.exe"))
     });
@@ -98,37 +109,39 @@ fn usual_places(variable: impl Fn(&str) -> Option<OsString>) -> Vec<PathBuf> {
 /// Returns the command that runs a script which drives the browser.
 pub fn script(script: &Path) -> Command {
     let mut node = node_script(script);
-    name(&mut node, locate());
+    set_browser(&mut node, locate());
     node
 }
 
-/// Returns the command that runs files of end-to-end tests. Unless the user has named a browser, they get the headless shell if
-/// it is there.
+/// Returns the command that runs end-to-end test files. It prefers the headless shell, unless the user has chosen a
+/// browser.
 pub fn tests(files: &[PathBuf]) -> Command {
     let mut node = command("node");
-    let shell = if env::var_os(VARIABLE).is_none() { find(HEADLESS_SHELL) } else { None };
-    name(&mut node, shell.or_else(locate));
-    // Some versions of Node apply the timeout to a whole file. It ends what hangs, and nothing that is only slow.
+    let shell = if env::var_os(BROWSER_VARIABLE).is_none() { find(HEADLESS_SHELL) } else { None };
+    set_browser(&mut node, shell.or_else(locate));
+    // The timeout is generous, because it should only catch hangs, and some versions of Node apply it to a whole file.
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-timeout=1800000"]).args(files);
     node
 }
 
-/// Takes the short tour of the site in a folder.
+/// Runs the tour, a short end-to-end smoke test, on the built site in the folder `site`.
 pub fn tour(site: &Path) -> Result<()> {
     run(tests(&[project::end_to_end().join("tour.test.mjs")]).env("PLAYGROUND_SITE", site))
 }
 
-fn name(node: &mut Command, browser: Option<PathBuf>) {
+fn set_browser(node: &mut Command, browser: Option<PathBuf>) {
     if let Some(browser) = browser {
         share_temporary_folder(node, &browser, "chromium");
-        node.env(VARIABLE, browser);
+        node.env(BROWSER_VARIABLE, browser);
     }
 }
 
-/// Tells the driver of `wasm-pack test` the browser that the user has named. The driver finds any other by itself.
-pub fn name_for_driver(wasm_pack: &mut Command) -> Result<()> {
-    let Ok(browser) = env::var(VARIABLE) else { return Ok(()) };
-    let (file, browser) = (project::target().join("webdriver.json"), browser.replace('\\', "/"));
+/// Makes the driver of `wasm-pack test` use the browser in [`BROWSER_VARIABLE`]. If that is unset, the driver finds a
+/// browser itself.
+pub fn configure_driver(wasm_pack: &mut Command) -> Result<()> {
+    let Ok(browser) = env::var(BROWSER_VARIABLE) else { return Ok(()) };
+    let file = project::target().join("webdriver.json");
+    let browser = browser.replace('\\', "/");
     fs::write(&file, format!(r#"{{"goog:chromeOptions": {{"binary": "{browser}"}}}}"#))
         .map_err(|error| format!("{}: {error}", file.display()))?;
     wasm_pack.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file);
@@ -158,7 +171,8 @@ mod tests {
 
     #[test]
     fn the_places_of_macos_and_windows_are_searched() {
-        let places = usual_places(|name| matches!(name, "HOME" | "LocalAppData").then(|| format!("/{name}").into()));
+        let places =
+            default_install_paths(|name| matches!(name, "HOME" | "LocalAppData").then(|| format!("/{name}").into()));
         for place in [
             "/Applications/Google Chrome.app/Contents/MacOS/Google Chrome",
             "/HOME/Applications/Chromium.app/Contents/MacOS/Chromium",

@@ -1,9 +1,9 @@
-//! Makes the files that people download: the site as an archive, the single file and the npm package.
+//! Builds the release downloads: an archive of the site, a self-contained HTML file and the npm package.
 
 use crate::project::{self, Result, node_script, run};
 use std::fs;
 
-/// Packs the page in `dist/` into `target/download/`. Links that the single file makes lead to `address`.
+/// Packs the site in `dist/` into `target/download/`. `address` is the base URL for links shared from the HTML file.
 pub fn package(address: Option<&str>) -> Result<()> {
     let folder = project::root().join("target").join("download");
     let _ = fs::remove_dir_all(&folder);

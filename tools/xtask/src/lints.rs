@@ -1,12 +1,13 @@
-//! The format and the lints of the Rust code.
+//! Runs rustfmt, clippy and rustdoc on the project.
 //!
-//! Each release of Rust has new lints. They fail a stage only under the version that `Cargo.toml` names, which the
-//! workflows install. Under other versions they are warnings.
+//! Each Rust release adds lints, so they are errors only under the `rust-version` in `Cargo.toml`, which CI installs.
+//! Under other versions, they are warnings.
 
 use crate::project::{self, Result, cargo, command, output, run};
 use std::fs;
 
-/// Checks the format of the workspace, and of the package that stays outside it to keep its dependencies out of ours.
+/// Checks the formatting of the workspace and of `tools/peers`, which is separate so that its dependencies stay out of
+/// our lock file.
 pub fn format() -> Result<()> {
     let strict = is_strict()?;
     let workspace = run(&mut cargo(&["fmt", "--all", "--check"]));
@@ -16,29 +17,31 @@ pub fn format() -> Result<()> {
 
 /// Runs clippy on the packages and targets that `selection` names.
 pub fn clippy(selection: &[&str]) -> Result<()> {
-    run(cargo(&["clippy", "--locked"]).args(selection).args(["--", level()?]))
+    run(cargo(&["clippy", "--locked"]).args(selection).args(["--", lint_level_flag()?]))
 }
 
-/// Checks that the documentation of the libraries builds, and that its links lead somewhere.
+/// Checks that the documentation of the libraries builds, and that its links resolve.
 pub fn documentation() -> Result<()> {
     run(cargo(&["doc", "--workspace", "--lib", "--no-deps", "--locked", "--all-features"])
-        .env("RUSTDOCFLAGS", level()?))
+        .env("RUSTDOCFLAGS", lint_level_flag()?))
 }
 
-/// Returns the compiler's option for lints. The cap also covers new lints that are errors by default.
-fn level() -> Result<&'static str> {
+/// Returns the compiler flag that sets the lint level. `--cap-lints` also covers new lints that are errors by default.
+fn lint_level_flag() -> Result<&'static str> {
     Ok(if is_strict()? { "--deny=warnings" } else { "--cap-lints=warn" })
 }
 
-/// Returns whether the compiler has the version that the project names, and says so if it has another.
+/// Returns whether the compiler matches the project's `rust-version`. Prints a note if it does not.
 fn is_strict() -> Result<bool> {
     let manifest = fs::read_to_string(project::root().join("Cargo.toml")).map_err(|error| error.to_string())?;
-    let named = manifest.lines().find_map(|line| line.strip_prefix("rust-version = \"")?.strip_suffix('"'));
-    let named = named.ok_or("Cargo.toml has no rust-version")?;
+    let rust_version = manifest.lines().find_map(|line| line.strip_prefix("rust-version = \"")?.strip_suffix('"'));
+    let rust_version = rust_version.ok_or("Cargo.toml has no rust-version")?;
     let compiler = output(command("rustc").arg("--version")).ok_or("`rustc --version` failed")?;
-    let strict = compiler.starts_with(&format!("rustc {named}."));
+    let strict = compiler.starts_with(&format!("rustc {rust_version}."));
     if !strict {
-        println!("This is {compiler}. Lints and formatting fail a stage only under Rust {named}, which CI uses.");
+        println!(
+            "This is {compiler}. Lints and formatting fail a stage only under Rust {rust_version}, which CI uses."
+        );
     }
     Ok(strict)
 }

@@ -1,15 +1,16 @@
-//! The project's tasks: `cargo xtask <task>`. They install the tools that they need.
+//! The project's build and test tasks: `cargo xtask <task>`. Each task installs the tools that it needs.
 //!
-//! * [`project`]: where things are, and how a command is run;
-//! * [`tools`]: what the tasks need, whether it is there, how it is installed;
-//! * [`browser`]: where the browser for the tests is;
-//! * [`lints`]: the format and the lints of the Rust code;
-//! * [`page`]: building the page;
-//! * [`download`]: packing the page for people without Rust;
-//! * [`packages`]: packaging the crates, and installing the command line;
-//! * [`usual_commands`]: Cargo, Trunk and wasm-pack as a newcomer types them;
-//! * [`serve`]: a small web server for the built page;
-//! * [`stages`]: everything that must pass before a change is good.
+//! * [`project`]: project paths, and helpers for running commands;
+//! * [`tools`]: detects and installs external tools;
+//! * [`browser`]: finds the browser for the tests;
+//! * [`lints`]: runs rustfmt, clippy and rustdoc;
+//! * [`page`]: builds the web app, which is called the page;
+//! * [`download`]: builds the release downloads;
+//! * [`packages`]: checks that the crates can be packaged and installed;
+//! * [`semver`]: checks the public API against the last release;
+//! * [`usual_commands`]: checks that plain Cargo, Trunk and wasm-pack commands work in a fresh clone;
+//! * [`mod@serve`]: serves the built page locally;
+//! * [`stages`]: defines and runs the test stages.
 #![allow(clippy::disallowed_types, reason = "tasks run on the real clock; the ban is for the engine")]
 
 mod browser;
@@ -65,8 +66,8 @@ fn main() -> ExitCode {
     let arguments: Vec<String> = std::env::args().skip(1).collect();
     match dispatch(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
-        Err(sentence) => {
-            eprintln!("xtask: {sentence}");
+        Err(error) => {
+            eprintln!("xtask: {error}");
             ExitCode::FAILURE
         }
     }
@@ -83,12 +84,12 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         "package" => package(rest),
         "test" => stages::test(rest),
         "update" => update(rest),
-        "bench" => none(rest).and_then(|()| bench()),
+        "bench" => expect_no_arguments(rest).and_then(|()| bench()),
         "lighthouse" => lighthouse(rest),
-        "pictures" => none(rest).and_then(|()| pictures()),
-        "profile" => none(rest).and_then(|()| profile()),
-        "deny" => none(rest).and_then(|()| stages::test(&["deny".into()])),
-        "tools" => none(rest).and_then(|()| tools::ensure(Tool::ALL)),
+        "pictures" => expect_no_arguments(rest).and_then(|()| pictures()),
+        "profile" => expect_no_arguments(rest).and_then(|()| profile()),
+        "deny" => expect_no_arguments(rest).and_then(|()| stages::test(&["deny".into()])),
+        "tools" => expect_no_arguments(rest).and_then(|()| tools::ensure(Tool::ALL)),
         "help" | "--help" | "-h" => {
             println!("{HELP}");
             Ok(())
@@ -101,14 +102,17 @@ fn dispatch(arguments: &[String]) -> Result<()> {
 }
 
 fn serve(arguments: &[String]) -> Result<()> {
-    let (mut port, mut build, mut watch, mut manual) = (8080, Build::Quick, false, false);
+    let mut port = 8080;
+    let mut build = Build::Quick;
+    let mut watch = false;
+    let mut manual = false;
     let mut rest = arguments.iter();
     while let Some(argument) = rest.next() {
-        let (flag, attached) = match argument.split_once('=') {
+        let (flag, inline_value) = match argument.split_once('=') {
             Some((flag, value)) => (flag, Some(value)),
             None => (argument.as_str(), None),
         };
-        match (flag, attached) {
+        match (flag, inline_value) {
             ("--port", value) => {
                 let value = value.or_else(|| rest.next().map(String::as_str));
                 port = value.and_then(|digits| digits.parse().ok()).ok_or("--port expects a number from 0 to 65535")?;
@@ -144,17 +148,18 @@ fn build(arguments: &[String]) -> Result<()> {
 }
 
 fn package(arguments: &[String]) -> Result<()> {
-    let (mut fresh, mut address) = (true, None);
+    let mut rebuild = true;
+    let mut address = None;
     let mut rest = arguments.iter().map(String::as_str);
     while let Some(argument) = rest.next() {
         match argument {
-            "--no-build" => fresh = false,
+            "--no-build" => rebuild = false,
             "--address" => address = Some(rest.next().ok_or("--address expects the address of your site")?),
             _ => return Err(format!("package knows --no-build and --address, not `{argument}`")),
         }
     }
     tools::ensure(&[Tool::Node, Tool::NpmPackages])?;
-    if fresh {
+    if rebuild {
         page::build(Build::Release)?;
     }
     download::package(address)
@@ -162,22 +167,22 @@ fn package(arguments: &[String]) -> Result<()> {
 
 /// Runs the tests that write the generated files: see `tests/support/generated.rs`.
 fn update(arguments: &[String]) -> Result<()> {
-    let slow: &[&str] = match arguments {
+    let extra_flags: &[&str] = match arguments {
         [] => &[],
         [flag] if flag == "--slow" => &["--include-ignored"],
         _ => return Err("update knows --slow and nothing else".into()),
     };
     let tests = ["test", "--workspace", "--tests", "--no-fail-fast", "--", "is_up_to_date"];
-    run(project::cargo(&tests).args(slow).env("PLAYGROUND_UPDATE", "1"))?;
+    run(project::cargo(&tests).args(extra_flags).env("PLAYGROUND_UPDATE", "1"))?;
     println!("\nAll generated files are up to date. `git diff` shows what has changed.");
     Ok(())
 }
 
-/// Records the start-up profile in a browser, and builds the page again with it.
+/// Records which functions the page calls at start-up, and rebuilds the page so that those load first.
 fn profile() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
-    // Trunk leaves the program here, still with the names of its functions.
+    // This intermediate output of Trunk still has its function names.
     let program = project::target().join("wasm-bindgen/release/consensus-playground_bg.wasm");
     run(browser::script(&project::end_to_end().join("profile/record.mjs")).arg(program))?;
     page::build(Build::Release)
@@ -189,39 +194,44 @@ fn bench() -> Result<()> {
     run(&mut project::cargo(&["build", "--release", "--package=consensus-cli"]))?;
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
-    run(&mut browser::script(&project::end_to_end().join("bench.mjs")))?;
-    run(&mut browser::script(&project::end_to_end().join("startup.mjs")))?;
+    run_browser_script("bench.mjs")?;
+    run_browser_script("startup.mjs")?;
     run(&mut node_script(&project::root().join("tests/workbench/bench.mjs")))?;
-    run(&mut browser::script(&project::end_to_end().join("edit-to-run.mjs")))?;
-    run(&mut browser::script(&project::end_to_end().join("long-logs.mjs")))?;
-    run(&mut browser::script(&project::end_to_end().join("keystrokes.mjs")))?;
+    run_browser_script("edit-to-run.mjs")?;
+    run_browser_script("long-logs.mjs")?;
+    run_browser_script("keystrokes.mjs")?;
     if cfg!(target_os = "linux") {
-        run(&mut browser::script(&project::end_to_end().join("chapter.mjs")))?;
+        run_browser_script("chapter.mjs")?;
     }
-    run(&mut browser::script(&project::end_to_end().join("throughput.mjs")))
+    run_browser_script("throughput.mjs")
 }
 
 fn lighthouse(arguments: &[String]) -> Result<()> {
-    let fresh = match arguments {
+    let rebuild = match arguments {
         [] => true,
         [flag] if flag == "--no-build" => false,
         _ => return Err("lighthouse knows --no-build and nothing else".into()),
     };
     tools::ensure(&[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Lighthouse])?;
-    if fresh {
+    if rebuild {
         page::build(Build::Release)?;
     }
-    run(&mut browser::script(&project::end_to_end().join("lighthouse.mjs")))
+    run_browser_script("lighthouse.mjs")
 }
 
 fn pictures() -> Result<()> {
     tools::ensure(Tool::FOR_END_TO_END)?;
     page::build(Build::Release)?;
-    run(&mut browser::script(&project::end_to_end().join("pictures.mjs")))?;
-    run(&mut browser::script(&project::end_to_end().join("film.mjs")))
+    run_browser_script("pictures.mjs")?;
+    run_browser_script("film.mjs")
 }
 
-fn none(arguments: &[String]) -> Result<()> {
+/// Runs a script in `tests/e2e` that drives the browser.
+fn run_browser_script(name: &str) -> Result<()> {
+    run(&mut browser::script(&project::end_to_end().join(name)))
+}
+
+fn expect_no_arguments(arguments: &[String]) -> Result<()> {
     match arguments {
         [] => Ok(()),
         [first, ..] => Err(format!("this task takes no arguments, not `{first}`")),

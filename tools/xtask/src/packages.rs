@@ -7,20 +7,20 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const COMMAND_LINE: &str = "consensus-cli";
+const CLI_PACKAGE: &str = "consensus-cli";
 
 /// Packages the crates, and installs the command line from the packages and from the last commit.
 pub fn check() -> Result<()> {
-    // Outside the checkout, Cargo finds neither the workspace nor its configuration.
-    let outside = std::env::temp_dir().join(format!("consensus-packages-{}", std::process::id()));
-    fs::create_dir(&outside).map_err(|error| format!("{}: {error}", outside.display()))?;
-    let outcome = package().and_then(|()| from_packages(&outside)).and_then(|()| from_git(&outside));
-    let _ = fs::remove_dir_all(&outside);
+    // Work outside the checkout, so that Cargo does not pick up the workspace or its configuration.
+    let temp_dir = std::env::temp_dir().join(format!("consensus-packages-{}", std::process::id()));
+    fs::create_dir(&temp_dir).map_err(|error| format!("{}: {error}", temp_dir.display()))?;
+    let outcome = package().and_then(|()| install_from_packages(&temp_dir)).and_then(|()| install_from_git(&temp_dir));
+    let _ = fs::remove_dir_all(&temp_dir);
     outcome
 }
 
 /// Returns the names of the packages in `crates/`.
-fn packages() -> Result<Vec<String>> {
+fn package_names() -> Result<Vec<String>> {
     let folders = fs::read_dir(project::root().join("crates")).map_err(|error| format!("crates: {error}"))?;
     let folders = folders.flatten().filter(|entry| entry.path().is_dir());
     Ok(folders.map(|folder| format!("consensus-{}", folder.file_name().display())).collect())
@@ -30,7 +30,7 @@ fn build_folder() -> PathBuf {
     project::root().join("target/packages")
 }
 
-fn unoptimised(arguments: &[&str]) -> Command {
+fn unoptimised_cargo(arguments: &[&str]) -> Command {
     let mut cargo = cargo(arguments);
     cargo.env("CARGO_TARGET_DIR", build_folder()).env("CARGO_INCREMENTAL", "0");
     cargo.env("CARGO_PROFILE_DEV_OPT_LEVEL", "0").env("CARGO_PROFILE_DEV_DEBUG", "false");
@@ -39,40 +39,40 @@ fn unoptimised(arguments: &[&str]) -> Command {
 
 fn package() -> Result<()> {
     let _ = fs::remove_dir_all(build_folder().join("package"));
-    let packages = packages()?.into_iter().map(|name| format!("--package={name}"));
-    // Cargo's own check would use its cached copies of an earlier run, which have the same version numbers.
-    // `from_packages` builds every package.
-    run(unoptimised(&["package", "--locked", "--allow-dirty", "--no-verify"]).args(packages))
+    let packages = package_names()?.into_iter().map(|name| format!("--package={name}"));
+    // Skip Cargo's verification, which would use stale cached packages with the same version numbers.
+    // `install_from_packages` builds every package anyway.
+    run(unoptimised_cargo(&["package", "--locked", "--allow-dirty", "--no-verify"]).args(packages))
 }
 
-fn from_packages(outside: &Path) -> Result<()> {
-    let root = outside.join("from-packages");
-    let mut install = unoptimised(&["install", "--debug", "--path"]);
-    install.arg(unpack(COMMAND_LINE, outside)?).arg("--root").arg(&root).current_dir(outside);
-    for library in packages()?.iter().filter(|name| *name != COMMAND_LINE) {
-        install.arg(format!("--config=patch.crates-io.{library}.path={:?}", unpack(library, outside)?));
+fn install_from_packages(temp_dir: &Path) -> Result<()> {
+    let root = temp_dir.join("from-packages");
+    let mut install = unoptimised_cargo(&["install", "--debug", "--path"]);
+    install.arg(unpack(CLI_PACKAGE, temp_dir)?).arg("--root").arg(&root).current_dir(temp_dir);
+    for library in package_names()?.iter().filter(|name| *name != CLI_PACKAGE) {
+        install.arg(format!("--config=patch.crates-io.{library}.path={:?}", unpack(library, temp_dir)?));
     }
     run(&mut install)?;
-    runs_a_shipped_scenario(&root)
+    smoke_test(&root)
 }
 
-/// Unpacks the package of the crate `name` into a new folder in `outside`, and returns that folder.
-fn unpack(name: &str, outside: &Path) -> Result<PathBuf> {
+/// Unpacks the package of the crate `name` into a new folder in `temp_dir`, and returns that folder.
+fn unpack(name: &str, temp_dir: &Path) -> Result<PathBuf> {
     let files = fs::read_dir(build_folder().join("package")).map_err(|error| error.to_string())?;
     let is_package = |file: &str| file.starts_with(name) && file.ends_with(".crate");
     let package = files.flatten().find(|file| is_package(&file.file_name().to_string_lossy()));
     let package = package.ok_or_else(|| format!("{name} was not packaged"))?;
-    let folder = outside.join(name);
+    let folder = temp_dir.join(name);
     fs::create_dir(&folder).map_err(|error| error.to_string())?;
     run(command("tar").args(["--strip-components=1", "-xzf"]).arg(package.path()).current_dir(&folder))?;
     Ok(folder)
 }
 
-fn from_git(outside: &Path) -> Result<()> {
+fn install_from_git(temp_dir: &Path) -> Result<()> {
     let commit = output(command("git").args(["rev-parse", "HEAD"])).ok_or("this is not a git checkout")?;
-    // A checkout in CI is shallow, so Cargo gets a complete repository with the files of the commit.
-    let repository = outside.join("repository");
-    let archive = outside.join("commit.tar");
+    // CI checkouts are shallow, so create a complete repository with the files of the commit for Cargo to clone.
+    let repository = temp_dir.join("repository");
+    let archive = temp_dir.join("commit.tar");
     run(command("git").args(["archive", &commit, "--output"]).arg(&archive))?;
     run(command("git").args(["init", "--quiet"]).arg(&repository))?;
     run(command("tar").arg("-xf").arg(&archive).current_dir(&repository))?;
@@ -80,14 +80,15 @@ fn from_git(outside: &Path) -> Result<()> {
     let identity = ["-c", "user.name=xtask", "-c", "user.email=xtask@localhost", "-c", "commit.gpgsign=false"];
     run(command("git").args(identity).args(["commit", "--quiet", "--message", &commit]).current_dir(&repository))?;
 
-    let root = outside.join("from-git");
+    let root = temp_dir.join("from-git");
     let url = format!("file://{}", repository.display());
-    let mut install = unoptimised(&["install", "--debug", "--locked", "--git", &url, COMMAND_LINE, "--root"]);
-    run(install.arg(&root).current_dir(outside))?;
-    runs_a_shipped_scenario(&root)
+    let mut install = unoptimised_cargo(&["install", "--debug", "--locked", "--git", &url, CLI_PACKAGE, "--root"]);
+    run(install.arg(&root).current_dir(temp_dir))?;
+    smoke_test(&root)
 }
 
-fn runs_a_shipped_scenario(root: &Path) -> Result<()> {
+/// Checks that both programs installed under `root` can run a built-in scenario.
+fn smoke_test(root: &Path) -> Result<()> {
     for name in ["consensus", "headless"] {
         let program = root.join("bin").join(name);
         let report = output(Command::new(&program).args(["run", "raft-split-brain", "--brief"]).current_dir(root));

@@ -1,4 +1,4 @@
-//! Building the page.
+//! Builds the web app (the *page*): compiles it to WebAssembly, and bundles it with its static files.
 
 use crate::project::{self, Result, cargo, command, node_script, run};
 use crate::tools::{self, Tool};
@@ -12,15 +12,16 @@ use std::time::{Duration, SystemTime};
 const SOURCES: &[&str] =
     &["src", "crates", "www", "tools/bundler", "docs", "book.toml", "index.html", "Trunk.toml", "Cargo.toml"];
 
-/// The program, and the target for which it is compiled.
+/// The name of the web app's binary.
 const PROGRAM: &str = "consensus-playground";
 const TARGET: &str = "wasm32-unknown-unknown";
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Build {
-    /// The small page for a host: the profile `page`, through Trunk.
+    /// A size-optimised build for deployment, made by Trunk with the Cargo profile `page`.
     Release,
-    /// The profile `quick`, with the fewest tools. It has the manual only if mdBook is installed.
+    /// A development build with the Cargo profile `quick`. It needs fewer tools, and includes the manual only if mdBook
+    /// is installed.
     Quick,
 }
 
@@ -45,7 +46,8 @@ fn compile(build: Build) -> Result<()> {
     match build {
         Build::Release => run(trunk().args(["build", "--release"])),
         Build::Quick => {
-            let (site, dist) = (quick()?, project::dist());
+            let site = build_quick()?;
+            let dist = project::dist();
             let _ = fs::remove_dir_all(&dist);
             fs::rename(&site, &dist).map_err(|error| format!("{}: {error}", dist.display()))
         }
@@ -55,30 +57,32 @@ fn compile(build: Build) -> Result<()> {
 /// Returns the command that starts Trunk.
 pub fn trunk() -> Command {
     let mut trunk = command("trunk");
-    // Trunk reads this common variable as one of its options and refuses the value.
+    // Trunk parses `NO_COLOR` as one of its own options, and rejects the usual value.
     trunk.env_remove("NO_COLOR");
     trunk
 }
 
 /// Builds the page with the profile `quick`, and returns the folder of the site.
-fn quick() -> Result<PathBuf> {
+fn build_quick() -> Result<PathBuf> {
     run(&mut cargo(&["build", "--locked", "--profile", "quick", "--target", TARGET, "--bin", PROGRAM]))?;
     bundle("quick")
 }
 
-/// Builds the page with the command of `wasm-pack test`, which then has nothing to compile. Returns the folder of the site.
-pub fn for_tests() -> Result<PathBuf> {
+/// Builds the page with the same Cargo command as `wasm-pack test`, so that the two share one compilation. Returns the
+/// folder of the site.
+pub fn build_for_tests() -> Result<PathBuf> {
     run(&mut cargo(&["build", "--locked", "--tests", "--target", TARGET]))?;
     bundle("debug")
 }
 
-/// Takes the remaining steps of `trunk build` without Trunk, which takes longer to compile than the page.
+/// Runs wasm-bindgen and the bundler as `trunk build` would, and returns the folder of the site. This avoids installing
+/// Trunk, which takes longer to compile than the page.
 fn bundle(profile_folder: &str) -> Result<PathBuf> {
     let program = project::target().join(TARGET).join(profile_folder).join(format!("{PROGRAM}.wasm"));
     let site = project::root().join("target").join("quick-site");
     let _ = fs::remove_dir_all(&site);
     run(command("wasm-bindgen").args(["--target", "web", "--out-dir"]).arg(&site).arg(program))?;
-    // The types of the program's own exports are no part of the site.
+    // The site does not need the type declarations of the raw WebAssembly exports.
     let _ = fs::remove_file(site.join(format!("{PROGRAM}_bg.wasm.d.ts")));
     run(node_script(&project::root().join("tools/bundler/build.mjs")).arg(&site).env("TRUNK_PROFILE", "debug"))?;
     Ok(site)
@@ -86,27 +90,27 @@ fn bundle(profile_folder: &str) -> Result<PathBuf> {
 
 /// Builds the page again whenever one of its sources has changed.
 pub fn rebuild_on_change(build: Build) {
-    let mut built = newest_source();
+    let mut built_at = latest_source_change();
     loop {
         sleep(Duration::from_millis(500));
-        let changed = newest_source();
-        if changed > built {
-            built = changed;
+        let changed_at = latest_source_change();
+        if changed_at > built_at {
+            built_at = changed_at;
             match compile(build) {
                 Ok(()) => println!("Built again; reload the page."),
-                Err(sentence) => eprintln!("xtask: {sentence}"),
+                Err(error) => eprintln!("xtask: {error}"),
             }
         }
     }
 }
 
-fn newest_source() -> Option<SystemTime> {
-    fn newest(path: &Path) -> Option<SystemTime> {
+fn latest_source_change() -> Option<SystemTime> {
+    fn latest_change(path: &Path) -> Option<SystemTime> {
         if !path.is_dir() {
             return fs::metadata(path).ok()?.modified().ok();
         }
         let entries = fs::read_dir(path).ok()?.flatten();
-        entries.filter_map(|entry| newest(&entry.path())).max()
+        entries.filter_map(|entry| latest_change(&entry.path())).max()
     }
-    SOURCES.iter().filter_map(|source| newest(&project::root().join(source))).max()
+    SOURCES.iter().filter_map(|source| latest_change(&project::root().join(source))).max()
 }

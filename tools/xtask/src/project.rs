@@ -1,4 +1,4 @@
-//! Where things are, and how a command is run.
+//! The project's paths, and helpers that find and run external programs.
 
 use std::env;
 use std::ffi::{OsStr, OsString};
@@ -8,14 +8,14 @@ use std::process::{Command, Stdio};
 /// A failure is one sentence for the person at the terminal.
 pub type Result<T> = std::result::Result<T, String>;
 
-/// The folder of the project. Asked at run time: a shared build folder may hold the binary of
-/// another clone.
+/// Returns the project's root folder. It is looked up at run time, because a shared target folder may hold an xtask
+/// binary that another clone has built.
 pub fn root() -> PathBuf {
     let manifest = env::var_os("CARGO_MANIFEST_DIR").unwrap_or(env!("CARGO_MANIFEST_DIR").into());
     Path::new(&manifest).ancestors().nth(2).expect("xtask is in tools/xtask").to_path_buf()
 }
 
-/// Where tools are installed. Clones may share one such folder.
+/// Returns the folder in which tools are installed. Several clones may share it.
 pub fn tools() -> PathBuf {
     match env::var_os("PLAYGROUND_TOOLS") {
         Some(folder) => root().join(folder),
@@ -23,67 +23,68 @@ pub fn tools() -> PathBuf {
     }
 }
 
-/// Returns the folder in which Cargo builds. This program is two levels below it.
+/// Returns Cargo's target folder, which is two levels above this executable.
 pub fn target() -> PathBuf {
     let program = env::current_exe().expect("the system knows where xtask is");
     program.ancestors().nth(2).expect("Cargo has built xtask").to_path_buf()
 }
 
-/// The built page.
+/// Returns the folder of the built site.
 pub fn dist() -> PathBuf {
     root().join("dist")
 }
 
-/// The tests that drive the built page.
+/// Returns the folder of the end-to-end tests.
 pub fn end_to_end() -> PathBuf {
     root().join("tests/e2e")
 }
 
-/// The test of embeds in real site generators, with the versions of those.
+/// Returns the folder of the tests that embed the playground in MkDocs and VitePress sites.
 pub fn site_generators() -> PathBuf {
     end_to_end().join("site-generators")
 }
 
-/// The Python of the virtual environment among the tools.
+/// Returns the Python interpreter of the virtual environment in the tools folder.
 pub fn python() -> PathBuf {
     tools().join(if cfg!(windows) { "python/Scripts/python.exe" } else { "python/bin/python" })
 }
 
-/// Where commands are looked for: our own tools first.
+/// Returns `PATH` with the project's tool folders prepended.
 pub fn search_path() -> OsString {
-    let own = [tools().join("bin"), tools().join("npm/node_modules/.bin")];
+    let tool_folders = [tools().join("bin"), tools().join("npm/node_modules/.bin")];
     let inherited = env::var_os("PATH").unwrap_or_default();
-    env::join_paths(own.into_iter().chain(env::split_paths(&inherited)))
+    env::join_paths(tool_folders.into_iter().chain(env::split_paths(&inherited)))
         .expect("no folder of the search path contains its separator")
 }
 
-/// The endings of programs on Windows. There npm installs `x.cmd` beside a shell script `x`, which Windows cannot start.
-const WINDOWS_ENDINGS: &[&str] = &[".exe", ".cmd", ".bat"];
-const ENDINGS: &[&str] = if cfg!(windows) { WINDOWS_ENDINGS } else { &[""] };
+/// The extensions of executables on Windows, where npm installs `x.cmd` next to a shell script `x` that cannot run.
+const WINDOWS_EXTENSIONS: &[&str] = &[".exe", ".cmd", ".bat"];
+const EXTENSIONS: &[&str] = if cfg!(windows) { WINDOWS_EXTENSIONS } else { &[""] };
 
-/// The first program of this name on the search path.
+/// Returns the first program with this name on the [`search_path`].
 pub fn find(program: &str) -> Option<PathBuf> {
-    find_in(&search_path(), program, ENDINGS)
+    find_in(&search_path(), program, EXTENSIONS)
 }
 
 /// Returns the first program of this name that is not one of our own tools.
 pub fn find_in_system(program: &str) -> Option<PathBuf> {
-    find_in(&env::var_os("PATH")?, program, ENDINGS)
+    find_in(&env::var_os("PATH")?, program, EXTENSIONS)
 }
 
-fn find_in(search_path: &OsStr, program: &str, endings: &[&str]) -> Option<PathBuf> {
-    let candidates = |folder: PathBuf| endings.iter().map(move |ending| folder.join(format!("{program}{ending}")));
+fn find_in(search_path: &OsStr, program: &str, extensions: &[&str]) -> Option<PathBuf> {
+    let candidates =
+        |folder: PathBuf| extensions.iter().map(move |extension| folder.join(format!("{program}{extension}")));
     env::split_paths(search_path).flat_map(candidates).find(|file| file.is_file())
 }
 
-/// A command that runs in the project's folder, sees our tools and never waits for input.
+/// Returns a command that runs in the project's root, with the [`search_path`] and without standard input.
 pub fn command(program: &str) -> Command {
     let mut command = Command::new(find(program).unwrap_or(program.into()));
     command.current_dir(root()).env("PATH", search_path()).stdin(Stdio::null());
     command
 }
 
-/// The cargo that started this program.
+/// Returns a command for the same Cargo that started this program.
 pub fn cargo(arguments: &[&str]) -> Command {
     let cargo = env::var("CARGO").unwrap_or("cargo".into());
     let mut command = command(&cargo);
@@ -91,14 +92,14 @@ pub fn cargo(arguments: &[&str]) -> Command {
     command
 }
 
-/// A script of the end-to-end tests.
+/// Returns a command that runs `script` with Node.
 pub fn node_script(script: &Path) -> Command {
     let mut command = command("node");
     command.arg(script);
     command
 }
 
-/// Runs to the end; anything but success is a sentence that names the command.
+/// Runs a command to completion. If it fails, the error includes the command line.
 pub fn run(command: &mut Command) -> Result<()> {
     let line = describe(command);
     match command.status() {
@@ -108,18 +109,22 @@ pub fn run(command: &mut Command) -> Result<()> {
     }
 }
 
-/// What a command prints, if it can be started and succeeds.
+/// Runs a command and returns its trimmed standard output, or `None` if it fails.
 pub fn output(command: &mut Command) -> Option<String> {
     let output = command.stderr(Stdio::null()).output().ok()?;
     let text = String::from_utf8_lossy(&output.stdout).trim().to_owned();
     output.status.success().then_some(text)
 }
 
-/// The command as a person would type it.
+/// Formats a command line for messages.
 pub fn describe(command: &Command) -> String {
     let program = Path::new(command.get_program());
     let name = program.file_name().unwrap_or(program.as_os_str());
-    std::iter::once(name).chain(command.get_args()).map(|word| word.to_string_lossy()).collect::<Vec<_>>().join(" ")
+    std::iter::once(name)
+        .chain(command.get_args())
+        .map(|argument| argument.to_string_lossy())
+        .collect::<Vec<_>>()
+        .join(" ")
 }
 
 #[cfg(test)]
@@ -133,7 +138,7 @@ mod tests {
         for file in ["npm", "npm.cmd", "node.exe"] {
             std::fs::write(folder.join(file), "").unwrap();
         }
-        let found = ["npm", "node", "trunk"].map(|program| find_in(folder.as_os_str(), program, WINDOWS_ENDINGS));
+        let found = ["npm", "node", "trunk"].map(|program| find_in(folder.as_os_str(), program, WINDOWS_EXTENSIONS));
         std::fs::remove_dir_all(&folder).unwrap();
         assert_eq!(found, [Some(folder.join("npm.cmd")), Some(folder.join("node.exe")), None]);
     }

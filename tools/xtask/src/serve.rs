@@ -1,4 +1,4 @@
-//! A small web server for the built page, for one person at one machine.
+//! A minimal HTTP server that serves the built site on localhost during development.
 //!
 //! It sends what a static host would send, plus `no-store`, so that a reload always shows the
 //! newest build, and `Access-Control-Allow-Origin`, so that sandboxed frames can load modules.
@@ -11,9 +11,9 @@ use std::path::{Component, Path, PathBuf};
 use std::thread;
 use std::time::Duration;
 
-/// Longer requests are not for us.
+/// Requests with longer headers are dropped.
 const MAX_REQUEST_BYTES: u64 = 16 * 1024;
-const PATIENCE: Duration = Duration::from_secs(10);
+const IO_TIMEOUT: Duration = Duration::from_secs(10);
 
 pub fn bind(port: u16) -> Result<TcpListener> {
     TcpListener::bind(("127.0.0.1", port)).map_err(|error| match error.kind() {
@@ -33,35 +33,36 @@ pub fn announce(listener: &TcpListener) -> Result<()> {
 /// Serves the folder until the process ends.
 pub fn serve(listener: &TcpListener, folder: &Path) -> Result<()> {
     loop {
-        // A connection that broke before it was accepted is the visitor's affair.
+        // Ignore connections that fail before they are accepted.
         if let Ok((stream, _)) = listener.accept() {
             let folder = folder.to_path_buf();
-            thread::spawn(move || answer(&stream, &folder));
+            thread::spawn(move || handle_request(&stream, &folder));
         }
     }
 }
 
 /// Answers one request. An error ends the connection.
-fn answer(mut stream: &TcpStream, folder: &Path) -> Option<()> {
-    stream.set_read_timeout(Some(PATIENCE)).ok()?;
-    stream.set_write_timeout(Some(PATIENCE)).ok()?;
+fn handle_request(mut stream: &TcpStream, folder: &Path) -> Option<()> {
+    stream.set_read_timeout(Some(IO_TIMEOUT)).ok()?;
+    stream.set_write_timeout(Some(IO_TIMEOUT)).ok()?;
     let mut lines = BufReader::new(stream.take(MAX_REQUEST_BYTES)).lines();
-    let request = lines.next()?.ok()?;
-    // The rest of the head is read so that closing does not reset the connection.
+    let request_line = lines.next()?.ok()?;
+    // Read the remaining headers, because closing a socket with unread data resets the connection.
     lines.by_ref().map_while(std::result::Result::ok).find(String::is_empty)?;
 
-    let mut words = request.split(' ');
-    let (method, target) = (words.next()?, words.next()?);
+    let mut parts = request_line.split(' ');
+    let method = parts.next()?;
+    let target = parts.next()?;
     let file = locate(folder, target);
-    let (status, kind, body) = match (method, file.and_then(|file| load(&file))) {
-        ("GET" | "HEAD", Some((kind, body))) => ("200 OK", kind, body),
-        ("GET" | "HEAD", None) => ("404 Not Found", TEXT, b"not found\n".to_vec()),
-        _ => ("405 Method Not Allowed", TEXT, b"GET only\n".to_vec()),
+    let (status, content_type, body) = match (method, file.and_then(|file| load(&file))) {
+        ("GET" | "HEAD", Some((content_type, body))) => ("200 OK", content_type, body),
+        ("GET" | "HEAD", None) => ("404 Not Found", PLAIN_TEXT, b"not found\n".to_vec()),
+        _ => ("405 Method Not Allowed", PLAIN_TEXT, b"GET only\n".to_vec()),
     };
     let length = body.len();
     write!(
         stream,
-        "HTTP/1.1 {status}\r\nContent-Type: {kind}\r\nContent-Length: {length}\r\n\
+        "HTTP/1.1 {status}\r\nContent-Type: {content_type}\r\nContent-Length: {length}\r\n\
          Cache-Control: no-store\r\nAccess-Control-Allow-Origin: *\r\n\
          X-Content-Type-Options: nosniff\r\nConnection: close\r\n\r\n"
     )
@@ -72,23 +73,26 @@ fn answer(mut stream: &TcpStream, folder: &Path) -> Option<()> {
     stream.flush().ok()
 }
 
-/// The file that a request names; never one outside the folder.
+/// Maps a request target to a file in `folder`. Returns `None` if the path could escape the folder.
 fn locate(folder: &Path, target: &str) -> Option<PathBuf> {
     let path = target.split(['?', '#']).next()?;
     let relative = Path::new(path.strip_prefix('/')?);
-    let inside = relative.components().all(|part| matches!(part, Component::Normal(_)));
+    if !relative.components().all(|part| matches!(part, Component::Normal(_))) {
+        return None;
+    }
     let file = folder.join(relative);
-    inside.then(|| if file.is_dir() { file.join("index.html") } else { file })
+    Some(if file.is_dir() { file.join("index.html") } else { file })
 }
 
+/// Returns the content type and the contents of a file.
 fn load(file: &Path) -> Option<(&'static str, Vec<u8>)> {
-    Some((kind_of(file), fs::read(file).ok()?))
+    Some((content_type_of(file), fs::read(file).ok()?))
 }
 
-const TEXT: &str = "text/plain; charset=utf-8";
+const PLAIN_TEXT: &str = "text/plain; charset=utf-8";
 
-fn kind_of(file: &Path) -> &'static str {
-    match file.extension().and_then(|end| end.to_str()) {
+fn content_type_of(file: &Path) -> &'static str {
+    match file.extension().and_then(|extension| extension.to_str()) {
         Some("html") => "text/html; charset=utf-8",
         Some("js" | "mjs") => "text/javascript; charset=utf-8",
         Some("css") => "text/css; charset=utf-8",
@@ -99,7 +103,7 @@ fn kind_of(file: &Path) -> &'static str {
         Some("png") => "image/png",
         Some("ico") => "image/x-icon",
         Some("woff2") => "font/woff2",
-        Some("txt" | "md") => TEXT,
+        Some("txt" | "md") => PLAIN_TEXT,
         _ => "application/octet-stream",
     }
 }

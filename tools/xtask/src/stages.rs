@@ -1,7 +1,7 @@
-//! Everything that must pass before a change is good, cheapest first.
+//! Defines and runs the stages of `cargo xtask test`. A stage is one named check, such as clippy or the native tests.
 //!
-//! `cargo xtask test` runs the stages of [`SHORT`], and `cargo xtask test all` the other ones that guard each change. Those in
-//! [`SLOW`] run once a week.
+//! `cargo xtask test` runs the suite [`SHORT`], and `cargo xtask test all` runs [`ALL`], the remaining stages that
+//! every change must pass. [`SLOW`] runs once a week. Cheap stages generally come first.
 
 use crate::browser;
 use crate::lints;
@@ -15,32 +15,33 @@ use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, Instant, SystemTime};
 
-const WASM: &str = "--target=wasm32-unknown-unknown";
+const WASM_TARGET: &str = "--target=wasm32-unknown-unknown";
 const PAGE_PACKAGE: &str = "--package=consensus-playground";
-const NATIVE: &[&str] = &["test", "--workspace", "--locked", "--no-fail-fast"];
+const NATIVE_TEST_ARGS: &[&str] = &["test", "--workspace", "--locked", "--no-fail-fast"];
 
 struct Stage {
     name: &'static str,
-    /// How long it takes by itself on two cores, in a fresh clone.
-    takes: &'static str,
+    /// The approximate time that the stage takes alone, on two cores and in a fresh clone.
+    duration: &'static str,
     needs: &'static [Tool],
     run: fn() -> Result<()>,
 }
 
-/// The stages that one word names.
+/// A group of stages that can be selected together.
 struct Suite {
-    /// Two rows that run beside each other, because a compiler often keeps only one core busy.
-    beside: [&'static [Stage]; 2],
-    last: &'static [Stage],
+    /// Two sequences that run in parallel, because a compiler often keeps only one core busy.
+    parallel: [&'static [Stage]; 2],
+    /// The stages that run when both sequences have finished.
+    afterwards: &'static [Stage],
 }
 
 const SHORT: Suite = Suite {
-    beside: [
-        &[Stage { name: "native", takes: "11 minutes", needs: &[], run: || run(&mut cargo(NATIVE)) }],
+    parallel: [
+        &[Stage { name: "native", duration: "11 minutes", needs: &[], run: || run(&mut cargo(NATIVE_TEST_ARGS)) }],
         &[
             Stage {
                 name: "tour",
-                takes: "5 minutes",
+                duration: "5 minutes",
                 needs: &[
                     Tool::WasmTarget,
                     Tool::Node,
@@ -49,114 +50,148 @@ const SHORT: Suite = Suite {
                     Tool::Browser,
                     Tool::EndToEnd,
                 ],
-                run: || browser::tour(&page::for_tests()?),
+                run: || browser::tour(&page::build_for_tests()?),
             },
             Stage {
                 name: "browser",
-                takes: "3 minutes",
+                duration: "3 minutes",
                 needs: &[Tool::WasmTarget, Tool::WasmBindgen, Tool::WasmPack, Tool::Browser],
                 run: in_browser,
             },
         ],
     ],
-    last: &[],
+    afterwards: &[],
 };
 
 const ALL: Suite = Suite {
-    beside: [
+    parallel: [
         &[
-            Stage { name: "format", takes: "seconds", needs: &[Tool::RustComponents], run: lints::format },
-            Stage { name: "javascript", takes: "seconds", needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
+            Stage { name: "format", duration: "seconds", needs: &[Tool::RustComponents], run: lints::format },
+            Stage { name: "javascript", duration: "seconds", needs: &[Tool::Node, Tool::NpmPackages], run: javascript },
             Stage {
                 name: "clippy",
-                takes: "1 minute",
+                duration: "1 minute",
                 needs: &[Tool::RustComponents],
                 run: || lints::clippy(&["--workspace", "--all-targets"]),
             },
             Stage {
                 name: "clippy-wasm",
-                takes: "1 minute",
+                duration: "1 minute",
                 needs: &[Tool::RustComponents, Tool::WasmTarget],
-                run: || lints::clippy(&[PAGE_PACKAGE, WASM, "--lib", "--bins", "--tests", "--no-deps"]),
+                run: || lints::clippy(&[PAGE_PACKAGE, WASM_TARGET, "--lib", "--bins", "--tests", "--no-deps"]),
             },
-            Stage { name: "doc", takes: "30 seconds", needs: &[], run: lints::documentation },
+            Stage { name: "doc", duration: "30 seconds", needs: &[], run: lints::documentation },
         ],
         &[
-            Stage { name: "page", takes: "5 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
-            Stage { name: "workbench", takes: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
+            Stage { name: "page", duration: "5 minutes", needs: Tool::FOR_PAGE, run: || page::build(Build::Release) },
+            Stage { name: "workbench", duration: "3 minutes", needs: &[Tool::Node, Tool::NpmPackages], run: workbench },
         ],
     ],
-    last: &[Stage {
+    afterwards: &[Stage {
         name: "end-to-end",
-        takes: "15 minutes",
+        duration: "15 minutes",
         needs: &[Tool::Node, Tool::NpmPackages, Tool::Browser, Tool::EndToEnd, Tool::Mdbook],
         run: end_to_end,
     }],
 };
 
-/// The stages that take too long for each change, or whose result changes without one. `slow` names all of them.
+/// The stages that are too slow to run for every change, or whose result can change while the code does not.
 const SLOW: Suite = Suite {
-    beside: [&[], &[]],
-    last: &[
-        Stage { name: "usual-commands", takes: "30 minutes", needs: usual_commands::NEEDS, run: usual_commands::check },
-        Stage { name: "packages", takes: "10 minutes", needs: &[], run: packages::check },
+    parallel: [&[], &[]],
+    afterwards: &[
+        Stage {
+            name: "usual-commands",
+            duration: "30 minutes",
+            needs: usual_commands::NEEDS,
+            run: usual_commands::check,
+        },
+        Stage { name: "packages", duration: "10 minutes", needs: &[], run: packages::check },
         Stage {
             name: "other-browsers",
-            takes: "some minutes",
+            duration: "some minutes",
             needs: &[Tool::Node, Tool::EndToEnd, Tool::Firefox, Tool::Geckodriver, Tool::WebKit],
             run: other_browsers,
         },
         Stage {
             name: "site-generators",
-            takes: "some minutes",
+            duration: "some minutes",
             needs: &[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Mkdocs, Tool::VitePress],
             run: site_generators,
         },
-        Stage { name: "fresh-seeds", takes: "10 minutes", needs: &[], run: fresh_seeds },
+        Stage { name: "fresh-seeds", duration: "10 minutes", needs: &[], run: fresh_seeds },
         Stage {
             name: "ignored",
-            takes: "up to an hour",
+            duration: "up to an hour",
             needs: &[],
-            // Some of them need gigabytes.
-            run: || run(cargo(NATIVE).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
+            // Use one thread, because some of these tests need gigabytes of memory.
+            run: || run(cargo(NATIVE_TEST_ARGS).args(["--release", "--tests", "--", "--ignored", "--test-threads=1"])),
         },
-        Stage { name: "mutants", takes: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
-        Stage { name: "semver", takes: "some minutes", needs: &[Tool::Node, Tool::SemverChecks], run: semver::check },
-        Stage { name: "deny", takes: "seconds", needs: &[Tool::CargoDeny], run: deny },
+        Stage { name: "mutants", duration: "up to an hour", needs: Tool::FOR_PAGE, run: mutants },
+        Stage {
+            name: "semver",
+            duration: "some minutes",
+            needs: &[Tool::Node, Tool::SemverChecks],
+            run: semver::check,
+        },
+        Stage { name: "deny", duration: "seconds", needs: &[Tool::CargoDeny], run: deny },
     ],
 };
 
-/// Runs the named stages and suites, or else the short suite. After a stage has failed, no other begins.
+/// Runs the named stages and suites, or the short suite if `names` is empty. No stage starts after one has failed.
 pub fn test(names: &[String]) -> Result<()> {
-    let named = |wanted: &str| names.iter().any(|name| name == wanted);
-    let suites = [(SHORT, names.is_empty()), (ALL, named("all")), (SLOW, named("slow"))];
-    let stages = suites.iter().flat_map(|(suite, _)| suite.beside.into_iter().chain([suite.last])).flatten();
-    let known: Vec<&str> = stages.map(|stage| stage.name).chain(["all", "slow"]).collect();
+    validate_names(names)?;
+    let is_named = |wanted: &str| names.iter().any(|name| name == wanted);
+    let mut foreground = Vec::new();
+    let mut background = Vec::new();
+    let mut afterwards = Vec::new();
+    for (suite, is_suite_selected) in [(SHORT, names.is_empty()), (ALL, is_named("all")), (SLOW, is_named("slow"))] {
+        let is_selected = |stage: &&Stage| is_suite_selected || is_named(stage.name);
+        foreground.extend(suite.parallel[0].iter().filter(is_selected));
+        background.extend(suite.parallel[1].iter().filter(is_selected));
+        afterwards.extend(suite.afterwards.iter().filter(is_selected));
+    }
+    let selected = foreground.iter().chain(&background).chain(&afterwards);
+    let needed_tools: Vec<Tool> = selected.flat_map(|stage| stage.needs).copied().collect();
+    tools::ensure(&needed_tools)?;
+
+    let started = Instant::now();
+    let outcomes = Mutex::new(Vec::new());
+    std::thread::scope(|scope| {
+        scope.spawn(|| run_in_order(&background, &outcomes));
+        run_in_order(&foreground, &outcomes);
+    });
+    run_in_order(&afterwards, &outcomes);
+
+    report_outcomes(outcomes.into_inner().expect("a stage does not panic"))?;
+    println!("passed  together       {:>9}", format_seconds(started.elapsed()));
+    Ok(())
+}
+
+/// Fails if one of `names` is neither a stage nor a suite.
+fn validate_names(names: &[String]) -> Result<()> {
+    let mut known = Vec::new();
+    for suite in [SHORT, ALL, SLOW] {
+        let stages = suite.parallel.into_iter().flatten().chain(suite.afterwards);
+        known.extend(stages.map(|stage| stage.name));
+    }
+    known.extend(["all", "slow"]);
     if let Some(unknown) = names.iter().find(|name| !known.contains(&name.as_str())) {
         return Err(format!("there is no stage `{unknown}`, only {}", known.join(", ")));
     }
-    let choose = |row: fn(&Suite) -> &'static [Stage]| -> Vec<&Stage> {
-        suites.iter().flat_map(|(suite, whole)| row(suite).iter().filter(|stage| *whole || named(stage.name))).collect()
-    };
-    let (one, other, last) =
-        (choose(|suite| suite.beside[0]), choose(|suite| suite.beside[1]), choose(|suite| suite.last));
-    let needs = [&one, &other, &last].into_iter().flatten().flat_map(|stage| stage.needs);
-    tools::ensure(&needs.copied().collect::<Vec<_>>())?;
+    Ok(())
+}
 
-    let (beginning, outcomes) = (Instant::now(), Mutex::new(Vec::new()));
-    std::thread::scope(|scope| {
-        scope.spawn(|| run_in_order(&other, &outcomes));
-        run_in_order(&one, &outcomes);
-    });
-    run_in_order(&last, &outcomes);
-
+/// Prints one line per stage, and returns the first failure.
+fn report_outcomes(outcomes: Vec<Outcome>) -> Result<()> {
     println!();
-    let mut result = Ok(());
-    for Outcome { stage, time, result: own } in outcomes.into_inner().expect("a stage does not panic") {
-        println!("{}  {stage:<14} {:>9}", if own.is_ok() { "passed" } else { "FAILED" }, seconds(time));
-        result = result.and(own.map_err(|sentence| format!("stage `{stage}` failed: {sentence}")));
+    for Outcome { stage, time, result } in &outcomes {
+        let status = if result.is_ok() { "passed" } else { "FAILED" };
+        println!("{status}  {stage:<14} {:>9}", format_seconds(*time));
     }
-    result.inspect(|()| println!("passed  together       {:>9}", seconds(beginning.elapsed())))
+    for Outcome { stage, result, .. } in outcomes {
+        result.map_err(|error| format!("stage `{stage}` failed: {error}"))?;
+    }
+    Ok(())
 }
 
 struct Outcome {
@@ -165,21 +200,21 @@ struct Outcome {
     result: Result<()>,
 }
 
-/// Runs stages one after the other, while none among `outcomes` has failed.
+/// Runs stages in sequence and appends to `outcomes`. Stops once any stage has failed, including on another thread.
 fn run_in_order(stages: &[&Stage], outcomes: &Mutex<Vec<Outcome>>) {
     let outcomes = || outcomes.lock().expect("a stage does not panic");
     for stage in stages {
         if outcomes().iter().any(|outcome| outcome.result.is_err()) {
             return;
         }
-        println!("\n── {} (by itself on two cores: {}) ──", stage.name, stage.takes);
+        println!("\n── {} (by itself on two cores: {}) ──", stage.name, stage.duration);
         let started = Instant::now();
         let result = (stage.run)();
         outcomes().push(Outcome { stage: stage.name, time: started.elapsed(), result });
     }
 }
 
-fn seconds(time: Duration) -> String {
+fn format_seconds(time: Duration) -> String {
     format!("{:.1} s", time.as_secs_f64())
 }
 
@@ -192,7 +227,7 @@ fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(tests)
 }
 
-/// ESLint on all JavaScript, and `tsc` on all of it but the tests. Both leave out the older files that they list.
+/// Runs ESLint and `tsc`. Both skip the older files that their configurations list.
 fn javascript() -> Result<()> {
     run(command("node").args(["node_modules/eslint/bin/eslint.js", "--max-warnings=0"]))?;
     run(command("node").arg("node_modules/typescript/bin/tsc"))?;
@@ -200,19 +235,19 @@ fn javascript() -> Result<()> {
     run(command("node").args(["node_modules/typescript/bin/tsc", "--project", "tools/bundler"]))
 }
 
-/// Protocols in JavaScript under Node, with the built site: the interpreter, the exercises, the guide and the npm commands.
+/// Tests the workbench, which runs protocols that users write in JavaScript. Needs the built site.
 fn workbench() -> Result<()> {
     let tests = test_files(&project::root().join("tests/workbench"))?;
     run(command("node").args(["--test", "--test-reporter=spec", "--test-concurrency=2"]).args(tests))
 }
 
-/// The native tests with random cases that no earlier run has drawn, and with a million inputs for each reader of files.
+/// Runs the native tests with a new random seed, and fuzzes each file parser with a million inputs.
 fn fresh_seeds() -> Result<()> {
     let seed = std::env::var("SEED").unwrap_or_else(|_| {
         SystemTime::now().duration_since(SystemTime::UNIX_EPOCH).unwrap_or_default().as_secs().to_string()
     });
     println!("To draw the same cases again: SEED={seed} cargo xtask test fresh-seeds");
-    run(cargo(NATIVE)
+    run(cargo(NATIVE_TEST_ARGS)
         .arg("--tests")
         .env("PROPTEST_RNG_SEED", &seed)
         .env("FUZZ_SEED", &seed)
@@ -225,18 +260,18 @@ fn mutants() -> Result<()> {
     run(command("node").arg("tests/workbench/mutation/run.mjs"))
 }
 
-/// The licences and advisories of all dependencies.
+/// Checks the licences and security advisories of all dependencies.
 fn deny() -> Result<()> {
     // The advisories come last: their database is fetched, and the other checks also work without it.
     run(&mut cargo(&["deny", "--workspace", "--locked", "check", "licenses", "bans", "sources"]))?;
     run(&mut cargo(&["deny", "--workspace", "--locked", "check", "advisories"]))
 }
 
-/// Components and engine in a real browser.
+/// Tests the UI components and the engine in a real browser.
 fn in_browser() -> Result<()> {
     browser::check_driver()?;
     let mut wasm_pack = command("wasm-pack");
-    browser::name_for_driver(&mut wasm_pack)?;
+    browser::configure_driver(&mut wasm_pack)?;
     // wasm-pack names the test runner by its path, which Cargo splits at spaces. The runner is also on the search path.
     let runner = "--config=target.wasm32-unknown-unknown.runner='wasm-bindgen-test-runner'";
     let outcome = run(wasm_pack.args(["test", "--headless", "--chrome", ".", runner]));
@@ -253,13 +288,13 @@ fn build_page_if_missing() -> Result<()> {
     if project::dist().join("index.html").is_file() { Ok(()) } else { page::build(Build::Release) }
 }
 
-/// The page in `dist/`, embedded in notes that MkDocs and VitePress build.
+/// Tests the page in `dist/` when embedded in MkDocs and VitePress sites.
 fn site_generators() -> Result<()> {
     build_page_if_missing()?;
     run(browser::tests(&test_files(&project::site_generators())?).env("PYTHON", project::python()))
 }
 
-/// The page in `dist/`, in Firefox and WebKit.
+/// Tests the page in `dist/` in Firefox and WebKit.
 fn other_browsers() -> Result<()> {
     build_page_if_missing()?;
     let mut node = command("node");
@@ -269,12 +304,12 @@ fn other_browsers() -> Result<()> {
     run(node.args(test_files(&project::end_to_end().join("other-browsers"))?))
 }
 
-/// The built page, driven as a person would.
+/// Runs the end-to-end tests, which drive the built page in a browser.
 fn end_to_end() -> Result<()> {
     let mut tests = test_files(&project::end_to_end())?;
-    // The file that takes longest is the last one in the alphabet, and begins first.
+    // Start with the slowest file, which is last in alphabetical order.
     tests.reverse();
-    // With a test among the targets, the crates get the features of the native tests, so nothing is built twice.
+    // Including a test target enables the same features as the native tests do, so nothing is built twice.
     run(&mut cargo(&["build", "--workspace", "--locked", "--bin=consensus", "--test=cli"]))?;
     let program = project::target().join("debug").join(format!("consensus{}", std::env::consts::EXE_SUFFIX));
     run(browser::tests(&tests).env("HEADLESS", program))

@@ -1,7 +1,7 @@
-//! What the tasks need, whether it is there, and how it is installed.
+//! Detects and installs the external tools that the tasks need.
 //!
-//! Everything goes into the tools folder of the project, except what only the system can hold:
-//! rustup's parts and Debian's packages. The npm packages of a lock file go beside that file.
+//! Tools go into the project's tools folder, except for rustup components and Debian packages, which are installed
+//! system-wide, and the npm packages of a lock file, which go next to that file.
 
 mod apt;
 mod crates;
@@ -14,18 +14,18 @@ use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-const TRUNK: &str = "0.21.14";
-/// The newest that conda-forge has compiled.
-const WASM_PACK: &str = "0.14.0";
-/// The last that runs on Node 20.
-const LIGHTHOUSE: &str = "12.8.2";
-const GECKODRIVER: &str = "0.37.1";
-/// The newest that conda-forge has compiled.
-const CARGO_DENY: &str = "0.19.0";
-const SEMVER_CHECKS: &str = "0.51.0";
-const MDBOOK: &str = "0.5.2";
+const TRUNK_VERSION: &str = "0.21.14";
+/// The newest version that conda-forge provides.
+const WASM_PACK_VERSION: &str = "0.14.0";
+/// The last version that runs on Node 20.
+const LIGHTHOUSE_VERSION: &str = "12.8.2";
+const GECKODRIVER_VERSION: &str = "0.37.1";
+/// The newest version that conda-forge provides.
+const CARGO_DENY_VERSION: &str = "0.19.0";
+const SEMVER_CHECKS_VERSION: &str = "0.51.0";
+const MDBOOK_VERSION: &str = "0.5.2";
 
-/// One thing that a task needs.
+/// An external program, or a set of packages, that a task needs.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Tool {
     RustComponents,
@@ -62,7 +62,7 @@ impl Tool {
         Tool::Browser,
         Tool::EndToEnd,
     ];
-    /// In the order of installation.
+    /// The tools that `cargo xtask tools` installs, in installation order.
     pub const ALL: &[Tool] = &[
         Tool::RustComponents,
         Tool::WasmTarget,
@@ -80,49 +80,51 @@ impl Tool {
         match self {
             Tool::RustComponents => "rustfmt and clippy".into(),
             Tool::WasmTarget => "the Rust target wasm32-unknown-unknown".into(),
-            Tool::Node => format!("Node.js {}.{} or newer with npm", node::OLDEST.0, node::OLDEST.1),
-            Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen()),
-            Tool::Trunk => format!("trunk {TRUNK}"),
-            Tool::WasmPack => format!("wasm-pack {WASM_PACK}"),
+            Tool::Node => format!("Node.js {}.{} or newer with npm", node::MIN_VERSION.0, node::MIN_VERSION.1),
+            Tool::WasmBindgen => format!("wasm-bindgen {}", wasm_bindgen_version()),
+            Tool::Trunk => format!("trunk {TRUNK_VERSION}"),
+            Tool::WasmPack => format!("wasm-pack {WASM_PACK_VERSION}"),
             Tool::Browser => "Chromium and its driver".into(),
             Tool::EndToEnd => "playwright-core and axe-core".into(),
             Tool::NpmPackages => "the packages of package.json".into(),
-            Tool::CargoDeny => format!("cargo-deny {CARGO_DENY}"),
-            Tool::SemverChecks => format!("cargo-semver-checks {SEMVER_CHECKS}"),
-            Tool::Lighthouse => format!("lighthouse {LIGHTHOUSE}"),
+            Tool::CargoDeny => format!("cargo-deny {CARGO_DENY_VERSION}"),
+            Tool::SemverChecks => format!("cargo-semver-checks {SEMVER_CHECKS_VERSION}"),
+            Tool::Lighthouse => format!("lighthouse {LIGHTHOUSE_VERSION}"),
             Tool::Firefox => "Firefox".into(),
             Tool::Geckodriver => "geckodriver".into(),
             Tool::WebKit => "WebKitGTK's driver and Xvfb".into(),
-            Tool::Mdbook => format!("mdbook {MDBOOK}"),
+            Tool::Mdbook => format!("mdbook {MDBOOK_VERSION}"),
             Tool::Mkdocs => "MkDocs with Material".into(),
             Tool::VitePress => "VitePress".into(),
         }
     }
 
-    /// Where it comes from, as told before it is installed and where that has failed.
-    fn source(self) -> String {
+    /// Returns how to install the tool manually. This is shown before an installation, and after a failed one.
+    fn install_instructions(self) -> String {
         match self {
             Tool::RustComponents => "rustup component add rustfmt clippy".into(),
             Tool::WasmTarget => "rustup target add wasm32-unknown-unknown".into(),
             Tool::Node if find("apt-get").is_none() => "from https://nodejs.org".into(),
-            Tool::Node => apt::source(node::PACKAGES),
+            Tool::Node => apt::install_instructions(node::PACKAGES),
             Tool::WasmBindgen => {
-                describe(&crates::from_source("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS))
+                describe(&crates::from_source("wasm-bindgen-cli", &wasm_bindgen_version(), WASM_BINDGEN_OPTIONS))
             }
-            Tool::Trunk => describe(&crates::from_source("trunk", TRUNK, TRUNK_OPTIONS)),
-            Tool::WasmPack => describe(&crates::from_source("wasm-pack", WASM_PACK, &["--locked"])),
+            Tool::Trunk => describe(&crates::from_source("trunk", TRUNK_VERSION, TRUNK_OPTIONS)),
+            Tool::WasmPack => describe(&crates::from_source("wasm-pack", WASM_PACK_VERSION, &["--locked"])),
             Tool::Browser if find("apt-get").is_none() => "Chrome or Chromium; PLAYGROUND_BROWSER can name it".into(),
-            Tool::Browser => apt::source(&["chromium", "chromium-driver"]),
+            Tool::Browser => apt::install_instructions(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => "npm ci --prefix tests/e2e".into(),
             Tool::NpmPackages => "npm ci".into(),
-            Tool::CargoDeny => describe(&crates::from_source("cargo-deny", CARGO_DENY, &["--locked"])),
-            Tool::SemverChecks => describe(&crates::from_source("cargo-semver-checks", SEMVER_CHECKS, &["--locked"])),
-            Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
-            Tool::Firefox => apt::source(FIREFOX),
-            Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER, &["--locked"])),
-            Tool::WebKit => apt::source(WEBKIT),
-            Tool::Mdbook => describe(&crates::from_source("mdbook", MDBOOK, MDBOOK_OPTIONS)),
-            Tool::Mkdocs => python::source(&mkdocs_requirements()),
+            Tool::CargoDeny => describe(&crates::from_source("cargo-deny", CARGO_DENY_VERSION, &["--locked"])),
+            Tool::SemverChecks => {
+                describe(&crates::from_source("cargo-semver-checks", SEMVER_CHECKS_VERSION, &["--locked"]))
+            }
+            Tool::Lighthouse => describe(&npm_install(&format!("lighthouse@{LIGHTHOUSE_VERSION}"))),
+            Tool::Firefox => apt::install_instructions(FIREFOX_PACKAGES),
+            Tool::Geckodriver => describe(&crates::from_source("geckodriver", GECKODRIVER_VERSION, &["--locked"])),
+            Tool::WebKit => apt::install_instructions(WEBKIT_PACKAGES),
+            Tool::Mdbook => describe(&crates::from_source("mdbook", MDBOOK_VERSION, MDBOOK_OPTIONS)),
+            Tool::Mkdocs => python::install_instructions(&mkdocs_requirements()),
             Tool::VitePress => "npm ci --prefix tests/e2e/site-generators".into(),
         }
     }
@@ -138,29 +140,29 @@ impl Tool {
         }
     }
 
-    fn is_there(self) -> bool {
+    fn is_installed(self) -> bool {
         match self {
             Tool::RustComponents => {
-                prints("cargo-fmt", "rustfmt").is_some() && prints("cargo-clippy", "clippy").is_some()
+                version_output("cargo-fmt", "rustfmt").is_some() && version_output("cargo-clippy", "clippy").is_some()
             }
             Tool::WasmTarget => has_wasm_target(),
-            Tool::Node => node::works(),
+            Tool::Node => node::is_usable(),
             Tool::WasmBindgen => {
-                has_version("wasm-bindgen", &wasm_bindgen()) && find("wasm-bindgen-test-runner").is_some()
+                has_version("wasm-bindgen", &wasm_bindgen_version()) && find("wasm-bindgen-test-runner").is_some()
             }
-            Tool::Trunk => has_version("trunk", TRUNK),
-            Tool::WasmPack => has_version("wasm-pack", WASM_PACK),
+            Tool::Trunk => has_version("trunk", TRUNK_VERSION),
+            Tool::WasmPack => has_version("wasm-pack", WASM_PACK_VERSION),
             Tool::Browser => has_browser(),
             Tool::EndToEnd => has_locked_packages(&project::end_to_end()),
             Tool::NpmPackages => has_locked_packages(&project::root()),
-            Tool::CargoDeny => has_version("cargo-deny", CARGO_DENY),
-            Tool::SemverChecks => has_version("cargo-semver-checks", SEMVER_CHECKS),
-            Tool::Lighthouse => has_version("lighthouse", LIGHTHOUSE),
+            Tool::CargoDeny => has_version("cargo-deny", CARGO_DENY_VERSION),
+            Tool::SemverChecks => has_version("cargo-semver-checks", SEMVER_CHECKS_VERSION),
+            Tool::Lighthouse => has_version("lighthouse", LIGHTHOUSE_VERSION),
             Tool::Firefox => firefox().is_some(),
-            Tool::Geckodriver => prints("geckodriver", "geckodriver").is_some(),
+            Tool::Geckodriver => version_output("geckodriver", "geckodriver").is_some(),
             Tool::WebKit => ["WebKitWebDriver", "xvfb-run", "xauth"].iter().all(|program| find(program).is_some()),
-            Tool::Mdbook => has_version("mdbook", &format!("v{MDBOOK}")),
-            Tool::Mkdocs => python::has(&mkdocs_requirements()),
+            Tool::Mdbook => has_version("mdbook", &format!("v{MDBOOK_VERSION}")),
+            Tool::Mkdocs => python::is_installed(&mkdocs_requirements()),
             Tool::VitePress => has_locked_packages(&project::site_generators()),
         }
     }
@@ -171,28 +173,28 @@ impl Tool {
             Tool::WasmTarget => run(command("rustup").args(["target", "add", "wasm32-unknown-unknown"])),
             Tool::Node => node::install(),
             Tool::WasmBindgen => install_wasm_bindgen(),
-            Tool::Trunk => crates::install("trunk", TRUNK, TRUNK_OPTIONS),
-            Tool::WasmPack => crates::install("wasm-pack", WASM_PACK, &["--locked"]),
+            Tool::Trunk => crates::install("trunk", TRUNK_VERSION, TRUNK_OPTIONS),
+            Tool::WasmPack => crates::install("wasm-pack", WASM_PACK_VERSION, &["--locked"]),
             Tool::Browser => apt::install(&["chromium", "chromium-driver"]),
             Tool::EndToEnd => install_end_to_end(),
             Tool::NpmPackages => install_locked_packages(&project::root()),
-            Tool::CargoDeny => crates::install("cargo-deny", CARGO_DENY, &["--locked"]),
-            Tool::SemverChecks => crates::install("cargo-semver-checks", SEMVER_CHECKS, &["--locked"]),
-            Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE}"))),
-            Tool::Firefox => apt::install(FIREFOX),
-            Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER, &["--locked"]),
-            Tool::WebKit => apt::install(WEBKIT),
-            Tool::Mdbook => crates::install("mdbook", MDBOOK, MDBOOK_OPTIONS),
+            Tool::CargoDeny => crates::install("cargo-deny", CARGO_DENY_VERSION, &["--locked"]),
+            Tool::SemverChecks => crates::install("cargo-semver-checks", SEMVER_CHECKS_VERSION, &["--locked"]),
+            Tool::Lighthouse => run(&mut npm_install(&format!("lighthouse@{LIGHTHOUSE_VERSION}"))),
+            Tool::Firefox => apt::install(FIREFOX_PACKAGES),
+            Tool::Geckodriver => crates::install("geckodriver", GECKODRIVER_VERSION, &["--locked"]),
+            Tool::WebKit => apt::install(WEBKIT_PACKAGES),
+            Tool::Mdbook => crates::install("mdbook", MDBOOK_VERSION, MDBOOK_OPTIONS),
             Tool::Mkdocs => python::install(&mkdocs_requirements()),
             Tool::VitePress => install_locked_packages(&project::site_generators()),
         }
     }
 }
 
-/// Installs what is missing among these, after telling what that is.
+/// Lists the tools in `needed` that are missing, and installs them.
 pub fn ensure(needed: &[Tool]) -> Result<()> {
     if needed.contains(&Tool::Browser) {
-        browser::check_named()?;
+        browser::check_override()?;
     }
     let order = Tool::ALL.iter().chain(&[
         Tool::CargoDeny,
@@ -204,21 +206,22 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
         Tool::Mkdocs,
         Tool::VitePress,
     ]);
-    let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_there()).copied().collect();
+    let missing: Vec<Tool> = order.filter(|tool| needed.contains(tool) && !tool.is_installed()).copied().collect();
     if missing.is_empty() {
         return Ok(());
     }
     println!("To be installed, once:");
     for tool in &missing {
-        println!("  {:<42} {}", tool.label(), tool.source());
+        println!("  {:<42} {}", tool.label(), tool.install_instructions());
     }
-    // Compiling one keeps the processor busy, downloading the others the network. Both need Rust's own parts first, and
-    // the compiler's output would bury sudo's question for the password.
+    // Install Rust's components first, because other tools need them. Tools that need sudo also come first, so that
+    // compiler output does not hide the password prompt.
     let (first, others): (Vec<Tool>, Vec<Tool>) = missing.into_iter().partition(|tool| match tool {
         Tool::RustComponents | Tool::WasmTarget => true,
         Tool::Node | Tool::Browser | Tool::EndToEnd | Tool::Firefox | Tool::WebKit => !apt::is_root(),
         _ => false,
     });
+    // Then compile wasm-bindgen (CPU-bound) while the other tools download (network-bound).
     let (compiled_here, downloaded): (Vec<Tool>, Vec<Tool>) =
         others.into_iter().partition(|tool| *tool == Tool::WasmBindgen);
     install_all(&first)?;
@@ -227,65 +230,63 @@ pub fn ensure(needed: &[Tool]) -> Result<()> {
         let downloading = install_all(&downloaded);
         compiling.join().expect("the installation does not panic").and(downloading)
     })?;
-    // What compilers left behind weighs a gigabyte and a half, and is of no more use.
-    let _ = fs::remove_dir_all(crates::compiled());
+    // Delete the build artefacts, which take about 1.5 GB.
+    let _ = fs::remove_dir_all(crates::build_folder());
     println!();
     Ok(())
 }
 
 fn install_all(tools: &[Tool]) -> Result<()> {
     for tool in tools {
-        // One of the tools before may have brought this one.
-        if tool.is_there() {
+        // Installing an earlier tool may have installed this one too.
+        if tool.is_installed() {
             continue;
         }
         println!("\nInstalling {}, which takes {} …", tool.label(), tool.duration());
         let outcome = tool.install();
-        if outcome.is_err() || !tool.is_there() {
+        if outcome.is_err() || !tool.is_installed() {
             let reason = outcome.err().unwrap_or("it is still not on the search path".into());
             return Err(format!(
                 "{} could not be installed ({reason}); install it by hand, and run this task again: {}",
                 tool.label(),
-                tool.source()
+                tool.install_instructions()
             ));
         }
     }
     Ok(())
 }
 
-// --- asking -------------------------------------------------------------------------------------
-
-/// What `program --version` prints, if it contains this text.
-fn prints(program: &str, text: &str) -> Option<String> {
+/// Returns the output of `program --version`, if it contains `text`.
+fn version_output(program: &str, text: &str) -> Option<String> {
     find(program)?;
     output(command(program).arg("--version")).filter(|printed| printed.contains(text))
 }
 
-/// Whether one of the words that `program --version` prints is this version.
+/// Returns whether `program --version` reports exactly this version.
 fn has_version(program: &str, version: &str) -> bool {
-    prints(program, version).is_some_and(|printed| printed.split_whitespace().any(|word| word == version))
+    version_output(program, version).is_some_and(|printed| printed.split_whitespace().any(|word| word == version))
 }
 
-/// Rust's own installation or Debian's packages: what counts is that the library is there.
+/// Returns whether the standard library for WebAssembly is installed, either by rustup or by Debian.
 fn has_wasm_target() -> bool {
     output(command("rustc").args(["--print", "sysroot"]))
         .is_some_and(|sysroot| PathBuf::from(sysroot).join("lib/rustlib/wasm32-unknown-unknown/lib").is_dir())
 }
 
-/// Returns whether there is a browser. Debian's comes with the driver of its own generation; for any other browser,
+/// Returns whether a browser is installed. Debian's Chromium also needs its matching driver. For any other browser,
 /// wasm-pack downloads a driver if there is none.
 fn has_browser() -> bool {
     browser::locate().is_some()
-        && (!has_debians_browser() || browser::driver().is_some() && browser::check_driver().is_ok())
+        && (!has_debian_chromium() || browser::driver().is_some() && browser::check_driver().is_ok())
 }
 
-fn has_debians_browser() -> bool {
-    let is_debians = |browser: PathBuf| !browser::is_snap(&browser) && Some(browser) == find("chromium");
-    find("apt-get").is_some() && browser::locate().is_some_and(is_debians)
+fn has_debian_chromium() -> bool {
+    let is_debian_chromium = |browser: PathBuf| !browser::is_snap(&browser) && Some(browser) == find("chromium");
+    find("apt-get").is_some() && browser::locate().is_some_and(is_debian_chromium)
 }
 
-/// The version of wasm-bindgen in the lock file: its command must be of exactly this version.
-fn wasm_bindgen() -> String {
+/// Returns the version of wasm-bindgen in the lock file, which the command-line tool must match exactly.
+fn wasm_bindgen_version() -> String {
     let lock = fs::read_to_string(project::root().join("Cargo.lock")).unwrap_or_default();
     let mut lines = lock.lines().skip_while(|line| *line != "name = \"wasm-bindgen\"");
     let version = lines.nth(1).and_then(|line| line.strip_prefix("version = \""));
@@ -296,29 +297,27 @@ fn mkdocs_requirements() -> PathBuf {
     project::site_generators().join("requirements.txt")
 }
 
-/// Returns the program of Firefox, if it is installed.
+/// Returns the path of Firefox, if it is installed.
 pub fn firefox() -> Option<PathBuf> {
     find("firefox-esr").or_else(|| find("firefox"))
 }
 
-// --- installing ---------------------------------------------------------------------------------
+const FIREFOX_PACKAGES: &[&str] = &["firefox-esr"];
+const WEBKIT_PACKAGES: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
 
-/// Debian's packages.
-const FIREFOX: &[&str] = &["firefox-esr"];
-const WEBKIT: &[&str] = &["webkit2gtk-driver", "xvfb", "xauth", "dbus-x11"];
-
-/// It talks to browsers on this machine only: no encryption, which takes longest to build.
+/// Omits TLS, which is the slowest part to build. The test runner only connects to local browsers.
 const WASM_BINDGEN_OPTIONS: &[&str] = &["--locked", "--no-default-features"];
-/// It builds the manual and the example book, and neither serves nor watches them.
+/// Omits mdBook's `serve` and `watch` features, which the project does not use.
 const MDBOOK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "search"];
 const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--features", "rustls"];
 
-/// Prefers the locked dependencies, because the newest ones may need a newer Rust. A mirror may lack a locked one.
+/// Installs wasm-bindgen with its locked dependencies, because newer ones may need a newer Rust. If that fails, retries
+/// without the lock file, because a registry mirror may lack a locked version.
 fn install_wasm_bindgen() -> Result<()> {
-    crates::install("wasm-bindgen-cli", &wasm_bindgen(), WASM_BINDGEN_OPTIONS).or_else(|sentence| {
-        println!("{sentence}. Trying it without its lock file …");
+    crates::install("wasm-bindgen-cli", &wasm_bindgen_version(), WASM_BINDGEN_OPTIONS).or_else(|error| {
+        println!("{error}. Trying it without its lock file …");
         let unlocked: Vec<&str> = WASM_BINDGEN_OPTIONS.iter().copied().filter(|option| *option != "--locked").collect();
-        run(&mut crates::from_source("wasm-bindgen-cli", &wasm_bindgen(), &unlocked))
+        run(&mut crates::from_source("wasm-bindgen-cli", &wasm_bindgen_version(), &unlocked))
     })
 }
 
@@ -329,13 +328,13 @@ fn npm_install(package: &str) -> Command {
 }
 
 fn install_end_to_end() -> Result<()> {
-    if find(HEADLESS_SHELL).is_none() && has_debians_browser() && apt::install(&[HEADLESS_SHELL]).is_err() {
+    if find(HEADLESS_SHELL).is_none() && has_debian_chromium() && apt::install(&[HEADLESS_SHELL]).is_err() {
         println!("The tests will use Chromium with all its windows, which takes longer.");
     }
     install_locked_packages(&project::end_to_end())
 }
 
-/// A copy of the lock file that was installed, so that a new one is noticed. `tools/bundler/prepare.mjs` keeps it, too.
+/// A copy of the last installed lock file, used to detect changes. `tools/bundler/prepare.mjs` also writes it.
 const INSTALLED_LOCK: &str = "node_modules/.installed-lock.json";
 
 /// Installs the npm packages of the lock file in `folder`.

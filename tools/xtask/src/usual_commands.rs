@@ -1,4 +1,4 @@
-//! Checks that the commands of Cargo, Trunk and wasm-pack work as typed, in a fresh clone of the last commit.
+//! Checks that plain Cargo, Trunk and wasm-pack commands work without xtask, in a fresh clone of the last commit.
 //!
 //! The clone is made as Git for Windows makes it: with CRLF wherever `.gitattributes` allows it, and without symbolic links.
 
@@ -13,7 +13,7 @@ use std::process::Command;
 use std::thread::sleep;
 use std::time::Duration;
 
-/// The programs that the README names, and what the tour needs.
+/// The tools that the README lists, and those that the browser tests need.
 pub const NEEDS: &[Tool] = &[
     Tool::Node,
     Tool::Trunk,
@@ -25,38 +25,39 @@ pub const NEEDS: &[Tool] = &[
     Tool::Geckodriver,
 ];
 
-/// Runs the commands, and takes the tour of each page that they build.
+/// Runs the commands, and smoke-tests each site that they build.
 pub fn check() -> Result<()> {
-    // Outside the checkout, neither Cargo nor Node finds anything of it.
+    // Clone outside the checkout, so that Cargo and Node cannot pick up the checkout's configuration or packages.
     let clone = std::env::temp_dir().join(format!("consensus-clone-{}", std::process::id()));
     let as_on_windows = ["--config=core.autocrlf=true", "--config=core.symlinks=false"];
     run(command("git").args(["clone", "--quiet"]).args(as_on_windows).arg(project::root()).arg(&clone))?;
-    let outcome = in_clone(&clone);
+    let outcome = check_commands(&clone);
     let _ = fs::remove_dir_all(&clone);
     outcome
 }
 
-fn in_clone(clone: &Path) -> Result<()> {
-    let typed = |mut program: Command, words: &str| {
-        program.args(words.split(' ')).current_dir(clone).env_remove("CARGO_TARGET_DIR");
-        // Cargo has given this program the settings of the checkout. The clone must bring its own.
+fn check_commands(clone: &Path) -> Result<()> {
+    let prepare = |mut program: Command, arguments: &str| {
+        program.args(arguments.split(' ')).current_dir(clone).env_remove("CARGO_TARGET_DIR");
+        // Remove the variables inherited from the checkout's Cargo configuration. The clone must set them itself.
         for (name, _) in std::env::vars_os().filter(|(name, _)| name.to_string_lossy().starts_with("WASM_BINDGEN_")) {
             program.env_remove(name);
         }
         println!("\n$ {}", describe(&program));
         program
     };
-    serve(typed(page::trunk(), "serve"), &clone.join("dist"))?;
-    run(&mut typed(page::trunk(), "build --release"))?;
+    check_trunk_serve(prepare(page::trunk(), "serve"), &clone.join("dist"))?;
+    run(&mut prepare(page::trunk(), "build --release"))?;
     browser::tour(&clone.join("dist"))?;
-    run(&mut typed(command("cargo"), "test"))?;
-    run(&mut typed(command("wasm-pack"), "test --headless --chrome"))?;
-    run(&mut typed(command("wasm-pack"), "test --headless --firefox"))
+    run(&mut prepare(command("cargo"), "test"))?;
+    run(&mut prepare(command("wasm-pack"), "test --headless --chrome"))?;
+    run(&mut prepare(command("wasm-pack"), "test --headless --firefox"))
 }
 
-/// Waits until Trunk serves, and takes the tour of the site that it has built.
-fn serve(mut trunk: Command, site: &Path) -> Result<()> {
+/// Starts `trunk serve`, waits until it listens, and smoke-tests the site that it has built.
+fn check_trunk_serve(mut trunk: Command, site: &Path) -> Result<()> {
     const ADDRESS: &str = "127.0.0.1:8080";
+    // Check that the port is free.
     drop(TcpListener::bind(ADDRESS).map_err(|error| format!("`trunk serve` needs {ADDRESS}: {error}"))?);
     let mut server = trunk.spawn().map_err(|error| format!("`trunk serve` could not be started: {error}"))?;
     // Trunk listens after its first build, even if that has failed.

@@ -1,4 +1,4 @@
-//! The command line under the name that earlier releases gave it.
+//! An alias of the `consensus` program, for scripts that use its earlier name, `headless`.
 #![cfg_attr(target_arch = "wasm32", no_main)]
 #![cfg(not(target_arch = "wasm32"))]
 

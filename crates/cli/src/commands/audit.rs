@@ -1,11 +1,13 @@
-//! `consensus audit`.
+//! `consensus audit`: checks the message log of a user's own Raft implementation against Raft's rules.
+//!
+//! A *finding* is a violation that the log proves. A *suspicion* is a likely violation that it does not prove.
 
 use crate::exit::{Exit, Result};
 use crate::input;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
 use consensus_engine::internal::audit::{
-    Audit, Finding, Log, MOST_BYTES, Names, Reader, Report, Suspicion, UnknownName,
+    Audit, Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName,
 };
 
 /// Find the first event in your own Raft's message log that breaks a rule
@@ -26,12 +28,12 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let names = names(&arguments.names)?;
+    let names = parse_name_mappings(&arguments.names)?;
     let progress = StatusLine::spinner("reading the log");
-    let log = read(&arguments.files, names)?;
+    let log = read_log(&arguments.files, names)?;
     let report = log.report();
     drop(progress);
-    print(if arguments.json { report.to_json(&log).to_string() } else { as_text(&log, &report) })?;
+    print(if arguments.json { report.to_json(&log).to_string() } else { format_report(&log, &report) })?;
     if !report.audit.is_raft {
         notice(
             "inconclusive: no message that was read has a term and a type such as RequestVote or AppendEntries, so no rule was checked",
@@ -45,7 +47,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     })
 }
 
-fn names(options: &[String]) -> Result<Names> {
+/// Parses the `--name` options, which map the names in the user's log to those that the audit knows.
+fn parse_name_mappings(options: &[String]) -> Result<Names> {
     let mut names = Names::default();
     for option in options {
         let parts = option.rsplit_once('=').filter(|(name, _)| !name.trim().is_empty());
@@ -56,37 +59,40 @@ fn names(options: &[String]) -> Result<Names> {
     Ok(names)
 }
 
-fn read(files: &[String], names: Names) -> Result<Log> {
+/// Reads all files into one log, after checking their total size.
+fn read_log(files: &[String], names: Names) -> Result<Log> {
     let bytes: u64 = files.iter().filter_map(|file| std::fs::metadata(file).ok()).map(|file| file.len()).sum();
-    if bytes > MOST_BYTES {
+    if bytes > MAX_BYTES {
         return Err(
-            format!("the log has {bytes} bytes; at most {MOST_BYTES} are read, so audit one run at a time").into()
+            format!("the log has {bytes} bytes; at most {MAX_BYTES} are read, so audit one run at a time").into()
         );
     }
     let mut reader = Reader::with_names(names);
     for file in files {
-        reader.read_from(input::name(file), input::open(file)?)?;
+        reader.read_from(input::display_name(file), input::open(file)?)?;
     }
     Ok(reader.finish()?)
 }
 
-fn as_text(log: &Log, report: &Report) -> String {
+fn format_report(log: &Log, report: &Report) -> String {
     let Report { audit, suspicions, stall, unknown_names, .. } = report;
     let mut lines = Vec::new();
-    let extent = format!("{} events of {} nodes", log.len(), log.nodes().len());
+    let log_size = format!("{} events of {} nodes", log.len(), log.nodes().len());
     match &audit.finding {
         Some(finding) => {
             lines.push(format!("{}: the rule “{}” is broken.", log.location(finding.event), finding.rule));
-            lines.push(with_evidence(log, finding));
+            lines.push(format_finding(log, finding));
             lines.push(format!("The scenario {} shows why the rule matters.", finding.scenario));
         }
-        None if !suspicions.is_empty() => lines.push(format!("No proof of a broken rule in {extent}.")),
+        None if !suspicions.is_empty() => lines.push(format!("No proof of a broken rule in {log_size}.")),
         None if audit.is_raft => {
             let caveat = if audit.unchecked.is_empty() { "" } else { ", but the check is incomplete" };
-            lines.push(format!("No broken rule in {extent}{caveat}."));
-            lines.extend((!audit.checked.is_empty()).then(|| format!("Checked: {}.", audit.checked.join("; "))));
+            lines.push(format!("No broken rule in {log_size}{caveat}."));
+            if !audit.checked.is_empty() {
+                lines.push(format!("Checked: {}.", audit.checked.join("; ")));
+            }
         }
-        None => lines.push(format!("Read {extent}.")),
+        None => lines.push(format!("Read {log_size}.")),
     }
     for Suspicion { finding, guess, remedy, .. } in suspicions {
         lines.push(format!(
@@ -94,41 +100,44 @@ fn as_text(log: &Log, report: &Report) -> String {
             log.location(finding.event),
             finding.rule
         ));
-        lines.push(format!("{}\n{guess}\n{remedy}\n", with_evidence(log, finding)));
+        lines.push(format!("{}\n{guess}\n{remedy}\n", format_finding(log, finding)));
     }
     if !stall.is_empty() {
         lines.push(
             "The commits stop. A partition can have the same effect as a bug, so these facts blame no node:".into(),
         );
-        let place = |event: usize| format!(" See {}.", log.location(event));
-        lines.extend(
-            stall.iter().map(|fact| format!("  {}{}", fact.sentence, fact.event.map(place).unwrap_or_default())),
-        );
+        for fact in stall {
+            let reference = fact.event.map(|event| format!(" See {}.", log.location(event))).unwrap_or_default();
+            lines.push(format!("  {}{reference}", fact.sentence));
+        }
     }
-    lines.extend(audit.unchecked.iter().cloned().chain(log.notices()).chain(about_names(unknown_names)));
+    lines.extend(audit.unchecked.iter().cloned());
+    lines.extend(log.notices());
+    lines.extend(describe_unknown_names(unknown_names));
     lines.join("\n")
 }
 
-/// Returns the sentence of a finding and its events, as two paragraphs.
-fn with_evidence(log: &Log, finding: &Finding) -> String {
+/// Formats a finding as two paragraphs: its description, and the events that support it.
+fn format_finding(log: &Log, finding: &Finding) -> String {
     let events = finding.evidence.iter().chain([&finding.event]);
     let events = events.map(|&event| format!("  {}: {}\n", log.location(event), log.describe_fully(event)));
     format!("{}\n\n{}", finding.sentence, String::from_iter(events))
 }
 
-/// Lists the unknown kinds, types and fields, each with the way to map them.
-fn about_names(unknown_names: &[UnknownName]) -> impl Iterator<Item = String> {
-    let category = |unknown: &UnknownName| match unknown.field_of {
+/// Returns one line each for the unknown event kinds, message types and fields, with advice on using `--name`.
+fn describe_unknown_names(unknown_names: &[UnknownName]) -> impl Iterator<Item = String> {
+    let category_of = |unknown: &UnknownName| match unknown.field_of {
         Some(_) => "fields",
         None if unknown.is_kind => "kinds",
         None => "types",
     };
-    ["kinds", "types", "fields"].into_iter().filter_map(move |kind| {
-        let own = Vec::from_iter(unknown_names.iter().filter(|unknown| category(unknown) == kind));
-        let (first, names) = (own.first()?, Vec::from_iter(own.iter().map(|unknown| &*unknown.name)).join(", "));
+    ["kinds", "types", "fields"].into_iter().filter_map(move |category| {
+        let in_category = Vec::from_iter(unknown_names.iter().filter(|unknown| category_of(unknown) == category));
+        let first = in_category.first()?;
+        let names = Vec::from_iter(in_category.iter().map(|unknown| &*unknown.name)).join(", ");
         let is_one_word = first.name.chars().all(|character| character.is_alphanumeric() || "_.-".contains(character));
         let option = if is_one_word { format!("{}=MEANING", first.name) } else { "\"NAME=MEANING\"".to_owned() };
         let meanings = first.meanings().join(", ");
-        Some(format!("Unknown {kind}: {names}. Map each with --name {option}, where MEANING is one of {meanings}."))
+        Some(format!("Unknown {category}: {names}. Map each with --name {option}, where MEANING is one of {meanings}."))
     })
 }

@@ -1,4 +1,7 @@
-//! `consensus check`.
+//! `consensus check`: model-checks a scenario, which describes a cluster and its clients' commands.
+//!
+//! The options bound the faults and the size of the search. *Reductions* are optimisations that shrink the state space.
+//! With `--walks`, random walks replace the exhaustive search.
 
 mod walks;
 
@@ -17,10 +20,11 @@ use consensus_engine::scenario::{Disk, Model, Network, Recording, Scenario, Stop
 use consensus_engine::session::Session;
 use indicatif::{HumanBytes, HumanCount};
 
-const MEGABYTE: u64 = 1 << 20;
+const BYTES_PER_MIB: u64 = 1 << 20;
 
-const FAULTS: &str = "Bounds on the runs";
-const SEARCH: &str = "Bounds on the search";
+// Headings in the help text.
+const RUN_BOUNDS: &str = "Bounds on the runs";
+const SEARCH_BOUNDS: &str = "Bounds on the search";
 
 /// Search all runs of a scenario within bounds for a violated property
 #[derive(clap::Args)]
@@ -34,7 +38,7 @@ pub struct Arguments {
     #[arg(long)]
     goal: Vec<String>,
     /// Check only this property; can be given several times
-    #[arg(long, value_name = "NAME", value_parser = property)]
+    #[arg(long, value_name = "NAME", value_parser = parse_property)]
     property: Vec<Name>,
     /// Print the answer as JSON
     #[arg(long)]
@@ -47,60 +51,60 @@ pub struct Arguments {
     out: Option<String>,
 
     /// The number of crashes
-    #[arg(long, value_name = "K", value_parser = number(0, u8::MAX), help_heading = FAULTS)]
+    #[arg(long, value_name = "K", value_parser = number(0, u8::MAX), help_heading = RUN_BOUNDS)]
     crashes: Option<u8>,
     /// Let only these nodes crash, such as 0,2
-    #[arg(long, value_name = "NODES", value_parser = nodes, help_heading = FAULTS)]
+    #[arg(long, value_name = "NODES", value_parser = parse_nodes, help_heading = RUN_BOUNDS)]
     crashes_at: Option<NodeSet>,
     /// Let crashed nodes restart, even if the protocol assumes that they stay down
-    #[arg(long, help_heading = FAULTS)]
+    #[arg(long, help_heading = RUN_BOUNDS)]
     restarts: bool,
     /// The number of crashes that lose the disk
-    #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = FAULTS)]
+    #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = RUN_BOUNDS)]
     lost_disks: Option<u8>,
     /// The number of timeouts of each kind at each node, or "free"; also TIMER=N and TIMER@NODE=N
-    #[arg(long, value_name = "N", help_heading = FAULTS)]
+    #[arg(long, value_name = "N", help_heading = RUN_BOUNDS)]
     timeouts: Vec<String>,
     /// The number of ballots, terms, epochs or views beyond the highest one at the start
-    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = FAULTS)]
+    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = RUN_BOUNDS)]
     epochs: Option<u64>,
     /// Send only the first N commands of the script
-    #[arg(long, value_name = "N", value_parser = number(0, u8::MAX), help_heading = FAULTS)]
+    #[arg(long, value_name = "N", value_parser = number(0, u8::MAX), help_heading = RUN_BOUNDS)]
     commands: Option<u8>,
     /// The number of times that clients send a command again
-    #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = FAULTS)]
+    #[arg(long, value_name = "N", value_parser = number(0_u8, 15), help_heading = RUN_BOUNDS)]
     retries: Option<u8>,
     /// Send each command only to the node that the script names
-    #[arg(long, help_heading = FAULTS)]
+    #[arg(long, help_heading = RUN_BOUNDS)]
     clients_stay: bool,
 
     /// Stop after this many distinct states
-    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = SEARCH)]
+    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), help_heading = SEARCH_BOUNDS)]
     max_states: Option<u64>,
     /// Stop at this depth
-    #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), help_heading = SEARCH)]
+    #[arg(long, value_name = "N", value_parser = number(0, u32::MAX), help_heading = SEARCH_BOUNDS)]
     max_depth: Option<u32>,
     /// Stop when the states take this many MiB
-    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), default_value_t = 3072, help_heading = SEARCH)]
+    #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), default_value_t = 3072, help_heading = SEARCH_BOUNDS)]
     max_mb: u64,
     /// The number of threads [default: one for each core]
-    #[arg(long, value_name = "N", value_parser = number(1, usize::MAX), help_heading = SEARCH)]
+    #[arg(long, value_name = "N", value_parser = number(1, usize::MAX), help_heading = SEARCH_BOUNDS)]
     threads: Option<usize>,
     /// Search depth first: less memory, but a counterexample may not be the shortest
-    #[arg(long, help_heading = SEARCH)]
+    #[arg(long, help_heading = SEARCH_BOUNDS)]
     dfs: bool,
 
     #[command(flatten)]
     walks: walks::Arguments,
 
     #[command(flatten)]
-    without: Without,
+    disabled_reductions: DisabledReductions,
 }
 
-// The reductions that are turned off. A doc comment would replace the help of the command.
+// Not a doc comment, because clap would show it in place of the command's help.
 #[derive(clap::Args)]
 #[command(next_help_heading = "Turn off a reduction")]
-struct Without {
+struct DisabledReductions {
     /// Deliver each message at most once, instead of keeping a set of all messages
     #[arg(long)]
     no_set: bool,
@@ -133,7 +137,7 @@ struct Without {
     no_normal: bool,
 }
 
-impl Without {
+impl DisabledReductions {
     fn apply(&self, reductions: &mut EnabledReductions) {
         reductions.set &= !self.no_set;
         reductions.own_messages &= !self.no_own_messages;
@@ -148,13 +152,13 @@ impl Without {
     }
 }
 
-fn property(name: &str) -> std::result::Result<Name, String> {
+fn parse_property(name: &str) -> std::result::Result<Name, String> {
     Name::of(name).ok_or_else(|| format!("there is no {name:?}"))
 }
 
-fn nodes(list: &str) -> std::result::Result<NodeSet, &'static str> {
-    let node = |text: &str| text.parse().ok().filter(|node| usize::from(*node) < MAX_NODES).map(NodeId);
-    list.split(',').map(node).collect::<Option<_>>().ok_or("expected nodes, as 0,2")
+fn parse_nodes(list: &str) -> std::result::Result<NodeSet, &'static str> {
+    let parse_node = |text: &str| text.parse().ok().filter(|node| usize::from(*node) < MAX_NODES).map(NodeId);
+    list.split(',').map(parse_node).collect::<Option<_>>().ok_or("expected nodes, as 0,2")
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -163,8 +167,8 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     if let Some(count) = arguments.walks.walks {
         return walks::run(&arguments, &scenario, count);
     }
-    let question = question(&arguments, &scenario)?;
-    refuse_contradictions(&question, &scenario)?;
+    let question = build_question(&arguments, &scenario)?;
+    validate_question(&question, &scenario)?;
     let session = match arguments.at {
         Some(event) => Some(Session::open(Recording { cursor: Some(event.into()), ..recording })?),
         None => None,
@@ -180,35 +184,39 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let bounds = Bounds {
         states: arguments.max_states.unwrap_or(Bounds::NONE.states),
         depth: arguments.max_depth.unwrap_or(Bounds::NONE.depth),
-        bytes: arguments.max_mb.saturating_mul(MEGABYTE),
+        bytes: arguments.max_mb.saturating_mul(BYTES_PER_MIB),
     };
-    let threads = arguments.threads.unwrap_or_else(crate::numbers::threads);
+    let threads = arguments.threads.unwrap_or_else(crate::numbers::default_threads);
     let progress = StatusLine::spinner("searching");
     let can_walk = scenario.network.model != Model::Synchronous;
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
-    let watch = |search: checker::Progress| progress.describe(|| describe(search, bounds) + hint);
-    let answer = answer::internal::ask(origin, &question, order, bounds, threads, &watch);
+    let on_progress = |search: checker::Progress| progress.set_message(|| describe_progress(search, bounds) + hint);
+    let answer = answer::internal::ask(origin, &question, order, bounds, threads, &on_progress);
     drop(progress);
     let answer = match answer {
-        Err(AskError::Inconclusive(sentence)) if arguments.require_complete => {
-            notice(sentence);
+        Err(AskError::Inconclusive(message)) if arguments.require_complete => {
+            notice(message);
             return Ok(Exit::Inconclusive);
         }
-        Err(AskError::Inconclusive(sentence) | AskError::Refused(sentence)) => return Err(sentence.into()),
+        Err(AskError::Inconclusive(message) | AskError::Refused(message)) => return Err(message.into()),
         Ok(answer) => answer,
     };
     print(if arguments.json { answer.json() } else { answer.text() })?;
     if can_walk && answer.inconclusive() && !arguments.json {
         print(format!("  {:<11}{}\n", "hint", walks::HINT))?;
     }
-    conclude(&arguments, answer.counterexample.as_ref(), answer.inconclusive())
+    finish(&arguments, answer.counterexample.as_ref(), answer.inconclusive())
 }
 
 /// Writes the counterexample for `--out`, and returns the exit code.
-fn conclude(arguments: &Arguments, counterexample: Option<&Counterexample>, inconclusive: bool) -> Result<Exit> {
-    let found = counterexample.and_then(|found| Some((found.run.as_ref().ok()?.file.as_ref()?, found.property)));
-    if let (Some(path), Some((file, property))) = (&arguments.out, found) {
-        std::fs::write(path, at_leisure(file, property)?.to_json()).map_err(|error| format!("{path}: {error}"))?;
+fn finish(arguments: &Arguments, counterexample: Option<&Counterexample>, inconclusive: bool) -> Result<Exit> {
+    if let Some(path) = &arguments.out
+        && let Some(counterexample) = counterexample
+        && let Ok(run) = &counterexample.run
+        && let Some(scenario) = &run.file
+    {
+        let scenario = paced_for_viewing(scenario, counterexample.property)?;
+        std::fs::write(path, scenario.to_json()).map_err(|error| format!("{path}: {error}"))?;
     }
     Ok(if arguments.require_complete && inconclusive {
         Exit::Inconclusive
@@ -217,17 +225,18 @@ fn conclude(arguments: &Arguments, counterexample: Option<&Counterexample>, inco
     })
 }
 
-/// Returns the line of progress.
-fn describe(search: checker::Progress, bounds: Bounds) -> String {
-    let (states, waiting) = (HumanCount(search.unique), HumanCount(search.waiting));
-    let (used, allowed) = (HumanBytes(search.bytes), HumanBytes(bounds.bytes));
+fn describe_progress(search: checker::Progress, bounds: Bounds) -> String {
+    let states = HumanCount(search.unique);
+    let waiting = HumanCount(search.waiting);
+    let used = HumanBytes(search.bytes);
+    let allowed = HumanBytes(bounds.bytes);
     format!("{states} states, {waiting} waiting, depth {}, {used} of {allowed}", search.depth)
 }
 
-/// Returns the question that the options ask about `scenario`.
-fn question(arguments: &Arguments, scenario: &Scenario) -> Result<Question> {
+/// Converts the options into the checker's input: the properties, the reductions and the bounds on faults.
+fn build_question(arguments: &Arguments, scenario: &Scenario) -> Result<Question> {
     let mut question = Question { only: arguments.property.clone(), ..Question::default() };
-    arguments.without.apply(&mut question.reductions);
+    arguments.disabled_reductions.apply(&mut question.reductions);
     let bounds = &mut question.bounds;
     bounds.crashes = arguments.crashes.unwrap_or(bounds.crashes);
     bounds.crashes_at = arguments.crashes_at.or(bounds.crashes_at);
@@ -239,42 +248,44 @@ fn question(arguments: &Arguments, scenario: &Scenario) -> Result<Question> {
     bounds.clients_stay |= arguments.clients_stay;
     for text in &arguments.timeouts {
         let bounded = match text.split_once('=') {
-            Some((timer, most)) => timeouts(most).and_then(|most| request::bound_timer(bounds, timer, most, scenario)),
-            None => timeouts(text).map(|most| bounds.timeouts = most),
+            Some((timer, limit)) => {
+                parse_timeout_limit(limit).and_then(|limit| request::bound_timer(bounds, timer, limit, scenario))
+            }
+            None => parse_timeout_limit(text).map(|limit| bounds.timeouts = limit),
         };
-        bounded.map_err(|sentence| format!("--timeouts: {sentence}"))?;
+        bounded.map_err(|message| format!("--timeouts: {message}"))?;
     }
     for goal in &arguments.goal {
-        bounds.goals.push(Goal::parse(goal, scenario.nodes).map_err(|sentence| format!("--goal: {sentence}"))?);
+        bounds.goals.push(Goal::parse(goal, scenario.nodes).map_err(|message| format!("--goal: {message}"))?);
     }
     Ok(question)
 }
 
-/// Reads a number of timeouts.
-fn timeouts(text: &str) -> std::result::Result<u8, String> {
+/// Parses the maximum number of timeouts. `free` means no limit.
+fn parse_timeout_limit(text: &str) -> std::result::Result<u8, String> {
     if text == "free" {
         return Ok(u8::MAX);
     }
-    let most = text.parse().ok().filter(|most| *most < UNCOUNTED);
-    most.ok_or_else(|| format!("expected a number up to {}, or free, found {text:?}", UNCOUNTED - 1))
+    let limit = text.parse().ok().filter(|limit| *limit < UNCOUNTED);
+    limit.ok_or_else(|| format!("expected a number up to {}, or free, found {text:?}", UNCOUNTED - 1))
 }
 
-/// Returns a counterexample for a person to watch: it opens at its start, and messages and writes take time, unless it would
-/// no longer violate the property.
-fn at_leisure(file: &Scenario, property: &str) -> Result<Scenario> {
-    let file = Scenario { opens_at_us: Some(0), ..file.clone() };
-    let network = Network { min_us: 1000, ..file.network };
-    // The writes are events, too.
+/// Prepares a counterexample for viewing in the browser. The result opens at time 0. It also has network and disk
+/// latency, provided that it still violates `property` with them.
+fn paced_for_viewing(original: &Scenario, property: &str) -> Result<Scenario> {
+    let original = Scenario { opens_at_us: Some(0), ..original.clone() };
+    let network = Network { min_us: 1000, ..original.network };
+    // Disk writes add events, so the original event limit no longer applies.
     let stop = Stop { at_us: None, events: None, quiescent: true };
-    let slow = Scenario { network, disk: Disk::default(), stop, ..file.clone() };
+    let slow = Scenario { network, disk: Disk::default(), stop, ..original.clone() };
     let mut session = Session::new(slow.clone())?;
     session.run();
-    let violates = |judged: &Property| judged.name == property && matches!(judged.status, Status::Violated { .. });
-    Ok(if session.properties().iter().any(violates) { slow } else { file })
+    let violates = |checked: &Property| checked.name == property && matches!(checked.status, Status::Violated { .. });
+    Ok(if session.properties().iter().any(violates) { slow } else { original })
 }
 
-/// Refuses bounds that contradict each other: their verdict would say less than it seems to.
-fn refuse_contradictions(question: &Question, scenario: &Scenario) -> Result<()> {
+/// Rejects contradictory bounds, under which the search would cover fewer faults than the user asked for.
+fn validate_question(question: &Question, scenario: &Scenario) -> Result<()> {
     let cluster::ClusterBounds { crashes, crashes_at, lost_disks, .. } = &question.bounds;
     let last = NodeId(scenario.nodes - 1);
     if crashes_at.is_some_and(|nodes| nodes.iter().any(|node| node > last)) {
@@ -286,13 +297,13 @@ fn refuse_contradictions(question: &Question, scenario: &Scenario) -> Result<()>
     if lost_disks > crashes {
         return Err(Error(format!("--lost-disks: only a crash loses a disk, and --crashes is {crashes}")));
     }
-    refuse_unjudged(&question.only, scenario)
+    validate_properties(&question.only, scenario)
 }
 
-/// Refuses a property that would not be judged.
-fn refuse_unjudged(only: &[Name], scenario: &Scenario) -> Result<()> {
-    let unjudged = only.iter().find(|name| !start::judges(scenario.protocol, **name));
-    match unjudged {
+/// Rejects any property in `only` that the checker cannot check for the scenario's protocol.
+fn validate_properties(only: &[Name], scenario: &Scenario) -> Result<()> {
+    let unsupported = only.iter().find(|name| !start::judges(scenario.protocol, **name));
+    match unsupported {
         Some(name) => {
             Err(Error(format!("--property: the search cannot check {} of {}", name.text(), scenario.protocol.title)))
         }

@@ -1,4 +1,4 @@
-//! `consensus completions`.
+//! `consensus completions`: prints a tab-completion script for a shell.
 
 use crate::exit::{Exit, Result};
 use crate::output;

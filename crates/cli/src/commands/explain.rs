@@ -1,4 +1,4 @@
-//! `consensus explain`.
+//! `consensus explain`: prints the causal past of one event of a simulated run, one event per line.
 
 use crate::exit::{Exit, Result};
 use crate::input::Source;
@@ -19,13 +19,13 @@ pub struct Arguments {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let event = arguments.event.ok_or("--event: expected the number of an event")?;
     let session = arguments.source.session()?;
-    let last = session.world().events().saturating_sub(1);
-    let past = session.past(event).ok_or_else(|| format!("--event: the run has events 0 to {last}"))?;
+    let last_event = session.world().events().saturating_sub(1);
+    let causal_past = session.past(event).ok_or_else(|| format!("--event: the run has events 0 to {last_event}"))?;
     output::write(|output| {
-        past.into_iter().try_for_each(|number| {
-            let at = session.head().trace().events[number as usize].at;
+        causal_past.into_iter().try_for_each(|number| {
+            let time_us = session.head().trace().events[number as usize].at;
             let line = session.line(number).unwrap_or_default();
-            writeln!(output, "{number:>7} {:>8}.{:03} ms  {line}", at / 1000, at % 1000)
+            writeln!(output, "{number:>7} {:>8}.{:03} ms  {line}", time_us / 1000, time_us % 1000)
         })
     })?;
     Ok(Exit::Success)

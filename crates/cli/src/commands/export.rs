@@ -1,4 +1,7 @@
-//! `consensus export`.
+//! `consensus export`: draws a simulated run as a figure or as slides.
+//!
+//! There are three figures: *rows* shows each node's state at one moment, *spacetime* shows the messages of an
+//! interval, and a *storyboard* shows the key moments as panels. A *beat* is one narrated step of a run.
 
 use crate::exit::{Exit, Result};
 use crate::input::Source;
@@ -87,8 +90,8 @@ pub(super) enum Format {
 }
 
 impl Format {
-    /// Returns the format that the name of a file asks for.
-    pub(super) fn of(path: &Path) -> Result<Format> {
+    /// Infers the format from the extension of `path`.
+    pub(super) fn from_extension(path: &Path) -> Result<Format> {
         match path.extension().unwrap_or_default().to_ascii_lowercase().to_str() {
             Some("svg") => Ok(Format::Svg),
             Some("png") => Ok(Format::Png),
@@ -98,7 +101,7 @@ impl Format {
         }
     }
 
-    /// Refuses to write a binary format to a terminal.
+    /// Fails if a binary format would be written to a terminal.
     pub(super) fn check_output(self, path: Option<&Path>) -> Result<()> {
         if matches!(self, Format::Png | Format::Pdf) && path.is_none() && stdout().is_terminal() {
             let name = if self == Format::Png { "PNG" } else { "PDF" };
@@ -118,50 +121,73 @@ enum Axis {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let format = match (arguments.format, &arguments.output) {
         (Some(format), _) => format,
-        (None, Some(path)) => Format::of(path)?,
+        (None, Some(path)) => Format::from_extension(path)?,
         (None, None) => Format::Svg,
     };
     format.check_output(arguments.output.as_deref())?;
     if format == Format::Mermaid && (arguments.slide || arguments.each_beat) {
         return Err("a slide is an SVG, a PNG or a PDF; Mermaid lays out its diagrams itself".into());
     }
-    let moment =
-        |ms: Option<u64>, event: Option<u32>| ms.map(|ms| Moment::Time(ms * 1000)).or(event.map(Moment::Event));
-    let request = Request {
+    let request = figure_request(&arguments);
+    let recording = arguments.source.recording()?;
+    let left_at_us = recording.left_at_us;
+    let mut session = crate::input::replay(recording)?;
+    // A link can be made between two events. Use its time only if that is before the next event.
+    let shown_us = left_at_us.filter(|time| session.next_at().is_none_or(|next| *time < next)).unwrap_or(0);
+    let options = figure_options(&arguments)?;
+    let path = arguments.output.as_deref();
+    if arguments.each_beat {
+        let title = request.title.as_ref().unwrap_or(&session.scenario().title);
+        save_slides(&Slides::of(&session, shown_us, &request, &options)?, title, format, path)?;
+    } else {
+        save_figure(&Figure::with(&session, shown_us, &request, &options)?, format, path)?;
+    }
+    Ok(Exit::Success)
+}
+
+/// Collects the arguments that select the kind of figure and the interval that it shows.
+fn figure_request(arguments: &Arguments) -> Request {
+    let moment = |ms: Option<u64>, event: Option<u32>| match ms {
+        Some(ms) => Some(Moment::Time(ms * 1000)),
+        None => event.map(Moment::Event),
+    };
+    Request {
         kind: arguments.figure.map(|name| match name {
             FigureName::Rows => Kind::Rows,
             FigureName::Spacetime | FigureName::Storyboard | FigureName::Best => Kind::Spacetime,
         }),
         from: moment(arguments.from_ms, arguments.from_event),
         to: moment(arguments.to_ms, arguments.to_event),
-        steps: arguments.axis.filter(|axis| *axis != Axis::Rounds).map(|axis| axis == Axis::Steps),
-        title: arguments.title,
+        steps: match arguments.axis {
+            Some(Axis::Steps) => Some(true),
+            Some(Axis::Time) => Some(false),
+            Some(Axis::Rounds) | None => None,
+        },
+        title: arguments.title.clone(),
         columns: arguments.columns,
         perspective: None,
-    };
+    }
+}
+
+/// Collects the remaining drawing options, and reads the run given with `--otherwise`.
+fn figure_options(arguments: &Arguments) -> Result<Options> {
     let mut options = Options::default();
-    (options.messages, options.heartbeats) = (arguments.messages, arguments.heartbeats);
-    (options.width_mm, options.bare) = (arguments.width_mm, arguments.bare);
-    (options.rounds, options.slide) = (arguments.axis == Some(Axis::Rounds), arguments.slide);
+    options.messages = arguments.messages.clone();
+    options.heartbeats = arguments.heartbeats;
+    options.width_mm = arguments.width_mm;
+    options.bare = arguments.bare;
+    options.rounds = arguments.axis == Some(Axis::Rounds);
+    options.slide = arguments.slide;
     options.episode = arguments.episode.map(|number| number as usize);
-    let recording = arguments.source.recording()?;
-    let left_at = recording.left_at_us;
-    let mut session = crate::input::session(recording)?;
-    let shown = left_at.filter(|at| session.next_at().is_none_or(|next| *at < next)).unwrap_or(0);
     match arguments.figure {
         Some(FigureName::Best) => options.best = true,
         Some(name) => options.storyboard = matches!(name, FigureName::Storyboard),
         None => options.storyboard = arguments.otherwise.is_some(),
     }
-    options.otherwise = arguments.otherwise.map(|source| Source { source }.recording()).transpose()?;
-    let path = arguments.output.as_deref();
-    if arguments.each_beat {
-        let title = request.title.as_ref().unwrap_or(&session.scenario().title);
-        save_slides(&Slides::of(&session, shown, &request, &options)?, title, format, path)?;
-    } else {
-        save_figure(&Figure::with(&session, shown, &request, &options)?, format, path)?;
+    if let Some(source) = arguments.otherwise.clone() {
+        options.otherwise = Some(Source { source }.recording()?);
     }
-    Ok(Exit::Success)
+    Ok(options)
 }
 
 fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Result<()> {
@@ -178,7 +204,7 @@ fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Resu
     Ok(())
 }
 
-/// Saves the slides as one PDF, or else as numbered files, whose names it prints.
+/// Saves the slides as one PDF. For other formats, saves one numbered file per slide and prints its name.
 fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>) -> Result<()> {
     if format == Format::Pdf {
         save_pdf(internal::documents(slides), title, path)?;
@@ -187,7 +213,7 @@ fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>
         let svgs = slides.svgs();
         for (svg, number) in svgs.iter().zip(1..) {
             let bytes = if format == Format::Png { png::render(svg)? } else { svg.as_bytes().to_vec() };
-            let path = numbered(path, number, svgs.len());
+            let path = numbered_path(path, number, svgs.len());
             save(&bytes, Some(&path))?;
             output::print(path.display())?;
         }
@@ -196,8 +222,8 @@ fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>
     Ok(())
 }
 
-/// Returns the name of one of `count` files, such as `run-07.svg`. The names sort in the order of their numbers.
-fn numbered(path: &Path, number: usize, count: usize) -> PathBuf {
+/// Returns the path of one of `count` files, such as `run-07.svg`. Numbers are zero-padded, so that the names sort.
+fn numbered_path(path: &Path, number: usize, count: usize) -> PathBuf {
     let mut name = path.file_stem().unwrap_or_default().to_owned();
     name.push(format!("-{number:0digits$}", digits = count.to_string().len().max(2)));
     path.with_file_name(name).with_added_extension(path.extension().unwrap_or_default())
@@ -210,7 +236,7 @@ pub(super) fn save_pdf(documents: &[internal::Document], title: &str, path: Opti
     Ok(())
 }
 
-/// Writes to a file, or without one to standard output.
+/// Writes `bytes` to the file at `path`, or to standard output if `path` is `None`.
 pub(super) fn save(bytes: &[u8], path: Option<&Path>) -> Result<()> {
     match path {
         Some(path) => Ok(std::fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))?),

@@ -1,12 +1,16 @@
-//! `consensus grade`.
+//! `consensus grade`: grades one student's submission, or a table with those of a whole class.
+//!
+//! A *challenge* asks a student to steer a simulated cluster to a goal. The student submits a link that encodes the
+//! run, or claims that the goal is impossible, which the model checker then examines. A *practice set* is a generated
+//! quiz, and a *collection* is a course file that can hold several assignments.
 
 use crate::exit::{Exit, Result};
 use crate::input;
-use crate::numbers::threads;
+use crate::numbers::default_threads;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::StatusLine;
 use consensus_engine::learning::class::{self, CLAIM};
-use consensus_presentation::homework::Student;
+use consensus_presentation::homework::{self, Assignment, Student};
 use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
 use consensus_presentation::marks::{Submissions, columns, report, terminal};
 
@@ -67,61 +71,109 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let file = input::homework(&arguments.file)?;
-    let (id, file_name) = (arguments.challenge.as_deref(), input::name(&arguments.file));
-    let choose = || report::choose(&file, id, None).map_err(|sentence| format!("{file_name}: {sentence}"));
+    let homework = input::read_homework(&arguments.file)?;
     let student = arguments.student.as_deref().map(Student::new).transpose()?;
     match (&arguments.source, &arguments.submissions, arguments.solution) {
-        (Some(source), None, false) => {
-            let text = if source.eq_ignore_ascii_case(CLAIM) { CLAIM.to_owned() } else { input::content(source)? };
-            let progress = class::claims(&text).then(|| StatusLine::spinner("searching for a solution"));
-            let grade = report::grade_one(&choose()?, &text, student.as_ref(), threads())?;
-            drop(progress);
-            grade["notes"].as_array().into_iter().flatten().filter_map(|note| note.as_str()).for_each(notice);
-            print_json(&grade)?;
-            Ok(Exit::verdict(grade["met"] != true))
-        }
-        (None, Some(submissions), false) => {
-            let name = input::name(submissions);
-            let bytes = input::bytes(submissions, class::bounds::BYTES)?;
-            let chosen = [Vec::from_iter(arguments.id_column), arguments.name_column, arguments.answer_column];
-            let mut table = columns::read(&bytes, &chosen).map_err(|error| format!("{name}: {error}"))?;
-            let assignment = report::settle(&file, id, &mut table).map_err(|error| format!("{file_name}: {error}"))?;
-            if let Some((role, question)) = columns::question(&table) {
-                return Err(format!("{name}: {question}; choose with --{}-column", role.word().to_lowercase()).into());
-            }
-            let worksheet = arguments.worksheet.then(|| {
-                let worksheet = Worksheet::read(&bytes, &table)?;
-                let points = worksheet.points(arguments.points.as_deref().map(Points::read).transpose()?);
-                points.map(|points| (worksheet, points))
-            });
-            let worksheet = worksheet.transpose().map_err(|error| format!("{name}: {error}"))?;
-            let (policy, submissions) = (Policy::read(&arguments.accept, arguments.regrade)?, Submissions::of(&table));
-            let deadline = arguments.deadline.map(|text| submissions.deadline(&text)).transpose();
-            let deadline = deadline.map_err(|error| format!("{name}: {error}"))?;
-            table.notices.iter().for_each(|sentence| notice(format_args!("{name}: {sentence}")));
-            let progress = StatusLine::bar(table.rows.len() as u64, "submissions");
-            let mut marks = report::mark_table(&assignment, &table, threads(), &|| progress.advance());
-            drop(progress);
-            submissions.flag(&mut marks, deadline);
-            submissions
-                .notices(&marks, deadline)
-                .iter()
-                .for_each(|sentence| notice(format_args!("{name}: {sentence}")));
-            if let Some((worksheet, points)) = worksheet {
-                let filled = worksheet.fill_by(&marks, points, &policy).map_err(|error| format!("{name}: {error}"))?;
-                filled.notices.iter().for_each(|sentence| notice(format_args!("{name}: {sentence}")));
-                output::text(&filled.text)?;
-            } else if arguments.csv {
-                output::text(&class::to_csv(&table, &marks))?;
-            } else if arguments.json {
-                print_json(&report::rows_json(&table, &marks))?;
-            } else {
-                output::text(&terminal::table(&assignment, &table, &marks))?;
-            }
+        (Some(source), None, false) => grade_submission(&arguments, &homework, source, student.as_ref()),
+        (None, Some(table_path), false) => grade_class(&arguments, &homework, table_path),
+        (None, None, true) => {
+            let assignment = select_assignment(&arguments, &homework)?;
+            print(report::solution(&assignment, student)?)?;
             Ok(Exit::Success)
         }
-        (None, None, true) => print(report::solution(&choose()?, student)?).map(|()| Exit::Success),
         _ => Err("expected one of: a link or a file, --submissions FILE, --solution".into()),
     }
+}
+
+/// Returns the assignment named by `--challenge`, or the only one in the file.
+fn select_assignment(arguments: &Arguments, homework: &homework::Source) -> Result<Assignment> {
+    let file_name = input::display_name(&arguments.file);
+    Ok(report::choose(homework, arguments.challenge.as_deref(), None)
+        .map_err(|error| format!("{file_name}: {error}"))?)
+}
+
+/// Grades one submission, and prints the grade as JSON.
+fn grade_submission(
+    arguments: &Arguments,
+    homework: &homework::Source,
+    source: &str,
+    student: Option<&Student>,
+) -> Result<Exit> {
+    let text = if source.eq_ignore_ascii_case(CLAIM) { CLAIM.to_owned() } else { input::resolve_source(source)? };
+    // Only the claim that the goal is impossible takes long to grade.
+    let progress = class::claims(&text).then(|| StatusLine::spinner("searching for a solution"));
+    let assignment = select_assignment(arguments, homework)?;
+    let grade = report::grade_one(&assignment, &text, student, default_threads())?;
+    drop(progress);
+    if let Some(notes) = grade["notes"].as_array() {
+        notes.iter().filter_map(|note| note.as_str()).for_each(notice);
+    }
+    print_json(&grade)?;
+    Ok(Exit::verdict(grade["met"] != true))
+}
+
+/// Grades every row of a table of submissions, and prints the marks in the requested format.
+fn grade_class(arguments: &Arguments, homework: &homework::Source, table_path: &str) -> Result<Exit> {
+    let file_name = input::display_name(&arguments.file);
+    let table_name = input::display_name(table_path);
+    let print_notices = |messages: &[String]| {
+        for message in messages {
+            notice(format_args!("{table_name}: {message}"));
+        }
+    };
+
+    let bytes = input::read_bytes(table_path, class::bounds::BYTES)?;
+    let chosen_columns =
+        [Vec::from_iter(arguments.id_column.clone()), arguments.name_column.clone(), arguments.answer_column.clone()];
+    let mut table = columns::read(&bytes, &chosen_columns).map_err(|error| format!("{table_name}: {error}"))?;
+    // Select the assignment, and detect the columns that the options have not specified.
+    let assignment = report::settle(homework, arguments.challenge.as_deref(), &mut table)
+        .map_err(|error| format!("{file_name}: {error}"))?;
+    if let Some((role, ambiguity)) = columns::question(&table) {
+        return Err(format!("{table_name}: {ambiguity}; choose with --{}-column", role.word().to_lowercase()).into());
+    }
+
+    // Validate the remaining options before grading, which can be slow.
+    let worksheet = read_worksheet(arguments, &bytes, &table).map_err(|error| format!("{table_name}: {error}"))?;
+    let policy = Policy::read(&arguments.accept, arguments.regrade)?;
+    let submissions = Submissions::of(&table);
+    let deadline = match &arguments.deadline {
+        Some(text) => Some(submissions.deadline(text).map_err(|error| format!("{table_name}: {error}"))?),
+        None => None,
+    };
+    print_notices(&table.notices);
+
+    let progress = StatusLine::bar(table.rows.len() as u64, "submissions");
+    let mut marks = report::mark_table(&assignment, &table, default_threads(), &|| progress.advance());
+    drop(progress);
+    submissions.flag(&mut marks, deadline);
+    print_notices(&submissions.notices(&marks, deadline));
+
+    if let Some((worksheet, points)) = worksheet {
+        let filled = worksheet.fill_by(&marks, points, &policy).map_err(|error| format!("{table_name}: {error}"))?;
+        print_notices(&filled.notices);
+        output::print_raw(&filled.text)?;
+    } else if arguments.csv {
+        output::print_raw(&class::to_csv(&table, &marks))?;
+    } else if arguments.json {
+        print_json(&report::rows_json(&table, &marks))?;
+    } else {
+        output::print_raw(&terminal::table(&assignment, &table, &marks))?;
+    }
+    Ok(Exit::Success)
+}
+
+/// Reads the table as a Moodle worksheet if `--worksheet` is given. Also returns the points for a correct answer.
+fn read_worksheet(
+    arguments: &Arguments,
+    bytes: &[u8],
+    table: &class::Table,
+) -> std::result::Result<Option<(Worksheet, Points)>, String> {
+    if !arguments.worksheet {
+        return Ok(None);
+    }
+    let worksheet = Worksheet::read(bytes, table)?;
+    let requested_points = arguments.points.as_deref().map(Points::read).transpose()?;
+    let points = worksheet.points(requested_points)?;
+    Ok(Some((worksheet, points)))
 }

@@ -1,8 +1,10 @@
-//! `consensus handout`.
+//! `consensus handout`: prints a copy of a lecturer's homework file without the solutions, to give to students.
+//!
+//! For a personalised assignment, it first generates the *instances*: the variations that different students get.
 
 use crate::exit::{Exit, Result};
 use crate::input;
-use crate::numbers::threads;
+use crate::numbers::default_threads;
 use crate::output::{self, notice, print};
 use crate::progress::StatusLine;
 use consensus_engine::learning::class;
@@ -29,24 +31,29 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let source = input::homework(&arguments.file)?;
-    let in_file = |sentence: &str| format!("{}: {sentence}", input::name(&arguments.file));
+    let source = input::read_homework(&arguments.file)?;
+    let file_name = input::display_name(&arguments.file);
     if arguments.link {
-        return print(source.link().map_err(|error| in_file(&error.to_string()))?).map(|()| Exit::Success);
+        print(source.link().map_err(|error| format!("{file_name}: {error}"))?)?;
+        return Ok(Exit::Success);
     }
-    let mut handout = Handout::begin(&source).map_err(|sentence| in_file(&sentence))?;
+    let mut handout = Handout::begin(&source).map_err(|error| format!("{file_name}: {error}"))?;
     if let Some(path) = &arguments.class {
-        let list = ClassList::read(&input::bytes(path, class::bounds::BYTES)?, arguments.id_column.as_deref());
-        let list = list.map_err(|error| format!("{}: {error}", input::name(path)))?;
+        let bytes = input::read_bytes(path, class::bounds::BYTES)?;
+        let list = ClassList::read(&bytes, arguments.id_column.as_deref())
+            .map_err(|error| format!("{}: {error}", input::display_name(path)))?;
         notice(list.notice());
         handout.set_class(list.students());
     }
-    let (threads, progress) = (threads(), StatusLine::bar(handout.progress().1 as u64, "instances"));
+    let threads = default_threads();
+    let (_, total) = handout.progress();
+    let progress = StatusLine::bar(total as u64, "instances");
     while handout.advance_on(threads) {
-        progress.reach(handout.progress().0 as u64);
+        let (completed, _) = handout.progress();
+        progress.set_completed(completed as u64);
     }
     drop(progress);
     handout.notices().into_iter().for_each(notice);
-    output::text(&handout.text(arguments.hints))?;
+    output::print_raw(&handout.text(arguments.hints))?;
     Ok(Exit::Success)
 }

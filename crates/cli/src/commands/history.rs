@@ -1,4 +1,4 @@
-//! `consensus history`.
+//! `consensus history`: prints the client operations of a simulated run, as input for a linearizability checker.
 
 use crate::exit::{Exit, Result};
 use crate::input::Source;
@@ -13,6 +13,7 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    print(report::history(arguments.source.session()?.world()).trim_end())?;
+    let session = arguments.source.session()?;
+    print(report::history(session.world()).trim_end())?;
     Ok(Exit::Success)
 }

@@ -1,8 +1,12 @@
-//! `consensus lesson`.
+//! `consensus lesson`: validates teaching material by parsing it and simulating its runs and solutions.
+//!
+//! A *lesson* is a guided sequence of steps, a *challenge* asks a student to steer a cluster to a goal, and a *practice
+//! set* is a generated quiz. A *collection* is a course file, which holds such items and slide decks, either inline or
+//! as references to other files.
 
 use crate::exit::{self, Error, Exit};
 use crate::input;
-use crate::numbers::threads;
+use crate::numbers::default_threads;
 use crate::output::{notice, print};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
@@ -24,17 +28,17 @@ pub struct Arguments {
     files: Vec<String>,
 }
 
-/// Checks each file, and plays its lessons and solutions. A mistake in one file does not hide those in the next.
+/// Checks every file, even if an earlier one has an error.
 pub fn run(arguments: Arguments) -> exit::Result<Exit> {
     let mut exit = Exit::Success;
     for path in &arguments.files {
-        let name = input::name(path);
-        let checked = input::text(path, bounds::FILE_BYTES)
-            .and_then(|text| check_file(path, &text).map_err(|sentence| Error(format!("{name}: {sentence}"))));
+        let name = input::display_name(path);
+        let checked = input::read_text(path, bounds::FILE_BYTES)
+            .and_then(|text| check_file(path, &text).map_err(|message| Error(format!("{name}: {message}"))));
         match checked {
             Ok(kind) => print(format!("{name}: {kind} without mistakes"))?,
-            Err(Error(sentence)) => {
-                notice(sentence);
+            Err(Error(message)) => {
+                notice(message);
                 exit = Exit::Error;
             }
         }
@@ -42,7 +46,7 @@ pub fn run(arguments: Arguments) -> exit::Result<Exit> {
     Ok(exit)
 }
 
-/// Checks a file, whose kind shows in its fields.
+/// Detects the kind of a file from its fields, and checks it. Returns the kind, such as "a lesson".
 fn check_file(path: &str, text: &str) -> Result<&'static str, String> {
     let json = json::parse(text.as_bytes())?;
     if PracticeSet::resembles(&json) {
@@ -52,23 +56,25 @@ fn check_file(path: &str, text: &str) -> Result<&'static str, String> {
         Document::Challenge(challenge) => check_challenge(&challenge).map(|()| "a challenge"),
         Document::Lesson(lesson) => lesson.check().map(|()| "a lesson"),
         Document::Progress(_) => Err("the file is saved progress, which only the page reads".to_owned()),
-        Document::Collection(_) => check_collection(&json, &|place| input::named(path, place)).map(|()| "a collection"),
+        Document::Collection(_) => {
+            check_collection(&json, &|location| input::read_referenced_file(path, location)).map(|()| "a collection")
+        }
     }
 }
 
-/// Checks the items of a collection, those in files of their own included.
+/// Checks the items of a collection. `find` loads those in other files. Items that ship with the program are skipped.
 fn check_collection(collection: &Value, find: Find<'_>) -> Result<(), String> {
     for part in Part::ALL.into_iter().filter(|part| *part != Part::Scenario) {
-        for (at, item) in part.items(collection).into_iter().enumerate() {
+        for (index, item) in part.items(collection).into_iter().enumerate() {
             let Some(name) = Name::of(part, item) else {
-                // The sentence about a lesson or a challenge names its id.
-                let place = part.field_in_group().map_or(format!("{}[{at}]: ", part.field()), |_| String::new());
-                check_item(part, item, find).map_err(|sentence| place + &sentence)?;
+                // Errors in lessons and challenges already include an ID. Other items need their index.
+                let location = part.field_in_group().map_or(format!("{}[{index}]: ", part.field()), |_| String::new());
+                check_item(part, item, find).map_err(|message| location + &message)?;
                 continue;
             };
             let found = name.find(find)?;
             if !found.place.shipped {
-                check_item(part, &found.item, find).map_err(|sentence| format!("{}: {sentence}", found.place.path))?;
+                check_item(part, &found.item, find).map_err(|message| format!("{}: {message}", found.place.path))?;
             }
         }
     }
@@ -86,13 +92,13 @@ fn check_item(part: Part, item: &Value, find: Find<'_>) -> Result<(), String> {
 
 fn check_slides(collection: &Value, find: Find<'_>) -> Result<(), String> {
     let entries = DeckFile::from_json(&collection.to_string())?.into_iter().flat_map(|deck| deck.entries);
-    for (at, entry) in entries.enumerate() {
-        check_slide(entry, find).map_err(|sentence| format!("scenarios[{at}]: {sentence}"))?;
+    for (index, entry) in entries.enumerate() {
+        check_slide(entry, find).map_err(|message| format!("scenarios[{index}]: {message}"))?;
     }
     Ok(())
 }
 
-/// Checks that the run of a slide opens, and reaches its stops.
+/// Checks that a slide's run can be opened, and that it reaches every event at which the narration pauses.
 fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<(), String> {
     let Slide { run, narration } = match entry {
         DeckEntry::Slide(slide) => slide,
@@ -102,11 +108,11 @@ fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<(), String> {
             scenario => Slide::of(Run::from_file(&scenario.to_string())?),
         },
     };
-    let (recording, remark) = match run {
+    let (recording, warning) = match run {
         Run::Scenario(scenario) => return Session::new(scenario.checked()?).map(drop),
         Run::Link(text) => link::decode(&text)?,
     };
-    remark.into_iter().for_each(notice);
+    warning.into_iter().for_each(notice);
     let mut session = Session::open(recording)?;
     let Some(last_stop) = narration.and_then(|narration| Some(narration.stops.last()?.event)) else { return Ok(()) };
     session.seek(last_stop);
@@ -116,7 +122,8 @@ fn check_slide(entry: DeckEntry, find: Find<'_>) -> Result<(), String> {
     }
 }
 
-/// The reference solution is met, or the checker finds none within the bounds. A handout has neither.
+/// Checks that the reference solution solves the challenge or, if the challenge is declared impossible, that the model
+/// checker finds no solution within its bounds. A handout (the students' copy) has no solution to check.
 fn check_challenge(challenge: &Challenge) -> Result<(), String> {
     if challenge.handout {
         return Ok(());
@@ -124,11 +131,14 @@ fn check_challenge(challenge: &Challenge) -> Result<(), String> {
     challenge.check_dead_ends()?;
     let grade = match challenge.solution {
         Solution::Steps(_) => grade(challenge, &challenge.solved()?),
-        Solution::Impossible { .. } => grade_claim(challenge, threads())?,
+        Solution::Impossible { .. } => grade_claim(challenge, default_threads())?,
     };
+    // A mismatch means that the challenge allows moves that the checker's bounds omit. By itself, it is only a warning.
     let mismatch = Claim::of(challenge)?.and_then(|claim| claim.mismatch);
     let Some(reason) = grade.reasons.first() else {
-        mismatch.iter().for_each(|mismatch| notice(format_args!("{}: {mismatch}", challenge.id)));
+        if let Some(mismatch) = mismatch {
+            notice(format_args!("{}: {mismatch}", challenge.id));
+        }
         return Ok(());
     };
     let mismatch = mismatch.map_or(String::new(), |mismatch| format!("{mismatch}; "));

@@ -1,4 +1,4 @@
-//! `consensus linearize`.
+//! `consensus linearize`: checks a history of client operations for linearizability, and prints the verdict as JSON.
 
 use crate::exit::{Exit, Result};
 use crate::input;
@@ -9,8 +9,8 @@ use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, History, J
 use indicatif::HumanCount;
 use serde_json::json;
 
-/// The steps between two updates of the progress.
-const SLICE: u64 = 1_000_000;
+/// The number of search steps between two updates of the progress line.
+const STEPS_PER_UPDATE: u64 = 1_000_000;
 
 /// Decide whether a history is linearizable
 #[derive(clap::Args)]
@@ -34,33 +34,35 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let name = input::name(&arguments.file);
-    let bytes = input::bytes(&arguments.file, MAX_BYTES)?;
+    let name = input::display_name(&arguments.file);
+    let bytes = input::read_bytes(&arguments.file, MAX_BYTES)?;
     let progress = StatusLine::spinner("reading the history");
-    let history = read(bytes, &arguments).map_err(|sentence| format!("{name}: {sentence}"))?;
-    let mut judge = Judge::new(history, arguments.max_steps);
-    while judge.run(SLICE) {
-        progress.describe(|| describe(judge.progress()));
+    let history = parse_history(bytes, &arguments).map_err(|message| format!("{name}: {message}"))?;
+    let mut checker = Judge::new(history, arguments.max_steps);
+    while checker.run(STEPS_PER_UPDATE) {
+        progress.set_message(|| describe_progress(checker.progress()));
     }
     drop(progress);
-    // One JSON object in two parts, because the search for the conflict can take longer than the verdict.
-    let (linearizable, operations) = (json!(judge.linearizable()), judge.history().len());
+    // Print the JSON object in two parts, so that the verdict appears at once. Finding the witness that explains it can
+    // take longer.
+    let linearizable = json!(checker.linearizable());
+    let operations = checker.history().len();
     write(|output| write!(output, r#"{{"linearizable":{linearizable},"operations":{operations},"#))?;
-    let witness = judge.explain().witness;
-    let notes = linearizable::notes(judge.history(), &witness);
+    let witness = checker.explain().witness;
+    let notes = linearizable::notes(checker.history(), &witness);
     let notes = if notes.is_empty() { String::new() } else { format!(r#","notes":{}"#, json!(notes)) };
     print(format_args!(r#""witness":{}{notes}}}"#, json!(witness)))?;
-    if let Some(sentence) = judge.history().order_notice() {
-        notice(format_args!("{name}: {sentence}"));
+    if let Some(message) = checker.history().order_notice() {
+        notice(format_args!("{name}: {message}"));
     }
-    let Some(linearizable) = judge.linearizable() else {
+    let Some(linearizable) = checker.linearizable() else {
         notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
         return Ok(if arguments.require_complete { Exit::Inconclusive } else { Exit::Error });
     };
     Ok(Exit::verdict(!linearizable))
 }
 
-fn read(bytes: Vec<u8>, arguments: &Arguments) -> std::result::Result<History, String> {
+fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> std::result::Result<History, String> {
     let mut options = Options::default();
     options.order = arguments.order;
     if let Some(initial) = &arguments.initial {
@@ -70,8 +72,7 @@ fn read(bytes: Vec<u8>, arguments: &Arguments) -> std::result::Result<History, S
     Ok(linearizable::parse_with(&consensus_engine::input::text(&bytes)?, &options)?)
 }
 
-/// Returns the line of progress.
-fn describe(search: linearizable::Progress) -> String {
-    let [passed, all] = [search.passed, search.operations].map(|count| HumanCount(count.into()));
-    format!("at operation {passed} of {all}, {} of {} steps", HumanCount(search.steps), HumanCount(search.most_steps))
+fn describe_progress(search: linearizable::Progress) -> String {
+    let [passed, total] = [search.passed, search.operations].map(|count| HumanCount(count.into()));
+    format!("at operation {passed} of {total}, {} of {} steps", HumanCount(search.steps), HumanCount(search.most_steps))
 }

@@ -1,4 +1,4 @@
-//! `consensus link`.
+//! `consensus link`: encodes a scenario as a link that opens its run in the browser.
 
 use crate::exit::{Exit, Result};
 use crate::input::Source;
@@ -19,6 +19,7 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut recording = arguments.source.recording()?;
+    // A cursor (the event at which an existing link opens) takes precedence over the scenario's opening time.
     let opens_at_us = if recording.cursor.is_none() { recording.scenario.opens_at_us } else { None };
     if let Some(at_us) = arguments.at_ms.map(|ms| ms * 1000).or(opens_at_us) {
         recording = opened_at(recording, at_us)?;

@@ -1,4 +1,4 @@
-//! `consensus list`.
+//! `consensus list`: lists the built-in protocols, or the example scenarios that ship with the program.
 
 use crate::exit::{Exit, Result};
 use crate::output::print;
@@ -18,9 +18,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         print(catalogue::json())?;
         return Ok(Exit::Success);
     }
-    let all = || library::all().chain(library::BUGS);
-    let width = all().map(|shipped| shipped.stem.len()).max().unwrap_or(0);
-    for shipped in all() {
+    let scenarios = || library::all().chain(library::BUGS);
+    let width = scenarios().map(|shipped| shipped.stem.len()).max().unwrap_or(0);
+    for shipped in scenarios() {
         print(format!("{:width$}  {}", shipped.stem, shipped.scenario()?.title))?;
     }
     Ok(Exit::Success)

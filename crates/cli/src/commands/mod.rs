@@ -1,4 +1,4 @@
-//! The commands. Each module has the command's `Arguments`, whose comments are its help, and a function `run`.
+//! The subcommands. Each module has a `run` function, and an `Arguments` struct whose doc comments clap shows as help.
 
 mod audit;
 mod check;
@@ -44,7 +44,7 @@ pub enum Command {
 }
 
 impl Command {
-    /// Runs the command. `definition` describes all commands, for their completion.
+    /// Runs the command. `definition` builds clap's definition of the program, which only `completions` needs.
     pub fn run(self, definition: impl FnOnce() -> clap::Command) -> Result<Exit> {
         match self {
             Command::Run(arguments) => run::run(arguments),

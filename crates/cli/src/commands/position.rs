@@ -1,4 +1,5 @@
-//! `consensus position`.
+//! `consensus position`: decides whether a *position* is reachable. A position is a protocol state that a user has
+//! typed, such as the Raft logs in an exam question. The answer is printed as text or JSON, or drawn as a figure.
 
 use super::export::{self, Format};
 use crate::exit::{Exit, Result};
@@ -25,7 +26,7 @@ pub struct Arguments {
     figure: Option<FigureName>,
     /// The format of the figure [default: by the name of --output, otherwise svg]
     #[arg(long, value_enum)]
-    format: Option<Picture>,
+    format: Option<ImageFormat>,
     /// Write the figure to this file in place of standard output
     #[arg(long, value_name = "FILE")]
     output: Option<PathBuf>,
@@ -42,44 +43,40 @@ enum FigureName {
 }
 
 #[derive(Clone, Copy, clap::ValueEnum)]
-enum Picture {
+enum ImageFormat {
     Svg,
     Png,
     Pdf,
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let source = &arguments.source;
-    let is_link = address::text(source).is_some() && !Path::new(source).exists();
-    if !is_link && (source.contains("://") || source.starts_with('#')) && !Path::new(source).exists() {
-        return Err("the address has no position in it".into());
-    }
-    let (name, text) = if is_link {
-        ("the link", source.clone())
-    } else {
-        (input::name(source), input::text(source, bounds::FILE_BYTES)?)
-    };
+    let (name, text) = read_source(&arguments.source)?;
     let report = match Report::of(&text) {
         Ok(report) => report,
-        Err(mistake) => {
-            format!("{name}: {mistake}").lines().for_each(output::notice);
+        Err(error) => {
+            format!("{name}: {error}").lines().for_each(output::notice);
             return Ok(Exit::Error);
         }
     };
     if arguments.figure.is_some() || arguments.format.is_some() || arguments.output.is_some() || arguments.slide {
-        let shows = match arguments.figure {
+        let content = match arguments.figure {
             Some(FigureName::Question) => Shows::Question,
             Some(FigureName::Answer) | None => Shows::Answer,
             Some(FigureName::Storyboard) => Shows::Storyboard,
         };
+        // `reading` describes the assumptions that the parser made about the text.
         let answer = report.answer.with_reading(&report.reading);
-        save(&sheet(&report.position, &answer, shows, arguments.slide), &arguments)?;
+        save_figure(&sheet(&report.position, &answer, content, arguments.slide), &arguments)?;
         if !report.reading.is_empty() {
             output::notice(&report.reading);
         }
         return Ok(Exit::Success);
     }
-    if arguments.json { output::print_json(&report.json()?) } else { output::print(report.text()) }?;
+    if arguments.json {
+        output::print_json(&report.json()?)?;
+    } else {
+        output::print(report.text())?;
+    }
     let Some(possible) = report.answer.possible else {
         output::notice(format_args!("{name}: inconclusive: the search was not settled within its steps"));
         return Ok(if arguments.require_complete { Exit::Inconclusive } else { Exit::Error });
@@ -87,15 +84,30 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     Ok(Exit::verdict(!possible))
 }
 
-fn save(sheet: &Sheet, arguments: &Arguments) -> Result<()> {
+/// Returns the name of `source` for error messages, and its text. An existing file takes precedence over a link.
+fn read_source(source: &str) -> Result<(&str, String)> {
+    if !Path::new(source).exists() {
+        if address::text(source).is_some() {
+            return Ok(("the link", source.to_owned()));
+        }
+        if source.contains("://") || source.starts_with('#') {
+            return Err("the address has no position in it".into());
+        }
+    }
+    Ok((input::display_name(source), input::read_text(source, bounds::FILE_BYTES)?))
+}
+
+fn save_figure(sheet: &Sheet, arguments: &Arguments) -> Result<()> {
     let path = arguments.output.as_deref();
     let format = match (arguments.format, path) {
-        (Some(Picture::Svg), _) | (None, None) => Some(Format::Svg),
-        (Some(Picture::Png), _) => Some(Format::Png),
-        (Some(Picture::Pdf), _) => Some(Format::Pdf),
-        (None, Some(path)) => Format::of(path).ok(),
+        (Some(ImageFormat::Svg), _) | (None, None) => Some(Format::Svg),
+        (Some(ImageFormat::Png), _) => Some(Format::Png),
+        (Some(ImageFormat::Pdf), _) => Some(Format::Pdf),
+        (None, Some(path)) => Format::from_extension(path).ok(),
     };
-    format.iter().try_for_each(|format| format.check_output(path))?;
+    if let Some(format) = format {
+        format.check_output(path)?;
+    }
     match format {
         Some(Format::Svg) => export::save(sheet.svg().as_bytes(), path)?,
         Some(Format::Png) => export::save(&png::render(&sheet.svg())?, path)?,

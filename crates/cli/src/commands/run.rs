@@ -1,4 +1,5 @@
-//! `consensus run`.
+//! `consensus run`: simulates a scenario (a cluster with a script of commands and faults), and prints a JSON report.
+//! The exit code says whether a property was violated.
 
 use crate::exit::{Error, Exit, Result};
 use crate::input::Source;
@@ -8,7 +9,7 @@ use consensus_engine::evaluation;
 use consensus_engine::report::StreamedReport;
 use consensus_engine::scenario::{Condition, bounds};
 use consensus_engine::session::Session;
-use consensus_engine::simulation::EndReason;
+use consensus_engine::simulation::{EndReason, World};
 use consensus_presentation::internal::Culprit;
 
 /// Run a scenario and print the report as JSON
@@ -35,39 +36,31 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
-    let cursor = recording.cursor;
+    let max_events = recording.cursor;
     let mut world = Session::start(recording)?;
-    let until = arguments.until.map(|text| Condition::from_json(&text, world.scenario().nodes)).transpose();
-    let until = until.map_err(|sentence| format!("--until: {sentence}"))?;
-    let mut unmet = None;
-    if let Some(step) = arguments.at {
-        while world.next_step() <= step && world.step() {}
-        if world.next_step() <= step {
-            unmet = Some(format!("--at: the run ended before step {step} of the script"));
+    let until = match &arguments.until {
+        Some(text) => {
+            Some(Condition::from_json(text, world.scenario().nodes).map_err(|error| format!("--until: {error}"))?)
         }
-    } else if until.is_none() {
-        while cursor.is_none_or(|cursor| u64::from(world.events()) < cursor) && world.step() {}
-    }
-    if let (Some(condition), None) = (until, &unmet)
-        && !evaluation::run_until(condition, &mut world)
-    {
-        unmet = Some("--until: the run ended before the condition held".to_owned());
-    }
+        None => None,
+    };
+    let mut unmet_expectation = simulate(&mut world, arguments.at, until, max_events);
     match world.ended() {
-        Some(EndReason::Refused(sentence)) => return Err(Error(sentence.clone())),
-        Some(EndReason::Unmet(sentence)) => unmet = Some(sentence.clone()),
+        Some(EndReason::Refused(message)) => return Err(Error(message.clone())),
+        Some(EndReason::Unmet(message)) => unmet_expectation = Some(message.clone()),
         _ => {}
     }
     let report = StreamedReport::of(&world, arguments.max_list);
+    // A culprit is a cause of a violation, such as an assumption of the protocol that the scenario breaks.
     let culprits = Culprit::all(&world);
     if arguments.brief {
-        let is_blamed = |broken: &str| culprits.iter().any(|culprit| culprit.assumption() == Some(broken));
-        print(report.brief_json_blaming(|broken| !report.violated() || is_blamed(broken)))?;
+        let is_blamed = |assumption: &str| culprits.iter().any(|culprit| culprit.assumption() == Some(assumption));
+        print(report.brief_json_blaming(|assumption| !report.violated() || is_blamed(assumption)))?;
     } else {
         print_json(&report)?;
     }
-    if let Some(sentence) = unmet {
-        notice(sentence);
+    if let Some(message) = unmet_expectation {
+        notice(message);
         return Ok(Exit::Unmet);
     }
     culprits.iter().map(Culprit::notice).for_each(notice);
@@ -78,4 +71,23 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
         }
     }
     Ok(Exit::verdict(report.violated()))
+}
+
+/// Runs past the script step `at`, and then until the condition `until` holds. If neither is given, runs for
+/// `max_events` events or to the end. Returns a message if the run ends before `at` or `until` is reached.
+fn simulate(world: &mut World, at: Option<usize>, until: Option<Condition>, max_events: Option<u64>) -> Option<String> {
+    if let Some(step) = at {
+        while world.next_step() <= step && world.step() {}
+        if world.next_step() <= step {
+            return Some(format!("--at: the run ended before step {step} of the script"));
+        }
+    } else if until.is_none() {
+        while max_events.is_none_or(|max| u64::from(world.events()) < max) && world.step() {}
+    }
+    if let Some(condition) = until
+        && !evaluation::run_until(condition, world)
+    {
+        return Some("--until: the run ended before the condition held".to_owned());
+    }
+    None
 }

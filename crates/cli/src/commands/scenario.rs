@@ -1,4 +1,4 @@
-//! `consensus scenario`.
+//! `consensus scenario`: converts a recorded run, such as a shared link, into a scenario file that reproduces it.
 
 use crate::exit::{Exit, Result};
 use crate::input::Source;
@@ -16,7 +16,9 @@ pub struct Arguments {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut recording = arguments.source.recording()?;
     if recording.cursor.is_some_and(|events| events > 0) {
-        let at_us = Session::open(recording.clone())?.world().now().max(recording.left_at_us.unwrap_or(0));
+        // Make the scenario open at the same moment as the recording, rounded up to a whole millisecond.
+        let last_event_us = Session::open(recording.clone())?.world().now();
+        let at_us = last_event_us.max(recording.left_at_us.unwrap_or(0));
         recording.scenario.opens_at_us = Some(at_us.div_ceil(1000).min(bounds::AT_MS) * 1000);
     }
     print(Session::as_scenario(recording)?.to_json().trim_end())?;

@@ -1,4 +1,5 @@
-//! `consensus storm`.
+//! `consensus storm`: runs the commands and faults of one scenario on several log replication protocols, and prints a
+//! table that compares the results.
 
 use crate::exit::{Error, Exit, Result};
 use crate::input::{self, Source};
@@ -24,46 +25,53 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let scenario = arguments.source.recording()?.scenario;
-    let source = input::name(&arguments.source.source);
+    let source = input::display_name(&arguments.source.source);
     let protocols = match &arguments.protocols {
-        Some(ids) => ids.split(',').map(|id| named(id, &scenario)).collect::<Result<Vec<_>>>()?,
-        None => by_default(&scenario),
+        Some(ids) => ids.split(',').map(|id| find_protocol(id, &scenario)).collect::<Result<Vec<_>>>()?,
+        None => default_protocols(&scenario),
     };
-    let (mut rows, mut is_violated) = (Vec::new(), false);
-    for info in protocols {
-        let session = with_same_faults(&scenario, info).and_then(|own| comparison::run(&own, info));
-        let session = session.map_err(|sentence| format!("{source}: {}: {sentence}", info.id))?;
-        if let Some(liars) = session.world().too_many_liars() {
-            notice(format!("{} is outside its model: {} ({}).", info.title, liars.breach, liars.by));
+    let mut rows = Vec::new();
+    let mut is_violated = false;
+    for protocol in protocols {
+        let session = with_same_faults(&scenario, protocol).and_then(|adapted| comparison::run(&adapted, protocol));
+        let session = session.map_err(|message| format!("{source}: {}: {message}", protocol.id))?;
+        // Warn if there are more Byzantine nodes than the protocol tolerates.
+        if let Some(excess) = session.world().too_many_liars() {
+            notice(format!("{} is outside its model: {} ({}).", protocol.title, excess.breach, excess.by));
         }
-        if let Some(EndReason::Refused(sentence)) = session.world().ended() {
-            return Err(Error(format!("{source}: {}: {sentence}", info.id)));
+        if let Some(EndReason::Refused(message)) = session.world().ended() {
+            return Err(Error(format!("{source}: {}: {message}", protocol.id)));
         }
         let row = ProtocolResult::of(session.world());
         is_violated |= row.violated.is_some();
-        // The table must not say "none" where a search gave up.
-        let open = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
-        rows.push(ProtocolResult { violated: row.violated.or(open), ..row });
+        // If a property check was inconclusive, the table must not report that nothing was violated.
+        let inconclusive = session.world().monitor().is_inconclusive().then_some(INCONCLUSIVE);
+        rows.push(ProtocolResult { violated: row.violated.or(inconclusive), ..row });
     }
     print(comparison::table(&rows).trim_end())?;
     Ok(Exit::verdict(is_violated))
 }
 
-/// Returns the logs that rest on a majority and a leader. A scenario of PBFT, or one with liars, adds PBFT.
-fn by_default(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
-    let is_about_liars = scenario.setup().has_liars() || scenario.protocol.tolerates_liars();
-    let tolerant = registry::ALL.iter().copied().filter(|info| is_about_liars && info.tolerates_liars());
-    comparison::protocols().chain(tolerant).collect()
+/// Returns the leader-based protocols with majority quorums, plus PBFT if the scenario uses PBFT or Byzantine nodes.
+fn default_protocols(scenario: &Scenario) -> Vec<&'static AnyProtocol> {
+    let is_byzantine = scenario.setup().has_liars() || scenario.protocol.tolerates_liars();
+    let mut protocols: Vec<_> = comparison::protocols().collect();
+    if is_byzantine {
+        protocols.extend(registry::ALL.iter().copied().filter(|protocol| protocol.tolerates_liars()));
+    }
+    protocols
 }
 
 /// Returns the protocol with this id, if it can run the scenario.
-fn named(id: &str, scenario: &Scenario) -> Result<&'static AnyProtocol> {
-    let has_liars = scenario.setup().has_liars();
-    let fits = |info: &&AnyProtocol| info.problem == Problem::Replication && (info.allows_liars() || !has_liars);
-    let fitting = || registry::ALL.iter().copied().filter(fits);
-    fitting().find(|info| info.id == id).ok_or_else(|| {
-        let more = if has_liars { " and whose nodes can be Byzantine" } else { "" };
-        let known = fitting().map(|info| info.id).collect::<Vec<_>>().join(", ");
-        Error(format!("--protocols: {id:?} is not a protocol that replicates a log{more}; choose from {known}"))
+fn find_protocol(id: &str, scenario: &Scenario) -> Result<&'static AnyProtocol> {
+    let has_byzantine_nodes = scenario.setup().has_liars();
+    let is_eligible = |protocol: &&AnyProtocol| {
+        protocol.problem == Problem::Replication && (protocol.allows_liars() || !has_byzantine_nodes)
+    };
+    let eligible = || registry::ALL.iter().copied().filter(is_eligible);
+    eligible().find(|protocol| protocol.id == id).ok_or_else(|| {
+        let requirement = if has_byzantine_nodes { " and whose nodes can be Byzantine" } else { "" };
+        let known = eligible().map(|protocol| protocol.id).collect::<Vec<_>>().join(", ");
+        Error(format!("--protocols: {id:?} is not a protocol that replicates a log{requirement}; choose from {known}"))
     })
 }

@@ -1,18 +1,21 @@
-//! `consensus swarm`.
+//! `consensus swarm`: tests a protocol on randomly generated scenarios with faults, and prints a minimised scenario for
+//! each failure. A *variant* is a version of the protocol with a deliberate bug.
 
 use crate::exit::{Exit, Result};
 use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
+use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::Problem;
 use consensus_engine::protocols::registry;
-use consensus_engine::swarm;
+use consensus_engine::scenario::Scenario;
+use consensus_engine::swarm::{self, Failure};
 
-/// The number of failures after which the other seeds are left out.
-const MOST_FAILURES: u32 = 10;
-/// The number of inconclusive seeds that are named.
-const MOST_NAMED: u64 = 5;
+/// The command stops after this many failures.
+const MAX_FAILURES: u32 = 10;
+/// Only this many inconclusive seeds are reported individually.
+const MAX_INCONCLUSIVE_NOTICES: u64 = 5;
 
 /// Run random scenarios with faults and print those that fail
 #[derive(clap::Args)]
@@ -38,69 +41,95 @@ pub struct Arguments {
     require_complete: bool,
 }
 
+#[derive(Default)]
+struct Totals {
+    runs: u64,
+    events: u64,
+    failures: u32,
+    inconclusive: u64,
+}
+
+/// The combined result of the scenarios of one seed.
+#[derive(Default)]
+struct SeedOutcome {
+    events: u64,
+    failure: Option<(Scenario, Failure)>,
+    inconclusive_property: Option<&'static str>,
+}
+
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let info = arguments.protocol.and_then(|id| registry::find(&id)).ok_or_else(|| {
-        let known: Vec<_> = registry::ALL.iter().map(|info| info.id).collect();
+    let protocol = arguments.protocol.and_then(|id| registry::find(&id)).ok_or_else(|| {
+        let known: Vec<_> = registry::ALL.iter().map(|protocol| protocol.id).collect();
         format!("--protocol: expected one of {}", known.join(", "))
     })?;
-    let ids = || std::iter::once("correct").chain(info.variants.iter().map(|variant| variant.id));
-    let variant = ids()
+    let variant_ids = || std::iter::once("correct").chain(protocol.variants.iter().map(|variant| variant.id));
+    let variant = variant_ids()
         .find(|id| *id == arguments.variant)
-        .ok_or_else(|| format!("--variant: expected one of {}", ids().collect::<Vec<_>>().join(", ")))?;
+        .ok_or_else(|| format!("--variant: expected one of {}", variant_ids().collect::<Vec<_>>().join(", ")))?;
     let progress = StatusLine::bar(arguments.runs, "runs");
-    let (mut done, mut events, mut failures, mut inconclusive) = (0u64, 0u64, 0, 0u64);
-    let generators = [swarm::generate, swarm::generate_varied];
+    let mut totals = Totals::default();
     for seed in (0..arguments.runs).map(|run| arguments.seed.wrapping_add(run)) {
-        let (mut failed, mut open) = (None, None);
-        for generate in &generators[..if arguments.plain { 1 } else { 2 }] {
-            let scenario = generate(info, variant, seed);
-            let examined = swarm::examine(&scenario).map_err(|sentence| format!("seed {seed}: {sentence}"))?;
-            events += u64::from(examined.result.events);
-            open = open.or(examined.inconclusive);
-            if let Some(failure) = examined.result.failure {
-                failed = Some((scenario, failure));
+        let outcome = run_seed(protocol, variant, seed, arguments.plain)?;
+        totals.runs += 1;
+        totals.events += outcome.events;
+        progress.advance();
+        if let Some((scenario, failure)) = outcome.failure {
+            totals.failures += 1;
+            progress.set_message(|| format!("{} failed", totals.failures));
+            report_failure(seed, &scenario, failure, &progress)?;
+            if totals.failures == MAX_FAILURES {
+                progress.suspend(|| print(format!("{MAX_FAILURES} seeds failed; the rest was not run")))?;
                 break;
             }
-        }
-        done += 1;
-        progress.advance();
-        let Some((scenario, failure)) = failed else {
-            if let Some(property) = open
-                && inconclusive < MOST_NAMED
-            {
-                progress
-                    .suspend(|| notice(format!("seed {seed} is inconclusive: {}", why_open(property, info.problem))));
+        } else if let Some(property) = outcome.inconclusive_property {
+            if totals.inconclusive < MAX_INCONCLUSIVE_NOTICES {
+                let reason = inconclusive_reason(property, protocol.problem);
+                progress.suspend(|| notice(format!("seed {seed} is inconclusive: {reason}")));
             }
-            inconclusive += u64::from(open.is_some());
-            continue;
-        };
-        failures += 1;
-        progress.describe(|| format!("{failures} failed"));
-        let smallest = swarm::minimize(&scenario, &failure.property);
-        let why = swarm::judge(&smallest)?.failure.map_or(failure.why, |failure| failure.why);
-        let found = format!("seed {seed}: {} is violated: {why}\n{}", failure.property, smallest.to_json());
-        progress.suspend(|| print(found))?;
-        if swarm::fails_with_the_rule(&smallest, &failure.property) {
-            progress.suspend(|| {
-                notice(format!(
-                    "seed {seed}: the correct protocol fails in the same way, so the variant is not the cause"
-                ))
-            });
-        }
-        if failures == MOST_FAILURES {
-            progress.suspend(|| print(format!("{MOST_FAILURES} seeds failed; the rest was not run")))?;
-            break;
+            totals.inconclusive += 1;
         }
     }
     drop(progress);
-    let open = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
-    print(format!("{}, {variant}: {done} runs, {events} events, {open}{failures} failed", info.id))?;
+    let Totals { runs, events, failures, inconclusive } = totals;
+    let inconclusive_text = if inconclusive > 0 { format!("{inconclusive} inconclusive, ") } else { String::new() };
+    print(format!("{}, {variant}: {runs} runs, {events} events, {inconclusive_text}{failures} failed", protocol.id))?;
     let is_incomplete = arguments.require_complete && inconclusive > 0 && failures == 0;
     Ok(if is_incomplete { Exit::Inconclusive } else { Exit::verdict(failures > 0) })
 }
 
-/// Says why a run has no verdict on `property`.
-fn why_open(property: &str, problem: Problem) -> String {
+/// Runs the plain scenario of `seed` and, unless `plain_only` is set, its variation. Stops at the first failure.
+fn run_seed(protocol: &'static AnyProtocol, variant: &'static str, seed: u64, plain_only: bool) -> Result<SeedOutcome> {
+    let generators = [swarm::generate, swarm::generate_varied];
+    let generators = if plain_only { &generators[..1] } else { &generators[..] };
+    let mut outcome = SeedOutcome::default();
+    for generate in generators {
+        let scenario = generate(protocol, variant, seed);
+        let examined = swarm::examine(&scenario).map_err(|error| format!("seed {seed}: {error}"))?;
+        outcome.events += u64::from(examined.result.events);
+        outcome.inconclusive_property = outcome.inconclusive_property.or(examined.inconclusive);
+        if let Some(failure) = examined.result.failure {
+            outcome.failure = Some((scenario, failure));
+            break;
+        }
+    }
+    Ok(outcome)
+}
+
+/// Minimises a failing scenario, and prints it with the reason for the failure.
+fn report_failure(seed: u64, scenario: &Scenario, failure: Failure, progress: &StatusLine) -> Result<()> {
+    let smallest = swarm::minimize(scenario, &failure.property);
+    let reason = swarm::examine(&smallest)?.result.failure.map_or(failure.why, |minimized| minimized.why);
+    let report = format!("seed {seed}: {} is violated: {reason}\n{}", failure.property, smallest.to_json());
+    progress.suspend(|| print(report))?;
+    if swarm::correct_variant_fails(&smallest, &failure.property) {
+        let note = format!("seed {seed}: the correct protocol fails in the same way, so the variant is not the cause");
+        progress.suspend(|| notice(note));
+    }
+    Ok(())
+}
+
+/// Explains why a run has no verdict on `property`.
+fn inconclusive_reason(property: &str, problem: Problem) -> String {
     if Name::of(property).is_some_and(|name| name.liveness(problem)) {
         format!("{property} is still pending when its run ends")
     } else {

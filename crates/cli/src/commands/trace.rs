@@ -1,4 +1,4 @@
-//! `consensus trace`.
+//! `consensus trace`: simulates a run, and prints each event as one line of JSON.
 
 use crate::exit::{Error, Exit, Result};
 use crate::input::Source;
@@ -16,11 +16,12 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
-    let end = recording.cursor.and_then(|event| event.try_into().ok()).unwrap_or(u32::MAX);
-    let mut lines = JsonLines::new(Session::start(recording)?, end);
+    // A shared link has a cursor, which is the number of events to replay. Without one, trace the whole run.
+    let max_events = recording.cursor.and_then(|event| event.try_into().ok()).unwrap_or(u32::MAX);
+    let mut lines = JsonLines::new(Session::start(recording)?, max_events);
     output::write(|output| lines.try_for_each(|line| writeln!(output, "{line}")))?;
     match lines.world().ended() {
-        Some(EndReason::Refused(sentence)) => Err(Error(sentence.clone())),
+        Some(EndReason::Refused(message)) => Err(Error(message.clone())),
         _ => Ok(Exit::Success),
     }
 }

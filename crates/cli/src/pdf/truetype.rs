@@ -1,39 +1,70 @@
-//! Reads the glyph and the width of a character from a TrueType font. It needs to read only the fonts that are built in, so
-//! it trusts them, and spares every build a library that knows all of OpenType.
+//! A minimal TrueType reader that looks up glyph IDs and advance widths, which avoids depending on a full OpenType
+//! library. It reads only the built-in fonts, so it may panic on malformed data.
+//!
+//! Table names and byte offsets are those of the OpenType specification.
+
+/// The glyph that is shown for characters that a font lacks.
+pub const MISSING_GLYPH: u16 = 0;
 
 /// The bytes of a font file whose `cmap` has a subtable of format 12.
 #[derive(Clone, Copy)]
 pub struct TrueType(pub &'static [u8]);
 
 impl TrueType {
-    /// Returns the glyph of `letter`, or 0 if the font has none.
-    pub fn glyph(self, letter: char) -> u16 {
-        let cmap = self.table(b"cmap");
-        let mut subtables = (0..self.number::<2>(cmap + 2)).map(|index| cmap + self.number::<4>(cmap + 8 + 8 * index));
-        let subtable = subtables.find(|at| self.number::<2>(*at) == 12).expect("a subtable of format 12");
-        // Each group has its first and its last character, and the glyph of the first.
-        let group = |index: usize| [16, 20, 24].map(|field| self.number::<4>(subtable + 12 * index + field));
-        let (mut groups, code) = ((0..self.number::<4>(subtable + 12)).map(group), letter as usize);
-        let found = groups.find(|[first, last, _]| (*first..=*last).contains(&code));
-        found.map_or(0, |[first, _, glyph]| (glyph + code - first) as u16)
+    /// Returns the glyph ID of `character`, or [`MISSING_GLYPH`].
+    pub fn glyph(self, character: char) -> u16 {
+        const HEADER_BYTES: usize = 16;
+        const GROUP_BYTES: usize = 12;
+        let code = character as usize;
+        let subtable = self.character_map_offset();
+        let group_count = self.read_uint::<4>(subtable + 12);
+        // Each group maps a range of characters to consecutive glyphs.
+        for index in 0..group_count {
+            let group = subtable + HEADER_BYTES + GROUP_BYTES * index;
+            let first_code = self.read_uint::<4>(group);
+            let last_code = self.read_uint::<4>(group + 4);
+            if (first_code..=last_code).contains(&code) {
+                let first_glyph = self.read_uint::<4>(group + 8);
+                return (first_glyph + code - first_code) as u16;
+            }
+        }
+        MISSING_GLYPH
     }
 
-    /// Returns the advance of a glyph, in thousandths of the font's size.
+    /// Returns the advance width of a glyph, in thousandths of the font size.
     pub fn width(self, glyph: u16) -> f32 {
-        // The glyphs after the last metric share its advance.
-        let metric = usize::from(glyph).min(self.number::<2>(self.table(b"hhea") + 34) - 1);
-        let units = self.number::<2>(self.table(b"head") + 18);
-        (1000.0 * self.number::<2>(self.table(b"hmtx") + 4 * metric) as f32 / units as f32).round()
+        const METRIC_BYTES: usize = 4;
+        let metric_count = self.read_uint::<2>(self.table_offset(b"hhea") + 34);
+        let units_per_em = self.read_uint::<2>(self.table_offset(b"head") + 18);
+        // The glyphs after the last metric share its advance width.
+        let index = usize::from(glyph).min(metric_count - 1);
+        let advance = self.read_uint::<2>(self.table_offset(b"hmtx") + METRIC_BYTES * index);
+        (1000.0 * advance as f32 / units_per_em as f32).round()
     }
 
-    /// Returns the offset of a table.
-    fn table(self, tag: &[u8; 4]) -> usize {
-        let mut records = (0..self.number::<2>(4)).map(|index| 12 + 16 * index);
-        self.number::<4>(records.find(|at| self.0[*at..].starts_with(tag)).expect("a required table") + 8)
+    /// Returns the offset of the `cmap` subtable of format 12, which can map any Unicode character.
+    fn character_map_offset(self) -> usize {
+        const HEADER_BYTES: usize = 4;
+        const RECORD_BYTES: usize = 8;
+        let cmap = self.table_offset(b"cmap");
+        let record_count = self.read_uint::<2>(cmap + 2);
+        let records = (0..record_count).map(|index| cmap + HEADER_BYTES + RECORD_BYTES * index);
+        let mut subtables = records.map(|record| cmap + self.read_uint::<4>(record + 4));
+        subtables.find(|subtable| self.read_uint::<2>(*subtable) == 12).expect("a subtable of format 12")
     }
 
-    /// Returns the unsigned big-endian number at an offset.
-    fn number<const BYTES: usize>(self, at: usize) -> usize {
-        self.0[at..at + BYTES].iter().fold(0, |number, byte| (number << 8) | usize::from(*byte))
+    /// Looks up the offset of a table in the directory at the start of the file.
+    fn table_offset(self, tag: &[u8; 4]) -> usize {
+        const HEADER_BYTES: usize = 12;
+        const RECORD_BYTES: usize = 16;
+        let table_count = self.read_uint::<2>(4);
+        let mut records = (0..table_count).map(|index| HEADER_BYTES + RECORD_BYTES * index);
+        let record = records.find(|record| self.0[*record..].starts_with(tag)).expect("a required table");
+        self.read_uint::<4>(record + 8)
+    }
+
+    /// Reads an unsigned big-endian integer of `BYTES` bytes.
+    fn read_uint<const BYTES: usize>(self, offset: usize) -> usize {
+        self.0[offset..offset + BYTES].iter().fold(0, |number, byte| (number << 8) | usize::from(*byte))
     }
 }

@@ -1,4 +1,4 @@
-//! Draws a figure with resvg and the fonts of the system.
+//! Renders an SVG figure as a PNG with the resvg library and the system's fonts.
 
 use crate::exit::Result;
 use consensus_presentation::figure::png_scale;
@@ -9,7 +9,7 @@ use resvg::usvg::{FontdbResolver, Options, Resolvers, Tree, fontdb};
 pub fn render(svg: &str) -> Result<Vec<u8>> {
     let mut fonts = fontdb::Database::new();
     fonts.load_system_fonts();
-    // A system without any of the figure's fonts uses another one. Otherwise all text would be missing.
+    // Set a fallback font. Without one, all text would be missing on a system that has none of the figure's fonts.
     let families = || fonts.faces().flat_map(|face| &face.families).map(|(name, _)| name);
     let fallback = families().find(|name| name.ends_with(" Sans")).or_else(|| families().next()).cloned();
     fonts.set_sans_serif_family(fallback.ok_or("a PNG needs a font, and none is installed; install one, or use SVG")?);

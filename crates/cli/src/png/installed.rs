@@ -1,9 +1,12 @@
-//! Draws a figure with the program `rsvg-convert`.
+//! Renders an SVG figure as a PNG by running the external program `rsvg-convert`.
 
 use crate::exit::{Error, Result};
 use consensus_presentation::figure::png_scale;
 use std::io::{self, ErrorKind, Write};
 use std::process::{Command, Output, Stdio};
+
+const PIXELS_PER_INCH: f64 = 96.0;
+const MM_PER_INCH: f64 = 25.4;
 
 /// Returns the bytes of the PNG file.
 pub fn render(svg: &str) -> Result<Vec<u8>> {
@@ -18,23 +21,24 @@ pub fn render(svg: &str) -> Result<Vec<u8>> {
 }
 
 fn convert(svg: &str) -> io::Result<Output> {
-    // The first attributes with these names are those of the root.
-    let [width, height] = [" width=\"", " height=\""]
-        .map(|name| svg.split_once(name).and_then(|(_, rest)| pixels(rest.split('"').next()?)).unwrap_or(1.0));
+    let width = root_length(svg, "width").unwrap_or(1.0);
+    let height = root_length(svg, "height").unwrap_or(1.0);
     let mut command = Command::new("rsvg-convert");
     command.arg(format!("--zoom={}", png_scale(width, height)));
     let mut child = command.stdin(Stdio::piped()).stdout(Stdio::piped()).stderr(Stdio::piped()).spawn()?;
-    // It reads the whole figure before it writes.
+    // This cannot deadlock, because `rsvg-convert` reads all of its input before it writes.
     if let Some(mut input) = child.stdin.take() {
         input.write_all(svg.as_bytes())?;
     }
     child.wait_with_output()
 }
 
-/// Returns a length of SVG in pixels.
-fn pixels(length: &str) -> Option<f64> {
+/// Returns the root element's `width` or `height` in pixels. The attribute's first occurrence belongs to the root.
+fn root_length(svg: &str, attribute: &str) -> Option<f64> {
+    let (_, rest) = svg.split_once(&format!(" {attribute}=\""))?;
+    let length = rest.split('"').next()?;
     match length.strip_suffix("mm") {
-        Some(mm) => Some(mm.parse::<f64>().ok()? * 96.0 / 25.4),
+        Some(mm) => Some(mm.parse::<f64>().ok()? * PIXELS_PER_INCH / MM_PER_INCH),
         None => length.parse().ok(),
     }
 }

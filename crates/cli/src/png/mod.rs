@@ -1,5 +1,5 @@
-//! Turns a figure into a PNG. The renderer of the feature `png` takes about as long to build as the rest of the program, so
-//! without that feature, an installed one does the work.
+//! Renders an SVG figure as a PNG. The built-in renderer roughly doubles the build time, so it requires the `png`
+//! feature. Without that feature, the external program `rsvg-convert` is used.
 
 #[cfg(feature = "png")]
 mod built_in;

@@ -1,11 +1,11 @@
-//! Debian's packages.
+//! Installs Debian packages with `apt-get`.
 
 use crate::project::{Result, command, find, output, run};
 use std::io::IsTerminal;
 use std::process::Command;
 
-/// Returns where packages of the system come from.
-pub fn source(packages: &[&str]) -> String {
+/// Returns how to install `packages` manually.
+pub fn install_instructions(packages: &[&str]) -> String {
     match find("apt-get") {
         Some(_) => format!("apt-get install {}", packages.join(" ")),
         None => format!("your system's packages for {}", packages.join(", ")),
@@ -16,16 +16,16 @@ pub fn is_root() -> bool {
     output(command("id").arg("-u")).as_deref() == Some("0")
 }
 
-/// Installs these packages.
+/// Updates the package lists, and installs `packages`.
 pub fn install(packages: &[&str]) -> Result<()> {
-    // On a fresh machine the lists are empty; where they are old, an update that fails (an
-    // unreachable third-party source) need not hinder the installation.
-    let _ = run(apt()?.arg("update"));
-    run(apt()?.args(["install", "--yes", "--no-install-recommends"]).args(packages))
+    // A fresh machine has empty package lists. Ignore a failed update, such as from an unreachable third-party source,
+    // because the existing lists may be enough.
+    let _ = run(apt_get()?.arg("update"));
+    run(apt_get()?.args(["install", "--yes", "--no-install-recommends"]).args(packages))
 }
 
-/// `apt-get`, by sudo unless we are root; it asks for a password only where someone can answer.
-fn apt() -> Result<Command> {
+/// Returns an `apt-get` command, run through sudo unless the user is root. sudo prompts only on a terminal.
+fn apt_get() -> Result<Command> {
     let root = is_root();
     if find("apt-get").is_none() {
         return Err("there is no apt-get here".into());

@@ -1,12 +1,12 @@
-//! Programs that are written in Rust.
+//! Installs tools that are written in Rust into the project's tools folder, as prebuilt binaries or from source.
 
-use super::prints;
+use super::version_output;
 use crate::project::{self, Result, cargo, command, find, run};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-/// Trunk locks a libdeflate whose code for AVX-512 does not compile with GCC 16. These two macros leave that code out.
+/// C flags that disable the AVX-512 code in the libdeflate version that Trunk pins, which GCC 16 cannot compile.
 /// See <https://github.com/trunk-rs/trunk/issues/1080>.
 const WITHOUT_AVX512: &str =
     "-DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_AVX512VNNI -DLIBDEFLATE_ASSEMBLER_DOES_NOT_SUPPORT_VPCLMULQDQ";
@@ -18,21 +18,21 @@ pub fn from_source(package: &str, version: &str, options: &[&str]) -> Command {
         .args(options)
         .arg("--root")
         .arg(project::tools())
-        // Tools work a few seconds a day: building them fast is worth more than fast tools.
+        // The tools run only briefly, so a fast build matters more than optimised code.
         .env("CARGO_PROFILE_RELEASE_OPT_LEVEL", "0")
         .env("CARGO_PROFILE_RELEASE_LTO", "off")
         .env("CARGO_PROFILE_RELEASE_CODEGEN_UNITS", "16")
-        .env("CARGO_TARGET_DIR", compiled())
+        .env("CARGO_TARGET_DIR", build_folder())
         .env("CFLAGS", format!("{} {WITHOUT_AVX512}", std::env::var("CFLAGS").unwrap_or_default()));
     install
 }
 
-/// Where tools are compiled; gone when all are installed.
-pub fn compiled() -> PathBuf {
+/// Returns the temporary folder in which tools are built.
+pub fn build_folder() -> PathBuf {
     project::tools().join("build")
 }
 
-/// A compiled program where `cargo binstall` or `micromamba` is there and finds one; else from source.
+/// Installs a prebuilt binary with `cargo binstall` or `micromamba` if possible, and otherwise compiles from source.
 pub fn install(package: &str, version: &str, options: &[&str]) -> Result<()> {
     if find("cargo-binstall").is_some() {
         let wanted = format!("{package}@{version}");
@@ -48,17 +48,17 @@ pub fn install(package: &str, version: &str, options: &[&str]) -> Result<()> {
 }
 
 fn install_from_conda_forge(package: &str, version: &str) -> Result<()> {
-    let unpacked = compiled().join("conda").join(package);
+    let environment = build_folder().join("conda").join(package);
     let mut create = command("micromamba");
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
-    run(create.arg(&unpacked).arg(format!("{package}={version}")))?;
+    run(create.arg(&environment).arg(format!("{package}={version}")))?;
     let folder = project::tools().join("bin");
     fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
     let program = format!("{package}{}", std::env::consts::EXE_SUFFIX);
     let copy = folder.join(&program);
-    fs::copy(unpacked.join("bin").join(program), &copy).map_err(|error| error.to_string())?;
-    // Away from its environment, it may miss a library.
-    if prints(package, version).is_none() {
+    fs::copy(environment.join("bin").join(program), &copy).map_err(|error| error.to_string())?;
+    // Check that the copy runs, because it may need a shared library from its conda environment.
+    if version_output(package, version).is_none() {
         let _ = fs::remove_file(copy);
         return Err(format!("{package} from conda-forge does not run here"));
     }

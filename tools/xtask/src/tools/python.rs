@@ -1,4 +1,5 @@
-//! Python packages, in a virtual environment among the tools. Python itself is the user's.
+//! Installs Python packages into a virtual environment in the project's tools folder. Python itself must already be
+//! installed.
 
 use crate::project::{self, Result, command, find, run};
 use std::fs;
@@ -9,26 +10,27 @@ fn environment() -> PathBuf {
     project::tools().join("python")
 }
 
-/// A copy of the requirements that were installed, so that new ones are noticed.
-fn installed() -> PathBuf {
+/// Returns the path of a copy of the last installed requirements file, which is used to detect changes.
+fn installed_requirements() -> PathBuf {
     environment().join("requirements.txt")
 }
 
-/// Returns the commands that install the packages of a file of requirements.
-pub fn source(requirements: &Path) -> String {
+/// Returns the commands that install the packages of a requirements file.
+pub fn install_instructions(requirements: &Path) -> String {
     format!("python3 -m venv {}, then pip install -r {}", environment().display(), requirements.display())
 }
 
-/// Returns whether the packages of a file of requirements are installed.
-pub fn has(requirements: &Path) -> bool {
-    fs::read(installed()).is_ok_and(|installed| fs::read(requirements).is_ok_and(|wanted| wanted == installed))
+/// Returns whether the packages of a requirements file are installed.
+pub fn is_installed(requirements: &Path) -> bool {
+    fs::read(installed_requirements())
+        .is_ok_and(|installed| fs::read(requirements).is_ok_and(|wanted| wanted == installed))
 }
 
-/// Makes a new environment with the packages of a file of requirements.
+/// Makes a new environment with the packages of a requirements file.
 pub fn install(requirements: &Path) -> Result<()> {
     let python = if find("python3").is_some() { "python3" } else { "python" };
     run(command(python).args(["-m", "venv", "--clear"]).arg(environment()))?;
     let pip = ["-m", "pip", "install", "--quiet", "--no-compile", "--requirement"];
     run(Command::new(project::python()).args(pip).arg(requirements))?;
-    fs::copy(requirements, installed()).map(drop).map_err(|error| error.to_string())
+    fs::copy(requirements, installed_requirements()).map(drop).map_err(|error| error.to_string())
 }

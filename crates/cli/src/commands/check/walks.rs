@@ -1,4 +1,5 @@
-//! `consensus check --walks`.
+//! `consensus check --walks`: looks for a violation by taking random walks through the state space. Walks reach longer
+//! runs than an exhaustive search, but cannot prove that there is no violation.
 
 use crate::exit::{Exit, Result};
 use crate::numbers::number;
@@ -9,11 +10,11 @@ use consensus_engine::protocol::MAX_NODES;
 use consensus_engine::scenario::Scenario;
 use std::ops::RangeInclusive;
 
-/// What a search that has reached a bound suggests.
+/// The advice that is printed when an exhaustive search stops at one of its bounds.
 pub const HINT: &str = "random walks reach longer runs: use --walks 4000 instead of the bounds";
 
-/// The options that only a search has.
-const OF_A_SEARCH: [&str; 15] = [
+/// The clap IDs of the options and option groups that conflict with `--walks`.
+const EXHAUSTIVE_SEARCH_OPTIONS: [&str; 15] = [
     "at",
     "goal",
     "crashes",
@@ -28,73 +29,79 @@ const OF_A_SEARCH: [&str; 15] = [
     "max_mb",
     "threads",
     "dfs",
-    "Without",
+    "DisabledReductions",
 ];
 
 /// The number of steps between two updates of the progress.
-const SLICE: u64 = 20_000;
+const STEPS_PER_UPDATE: u64 = 20_000;
 
-// A doc comment would replace the help of the command.
+// No doc comment, because clap would show it in place of the command's help.
 #[derive(clap::Args)]
 #[group(id = "Walks")]
 #[command(next_help_heading = "Random walks in place of a search")]
 pub struct Arguments {
     /// Take this many random walks; they can find a violation, but never show that there is none
-    #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), conflicts_with_all = OF_A_SEARCH)]
+    #[arg(long, value_name = "N", value_parser = number(1, u64::MAX), conflicts_with_all = EXHAUSTIVE_SEARCH_OPTIONS)]
     pub walks: Option<u64>,
     /// The seed of the walks [default: 1]
     #[arg(long, value_name = "N", value_parser = number(0, u64::MAX), requires = "walks")]
     seed: Option<u64>,
     /// The highest number of steps of a walk [default: 400]
-    #[arg(long, value_name = "N", value_parser = number(1, Plan::MOST_STEPS), requires = "walks")]
+    #[arg(long, value_name = "N", value_parser = number(1, Plan::MAX_STEPS), requires = "walks")]
     walk_steps: Option<u32>,
     /// The number of nodes, or a range from which each walk draws it [default: 3-5]
-    #[arg(long, value_name = "N|A-B", value_parser = sizes, requires = "walks")]
+    #[arg(long, value_name = "N|A-B", value_parser = parse_cluster_sizes, requires = "walks")]
     walk_nodes: Option<RangeInclusive<u8>>,
     /// Also check local rules, which fail at the faulty step, before a property is violated
     #[arg(long, requires = "walks")]
     local_rules: bool,
 }
 
-fn sizes(text: &str) -> std::result::Result<RangeInclusive<u8>, String> {
-    let (least, most) = text.split_once('-').unwrap_or((text, text));
-    let size = |text: &str| text.parse().ok().filter(|size| (1..=MAX_NODES as u8).contains(size));
-    let range = size(least).zip(size(most)).map(|(least, most)| least..=most).filter(|range| !range.is_empty());
-    range.ok_or_else(|| format!("expected 1 to {MAX_NODES} nodes, as 4 or 3-5"))
+fn parse_cluster_sizes(text: &str) -> std::result::Result<RangeInclusive<u8>, String> {
+    let (min, max) = text.split_once('-').unwrap_or((text, text));
+    let parse_size = |text: &str| text.parse().ok().filter(|size| (1..=MAX_NODES as u8).contains(size));
+    match (parse_size(min), parse_size(max)) {
+        (Some(min), Some(max)) if min <= max => Ok(min..=max),
+        _ => Err(format!("expected 1 to {MAX_NODES} nodes, as 4 or 3-5")),
+    }
 }
 
-/// Takes `count` walks.
+/// Takes up to `count` walks, and prints the outcome. Without a counterexample, the outcome is inconclusive.
 pub fn run(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Exit> {
-    super::refuse_unjudged(&arguments.property, scenario)?;
-    let mut walks = Walks::new(scenario, plan(arguments, scenario, count)?)?;
+    super::validate_properties(&arguments.property, scenario)?;
+    let mut walks = Walks::new(scenario, build_plan(arguments, scenario, count)?)?;
     let progress = StatusLine::bar(count, "walks");
     while !walks.progress().ended {
-        let (before, after) = (walks.progress(), walks.advance(SLICE));
-        (before.walks..after.walks).for_each(|_| progress.advance());
+        let before = walks.progress();
+        let after = walks.advance(STEPS_PER_UPDATE);
+        for _ in before.walks..after.walks {
+            progress.advance();
+        }
         if after.shortening {
-            progress.describe(|| "shortening a counterexample".to_owned());
+            progress.set_message(|| "shortening a counterexample".to_owned());
         }
     }
     drop(progress);
     let outcome = walks.outcome();
     print(if arguments.json { outcome.json() } else { outcome.text() })?;
     let counterexample = outcome.finding.as_ref().map(|finding| &finding.counterexample);
-    super::conclude(arguments, counterexample, counterexample.is_none())
+    super::finish(arguments, counterexample, counterexample.is_none())
 }
 
-fn plan(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Plan> {
-    let (own, mut plan) = (&arguments.walks, Plan::default());
+fn build_plan(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> Result<Plan> {
+    let walk_options = &arguments.walks;
+    let mut plan = Plan::default();
     plan.walks = count;
-    plan.seed = own.seed.unwrap_or(plan.seed);
-    plan.steps = own.walk_steps.unwrap_or(plan.steps);
-    plan.nodes = own.walk_nodes.clone().unwrap_or(plan.nodes);
+    plan.seed = walk_options.seed.unwrap_or(plan.seed);
+    plan.steps = walk_options.walk_steps.unwrap_or(plan.steps);
+    plan.nodes = walk_options.walk_nodes.clone().unwrap_or(plan.nodes);
     plan.only = arguments.property.clone();
     plan.restarts = arguments.restarts;
     plan.lost_disks = arguments.lost_disks.unwrap_or(0);
     if plan.lost_disks > 0 && !plan.restarts && !scenario.protocol.restarts {
         return Err(format!("--lost-disks: no node of {} restarts without --restarts", scenario.protocol.title).into());
     }
-    if own.local_rules {
+    if walk_options.local_rules {
         plan.add_local_rules(scenario);
     }
     Ok(plan)
