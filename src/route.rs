@@ -170,7 +170,7 @@ impl Route {
 
     /// Returns whether `next` should replace this route in the browser's history instead of adding an entry. The back
     /// button then leaves a list, practice session or deck without revisiting each filter, question or slide.
-    pub fn shares_entry(&self, next: &Route) -> bool {
+    pub fn shares_history_entry(&self, next: &Route) -> bool {
         use Destination::{Deck, Page, Practice, Run, Workbench};
         match (&self.destination, &next.destination) {
             (Run, Run) => next.run.is_none() && self.layout.pane == next.layout.pane,

@@ -139,7 +139,7 @@ impl Actions {
     }
 
     /// Opens the details panel beside the stage, or closes it for `None`.
-    pub fn details(&self, details: Option<Details>) {
+    pub fn set_details(&self, details: Option<Details>) {
         self.update(|state| {
             state.layout.details = details;
             state.overlay = None;
@@ -182,24 +182,24 @@ impl Actions {
     }
 
     /// Shows a notice about the last action, or clears it for `None`.
-    pub fn notice(&self, notice: Option<Notice>) {
+    pub fn set_notice(&self, notice: Option<Notice>) {
         self.update(|state| state.notice = notice);
     }
 
     /// Shows the result of an action.
     pub fn notify(&self, message: String) {
-        self.notice(Some(Notice::Done(message)));
+        self.set_notice(Some(Notice::Done(message)));
     }
 
     /// Shows the reason why an action was not possible.
-    pub fn refuse(&self, message: String) {
-        self.notice(Some(Notice::Refused(message)));
+    pub fn show_error(&self, message: String) {
+        self.set_notice(Some(Notice::Error(message)));
     }
 
     /// Shows the reason if an action has failed.
-    pub fn report(&self, outcome: Result<(), String>) {
+    pub fn report_error(&self, outcome: Result<(), String>) {
         if let Err(message) = outcome {
-            self.refuse(message);
+            self.show_error(message);
         }
     }
 
@@ -226,14 +226,14 @@ impl Actions {
             Outcome::Changed => true,
             Outcome::NoEffect => false,
             Outcome::Forbidden(reason) => {
-                return self.refuse(consensus_presentation::learning::words::refused(&reason));
+                return self.show_error(consensus_presentation::learning::words::refused(&reason));
             }
         };
         if !has_effect {
             return self.report_no_effect();
         }
         self.advance_to_pending_message();
-        self.notice(None);
+        self.set_notice(None);
         if let [scenario::Action::DropMessage { id }] = actions
             && self.playback.read(|session, _| arrival::is_retransmitted(session.world(), *id))
         {
@@ -252,11 +252,11 @@ impl Actions {
     fn report_no_effect(&self) {
         let has_ended = !self.playback.read(|session, _| accepts_actions(session.world()));
         let reason = if has_ended { labels::ENDED } else { NO_EFFECT };
-        self.refuse(reason.to_owned());
+        self.show_error(reason.to_owned());
     }
 
     /// Carries out the action that the headline suggests.
-    pub fn follow(&self, suggestion: &Try) {
+    pub fn follow_suggestion(&self, suggestion: &Try) {
         match suggestion {
             Try::Act(actions) => self.intervene_together(actions),
             Try::ActAt(event, actions) => {
@@ -265,10 +265,12 @@ impl Actions {
                 }
                 self.intervene_together(actions);
             }
-            Try::RestartWith(setting) => self.try_start(with_longer_timeouts(&self.playback.scenario(), *setting)),
+            Try::RestartWith(setting) => {
+                self.start_or_report(with_longer_timeouts(&self.playback.scenario(), *setting))
+            }
             Try::Seek(event) => self.playback.seek(*event),
-            Try::Scenarios => self.go(Page::Scenarios(Filter::default())),
-            Try::Lesson(id) => self.go(Destination::Lesson((*id).to_owned(), 0)),
+            Try::Scenarios => self.navigate(Page::Scenarios(Filter::default())),
+            Try::Lesson(id) => self.navigate(Destination::Lesson((*id).to_owned(), 0)),
             Try::Play => self.playback.play(),
             Try::SeeAll => self.see_as(None),
             Try::BreakRule(variant, event) => self.break_rule(variant, *event),
@@ -280,11 +282,11 @@ impl Actions {
             }
             Try::NextSeed => {
                 let scenario = self.playback.scenario();
-                self.try_start(Scenario { seed: scenario.seed + 1, ..scenario });
+                self.start_or_report(Scenario { seed: scenario.seed + 1, ..scenario });
             }
             Try::Open(name) => {
                 if let Some(scenario) = library::shipped(name).and_then(|shipped| shipped.scenario().ok()) {
-                    self.try_start(scenario);
+                    self.start_or_report(scenario);
                 }
             }
             Try::Explain(event) => self.explain(*event),
@@ -297,7 +299,7 @@ impl Actions {
     /// Opens the space–time diagram at an event and explains it.
     pub fn explain(&self, event: u32) {
         self.playback.pause();
-        self.show(Pane::Diagram);
+        self.show_pane(Pane::Diagram);
         self.update(|state| {
             state.layout.explained = Some(event);
             state.layout.details = None;
@@ -320,7 +322,7 @@ impl Actions {
         // The hint on what to watch for describes the previous variant.
         recording.scenario.watch.clear();
         let opened = self.playback.change(|player| player.open(recording));
-        self.report(opened.map(|()| self.show_run()));
+        self.report_error(opened.map(|()| self.show_run()));
     }
 
     /// Uses the selected tool on a node.
@@ -351,7 +353,7 @@ impl Actions {
                 true
             }
             Err(message) => {
-                self.refuse(message);
+                self.show_error(message);
                 false
             }
         }
@@ -370,7 +372,7 @@ impl Actions {
     }
 
     /// Starts a run of `scenario`, and shows any error as a notice.
-    pub fn try_start(&self, scenario: Scenario) {
-        self.report(self.start(scenario));
+    pub fn start_or_report(&self, scenario: Scenario) {
+        self.report_error(self.start(scenario));
     }
 }

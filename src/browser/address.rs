@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 
 /// Whether writing a URL adds a history entry or replaces the current one.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Entry {
+pub enum HistoryEntry {
     New,
     Same,
 }
@@ -60,12 +60,12 @@ pub fn has_step_parameter() -> bool {
 }
 
 /// Writes a route to the address bar. Errors are ignored: an iframe may forbid this, and the page works without it.
-pub fn write(route: &Route, entry: Entry) {
+pub fn write(route: &Route, entry: HistoryEntry) {
     write_with_progress(route, entry, None);
 }
 
 /// Writes a route and stores `progress` as the history entry's state, which survives a reload but is not in the URL.
-pub fn write_with_progress(route: &Route, entry: Entry, progress: Option<&str>) {
+pub fn write_with_progress(route: &Route, entry: HistoryEntry, progress: Option<&str>) {
     // An iframe leaves its URL and the history to the host page. Practice sets are the exception, because a SCORM
     // package reads the student's answers from the URL.
     if embedded() && !matches!(route.destination, Destination::Set(_)) {
@@ -74,7 +74,7 @@ pub fn write_with_progress(route: &Route, entry: Entry, progress: Option<&str>) 
     let Ok(history) = window().history() else { return };
     let state = progress.map_or(JsValue::NULL, JsValue::from_str);
     let _ = match entry {
-        Entry::New if !embedded() => history.push_state_with_url(&state, "", Some(&href(route))),
+        HistoryEntry::New if !embedded() => history.push_state_with_url(&state, "", Some(&href(route))),
         _ => history.replace_state_with_url(&state, "", Some(&href(route))),
     };
     crate::results::announce_address();
@@ -87,7 +87,7 @@ pub fn progress() -> Option<String> {
 
 /// Opens a route in a new tab, as the full page rather than the embedded view.
 pub fn open_tab(route: &Route) {
-    let _ = window().open_with_url_and_target_and_features(&public(route), "_blank", "noopener");
+    let _ = window().open_with_url_and_target_and_features(&shareable_url(route), "_blank", "noopener");
 }
 
 /// Calls `on_navigate` when the user goes back or forward, or enters a URL with another fragment.
@@ -117,7 +117,7 @@ pub fn embedded() -> bool {
 
 /// Returns the persistent query parameters whose name and value satisfy `predicate`.
 pub fn context(predicate: impl Fn(&str, &str) -> bool) -> Context {
-    CONTEXT.with(|context| context.only(predicate))
+    CONTEXT.with(|context| context.filtered(predicate))
 }
 
 /// Returns the address of a route, relative to this page.
@@ -126,7 +126,7 @@ pub fn href(route: &Route) -> String {
 }
 
 /// Returns an absolute URL for sharing a route. It opens the full page, and includes the student ID only for homework.
-pub fn public(route: &Route) -> String {
+pub fn shareable_url(route: &Route) -> String {
     let is_homework = matches!(route.destination, Destination::Challenge(_) | Destination::Set(_));
     let context = context(|name, value| (name, value) != ("view", "embed") && (name != "student" || is_homework));
     public_page() + &format_route(route, &context)

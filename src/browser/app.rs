@@ -12,7 +12,9 @@ use crate::components::{
 use crate::parts::Part;
 use crate::playback::Playback;
 use crate::route::{Destination, Layout, Page, Pane};
-use crate::state::{Activity, Bench, LessonProgress, LookaheadStatus, Overlay, Parked, Screen, State, Theme, Tool};
+use crate::state::{
+    Activity, LessonProgress, LookaheadStatus, Overlay, Screen, State, SuspendedRun, Theme, Tool, WorkbenchStatus,
+};
 use crate::{address, dom, panic_panel, sections, storage};
 use consensus_engine::protocol::Problem;
 use consensus_presentation::deck::internal::{may_still_ask, words::BROKEN_VARIANT};
@@ -55,7 +57,7 @@ pub fn start() {
 async fn load_first_parts() {
     Part::for_route(&address::read()).load().await;
     // The header needs more code to show a lecturer's course title or the authoring toolbar.
-    if crate::courses::is_own() {
+    if crate::courses::is_custom() {
         Part::Lessons.load().await;
     }
     if !address::embedded() && crate::actions::stored_authoring_state().is_some() {
@@ -118,7 +120,7 @@ pub fn App(properties: &AppProps) -> Html {
         "page",
         embed.then_some("embed"),
         shows_workbench(&state).then_some("benched"),
-        state.lecture.then_some("lecture"),
+        state.lecture_mode.then_some("lecture"),
         (state.activity().and_then(Activity::asks_for) == Some(Wanted::Moment)).then_some("searched"),
         layout.details.map(|_| "with-details"),
     );
@@ -127,11 +129,11 @@ pub fn App(properties: &AppProps) -> Html {
         <ContextProvider<Actions> context={actions.clone()}>
             <div {class} ref={page} data-hash={view.hash.clone()} data-event={view.clock.event.to_string()}>
                 if !embed {
-                    { header::top(&actions, &state) }
+                    { header::bar(&actions, &state) }
                     { authoring_bar::bar(&actions, &state) }
                 }
-                if let Screen::Slide(place) = &state.screen {
-                    { deck::line(&actions, place) }
+                if let Screen::Slide(location) = &state.screen {
+                    { deck::navigation_bar(&actions, location) }
                 }
                 <main>
                     { pages::screen(&actions, &state).unwrap_or_else(|| run_screen(&actions, &state, embed, notes)) }
@@ -161,35 +163,35 @@ fn initialise(root: UseForceUpdateHandle, autoplay: bool) -> Actions {
         screen: Screen::Loading(route.clone(), None),
         visit: 0,
         layout: Layout::default(),
-        parked: Parked { playing: autoplay, ..Parked::default() },
+        suspended: SuspendedRun { playing: autoplay, ..SuspendedRun::default() },
         item: None,
         overlay: None,
         tool: None,
         notice: None,
         theme: stored_theme(),
-        lecture: address::parameter("view").as_deref() == Some("lecture")
+        lecture_mode: address::parameter("view").as_deref() == Some("lecture")
             || matches!(route.destination, Destination::Deck(..)),
-        keys: true,
+        shortcuts_enabled: true,
         lookahead: None,
         course: None,
         right_answer: None,
         practice_verdict: None,
         own_attempt: None,
         hints: None,
-        making: crate::actions::stored_authoring_state(),
-        bench: Bench::Closed,
+        authoring: crate::actions::stored_authoring_state(),
+        bench: WorkbenchStatus::Closed,
         workbench: None,
     };
     let actions = Actions::new(playback, state, root);
-    actions.arrive(route);
+    actions.show_route(route);
     if address::embedded() {
-        actions.hold_item();
+        actions.pin_embedded_item();
     }
     actions
 }
 
 fn shows_workbench(state: &State) -> bool {
-    state.bench != Bench::Closed && state.layout.pane == Pane::Stage
+    state.bench != WorkbenchStatus::Closed && state.layout.pane == Pane::Stage
 }
 
 /// Renders the stage with the markings of the open lesson or challenge.
@@ -197,21 +199,21 @@ fn stage_pane(actions: &Actions, state: &State) -> Html {
     let view = &state.view;
     let problem = state.scenario.protocol.problem;
     let work = actions.playback.read(|session, _| OpenWork::of(session.world(), view.cluster.perspective));
-    let faces = actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs));
+    let twins = actions.playback.read(|session, _| Faces::of(session.world(), &view.cluster, &view.logs));
     let wanted_answer = state.activity().and_then(Activity::asks_for);
     let tool = if wanted_answer == Some(Wanted::Node) { Some(Tool::Bet) } else { state.tool };
     let shows_violation = problem == Problem::Replication || (shows_workbench(state) && problem == Problem::Consensus);
     html! {
-        <stage::Stage {work} {faces} {problem} {tool}
+        <stage::Stage {work} {twins} {problem} {tool}
             evidence={stage::evidence(actions, state)}
             commands={actions.playback.query(Player::commands)}
             cluster={view.cluster.clone()} logs={view.logs.clone()} picture={view.picture.clone()}
             details={state.layout.details}
-            bets={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
+            predicted_nodes={state.lesson().map(LessonProgress::bets).unwrap_or_default()}
             asks_for_command={wanted_answer == Some(Wanted::Command)}
             solved={matches!(state.activity(), Some(Activity::Challenge(attempt)) if attempt.met())}
-            right={state.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
-            broken={if shows_violation { view.broken.clone() } else { None }} />
+            correct_nodes={state.right_answer.as_ref().map(|answer| answer.nodes()).unwrap_or_default()}
+            violation={if shows_violation { view.broken.clone() } else { None }} />
     }
 }
 
@@ -266,8 +268,8 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
                 { beats::trail(actions) }
                 <headline::Headline headline={deck::headline(actions, state)} notice={state.notice.clone()}
                     tool={state.tool} controls={headline::controls(actions, state)}
-                    changed={actions.can_undo(state) || state.making.is_some()} {embed}
-                    rests_at={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} {field} />
+                    changed={actions.can_undo(state) || state.authoring.is_some()} {embed}
+                    paused_hash={(!view.clock.playing).then(|| view.hash.clone())} {by_hand} {field} />
                 { lookahead::line(&state.lookahead) }
                 { broken_rule(actions, state) }
             </>
@@ -277,7 +279,7 @@ fn run_screen(actions: &Actions, state: &State, embed: bool, notes: help::Notes)
         <>
             if state.has_run() && !embed && activity.is_none() && pane != Pane::Clients {
                 <run::RunSentence scenario={state.scenario.clone()} overlay={state.overlay.clone()}
-                    clock={view.clock.clone()} everything={state.layout.perspective.is_none()} />
+                    clock={view.clock.clone()} shows_global_state={state.layout.perspective.is_none()} />
             }
             { header }
             { if in_workbench { workbench::screen(actions, state, main, by_hand) } else { main } }
@@ -301,8 +303,8 @@ fn use_address(actions: &Actions, state: &State) {
     let clock = &state.view.clock;
     let has_rendered = use_mut_ref(|| false);
     let changed_at = use_mut_ref(|| f64::NEG_INFINITY);
-    let paused_at =
-        (!clock.playing).then(|| (clock.event, clock.now, actions.playback.query(|player| player.told().len())));
+    let paused_at = (!clock.playing)
+        .then(|| (clock.event, clock.now, actions.playback.query(|player| player.narrated_beats().len())));
     let answer = state.lesson().map(|progress| (progress.answer.clone(), progress.feedback.is_some()));
     let progress = state.activity().map(|activity| (state.visit, activity.helped(), answer));
     use_effect_with((paused_at, clock.changes, state.layout, progress), {
@@ -316,9 +318,9 @@ fn use_address(actions: &Actions, state: &State) {
             if needs_saving && !is_first_render {
                 // Debounce while the user drags the timeline: writing the URL costs as much as rendering a frame.
                 if dom::now() - changed_at.replace(dom::now()) < f64::from(URL_DEBOUNCE_MS) {
-                    timer = Some(Timeout::new(URL_DEBOUNCE_MS, move || actions.remember()));
+                    timer = Some(Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history()));
                 } else {
-                    actions.remember();
+                    actions.save_to_history();
                 }
             }
             move || drop(timer)
@@ -326,8 +328,8 @@ fn use_address(actions: &Actions, state: &State) {
     });
     use_effect_with((), move |()| {
         let navigator = actions.clone();
-        let on_navigate = address::listen(move |route| navigator.arrive(route));
-        let on_leave = EventListener::new(&window(), "pagehide", move |_| actions.remember());
+        let on_navigate = address::listen(move |route| navigator.show_route(route));
+        let on_leave = EventListener::new(&window(), "pagehide", move |_| actions.save_to_history());
         move || drop((on_navigate, on_leave))
     });
 }
@@ -340,7 +342,7 @@ fn use_title(state: &State) {
     use_effect_with((state.visit, state.layout.pane, state.course_title().map(str::to_owned)), {
         let screen_title = match &state.screen {
             Screen::Page(Page::Lessons) if state.course_title().is_some() => None,
-            Screen::Slide(place) => Some(place.deck.title.clone()),
+            Screen::Slide(location) => Some(location.deck.title.clone()),
             Screen::Activity(Activity::Lesson(progress)) => Some(format!("{} – {site_title}", progress.lesson.title)),
             Screen::Activity(Activity::Challenge(attempt)) => {
                 Some(format!("{} – {site_title}", attempt.challenge.title))
@@ -420,7 +422,7 @@ fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
     match overlay {
         Overlay::Settings => html! { <settings::Settings scenario={state.scenario.clone()} /> },
         Overlay::Partition => html! { <partition::Partition cluster={view.cluster.clone()} /> },
-        Overlay::Faces => html! { <crate::components::byzantine::Faces /> },
+        Overlay::Twins => html! { <crate::components::byzantine::TwinsDialog /> },
         Overlay::Links(node) => network_links::links(actions, &view.cluster, *node),
         Overlay::Check => html! { <check::Check scenario={state.scenario.clone()} /> },
         Overlay::Branches => branches::branches(actions, &view.clock),
@@ -428,9 +430,9 @@ fn dialog(actions: &Actions, state: &State, overlay: &Overlay) -> Html {
         Overlay::HandIn => share::hand_in(actions),
         Overlay::Figure(request) => html! { <figure::FigureDialog request={request.clone()} /> },
         Overlay::Ask(offer) => crate::components::steps::ask(actions, offer),
-        Overlay::Added(key, place) => crate::components::steps::added(*key, *place),
+        Overlay::Added(key, index) => crate::components::steps::added(*key, *index),
         Overlay::Square(square) => html! { <map::Theorem square={*square} /> },
-        Overlay::Keys => keys::keys(actions, state.keys),
+        Overlay::Keys => keys::keys(actions, state.shortcuts_enabled),
         Overlay::Templates => {
             state.workbench.iter().map(|bench| workbench::templates::dialog(actions, bench)).collect()
         }

@@ -12,10 +12,10 @@ pub use fetching::fetch;
 pub use items::{
     find_challenge, find_lesson, find_shipped_lesson, site_has_challenge, site_has_lesson, with_site_edits,
 };
-pub use saved::{Opened, keep_course, kept_course, kept_sheet, store_file, store_sheet, stored_file};
+pub use saved::{OpenedCourse, store_course, store_file, store_sheet, stored_course, stored_file, stored_sheet};
 
 use crate::route::{Destination, Route};
-use crate::workbench::catalogue::{CATALOGUE, Listed};
+use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::{address, files, learner, storage};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::learning::internal::{DeckEntry, DeckFile, Slide};
@@ -51,7 +51,7 @@ pub struct Course {
     /// The ids of the shipped items that the course includes. These are always in English.
     shipped: Vec<String>,
     /// The load error, if the server's file failed to load and this is a cached copy.
-    pub fault: Option<String>,
+    pub load_error: Option<String>,
     /// The title of each group, and its lessons.
     pub lessons: Vec<(String, Vec<Rc<Lesson>>)>,
     /// The title of each group, and its challenges.
@@ -107,14 +107,14 @@ impl Course {
     }
 
     /// Returns the route that resumes the course's only item, or `None` unless there is exactly one item.
-    pub fn only_task(&self) -> Option<Route> {
+    pub fn only_item_route(&self) -> Option<Route> {
         let decks = || self.scenarios.iter().chain(&self.decks);
         let others = self.practice.len() + self.exercises.len() + decks().count();
         if self.all_lessons().count() + self.listed_challenges().count() + others != 1 {
             return None;
         }
         if let Some(lesson) = self.all_lessons().next() {
-            let step = learner::record().stop(lesson).unwrap_or(0);
+            let step = learner::record().last_opened_page(lesson).unwrap_or(0);
             return Some(Destination::Lesson(lesson.id.clone(), step).into());
         }
         if let Some(challenge) = self.listed_challenges().next() {
@@ -132,14 +132,14 @@ impl Course {
 
 /// Returns the route of a practice set, with the answers that were last given in this browser.
 pub fn sheet_route(set: &Rc<PracticeSet>) -> Route {
-    Route { run: Some(kept_sheet(set).link()), ..Destination::Set(set.id.clone()).into() }
+    Route { run: Some(stored_sheet(set).link()), ..Destination::Set(set.id.clone()).into() }
 }
 
 impl ListedExercise {
     /// Reads a collection entry, which is either the id of a shipped exercise or an inline exercise.
     fn of(item: &Value) -> Option<ListedExercise> {
         if let Some(id) = item.as_str() {
-            let Listed { title, summary, .. } = CATALOGUE.exercises.iter().find(|listed| listed.id == id)?;
+            let CatalogueEntry { title, summary, .. } = CATALOGUE.exercises.iter().find(|listed| listed.id == id)?;
             return Some(ListedExercise { key: id.into(), title: title.clone(), summary: summary.clone(), file: None });
         }
         let Header { id, title, .. } = Header::read(item);
@@ -153,8 +153,8 @@ impl ListedExercise {
 }
 
 /// Returns whether the page shows a lecturer's course, which has a front page.
-pub fn is_own() -> bool {
-    address::course().is_some() || kept_course().is_some()
+pub fn is_custom() -> bool {
+    address::course().is_some() || stored_course().is_some()
 }
 
 /// Returns the address of the collection that the page opens with.
@@ -183,12 +183,12 @@ fn folder_of(address: &str) -> Folder<'_> {
 
 /// Loads the course opened in this tab, or else the one in the URL, or else the shipped one.
 pub async fn load() -> Result<Course, String> {
-    if let Some(opened) = kept_course() {
+    if let Some(opened) = stored_course() {
         return read(&opened.text, "").await;
     }
     let course = match address::parameter("lessons") {
         Some(address) => load_hosted(address).await?,
-        None if is_own() => load_from(&site_address()).await?,
+        None if is_custom() => load_from(&site_address()).await?,
         None => load_shipped().await?,
     };
     items::register_site_items(&course);
@@ -205,7 +205,7 @@ pub async fn load_shipped() -> Result<Course, String> {
 
 /// Loads a lecturer's collection from the server and caches it. Falls back to the cached copy if loading fails.
 async fn load_hosted(address: String) -> Result<Course, String> {
-    let name = store::name("course");
+    let name = store::scoped_key("course");
     match load_from(&address).await {
         Ok(course) => {
             yew::platform::spawn_local(async move {
@@ -215,9 +215,9 @@ async fn load_hosted(address: String) -> Result<Course, String> {
             });
             Ok(course)
         }
-        Err(fault) => match read(&storage::read(&name).unwrap_or_default(), "").await {
-            Ok(copy) => Ok(Course { fault: Some(fault), ..copy }),
-            Err(_) => Err(fault),
+        Err(load_error) => match read(&storage::read(&name).unwrap_or_default(), "").await {
+            Ok(copy) => Ok(Course { load_error: Some(load_error), ..copy }),
+            Err(_) => Err(load_error),
         },
     }
 }
@@ -263,7 +263,7 @@ async fn read_with_folder(folder: Folder<'_>, text: &str, source: &str) -> Resul
         title,
         language,
         shipped,
-        fault: None,
+        load_error: None,
         lessons: parse_groups(&file, Part::Lesson, Lesson::from_json)?,
         challenges: parse_groups(&file, Part::Challenge, Challenge::from_json)?,
         offered: Vec::new(),

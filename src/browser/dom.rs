@@ -59,7 +59,7 @@ pub fn focus(element: Option<HtmlElement>) {
 }
 
 /// Wraps a click handler to ignore the second click of a double click, since the first may have replaced the button.
-pub fn unless_repeated(handler: impl Fn()) -> impl Fn(MouseEvent) {
+pub fn ignore_double_click(handler: impl Fn()) -> impl Fn(MouseEvent) {
     move |event| {
         if event.detail() < 2 {
             handler();
@@ -81,7 +81,7 @@ pub fn checked(event: &Event) -> bool {
 }
 
 /// Returns the selected index of the `<select>` that fired an event.
-pub fn chosen(event: &Event) -> usize {
+pub fn selected_index(event: &Event) -> usize {
     event.target_unchecked_into::<HtmlSelectElement>().selected_index() as usize
 }
 
@@ -112,7 +112,7 @@ pub fn font_size(element: &Element) -> f64 {
 }
 
 /// Yields to the event loop. Uses a message channel because timers are throttled in background tabs.
-pub async fn next_turn() {
+pub async fn yield_to_event_loop() {
     let channel = web_sys::MessageChannel::new().expect("a channel");
     let message = js_sys::Promise::new(&mut |resolve, _| channel.port1().set_onmessage(Some(&resolve)));
     let _ = channel.port2().post_message(&JsValue::NULL);
@@ -132,13 +132,13 @@ pub fn reveal(selector: String, at_top: bool) {
     let _ = window().request_animation_frame(scroll.unchecked_ref());
 }
 
-/// A new screen is rendered in the first frame and its run in the second, so [`point_at`] starts trying in the third.
+/// A new screen is rendered in the first frame and its run in the second, so [`focus_when_rendered`] starts trying in the third.
 const FIRST_FOCUS_FRAME: u32 = 3;
-/// The frame after which [`point_at`] gives up. A busy machine may need many frames.
+/// The frame after which [`focus_when_rendered`] gives up. A busy machine may need many frames.
 const LAST_FOCUS_FRAME: u32 = 120;
 
 /// Focuses an element of a screen that is about to open, which also scrolls it into view.
-pub fn point_at(selector: String) {
+pub fn focus_when_rendered(selector: String) {
     yew::platform::spawn_local(async move {
         for frame_number in 1..=LAST_FOCUS_FRAME {
             let frame = js_sys::Promise::new(&mut |resolve, _| _ = window().request_animation_frame(&resolve));

@@ -91,15 +91,15 @@ pub fn hand_out(key: Key, draft: &Draft) {
 }
 
 /// Returns whether a draft will survive a reload.
-pub fn lasts(key: Key) -> bool {
-    storage::lasts(INDEX) && storage::lasts(&draft_name(key))
+pub fn is_persisted(key: Key) -> bool {
+    storage::is_persisted(INDEX) && storage::is_persisted(&draft_name(key))
 }
 
 /// Stores `draft` and returns its key. If an active draft has the same content, reuses that draft instead.
-pub fn keep_draft(draft: Draft) -> Key {
+pub fn add_or_reuse(draft: Draft) -> Key {
     let duplicate = all().into_iter().find(|(_, stored)| stored.file == draft.file);
     let Some((key, _)) = duplicate else { return add(draft) };
-    keep(key);
+    move_to_front(key);
     key
 }
 
@@ -108,7 +108,7 @@ pub fn add(draft: Draft) -> Key {
     storage::ask_to_persist();
     let key = index().last + 1;
     store(&draft_name(key), &draft);
-    keep(key);
+    move_to_front(key);
     key
 }
 
@@ -120,12 +120,12 @@ pub fn change(key: Key, edit: impl FnOnce(&mut Draft, &mut History)) {
     // Free the history's space first, so that the draft takes priority if the storage is nearly full.
     storage::remove(&history_name(key));
     store(&draft_name(key), &draft);
-    keep(key);
+    move_to_front(key);
     store(&history_name(key), &history);
 }
 
 /// Moves a draft to the top of the active list, restoring it if it was removed.
-pub fn keep(key: Key) {
+pub fn move_to_front(key: Key) {
     let mut index = index_without(key);
     index.kept.insert(0, key);
     store(INDEX, &Index { last: index.last.max(key), ..index });

@@ -29,7 +29,7 @@ pub fn file(name: &str) -> Promise {
 }
 
 /// Fetches the build-time copy of a built-in lesson or challenge. All copies share a single request.
-pub(crate) fn copy(name: &str) -> Promise {
+pub(crate) fn bundled_copy(name: &str) -> Promise {
     try_copy(name).unwrap_or_else(|_| file(name))
 }
 
@@ -44,6 +44,11 @@ pub(crate) fn worker() -> Option<Worker> {
 }
 
 /// Returns the message of the error with which [`file()`] or [`load`] was rejected.
-pub fn sentence(error: JsValue) -> String {
+pub fn error_message(error: JsValue) -> String {
     error.unchecked_into::<js_sys::Error>().message().into()
+}
+
+/// An older name for [`error_message`].
+pub fn sentence(error: JsValue) -> String {
+    error_message(error)
 }

@@ -93,7 +93,10 @@ impl Remote {
             ("ms", (shown_us as f64 / MICROS_PER_MS).into()),
             ("hash", format!("{hash:016x}").into()),
             ("playing", playing.into()),
-            ("beat", playback.query(|player| player.told().last().map(Beat::title).unwrap_or_default()).into()),
+            (
+                "beat",
+                playback.query(|player| player.narrated_beats().last().map(Beat::title).unwrap_or_default()).into(),
+            ),
             ("ended", (!playing && playback.view().clock.over).into()),
             ("step", step.into()),
         ] {
@@ -108,7 +111,7 @@ impl Remote {
         match (&state.screen, &state.notice) {
             (Screen::Loading(_, reason), _) => reason.clone(),
             (Screen::Activity(_), _) => None,
-            (_, Some(Notice::Refused(message))) => Some(message.clone()),
+            (_, Some(Notice::Error(message))) => Some(message.clone()),
             _ => None,
         }
     }
@@ -149,24 +152,24 @@ impl Remote {
     /// Opens the exercise named by a URL's query and fragment. The status shows when loading has finished.
     #[wasm_bindgen(js_name = openAddress)]
     pub fn open_address(&self, address: &str) {
-        self.actions.arrive(Route::parse(address).0);
+        self.actions.show_route(Route::parse(address).0);
     }
 
     /// Pins the current content to the iframe, so that links to other screens open in a new tab.
     #[wasm_bindgen(js_name = holdItem)]
-    pub fn hold_item(&self) {
-        self.actions.hold_item();
+    pub fn pin_embedded_item(&self) {
+        self.actions.pin_embedded_item();
     }
 
     /// Serializes the visitor's progress for `returnTo`. Returns nothing if the run is too long for a link.
     pub fn place(&self) -> Option<String> {
-        self.actions.place().ok()
+        self.actions.snapshot().ok()
     }
 
-    /// Restores the progress that `place` returned. The same content must have just been opened.
+    /// Restores the progress that `snapshot` returned. The same content must have just been opened.
     #[wasm_bindgen(js_name = returnTo)]
-    pub fn return_to(&self, place: &str) -> Result<(), String> {
-        self.actions.return_to_place(place)
+    pub fn return_to(&self, snapshot: &str) -> Result<(), String> {
+        self.actions.restore_snapshot(snapshot)
     }
 
     /// Makes the current moment the first stop.
@@ -261,7 +264,7 @@ impl Remote {
     /// Switches lecture mode, which enlarges everything for a projector, on or off.
     #[wasm_bindgen(js_name = setLecture)]
     pub fn set_lecture(&self, lecture: bool) {
-        self.actions.update(|state| state.lecture = lecture);
+        self.actions.update(|state| state.lecture_mode = lecture);
     }
 }
 

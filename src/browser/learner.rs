@@ -19,7 +19,7 @@ const LEGACY_RECORD_KEY: &str = "shared progress";
 
 /// Returns what the learner has done so far.
 pub fn record() -> Record {
-    let text = [&store::name(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
+    let text = [&store::scoped_key(RECORD_KEY), LEGACY_RECORD_KEY, RECORD_KEY].into_iter().find_map(storage::read);
     Record::from_json(&text.unwrap_or_default())
 }
 
@@ -36,8 +36,8 @@ pub fn update<T>(change: impl FnOnce(&mut Record) -> T) -> T {
 }
 
 /// Returns whether the record will survive a reload.
-pub fn lasts() -> bool {
-    storage::lasts(&store::name(RECORD_KEY))
+pub fn is_persisted() -> bool {
+    storage::is_persisted(&store::scoped_key(RECORD_KEY))
 }
 
 /// Marks a challenge as solved, and stores the link to the solving run. The link is stored outside the record, so that

@@ -50,7 +50,7 @@ fn first_session() -> Session {
 /// Loads the home page's run into `player`, and advances it until it has a leader and some log entries.
 pub fn open_first_run(player: &mut Player) {
     player.take(first_session());
-    player.run_to(setup::OPENING_US);
+    player.run_to(setup::INITIAL_WIDTH_US);
     player.introduce();
 }
 
@@ -255,8 +255,8 @@ impl Inner {
             return;
         }
         self.palette.load();
-        let (run, telling) = self.player.told_scene();
-        let scene = Scene { run, telling, publishes, palette: &self.palette };
+        let (run, narration) = self.player.told_scene();
+        let scene = Scene { run, narration, publishes, palette: &self.palette };
         for (_, painter) in &mut self.painters {
             painter.paint(&scene);
         }

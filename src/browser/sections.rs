@@ -1,4 +1,4 @@
-//! The site's navigation: five top-level sections ([`Place`]) and the screens and tools in each ([`Feature`]).
+//! The site's navigation: five top-level sections ([`Section`]) and the screens and tools in each ([`Feature`]).
 //!
 //! The header, the tabs and the site search are built from these lists.
 
@@ -91,7 +91,7 @@ pub mod words {
 
 /// A top-level section of the site, with a link in the header.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Place {
+pub enum Section {
     Play,
     Learn,
     Explore,
@@ -101,51 +101,51 @@ pub enum Place {
 
 /// A screen, panel or dialog that the site search can find.
 pub struct Feature {
-    pub place: Place,
+    pub section: Section,
     /// Whether the feature also has a tab in its section.
     pub is_tab: bool,
     pub title: &'static str,
-    pub about: &'static str,
+    pub description: &'static str,
     /// Additional search terms, separated by spaces.
     pub keywords: &'static str,
     pub route: Route,
 }
 
-impl Place {
-    pub const ALL: [Place; 5] = [Place::Play, Place::Learn, Place::Explore, Place::Build, Place::Teach];
+impl Section {
+    pub const ALL: [Section; 5] = [Section::Play, Section::Learn, Section::Explore, Section::Build, Section::Teach];
 
     pub fn title(self) -> &'static str {
         match self {
-            Place::Play => "Play",
-            Place::Learn => "Learn",
-            Place::Explore => "Explore",
-            Place::Build => "Build",
-            Place::Teach => "Teach",
+            Section::Play => "Play",
+            Section::Learn => "Learn",
+            Section::Explore => "Explore",
+            Section::Build => "Build",
+            Section::Teach => "Teach",
         }
     }
 
     /// Returns the route of the section's first screen.
     pub fn route(self) -> Route {
         match self {
-            Place::Play => Route::default(),
-            Place::Learn => Page::Lessons.into(),
-            Place::Explore => Page::Scenarios(Filter::default()).into(),
-            Place::Build => Page::Exercises.into(),
-            Place::Teach => Page::Teach.into(),
+            Section::Play => Route::default(),
+            Section::Learn => Page::Lessons.into(),
+            Section::Explore => Page::Scenarios(Filter::default()).into(),
+            Section::Build => Page::Exercises.into(),
+            Section::Teach => Page::Teach.into(),
         }
     }
 
     /// Returns the section of the current screen, or `None` for the search page.
-    pub fn of(state: &State) -> Option<Place> {
+    pub fn of(state: &State) -> Option<Section> {
         match state.screen.destination() {
-            Destination::Page(_) => feature_of(state).map(|feature| feature.place),
+            Destination::Page(_) => feature_of(state).map(|feature| feature.section),
             Destination::Lesson(..) | Destination::Challenge(_) | Destination::Practice(..) | Destination::Set(_) => {
-                Some(Place::Learn)
+                Some(Section::Learn)
             }
-            Destination::Workbench(_) => Some(Place::Build),
-            Destination::Deck(..) => Some(Place::Teach),
-            _ if state.layout.pane.compares() => Some(Place::Explore),
-            _ => Some(Place::Play),
+            Destination::Workbench(_) => Some(Section::Build),
+            Destination::Deck(..) => Some(Section::Teach),
+            _ if state.layout.pane.compares() => Some(Section::Explore),
+            _ => Some(Section::Play),
         }
     }
 }
@@ -153,7 +153,7 @@ impl Place {
 /// Returns whether the navigation shows a link to `route`. A lecturer's course hides the sections and tabs for which it
 /// has no content.
 pub fn is_offered(state: &State, route: &Route) -> bool {
-    let is_lecturers_course = courses::is_own();
+    let is_lecturers_course = courses::is_custom();
     if !is_lecturers_course {
         return true;
     }
@@ -183,7 +183,7 @@ pub fn feature_of(state: &State) -> Option<Feature> {
                 Page::Draft(_) => Page::Material,
                 page => page,
             });
-            features().into_iter().find(|feature| shown.shares_entry(&feature.route))
+            features().into_iter().find(|feature| shown.shares_history_entry(&feature.route))
         }
         _ => None,
     }
@@ -191,25 +191,31 @@ pub fn feature_of(state: &State) -> Option<Feature> {
 
 impl Feature {
     /// Creates a feature that has a tab.
-    fn tab(place: Place, title: &'static str, route: Route, about: &'static str, keywords: &'static str) -> Feature {
-        Feature { place, is_tab: true, title, about, keywords, route }
+    fn tab(
+        section: Section,
+        title: &'static str,
+        route: Route,
+        description: &'static str,
+        keywords: &'static str,
+    ) -> Feature {
+        Feature { section, is_tab: true, title, description, keywords, route }
     }
 
     /// Creates a feature that the search lists, but that has no tab.
     fn searchable(
-        place: Place,
+        section: Section,
         title: &'static str,
         route: Route,
-        about: &'static str,
+        description: &'static str,
         keywords: &'static str,
     ) -> Feature {
-        Feature { place, is_tab: false, title, about, keywords, route }
+        Feature { section, is_tab: false, title, description, keywords, route }
     }
 }
 
 /// Returns all features, grouped by section.
 pub fn features() -> Vec<Feature> {
-    use Place::{Build, Explore, Learn, Play, Teach};
+    use Section::{Build, Explore, Learn, Play, Teach};
     let with_layout = |layout| Route { layout, ..Route::default() };
     let pane = |pane| with_layout(Layout { pane, ..Layout::default() });
     let side_panel = |details| with_layout(Layout { details: Some(details), ..Layout::default() });
@@ -303,7 +309,7 @@ pub fn features() -> Vec<Feature> {
             "keyboard shortcuts",
         ),
         Feature::searchable(Play, "Share", dialog(Dialog::Share), "The link to a run at one moment.", "url address"),
-        if courses::is_own() {
+        if courses::is_custom() {
             Feature::tab(
                 Learn,
                 outline::words::COURSE,

@@ -25,14 +25,14 @@ extern "C" {
 }
 
 async fn load_module() -> Result<Download, String> {
-    let module = JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?;
+    let module = JsFuture::from(files::load("download.js")).await.map_err(files::error_message)?;
     Ok(module.unchecked_into())
 }
 
 /// Downloads the playground without a lecturer's course.
 pub async fn save() -> Result<(), String> {
     let saving = load_module().await?.save();
-    JsFuture::from(saving).await.map_err(files::sentence)?;
+    JsFuture::from(saving).await.map_err(files::error_message)?;
     Ok(())
 }
 
@@ -45,7 +45,7 @@ pub async fn save_course(course: &Draft, folder: bool) -> Result<String, String>
     let built_in_paths = locations.filter(|location| location.shipped).map(|location| location.path).collect();
     let module = load_module().await?;
     let saving = module.save_course(course.file_name().trim_end_matches(".json"), &json, built_in_paths, folder);
-    let file_name = JsFuture::from(saving).await.map_err(files::sentence)?;
+    let file_name = JsFuture::from(saving).await.map_err(files::error_message)?;
     Ok(file_name.as_string().unwrap_or_default())
 }
 

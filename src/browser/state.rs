@@ -40,7 +40,7 @@ pub enum Overlay {
     /// The editor for a network partition.
     Partition,
     /// The choice of which nodes hear each twin of a Byzantine node.
-    Faces,
+    Twins,
     /// The network links of one node.
     Links(NodeId),
     /// The tree of the run's alternative histories.
@@ -113,7 +113,7 @@ pub struct Material {
 
 /// The format in which students get a handout.
 #[derive(Clone, Copy, PartialEq)]
-pub enum Form {
+pub enum HandoutFormat {
     /// One self-contained HTML file.
     Page,
     /// A SCORM package for a learning platform.
@@ -148,7 +148,7 @@ impl Screen {
             Screen::Activity(Activity::Challenge(Attempt { challenge, .. })) | Screen::Identify(challenge) => {
                 Destination::Challenge(challenge.id.clone())
             }
-            Screen::Slide(place) => Destination::Deck(place.deck.source.clone(), place.slide),
+            Screen::Slide(location) => Destination::Deck(location.deck.source.clone(), location.slide),
             Screen::Workbench(key) => Destination::Workbench(key.clone()),
             Screen::Practice(drill) => Destination::Practice(drill.kind.id.to_owned(), Some(drill.seed.to_string())),
             Screen::Sheet(sheet) => Destination::Set(sheet.set.id.clone()),
@@ -178,7 +178,7 @@ pub enum Notice {
     /// The result of an action; it disappears after a while.
     Done(String),
     /// The reason why an action was not possible.
-    Refused(String),
+    Error(String),
     /// An important warning about the run that has just been opened or changed.
     Warning(String),
 }
@@ -215,7 +215,7 @@ impl LookaheadStatus {
 
 /// Whether the workbench is open, and whether it shows a run.
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Bench {
+pub enum WorkbenchStatus {
     Closed,
     /// Open without a run, because the code awaits the visitor's consent or fails to load. Holds the link that contains
     /// the code, if any, so that it stays in the URL.
@@ -226,7 +226,7 @@ pub enum Bench {
 
 /// The playground's run, saved while the visitor is on another screen.
 #[derive(Clone, Default)]
-pub struct Parked {
+pub struct SuspendedRun {
     /// `None` until the visitor has seen the playground.
     pub recording: Option<Rc<Recording>>,
     /// The link that identifies the run in the browser's history.
@@ -238,7 +238,7 @@ pub struct Parked {
 
 /// The content that an embedding page has pinned to the iframe, and to which the visitor can reset it.
 #[derive(Clone)]
-pub enum Item {
+pub enum PinnedContent {
     /// A run in its initial state.
     Run(Rc<Recording>, Layout),
     Challenge(Rc<Challenge>),
@@ -248,7 +248,7 @@ pub enum Item {
 
 /// The state of the authoring toolbar, with which a lecturer turns a run into teaching material.
 #[derive(Clone, Copy, Default)]
-pub struct Making {
+pub struct Authoring {
     /// The point at which students take control: the [`State::visit`] in which it was marked, and the event count.
     pub takeover: Option<(u32, u32)>,
     /// The draft of the challenge whose run is being recorded again.
@@ -265,17 +265,17 @@ pub struct State {
     /// Incremented whenever a screen opens, so that asynchronous results for an earlier screen can be discarded.
     pub visit: u32,
     pub layout: Layout,
-    pub parked: Parked,
+    pub suspended: SuspendedRun,
     /// The pinned content. `None` unless the page is embedded in an iframe.
-    pub item: Option<Item>,
+    pub item: Option<PinnedContent>,
     pub overlay: Option<Overlay>,
     pub tool: Option<Tool>,
     pub notice: Option<Notice>,
     pub theme: Theme,
     /// Whether lecture mode is on, which enlarges everything for a projector.
-    pub lecture: bool,
+    pub lecture_mode: bool,
     /// Whether keyboard shortcuts are enabled.
-    pub keys: bool,
+    pub shortcuts_enabled: bool,
     /// The look-ahead; `None` while it is switched off.
     pub lookahead: Option<LookaheadStatus>,
     /// The course's lessons and challenges, or the error from loading them. `None` until loading ends.
@@ -289,8 +289,8 @@ pub struct State {
     /// The challenge or lesson step whose hints were last requested, and how many are revealed.
     pub hints: Option<(Destination, usize)>,
     /// `None` while the authoring toolbar is closed.
-    pub making: Option<Making>,
-    pub bench: Bench,
+    pub authoring: Option<Authoring>,
+    pub bench: WorkbenchStatus,
     /// `None` until the workbench's editor and interpreter have loaded.
     pub workbench: Option<Rc<Workbench>>,
 }
@@ -299,13 +299,13 @@ impl State {
     /// Returns the title of the lecturer's course that the page shows, once it is loaded.
     pub fn course_title(&self) -> Option<&str> {
         let course = self.course.as_ref()?.as_ref().ok()?;
-        crate::courses::is_own().then_some(course.title.as_str())
+        crate::courses::is_custom().then_some(course.title.as_str())
     }
 
     /// Returns the route of the single task in a lecturer's course, or `None` if the course has several.
-    pub fn only_task(&self) -> Option<Route> {
+    pub fn only_item_route(&self) -> Option<Route> {
         let course = self.course.as_ref()?.as_ref().ok()?;
-        if crate::courses::is_own() { course.only_task() } else { None }
+        if crate::courses::is_custom() { course.only_item_route() } else { None }
     }
 
     /// Returns the lesson or the challenge that the visitor is working on.
@@ -327,8 +327,8 @@ impl State {
     /// Returns whether the screen has a run.
     pub fn has_run(&self) -> bool {
         match &self.screen {
-            Screen::Slide(place) if place.plain().is_some() => false,
-            Screen::Run | Screen::Slide(_) | Screen::Workbench(_) => !matches!(self.bench, Bench::Waiting(_)),
+            Screen::Slide(location) if location.plain().is_some() => false,
+            Screen::Run | Screen::Slide(_) | Screen::Workbench(_) => !matches!(self.bench, WorkbenchStatus::Waiting(_)),
             Screen::Activity(activity) => !activity.sums_up(),
             _ => false,
         }
@@ -345,10 +345,10 @@ impl State {
         // Entering a slide deck turns lecture mode on, and leaving it turns lecture mode off.
         let is_deck = |screen: &Screen| matches!(screen.destination(), Destination::Deck(..));
         if is_deck(&screen) != is_deck(&self.screen) {
-            self.lecture = is_deck(&screen);
+            self.lecture_mode = is_deck(&screen);
         }
         self.screen = screen;
-        self.bench = Bench::Closed;
+        self.bench = WorkbenchStatus::Closed;
         self.visit += 1;
     }
 

@@ -49,7 +49,7 @@ pub fn remove(key: &str) {
 }
 
 /// Returns whether the value last written under `key` will survive a reload.
-pub fn lasts(key: &str) -> bool {
+pub fn is_persisted(key: &str) -> bool {
     MEMORY_FALLBACK.with_borrow(|fallback| !fallback.contains_key(key))
 }
 

@@ -70,7 +70,7 @@ impl Context {
     }
 
     /// Returns a copy with only the parameters for which `predicate(name, value)` is true.
-    pub fn only(&self, predicate: impl Fn(&str, &str) -> bool) -> Context {
+    pub fn filtered(&self, predicate: impl Fn(&str, &str) -> bool) -> Context {
         let is_kept =
             |parameter: &&String| parameter.split_once('=').is_some_and(|(name, value)| predicate(name, value));
         Context(self.0.iter().filter(is_kept).cloned().collect())

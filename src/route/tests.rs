@@ -119,7 +119,9 @@ fn any_position_text_round_trips_in_the_fragment() {
             assert_eq!(Route::parse(&address), (route.clone(), context.clone()));
             assert_eq!(Route::parse(&address.replace('&', "&amp;")).0, route);
             assert_eq!(Route::parse_in_course(&route.print_in_course(&context)), route);
-            assert!(route.shares_entry(&Page::POSITION.into()) && !route.shares_entry(&Route::default()));
+            assert!(
+                route.shares_history_entry(&Page::POSITION.into()) && !route.shares_history_entry(&Route::default())
+            );
         }
     }
 }

@@ -9,13 +9,13 @@ use consensus_presentation::setup::liars;
 
 impl Actions {
     /// Makes the leader Byzantine from the current event on, and plays.
-    pub fn make_leader_lie(&self) {
+    pub fn make_leader_byzantine(&self) {
         self.play_revised_run(self.playback.read(|session, _| liars::with_lying_leader(session)));
     }
 
     /// Rewinds to where the nodes became Byzantine, and plays with `audience` receiving the second twin's messages.
     /// `None` makes all nodes honest again.
-    pub fn choose_faces(&self, audience: Option<NodeSet>) {
+    pub fn set_twin_audience(&self, audience: Option<NodeSet>) {
         self.play_revised_run(Ok(self.playback.read(|session, _| liars::with_audience(session, audience))));
     }
 
@@ -24,7 +24,7 @@ impl Actions {
         self.close();
         let opened = recording.and_then(|recording| self.playback.change(|player| player.revise(recording)));
         if let Err(message) = opened {
-            return self.refuse(message);
+            return self.show_error(message);
         }
         self.show_run();
         self.play();

@@ -7,7 +7,7 @@ use super::Actions;
 use crate::courses;
 use crate::drafts::{self, Key};
 use crate::route::Page;
-use crate::state::{Making, Screen};
+use crate::state::{Authoring, Screen};
 use consensus_engine::learning::Challenge;
 use consensus_engine::scenario::Recording;
 use consensus_presentation::authoring::challenge::{self, words};
@@ -33,12 +33,12 @@ impl Actions {
     pub fn mark_takeover(&self) {
         let now = self.playback.read(|session, _| session.world().events());
         let takeover = if self.takeover() == Some(now) { None } else { Some((self.state().visit, now)) };
-        self.set_making(Some(Making { takeover, ..self.state().making.unwrap_or_default() }));
+        self.set_authoring(Some(Authoring { takeover, ..self.state().authoring.unwrap_or_default() }));
     }
 
     /// Returns the number of events after which students take over, if that is marked in the current run.
     pub fn takeover(&self) -> Option<u32> {
-        let (visit, event) = self.state().making?.takeover?;
+        let (visit, event) = self.state().authoring?.takeover?;
         if visit != self.state().visit {
             // The mark was set in an earlier run.
             return None;
@@ -57,27 +57,27 @@ impl Actions {
         let existing = key.and_then(|key| Some((key, drafts::read(key)?)));
         let Some((key, mut draft)) = existing else {
             let new_draft = challenge::from_run(&run, self.takeover(), super::drafts::random_id_suffix());
-            return self.report(new_draft.map(|draft| self.open_draft(draft)));
+            return self.report_error(new_draft.map(|draft| self.open_draft(draft)));
         };
         if let Err(message) = challenge::set_run(&mut draft, &run, self.takeover()) {
-            return self.refuse(message);
+            return self.show_error(message);
         }
         self.edit_draft(key, None, |stored| *stored = draft);
-        self.set_making(Some(Making::default()));
-        self.go(Page::Draft(key.to_string()));
+        self.set_authoring(Some(Authoring::default()));
+        self.navigate(Page::Draft(key.to_string()));
     }
 
     /// Opens the run of a challenge in the playground, at the moment at which students take over.
-    pub fn play_again(&self, key: Key, draft: &Draft) -> Result<(), String> {
+    pub fn open_draft_run(&self, key: Key, draft: &Draft) -> Result<(), String> {
         let (run, takeover) = challenge::run_of(draft)?;
         let run = Recording { cursor: Some(takeover.into()), left_at_us: None, ..run };
         self.visit(|| self.playback.change(|player| player.open(run)).map(|()| self.show_run_on(Screen::Run)))?;
-        self.set_making(Some(Making { takeover: Some((self.state().visit, takeover)), draft: Some(key) }));
+        self.set_authoring(Some(Authoring { takeover: Some((self.state().visit, takeover)), draft: Some(key) }));
         Ok(())
     }
 
     /// Marks each draft whose challenge is in `file` as handed out.
-    pub fn note_handouts(&self, file: &Source) {
+    pub fn mark_handed_out(&self, file: &Source) {
         for (key, draft) in drafts::all() {
             let Some(challenge) = parse_challenge(&draft) else { continue };
             if file.assignments.contains(&Assignment::Challenge(challenge.into())) {

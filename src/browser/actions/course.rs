@@ -4,7 +4,7 @@
 //! edits it as a *draft* in the browser, and students get a copy without the solutions.
 
 use super::Actions;
-use crate::courses::{self, Opened};
+use crate::courses::{self, OpenedCourse};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
 use crate::state::{Notice, Screen};
@@ -39,11 +39,11 @@ impl Actions {
         let state = self.state();
         let has_just_opened = state.visit == 1 && matches!(state.screen, Screen::Page(Page::Lessons));
         // Do not skip the front page of a preview or an opened file: it has the button that closes the course.
-        if let Some(task) = state.only_task()
+        if let Some(task) = state.only_item_route()
             && has_just_opened
-            && courses::kept_course().is_none()
+            && courses::stored_course().is_none()
         {
-            self.arrive(task);
+            self.show_route(task);
         }
     }
 
@@ -55,7 +55,7 @@ impl Actions {
     /// Previews the course draft `key` as students will see it, starting at `destination`.
     pub async fn preview_course(&self, key: Key, destination: Destination) -> Result<(), String> {
         let text = StudentsCopy::begin(&super::drafts::ready_to_save(key)?.file)?.text(false)?;
-        self.show_course(Opened { text, draft: Some(key) }, destination).await
+        self.show_course(OpenedCourse { text, draft: Some(key) }, destination).await
     }
 
     /// Opens the handout screen for the homework of the built-in lecture plan at `address`. The homework is the plan's
@@ -67,17 +67,17 @@ impl Actions {
     }
 
     /// Makes a preview or a local file this tab's course, and navigates to `destination`.
-    pub async fn show_course(&self, opened: Opened, destination: Destination) -> Result<(), String> {
+    pub async fn show_course(&self, opened: OpenedCourse, destination: Destination) -> Result<(), String> {
         let course = courses::read(&opened.text, "").await?;
-        courses::keep_course(Some(opened));
+        courses::store_course(Some(opened));
         self.update(|state| state.course = Some(Ok(Rc::new(course))));
-        self.go(destination);
+        self.navigate(destination);
         Ok(())
     }
 
     /// Closes the course opened by [`Self::show_course`], so that the one in the URL applies again.
     pub fn close_course(&self) {
-        courses::keep_course(None);
+        courses::store_course(None);
         self.update(|state| state.course = None);
     }
 
@@ -86,8 +86,8 @@ impl Actions {
         let key = store_course_draft(text)?;
         let contents = drafts::read(key).map(|draft| Outline::read(&draft)).unwrap_or_default();
         let handouts = contents.entries().filter(|entry| entry.is_handout()).count();
-        self.go(Page::Draft(key.to_string()));
-        self.notice((handouts > 0).then(|| Notice::Warning(words::without_solutions(handouts))));
+        self.navigate(Page::Draft(key.to_string()));
+        self.set_notice((handouts > 0).then(|| Notice::Warning(words::without_solutions(handouts))));
         Ok(())
     }
 }
@@ -97,7 +97,9 @@ impl Actions {
 fn store_course_draft(text: &str) -> Result<Key, String> {
     let all_drafts = drafts::all();
     let opened = outline::reopen(text, &all_drafts)?;
-    let Some((key, merged)) = outline::on_desk(&opened, &all_drafts) else { return Ok(drafts::add(opened)) };
+    let Some((key, merged)) = outline::find_existing_draft(&opened, &all_drafts) else {
+        return Ok(drafts::add(opened));
+    };
     drafts::change(key, |draft, _| *draft = merged);
     Ok(key)
 }

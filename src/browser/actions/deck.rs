@@ -29,10 +29,12 @@ impl Actions {
             if dom::reduced_motion() {
                 self.playback.pause();
             }
-            return self.notice(None);
+            return self.set_notice(None);
         }
         match slide {
-            Some(place) => self.show_slide_or_notify(self.turned(&place, 1, Entry::Beginning), words::LAST),
+            Some(location) => {
+                self.show_slide_or_notify(self.adjacent_slide(&location, 1, Entry::Beginning), words::LAST)
+            }
             None => self.notify(self.explain_last_beat()),
         }
     }
@@ -53,46 +55,46 @@ impl Actions {
     pub fn previous_beat(&self) {
         let slide = self.slide();
         if !self.shows_plain_slide() && self.playback.change(Player::previous_beat) {
-            return self.notice(None);
+            return self.set_notice(None);
         }
         match slide {
-            Some(place) => self.show_slide_or_notify(self.turned(&place, -1, Entry::End), words::FIRST),
+            Some(location) => self.show_slide_or_notify(self.adjacent_slide(&location, -1, Entry::End), words::FIRST),
             None => self.notify(labels::AT_START.to_owned()),
         }
     }
 
     fn shows_plain_slide(&self) -> bool {
-        self.slide().is_some_and(|place| place.plain().is_some())
+        self.slide().is_some_and(|location| location.plain().is_some())
     }
 
     fn slide(&self) -> Option<Place> {
         match &self.state().screen {
-            Screen::Slide(place) => Some(place.clone()),
+            Screen::Slide(location) => Some(location.clone()),
             _ => None,
         }
     }
 
     /// Returns the next slide for an `offset` of 1, or the previous one for -1. At either end of a deck, continues in
     /// the adjacent deck of the course.
-    pub fn turned(&self, place: &Place, offset: isize, entry: Entry) -> Option<Place> {
-        place.turned(offset, entry.clone()).or_else(|| {
+    pub fn adjacent_slide(&self, location: &Place, offset: isize, entry: Entry) -> Option<Place> {
+        location.turned(offset, entry.clone()).or_else(|| {
             let course = self.state().course.clone()?.ok()?;
-            let deck_index = course.decks.iter().position(|deck| deck.source == place.deck.source)?;
+            let deck_index = course.decks.iter().position(|deck| deck.source == location.deck.source)?;
             let deck = course.decks.get(deck_index.checked_add_signed(offset)?)?.clone();
             Some(Place { slide: if offset < 0 { deck.slides.len() - 1 } else { 0 }, deck, entry })
         })
     }
 
-    fn show_slide_or_notify(&self, place: Option<Place>, message: &str) {
-        match place {
-            Some(place) => self.show_slide(place),
+    fn show_slide_or_notify(&self, location: Option<Place>, message: &str) {
+        match location {
+            Some(location) => self.show_slide(location),
             None => self.notify(message.to_owned()),
         }
     }
 
     /// Navigates to a slide.
-    pub fn show_slide(&self, place: Place) {
-        self.report(self.visit(|| self.open_slide(place)));
+    pub fn show_slide(&self, location: Place) {
+        self.report_error(self.visit(|| self.open_slide(location)));
     }
 
     /// Shows the first slide of a deck.
@@ -107,7 +109,7 @@ impl Actions {
 
     /// Leaves the deck, and opens the current slide's run in the playground.
     pub fn leave_deck(&self) {
-        self.go(Route { run: self.shown_route().ok().and_then(|route| route.run), ..Route::default() });
+        self.navigate(Route { run: self.shown_route().ok().and_then(|route| route.run), ..Route::default() });
     }
 
     /// Loads the deck at `source`, or the stored one if `source` is empty, and returns a closure that opens `slide`.
@@ -130,18 +132,18 @@ impl Actions {
         Ok(Box::new(move || actions.open_slide(Place { deck, slide, entry })))
     }
 
-    fn open_slide(&self, place: Place) -> Result<(), String> {
-        let screen = Screen::Slide(place.clone());
+    fn open_slide(&self, location: Place) -> Result<(), String> {
+        let screen = Screen::Slide(location.clone());
         self.set_screen(screen.clone());
-        let AnySlide::Run(slide) = place.shown() else { return Ok(()) };
+        let AnySlide::Run(slide) = location.shown() else { return Ok(()) };
         // Show the error but stay on the slide, so that the lecturer can still advance to the next one.
-        self.report(match &slide.run {
+        self.report_error(match &slide.run {
             Run::Link(link) => self.open_link(link, screen.clone()),
             Run::Scenario(scenario) => self.playback.change(|player| player.start(scenario)).map(|()| self.show_run()),
         });
         self.playback.change(|player| player.narrate_slide(slide));
         self.playback.change(Player::begin_slide);
-        match &place.entry {
+        match &location.entry {
             Entry::End => self.playback.change(Player::last_stop),
             Entry::Link(link) if self.matches_current_scenario(link) => {
                 let beginning = self.playback.query(Player::beginning);

@@ -1,11 +1,11 @@
 //! Actions that edit, save and hand out *drafts*: the challenges, lessons, decks and courses that a lecturer is
-//! writing, which are stored in the browser. [`Making`] is the state of the authoring toolbar.
+//! writing, which are stored in the browser. [`Authoring`] is the state of the authoring toolbar.
 
 use super::Actions;
 use crate::download::save;
 use crate::drafts::{self, Key};
 use crate::route::{Page, Route};
-use crate::state::Making;
+use crate::state::Authoring;
 use crate::{courses, dom, storage};
 use consensus_presentation::authoring::challenge::{self, Review};
 use consensus_presentation::authoring::steps::lesson;
@@ -16,8 +16,8 @@ use consensus_presentation::outline::{Entry, Offer, Outline};
 const TOOLBAR_KEY: &str = "making";
 
 /// Returns the initial state of the authoring toolbar, or `None` unless it was left open in this tab.
-pub fn stored_authoring_state() -> Option<Making> {
-    (storage::read_in_tab(TOOLBAR_KEY).as_deref() == Some("on")).then(Making::default)
+pub fn stored_authoring_state() -> Option<Authoring> {
+    (storage::read_in_tab(TOOLBAR_KEY).as_deref() == Some("on")).then(Authoring::default)
 }
 
 /// Returns a random number that distinguishes the id of a new challenge from others.
@@ -59,7 +59,7 @@ impl Actions {
 
     /// Stores a draft, unless one with the same content exists, and opens its editor.
     pub fn open_draft(&self, draft: Draft) {
-        self.go(Page::Draft(drafts::keep_draft(draft).to_string()));
+        self.navigate(Page::Draft(drafts::add_or_reuse(draft).to_string()));
     }
 
     /// Opens the editor with a copy of the challenge, lesson or course at `address`.
@@ -75,7 +75,7 @@ impl Actions {
     }
 
     /// Downloads the lecturer's copy of a draft, which includes the solutions. Returns the file's name and text.
-    pub fn save_own_copy(&self, key: Key) -> Result<(String, String), String> {
+    pub fn download_lecturer_copy(&self, key: Key) -> Result<(String, String), String> {
         let draft = ready_to_save(key)?;
         let has_solution = |entry: &Entry| entry.to_draft().is_some_and(|item| item.kind == Kind::Challenge);
         let suffix = if Outline::read(&draft).entries().any(has_solution) { "-with-solutions.json" } else { ".json" };
@@ -93,22 +93,22 @@ impl Actions {
             // Only the validation is needed here.
             Review::begin(&draft)?;
         }
-        let (name, text) = self.save_own_copy(key)?;
+        let (name, text) = self.download_lecturer_copy(key)?;
         self.open_handout_screen(&text, Some((key, name)), challenge::gives_hints(&draft)).await
     }
 
     /// Opens the authoring toolbar with this state, or closes it for `None`.
-    pub fn set_making(&self, making: Option<Making>) {
-        storage::write_in_tab(TOOLBAR_KEY, if making.is_some() { "on" } else { "off" });
+    pub fn set_authoring(&self, authoring: Option<Authoring>) {
+        storage::write_in_tab(TOOLBAR_KEY, if authoring.is_some() { "on" } else { "off" });
         self.update(|state| {
-            state.making = making;
+            state.authoring = authoring;
             state.overlay = None;
         });
     }
 
     /// Navigates to the playground with the authoring toolbar open.
-    pub fn begin_making(&self) {
-        self.set_making(Some(Making::default()));
-        self.go(Route::default());
+    pub fn begin_authoring(&self) {
+        self.set_authoring(Some(Authoring::default()));
+        self.navigate(Route::default());
     }
 }

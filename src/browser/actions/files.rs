@@ -6,7 +6,7 @@
 use super::Actions;
 use super::course::drafted_assignments;
 use super::homework::{markable_assignments, open_for_marking};
-use crate::courses::{self, Opened};
+use crate::courses::{self, OpenedCourse};
 use crate::drafts::{self, Key};
 use crate::route::{Destination, Page};
 use crate::state::Screen;
@@ -46,7 +46,7 @@ async fn extract_json(bytes: &[u8]) -> Result<Option<String>, String> {
     let course = outline::reopen(&text, &all_drafts)?;
     let items: Vec<_> = Part::ALL.into_iter().flat_map(|part| part.items(&file)).collect();
     Ok(Some(match items[..] {
-        [item] if item["title"] == file["title"] && outline::on_desk(&course, &all_drafts).is_none() => {
+        [item] if item["title"] == file["title"] && outline::find_existing_draft(&course, &all_drafts).is_none() => {
             item.to_string()
         }
         _ => text,
@@ -85,7 +85,7 @@ impl Actions {
     /// Spawns an asynchronous task, and shows its error as a notice if it fails.
     pub fn spawn(&self, task: impl AsyncFnOnce(&Actions) -> Result<(), String> + 'static) {
         let actions = self.clone();
-        yew::platform::spawn_local(async move { actions.report(task(&actions).await) });
+        yew::platform::spawn_local(async move { actions.report_error(task(&actions).await) });
     }
 
     /// Opens a scenario file or a file that contains a link. On error, the screen is unchanged.
@@ -107,7 +107,7 @@ impl Actions {
         match part {
             Some(Part::Scenario) => return self.open_run_file(&text),
             Some(Part::Exercise) => {
-                return Task::store(text.as_bytes()).map(|key| self.go(Destination::Workbench(key)));
+                return Task::store(text.as_bytes()).map(|key| self.navigate(Destination::Workbench(key)));
             }
             None if file.get("title").is_none() => return self.open_course_file(bytes).await,
             _ => {}
@@ -129,7 +129,7 @@ impl Actions {
         if header.handout
             && let Some(key) = source_draft(&text)
         {
-            self.go(Page::Draft(key.to_string()));
+            self.navigate(Page::Draft(key.to_string()));
         } else if header.handout || part == Some(Part::Practice) {
             self.open_handout_screen(&text, None, false).await?;
         } else {
@@ -155,7 +155,7 @@ impl Actions {
     /// Opens a lesson, a challenge, a practice set, a collection, saved progress, or a table of students' submissions.
     pub async fn open_course_file(&self, bytes: &[u8]) -> Result<(), String> {
         let text = input::text(bytes)?;
-        self.notice(None);
+        self.set_notice(None);
         if !json::resembles(&text) {
             return self.open_submissions(bytes).await;
         }
@@ -164,7 +164,7 @@ impl Actions {
                 let file = json::parse(text.as_bytes())?;
                 let is_deck = Part::ALL.iter().all(|part| *part == Part::Scenario || file.get(part.field()).is_none());
                 if !is_deck {
-                    let opened = Opened { text: text.into_owned(), draft: None };
+                    let opened = OpenedCourse { text: text.into_owned(), draft: None };
                     return self.show_course(opened, Destination::Page(Page::Lessons)).await;
                 }
                 if let Some(deck) = courses::read_deck(&text, "").await? {
@@ -174,8 +174,8 @@ impl Actions {
             }
             Some(Document::Progress(_)) => {
                 let added = learner::update(|record| record.merge(&Record::from_json(&text)));
-                self.go(Page::Lessons);
-                if !learner::lasts() {
+                self.navigate(Page::Lessons);
+                if !learner::is_persisted() {
                     return Err(marks::words::NOT_STORED.to_owned());
                 }
                 self.notify(record::words::merged(added));

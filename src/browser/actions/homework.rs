@@ -6,7 +6,7 @@
 use super::Actions;
 use super::challenge::drafted_challenges;
 use super::navigation::OpenScreen;
-use crate::address::{self, Entry};
+use crate::address::{self, HistoryEntry};
 use crate::drafts::Key;
 use crate::state::{Activity, Material, Screen};
 use crate::{courses, results};
@@ -91,10 +91,10 @@ impl Actions {
             _ => None,
         };
         let Some(screen) = screen else { return };
-        self.remember();
-        address::write(&screen.destination().into(), Entry::New);
+        self.save_to_history();
+        address::write(&screen.destination().into(), HistoryEntry::New);
         self.set_screen(screen);
-        self.remember();
+        self.save_to_history();
     }
 
     /// Records the student's claim that a challenge is impossible, without grading it. A handout has no solution, so
@@ -102,8 +102,8 @@ impl Actions {
     pub fn claim_unjudged(&self, attempt: &Attempt) {
         self.playback.pause();
         let solved = self.link().ok().map(|link| Stamp::of(&attempt.challenge).claim(&link));
-        self.attempt(Attempt { solved: solved.clone(), grade: None, ..attempt.clone() });
-        self.remember();
+        self.set_attempt(Attempt { solved: solved.clone(), grade: None, ..attempt.clone() });
+        self.save_to_history();
         results::announce(&json!({"kind": "claim", "id": attempt.challenge.id, "link": solved}));
     }
 
@@ -111,7 +111,7 @@ impl Actions {
     pub fn fill_in(&self, sheet: Sheet) {
         courses::store_sheet(&sheet);
         self.set_sheet(sheet);
-        self.remember();
+        self.save_to_history();
     }
 
     /// Returns the practice set on the screen, with all answers so far. The page may not have rendered the last one

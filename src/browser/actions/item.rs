@@ -3,7 +3,7 @@
 
 use super::Actions;
 use crate::route::{Destination, Layout, Page};
-use crate::state::{Item, Screen};
+use crate::state::{PinnedContent, Screen};
 use consensus_engine::scenario::Recording;
 use consensus_presentation::player::Player;
 use std::rc::Rc;
@@ -11,27 +11,27 @@ use std::rc::Rc;
 impl Actions {
     /// Records the current screen as the iframe's item. List pages are not items, because they only link to other
     /// screens.
-    pub fn hold_item(&self) {
+    pub fn pin_embedded_item(&self) {
         let state = self.state();
         let item = match (&state.screen, state.screen.destination()) {
             (Screen::Run, _) => {
                 let recording = self
                     .playback
                     .read(|session, shown_us| Recording { left_at_us: Some(shown_us), ..session.recording() });
-                Some(Item::Run(Rc::new(recording), state.layout))
+                Some(PinnedContent::Run(Rc::new(recording), state.layout))
             }
-            (_, Destination::Page(Page::Position { .. })) => Some(Item::Other),
+            (_, Destination::Page(Page::Position { .. })) => Some(PinnedContent::Other),
             (_, Destination::Page(_)) => None,
             (Screen::Activity(activity), _) => {
-                Some(activity.challenged().cloned().map_or(Item::Other, Item::Challenge))
+                Some(activity.challenged().cloned().map_or(PinnedContent::Other, PinnedContent::Challenge))
             }
-            _ => Some(Item::Other),
+            _ => Some(PinnedContent::Other),
         };
         self.update(|state| state.item = item);
     }
 
     /// Returns whether the page is an iframe with an item, in which case other screens open in a new tab.
-    pub fn holds_item(&self) -> bool {
+    pub fn has_embedded_item(&self) -> bool {
         self.state().item.is_some()
     }
 
@@ -39,8 +39,10 @@ impl Actions {
     pub fn has_left_item(&self) -> bool {
         let state = self.state();
         match (&state.screen, &state.item) {
-            (Screen::Run, Some(Item::Run(recording, _))) => !self.playback.query(|player| player.has_run_of(recording)),
-            (Screen::Run, Some(Item::Challenge(_))) => true,
+            (Screen::Run, Some(PinnedContent::Run(recording, _))) => {
+                !self.playback.query(|player| player.has_run_of(recording))
+            }
+            (Screen::Run, Some(PinnedContent::Challenge(_))) => true,
             _ => false,
         }
     }
@@ -48,9 +50,9 @@ impl Actions {
     /// Resets the iframe to the initial state of its item.
     pub fn return_to_item(&self) {
         match self.state().item.clone() {
-            Some(Item::Run(recording, layout)) => self.report(self.reopen_run(&recording, layout)),
-            Some(Item::Challenge(challenge)) => self.open_challenge(challenge),
-            Some(Item::Other) | None => {}
+            Some(PinnedContent::Run(recording, layout)) => self.report_error(self.reopen_run(&recording, layout)),
+            Some(PinnedContent::Challenge(challenge)) => self.open_challenge(challenge),
+            Some(PinnedContent::Other) | None => {}
         }
     }
 

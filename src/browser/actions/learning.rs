@@ -77,7 +77,7 @@ impl Actions {
             (Some(challenge), false) => Box::new(move || actions.set_challenge(challenge)),
             // The challenge may have been a local file of the link's author. Show the run without it.
             (None, true) => {
-                Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.refuse(not_found_error)))
+                Box::new(move || actions.open_link(&link, Screen::Run).map(|()| actions.show_error(not_found_error)))
             }
             (None, false) => return Err(not_found_error),
         })
@@ -110,7 +110,7 @@ impl Actions {
 
     /// Goes to a step of a lesson.
     pub fn open_step(&self, lesson: Rc<Lesson>, step: usize) {
-        self.report(self.visit(|| self.set_step(lesson, step)));
+        self.report_error(self.visit(|| self.set_step(lesson, step)));
     }
 
     /// Shows a step of a lesson with its run. The run starts playing if the step has tasks.
@@ -151,10 +151,10 @@ impl Actions {
             return self.open_step(lesson, next);
         }
         self.end_lesson(&lesson);
-        if self.holds_item() {
+        if self.has_embedded_item() {
             return self.notify(consensus_presentation::labels::host::END_OF_LESSON.to_owned());
         }
-        self.go(Page::Lessons);
+        self.navigate(Page::Lessons);
     }
 
     /// Records the current lesson step as passed, if the learner has passed it.
@@ -197,13 +197,13 @@ impl Actions {
     }
 
     /// Replaces the state of the attempt at the open challenge.
-    pub fn attempt(&self, attempt: Attempt) {
+    pub fn set_attempt(&self, attempt: Attempt) {
         self.set_activity(Activity::Challenge(attempt));
     }
 
     /// Goes to the beginning of a challenge. A personal one first asks for the student's ID.
     pub fn open_challenge(&self, challenge: Rc<Challenge>) {
-        self.report(self.visit(|| self.set_challenge(challenge)));
+        self.report_error(self.visit(|| self.set_challenge(challenge)));
     }
 
     /// Shows a challenge at its beginning, without adding a history entry.
@@ -223,9 +223,9 @@ impl Actions {
 
     /// Enforces the rules of a challenge, and speeds up playback unless the learner delivers the messages manually.
     fn apply_rules(&self, challenge: &Rc<Challenge>) {
-        self.playback.change(|player| player.obey(challenge.clone()));
+        self.playback.change(|player| player.set_challenge(challenge.clone()));
         if challenge.scenario.network.scheduler != Scheduler::Manual {
-            self.playback.change(|player| player.borrow_speed(CHALLENGE_SPEED));
+            self.playback.change(|player| player.set_temporary_speed(CHALLENGE_SPEED));
         }
     }
 
@@ -235,7 +235,7 @@ impl Actions {
     fn resume_challenge(&self, challenge: Rc<Challenge>, link: &str) -> Result<(), String> {
         let recording = match link::decode(link) {
             Ok((recording, _)) => recording,
-            Err(message) => return self.set_challenge(challenge).map(|()| self.refuse(message)),
+            Err(message) => return self.set_challenge(challenge).map(|()| self.show_error(message)),
         };
         let Some(challenge) = self.instance_for(challenge, student_of(&recording.scenario)) else { return Ok(()) };
         self.open_link(link, Screen::Run)?;
@@ -261,7 +261,7 @@ impl Actions {
 
     /// Goes to the run with which the learner has solved a challenge before.
     pub fn open_solved(&self, challenge: Rc<Challenge>, link: &str) {
-        self.report(self.visit(|| self.resume_challenge(challenge, link)));
+        self.report_error(self.visit(|| self.resume_challenge(challenge, link)));
     }
 
     /// Restarts a challenge or the tasks of a lesson, keeping the hints already revealed.
@@ -300,13 +300,13 @@ impl Actions {
         let helped = activity.helped();
         let solution = match activity.solution() {
             Ok(solution) => solution,
-            Err(message) => return self.refuse(message),
+            Err(message) => return self.show_error(message),
         };
         let own_attempt = self.shown_route().ok().and_then(|route| route.run);
         self.update(|state| state.own_attempt = own_attempt);
         let watching = self.reopen(activity).with_help(Helped { watching: true, ..helped });
         self.show_activity(watching.clone());
-        self.remember();
+        self.save_to_history();
         let Some(session) = solution else { return };
         let manual = session.world().network().manual();
         self.show_session(session, watching.clone());
@@ -339,7 +339,7 @@ impl Actions {
         dom::scroll_to_top();
         if attempt.met() {
             // Close the details panel to make room for the verdict.
-            self.details(None);
+            self.set_details(None);
             let stamp = Stamp::of(&attempt.challenge);
             attempt.solved = self.link().ok().map(|link| match attempt.challenge.solution {
                 Solution::Impossible { .. } => stamp.claim(&link),
@@ -348,9 +348,9 @@ impl Actions {
             versions::record_solved(&attempt.challenge);
             learner::solve_challenge(&attempt.challenge, attempt.solved.as_deref());
         }
-        self.attempt(attempt.clone());
+        self.set_attempt(attempt.clone());
         // Update the URL first: a SCORM package reads it when the result is announced.
-        self.remember();
+        self.save_to_history();
         if attempt.met() {
             results::announce(&json!({"kind": "challenge", "id": attempt.challenge.id, "link": attempt.solved}));
         }
@@ -364,16 +364,16 @@ impl Actions {
             return self.notify(learning::words::STILL_POSSIBLE.to_owned());
         }
         self.playback.seek(event as u32);
-        self.attempt(Attempt { grade: None, ..attempt.clone() });
-        self.notice(Some(Notice::Warning(learning::words::POSSIBLE_AGAIN.to_owned())));
+        self.set_attempt(Attempt { grade: None, ..attempt.clone() });
+        self.set_notice(Some(Notice::Warning(learning::words::POSSIBLE_AGAIN.to_owned())));
     }
 
     /// Plays the steps that broke a protocol again, on the correct one.
     pub fn restore_rule(&self) {
         let recording = self.playback.read(|session, _| session.recording());
-        let has_too_many_liars = self.playback.read(|session, _| session.world().too_many_liars().is_some());
+        let exceeds_fault_bound = self.playback.read(|session, _| session.world().too_many_liars().is_some());
         let is_outside_model =
-            has_too_many_liars || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
+            exceeds_fault_bound || self.playback.view().broken.is_some_and(|broken| broken.outside.is_some());
         match Challenge::on_correct_protocol(recording) {
             Ok(mut scenario) => {
                 scenario.title = headline::words::RESTORED.to_owned();
@@ -381,14 +381,14 @@ impl Actions {
                 scenario.watch =
                     if is_outside_model { headline::words::RESTORED_OUTSIDE } else { usual_hint }.to_owned();
                 scenario.opens_at_us.get_or_insert(0);
-                self.try_start(scenario);
+                self.start_or_report(scenario);
             }
-            Err(message) => self.refuse(message),
+            Err(message) => self.show_error(message),
         }
     }
 
     /// Answers the lesson's question with the command at `index` in the log of `node`.
-    pub fn point_at_command(&self, node: NodeId, index: u64) {
+    pub fn answer_with_command(&self, node: NodeId, index: u64) {
         let value = self.playback.read(|session, _| {
             let world = session.world();
             Some(world.values().show(world.cluster().log_entry(node, index)?.command.value))
@@ -399,7 +399,7 @@ impl Actions {
     }
 
     /// Answers the lesson's question with the current event, and seeks to the correct one.
-    pub fn point_at_moment(&self, progress: &LessonProgress) {
+    pub fn answer_with_current_event(&self, progress: &LessonProgress) {
         let Some((progress, right)) = self.playback.read(|session, _| progress.pointed(session)) else { return };
         self.playback.seek(right);
         self.show_feedback(progress, Session::head);
@@ -456,7 +456,11 @@ pub fn use_activity(actions: &Actions, state: &State) {
         move |answered| {
             if *answered && let Some(activity) = &activity {
                 playback.change(|player| player.watch(activity.awaited()));
-                if dom::reduced_motion() { playback.change(Player::hurry) } else { playback.play() }
+                if dom::reduced_motion() {
+                    playback.change(Player::skip_until_conditions_hold)
+                } else {
+                    playback.play()
+                }
             }
         }
     });

@@ -1,14 +1,14 @@
 //! Navigation: opens the screen that a [`Route`] (a parsed URL) describes, and keeps the browser's history in sync.
 //!
 //! A *link* is a run encoded as text. All screens share one player, so the run of the main playground screen is
-//! *parked* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
+//! *suspended* (saved) while another screen is open. The *workbench* is the editor for protocols written in JavaScript.
 
 use super::Actions;
-use crate::address::{self, Entry};
+use crate::address::{self, HistoryEntry};
 use crate::dom;
 use crate::route::{Destination, Dialog, Layout, Page, Pane, Route};
-use crate::sections::{Place, words};
-use crate::state::{Activity, Bench, LookaheadStatus, Notice, Overlay, Parked, Screen};
+use crate::sections::{Section, words};
+use crate::state::{Activity, LookaheadStatus, Notice, Overlay, Screen, SuspendedRun, WorkbenchStatus};
 use consensus_engine::internal::protocol_id;
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
@@ -31,7 +31,7 @@ impl Actions {
         match (&state.screen, &state.bench) {
             (Screen::Loading(route, _), _) => return Ok(route.clone()),
             (Screen::Sheet(sheet), _) => route.run = Some(sheet.link()),
-            (_, Bench::Waiting(link)) => route.run.clone_from(link),
+            (_, WorkbenchStatus::Waiting(link)) => route.run.clone_from(link),
             (Screen::Activity(Activity::Challenge(attempt)), _) if attempt.helped.watching => {
                 route.run.clone_from(&state.own_attempt);
             }
@@ -58,9 +58,9 @@ impl Actions {
     }
 
     /// Saves the current screen and its progress in the current history entry.
-    pub fn remember(&self) {
-        let progress = if self.has_progress() { self.place().ok() } else { None };
-        address::write_with_progress(&self.route(), Entry::Same, progress.as_deref());
+    pub fn save_to_history(&self) {
+        let progress = if self.has_progress() { self.snapshot().ok() } else { None };
+        address::write_with_progress(&self.route(), HistoryEntry::Same, progress.as_deref());
     }
 
     /// Returns whether the history entry must store state that the URL omits: progress in a lesson, a challenge or a
@@ -71,7 +71,7 @@ impl Actions {
         }
         match self.state().screen {
             Screen::Activity(_) => self.state().has_run(),
-            Screen::Run => self.playback.query(|player| !player.told().is_empty()),
+            Screen::Run => self.playback.query(|player| !player.narrated_beats().is_empty()),
             _ => false,
         }
     }
@@ -82,22 +82,22 @@ impl Actions {
     }
 
     /// Navigates to a route. An iframe that is tied to one embedded item opens the route in a new tab instead.
-    pub fn go(&self, route: impl Into<Route>) {
+    pub fn navigate(&self, route: impl Into<Route>) {
         let route = route.into();
         let previous = self.route();
-        if self.holds_item() {
+        if self.has_embedded_item() {
             return address::open_tab(&route);
         }
-        if route.layout.dialog == Some(Dialog::Check) && Place::of(&self.state()) == Some(Place::Explore) {
+        if route.layout.dialog == Some(Dialog::Check) && Section::of(&self.state()) == Some(Section::Explore) {
             return self.check_in_place();
         }
-        self.remember();
-        let shares_entry = previous.shares_entry(&route);
-        address::write(&route, if shares_entry { Entry::Same } else { Entry::New });
-        self.arrive(route);
+        self.save_to_history();
+        let shares_history_entry = previous.shares_history_entry(&route);
+        address::write(&route, if shares_history_entry { HistoryEntry::Same } else { HistoryEntry::New });
+        self.show_route(route);
         // A notice may mean that the route was rejected, so make the URL match the screen.
         if self.state().notice.is_some() {
-            self.remember();
+            self.save_to_history();
         }
         dom::scroll_to_top();
     }
@@ -106,24 +106,24 @@ impl Actions {
     fn check_in_place(&self) {
         let screen = self.state().screen.clone();
         if !matches!(screen, Screen::Run) {
-            self.resume_parked_run();
+            self.resume_suspended_run();
             self.set_screen(screen);
-            self.update(|state| state.parked.replaced = false);
+            self.update(|state| state.suspended.replaced = false);
         }
         self.open(Overlay::Check);
     }
 
     /// Switches to another view of the run. The back button returns to the previous view.
-    pub fn show(&self, pane: Pane) {
+    pub fn show_pane(&self, pane: Pane) {
         let state = self.state();
         let is_new = discriminant(&pane) != discriminant(&state.layout.pane)
             && matches!(state.screen, Screen::Run | Screen::Activity(_));
         if is_new {
-            self.remember();
+            self.save_to_history();
         }
         self.set_pane(pane);
         if is_new {
-            address::write(&self.route(), Entry::New);
+            address::write(&self.route(), HistoryEntry::New);
         }
     }
 
@@ -131,11 +131,11 @@ impl Actions {
     /// its current state.
     pub fn visit(&self, open: impl FnOnce() -> Result<(), String>) -> Result<(), String> {
         let previous = self.route();
-        self.remember();
-        self.park();
+        self.save_to_history();
+        self.suspend_run();
         open()?;
-        let shares_entry = previous.shares_entry(&self.route());
-        address::write(&self.route(), if shares_entry { Entry::Same } else { Entry::New });
+        let shares_history_entry = previous.shares_history_entry(&self.route());
+        address::write(&self.route(), if shares_history_entry { HistoryEntry::Same } else { HistoryEntry::New });
         dom::scroll_to_top();
         Ok(())
     }
@@ -149,19 +149,19 @@ impl Actions {
     }
 
     /// Saves the playground's run if it is on screen, so that *Play* can return to it.
-    fn park(&self) {
+    fn suspend_run(&self) {
         if matches!(self.state().screen, Screen::Run) {
             let recording = Some(Rc::new(self.playback.read(|session, _| session.recording())));
             let link = self.playback.query(Player::link).ok();
             let playing = self.playback.playing();
-            self.update(|state| state.parked = Parked { recording, link, playing, replaced: false });
+            self.update(|state| state.suspended = SuspendedRun { recording, link, playing, replaced: false });
         }
     }
 
     /// Returns whether a link leads back to the playground's own run from another screen.
-    fn is_parked(&self, link: &str) -> bool {
+    fn is_suspended(&self, link: &str) -> bool {
         let state = self.state();
-        !matches!(state.screen, Screen::Run) && state.parked.link.as_deref() == Some(link)
+        !matches!(state.screen, Screen::Run) && state.suspended.link.as_deref() == Some(link)
     }
 
     /// Pauses the run and switches to `screen`, without changing the history.
@@ -171,7 +171,7 @@ impl Actions {
     }
 
     /// Opens a route that is already in the address bar, and shows any error as a notice.
-    pub fn arrive(&self, route: Route) {
+    pub fn show_route(&self, route: Route) {
         // If only the pane differs, do not reopen the run: that would lose its branches and the learner's answers.
         let state = self.state();
         let shown = self.route();
@@ -185,7 +185,7 @@ impl Actions {
             });
             return self.apply_layout(route.layout);
         }
-        self.park();
+        self.suspend_run();
         let visit = self.state().visit;
         let opened = self.open_route(&route);
         if let (Ok(()), Some(progress)) = (&opened, address::progress()) {
@@ -193,25 +193,25 @@ impl Actions {
         }
         // Rewrite the URL in its canonical form. The untouched default run keeps the bare URL.
         if opened.is_ok() && (route != Route::default() || !self.is_untouched_default_run()) {
-            self.remember();
+            self.save_to_history();
         }
         // Fall back to the playground if the failure left nothing to show.
         if opened.is_err() && self.state().visit == visit && !self.state().has_run() {
-            self.resume_parked_run();
+            self.resume_suspended_run();
         }
-        self.report(opened);
+        self.report_error(opened);
     }
 
     fn open_route(&self, route: &Route) -> Result<(), String> {
         match (&route.destination, &route.run) {
             (Destination::Run | Destination::Set(_), Some(link)) => {
-                if self.is_parked(link) {
-                    self.resume_parked_run();
+                if self.is_suspended(link) {
+                    self.resume_suspended_run();
                 } else {
                     self.open_link(&route.fragment(), Screen::Run)?;
                 }
             }
-            (Destination::Run, None) => self.resume_parked_run(),
+            (Destination::Run, None) => self.resume_suspended_run(),
             (Destination::Scenario(name), _) => {
                 self.start_in_playground(&library::find(name).ok_or_else(|| words::no_scenario(name))?.scenario()?)?;
             }
@@ -284,13 +284,13 @@ impl Actions {
                         actions.restore_progress(&progress);
                     }
                     actions.apply_layout(route.layout);
-                    if actions.holds_item() {
-                        actions.hold_item();
+                    if actions.has_embedded_item() {
+                        actions.pin_embedded_item();
                     }
                 }
                 Err(message) => actions.update(|state| state.screen = Screen::Loading(route, Some(message))),
             }
-            actions.remember();
+            actions.save_to_history();
         });
     }
 
@@ -305,13 +305,13 @@ impl Actions {
         Ok(())
     }
 
-    /// Returns to the playground's parked run, or to the default run if that cannot be restored.
-    fn resume_parked_run(&self) {
-        let Parked { recording, playing, replaced, .. } = self.state().parked.clone();
+    /// Returns to the playground's suspended run, or to the default run if that cannot be restored.
+    fn resume_suspended_run(&self) {
+        let SuspendedRun { recording, playing, replaced, .. } = self.state().suspended.clone();
         // Reopening loses the run's branches, so do it only if the player has had another run since.
         if replaced {
-            let restored =
-                recording.is_some_and(|parked| self.playback.change(|player| player.open((*parked).clone())).is_ok());
+            let restored = recording
+                .is_some_and(|suspended| self.playback.change(|player| player.open((*suspended).clone())).is_ok());
             if !restored {
                 self.playback.change(crate::playback::open_first_run);
             }
@@ -338,14 +338,14 @@ impl Actions {
             self.enter_workbench(screen, Some(text.to_owned()));
             return Ok(());
         }
-        self.open_allowed(text, screen)
+        self.open_trusted_link(text, screen)
     }
 
     /// Opens a link or a scenario file that carries no program, or one that the user has agreed to run.
-    pub fn open_allowed(&self, text: &str, screen: Screen) -> Result<(), String> {
+    pub fn open_trusted_link(&self, text: &str, screen: Screen) -> Result<(), String> {
         let warning = self.open_recording(text)?;
         self.show_run_on(screen);
-        self.notice(warning.map(|warning| Notice::Warning(warning.to_string())));
+        self.set_notice(warning.map(|warning| Notice::Warning(warning.to_string())));
         self.apply_layout(Route::of_link(text).layout);
         Ok(())
     }
@@ -390,12 +390,12 @@ impl Actions {
         });
         self.update(|state| {
             state.open(screen);
-            state.bench = if needs_workbench { Bench::Running } else { Bench::Closed };
+            state.bench = if needs_workbench { WorkbenchStatus::Running } else { WorkbenchStatus::Closed };
             if scenario.protocol.problem == Problem::Broadcast {
                 state.lookahead = None;
             }
             state.scenario = scenario;
-            state.parked.replaced = true;
+            state.suspended.replaced = true;
         });
         self.playback.publish();
     }
@@ -415,7 +415,7 @@ impl Actions {
         }
         layout.pane = match requested.pane {
             Pane::Compare(kind) if !Kind::of(&state.scenario).contains(&kind) => {
-                self.refuse(words::NO_COMPARISON.to_owned());
+                self.show_error(words::NO_COMPARISON.to_owned());
                 Pane::Stage
             }
             pane => pane,

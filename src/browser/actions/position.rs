@@ -9,18 +9,18 @@ use consensus_presentation::player::Player;
 impl Actions {
     /// Opens the position editor with `text`. The back button returns to the current screen.
     pub fn edit_position(&self, text: String) {
-        self.go(Page::position(text));
+        self.navigate(Page::position(text));
     }
 
     /// Opens a run that demonstrates the answer to a position, and shows any error as a notice. An iframe that is tied
     /// to one embedded item opens the run in a new tab.
     pub fn open_evidence(&self, scenario_json: &str, autoplay: bool) {
-        self.report(self.try_open_evidence(scenario_json, autoplay));
+        self.report_error(self.try_open_evidence(scenario_json, autoplay));
     }
 
     fn try_open_evidence(&self, scenario_json: &str, autoplay: bool) -> Result<(), String> {
         let scenario = Scenario::from_json(scenario_json)?;
-        if self.holds_item() {
+        if self.has_embedded_item() {
             // Load the run only to get its link.
             self.playback.change(|player| player.start(&scenario))?;
             self.playback.pause();

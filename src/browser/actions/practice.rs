@@ -38,6 +38,6 @@ impl Actions {
             Question { about_clients: true, .. } => Layout { pane: Pane::Clients, ..Layout::default() },
             _ => Layout::default(),
         };
-        self.go(Route { run: Some(link), layout, ..Route::default() });
+        self.navigate(Route { run: Some(link), layout, ..Route::default() });
     }
 }

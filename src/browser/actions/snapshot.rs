@@ -20,7 +20,7 @@ use serde::{Deserialize, Serialize};
 use std::rc::Rc;
 
 #[derive(Serialize, Deserialize)]
-struct Place {
+struct Snapshot {
     /// The URL of the screen, with its run and layout. Unlike a lesson's usual URL, it always includes the run.
     address: String,
     /// The lesson step that is open, or from which the current practice question was opened.
@@ -54,7 +54,7 @@ enum AnswerFields {
 
 impl Actions {
     /// Returns a snapshot of the user's place as JSON. Fails if the run cannot be encoded as a link.
-    pub fn place(&self) -> Result<String, String> {
+    pub fn snapshot(&self) -> Result<String, String> {
         let state = self.state();
         let mut route = self.shown_route()?;
         let lesson = state.lesson();
@@ -62,7 +62,7 @@ impl Actions {
             route.run = Some(self.playback.query(Player::link)?);
         }
         let helped = state.activity().map(Activity::helped).unwrap_or_default();
-        let snapshot = Place {
+        let snapshot = Snapshot {
             address: route.print(&Context::default()),
             step: match &state.screen {
                 Screen::Practice(drill) => drill.lesson.as_ref().map(|(_, step)| *step),
@@ -80,8 +80,8 @@ impl Actions {
     }
 
     /// Restores a [snapshot](Actions::place) in an iframe, paused. The iframe must already show the same embedded item.
-    pub fn return_to_place(&self, text: &str) -> Result<(), String> {
-        let snapshot: Place = serde_json::from_str(text).map_err(|error| error.to_string())?;
+    pub fn restore_snapshot(&self, text: &str) -> Result<(), String> {
+        let snapshot: Snapshot = serde_json::from_str(text).map_err(|error| error.to_string())?;
         let route = Route::parse(&snapshot.address).0;
         let state = self.state();
         if let (Some(progress), Some(step)) = (state.lesson(), snapshot.step) {
@@ -118,7 +118,7 @@ impl Actions {
     /// Applies a [snapshot](Actions::place) to the screen that was just opened from its URL. Ignores a snapshot that is
     /// malformed, or whose lesson step now has a different scenario.
     pub(super) fn restore_progress(&self, text: &str) {
-        let Ok(snapshot) = serde_json::from_str::<Place>(text) else { return };
+        let Ok(snapshot) = serde_json::from_str::<Snapshot>(text) else { return };
         let route = Route::parse(&snapshot.address).0;
         let state = self.state();
         if !state.has_run() || route.destination != state.screen.destination() {
@@ -127,7 +127,7 @@ impl Actions {
         match (state.activity(), &route.run) {
             (Some(Activity::Lesson(progress)), Some(run)) if self.matches_current_scenario(run) => {
                 let step = self.restore_step(&progress.lesson, progress.step, &snapshot);
-                self.report(step.and_then(|()| self.restore_run(run)));
+                self.report_error(step.and_then(|()| self.restore_run(run)));
                 if snapshot.playing {
                     self.play();
                 }
@@ -142,8 +142,9 @@ impl Actions {
     }
 
     /// Restores the speed and the beat. In a lesson or a challenge, the speed is only a temporary override.
-    fn restore_playback(&self, snapshot: &Place) {
-        let select_speed = if self.state().activity().is_some() { Player::borrow_speed } else { Player::set_speed };
+    fn restore_playback(&self, snapshot: &Snapshot) {
+        let select_speed =
+            if self.state().activity().is_some() { Player::set_temporary_speed } else { Player::set_speed };
         self.playback.change(|player| {
             if let Some(speed) = snapshot.speed {
                 select_speed(player, speed);
@@ -155,7 +156,7 @@ impl Actions {
     }
 
     /// Opens a lesson step with the saved answer, feedback and hints.
-    fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Place) -> Result<(), String> {
+    fn restore_step(&self, lesson: &Rc<Lesson>, step: usize, snapshot: &Snapshot) -> Result<(), String> {
         self.set_step(lesson.clone(), step.min(pages(lesson) - 1))?;
         let Some(opened) = self.state().lesson().cloned() else { return Ok(()) };
         let progress = LessonProgress {

@@ -20,16 +20,16 @@ impl Actions {
         self.playback.pause();
         let offer = match self.playback.read(Offer::at) {
             Ok(offer) => offer,
-            Err(message) => return self.refuse(message),
+            Err(message) => return self.show_error(message),
         };
         // A lesson file cannot act or stop between events with the same timestamp, so its run may differ slightly from
         // the lecturer's. Show the run and the event that students will see.
         if let Some(recording) = offer.realigned.clone() {
             let open = || self.playback.change(|player| player.open(recording)).map(|()| self.show_run());
-            self.report(self.visit(open));
+            self.report_error(self.visit(open));
         }
         self.playback.change(|player| (0..offer.late_by).for_each(|_| player.step()));
-        self.notice(None);
+        self.set_notice(None);
         self.open(Overlay::Ask(Rc::new(offer)));
     }
 
@@ -37,7 +37,7 @@ impl Actions {
     pub fn add_slide(&self) {
         self.playback.pause();
         let slide = self.playback.read(slide::new);
-        self.report(slide.map(|slide| self.add_part(Kind::Slides, drafts::latest(Kind::Slides), slide)));
+        self.report_error(slide.map(|slide| self.add_part(Kind::Slides, drafts::latest(Kind::Slides), slide)));
     }
 
     /// Adds a step or a slide to `draft`, or to a new draft for `None`, and opens the dialog for editing its text.
@@ -72,7 +72,7 @@ impl Actions {
         }
         let text = draft.text()?;
         // Make this the most recent draft: if several share a name, the link back to the editor picks that one.
-        drafts::keep(key);
+        drafts::move_to_front(key);
         if draft.kind == Kind::Lesson {
             let lesson = Rc::new(Lesson::from_json(&text)?);
             courses::store_file(&text);

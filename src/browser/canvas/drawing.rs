@@ -100,13 +100,13 @@ fn colour(palette: &Palette, ink: Ink) -> &str {
         Ink::Guide => &palette.way,
         Ink::Shade | Ink::Alarm => &palette.no,
         Ink::Vote => &palette.vote,
-        Ink::Command(colour) => palette.own(Some(colour)).1,
+        Ink::Command(colour) => palette.client_colours(Some(colour)).1,
     }
 }
 
 /// Returns the light fill colour of a command, or the background colour for any other ink.
 fn pale_colour(palette: &Palette, ink: Ink) -> &str {
     let client_colour = if let Ink::Command(colour) = ink { Some(colour) } else { None };
-    let (fill, _) = palette.own(client_colour);
+    let (fill, _) = palette.client_colours(client_colour);
     fill
 }

@@ -37,7 +37,7 @@ pub fn colour(palette: &Palette, glyph: Glyph, client_colour: Option<u8>) -> &st
         Glyph::Ask | Glyph::Yes => &palette.vote,
         Glyph::No => &palette.no,
         Glyph::Stored => &palette.soft,
-        _ => palette.own(client_colour).1,
+        _ => palette.client_colours(client_colour).1,
     }
 }
 
@@ -113,7 +113,7 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
         _ => rounded_rect(surface, area.grown(-1.0), half_height - 1.0),
     }
     match glyph {
-        Glyph::Commit => fill_and_stroke(surface, palette.own(mark.sign.colour).0, line_colour),
+        Glyph::Commit => fill_and_stroke(surface, palette.client_colours(mark.sign.colour).0, line_colour),
         Glyph::Stored => fill_and_stroke(surface, &palette.paper, &palette.ink),
         _ => fill_and_stroke(surface, line_colour, line_colour),
     }
@@ -135,7 +135,7 @@ fn paint_icon(surface: &Surface, palette: &Palette, mark: &Mark) {
 /// a stack.
 fn paint_command(surface: &Surface, palette: &Palette, Mark { area, sign, font, .. }: &Mark) {
     let ctx = &surface.ctx;
-    let (fill, line_colour) = palette.own(sign.colour);
+    let (fill, line_colour) = palette.client_colours(sign.colour);
     let radius = 0.17 * area.height;
     let mut area = area.grown(-1.0);
     if sign.more > 0 {

@@ -75,7 +75,7 @@ pub struct Report {
 }
 
 /// The painter of the messages in flight.
-pub struct Flights {
+pub struct MessagePainter {
     surface: Surface,
     shared: Rc<Shared>,
     /// Called in each frame that updates the components, and on each repaint while paused.
@@ -85,27 +85,27 @@ pub struct Flights {
     receiver: Option<NodeId>,
 }
 
-impl Flights {
-    pub fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> Flights {
-        Flights { surface, shared, on_report, waves: WaveLines::default(), receiver: None }
+impl MessagePainter {
+    pub fn new(surface: Surface, shared: Rc<Shared>, on_report: Callback<Report>) -> MessagePainter {
+        MessagePainter { surface, shared, on_report, waves: WaveLines::default(), receiver: None }
     }
 }
 
-impl Paint for Flights {
+impl Paint for MessagePainter {
     fn paint(&mut self, scene: &Scene<'_>) {
-        let mut telling = scene.telling;
+        let mut narration = scene.narration;
         let pointer = self.shared.pointer.get();
         self.receiver = pointer.and_then(|point| self.shared.gutter.borrow().node_at(point).or(self.receiver));
-        telling.pointed = self.shared.pointed.get();
-        telling.receiver = self.receiver.or(telling.receiver);
-        let traffic = Traffic::of(scene, telling);
+        narration.pointed = self.shared.pointed.get();
+        narration.receiver = self.receiver.or(narration.receiver);
+        let traffic = Traffic::of(scene, narration);
         // A paused run is painted only when something has changed, such as the pointer.
-        if scene.publishes || !telling.playing {
+        if scene.publishes || !narration.playing {
             self.on_report.emit(Report {
                 inboxes: traffic.inboxes().clone(),
-                waves: self.waves.update(scene, telling, &traffic, dom::now()),
-                is_playing: telling.playing,
-                is_fast: telling.playing && scene.speed > SLOW,
+                waves: self.waves.update(scene, narration, &traffic, dom::now()),
+                is_playing: narration.playing,
+                is_fast: narration.playing && scene.speed > SLOW,
             });
         }
         let gutter = self.shared.gutter.borrow();
@@ -117,7 +117,7 @@ impl Paint for Flights {
     }
 }
 
-impl Flights {
+impl MessagePainter {
     fn paint_flow(&self, scene: &Scene<'_>, flow: &Flow, font: f64) {
         let ctx = &self.surface.ctx;
         let palette = scene.palette;

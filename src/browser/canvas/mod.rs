@@ -6,8 +6,8 @@ mod messages;
 mod spacetime;
 mod surface;
 
-pub use messages::{Flights, Report, Shared};
-pub use spacetime::{LEFT, OPENING_US, STEP, SpaceTime, TOP, Viewport};
+pub use messages::{MessagePainter, Report, Shared};
+pub use spacetime::{INITIAL_WIDTH_US, LEFT, STEP, SpaceTime, TOP, Viewport};
 pub use surface::Surface;
 
 use crate::dom;
@@ -20,7 +20,7 @@ use gloo::utils::{body, document, window};
 pub struct Scene<'a> {
     pub run: scene::Scene<'a>,
     /// The playback and narration state.
-    pub telling: Telling<'a>,
+    pub narration: Telling<'a>,
     /// Whether the Yew components receive an updated view after this frame.
     pub publishes: bool,
     pub palette: &'a Palette,
@@ -93,7 +93,7 @@ impl Palette {
     }
 
     /// Returns the fill and line colours for a client's colour index, or neutral colours for `None`.
-    pub fn own(&self, colour: Option<u8>) -> (&str, &str) {
+    pub fn client_colours(&self, colour: Option<u8>) -> (&str, &str) {
         let client = colour.and_then(|index| self.clients.get(usize::from(index)));
         client.map_or((&self.paper, &self.soft), |(fill, line)| (fill, line))
     }

@@ -14,7 +14,7 @@ use web_sys::Element;
 pub use consensus_presentation::spacetime::diagram::STEP;
 
 /// The initial width of the viewport, which covers the last few message rounds.
-pub const OPENING_US: u64 = 600_000;
+pub const INITIAL_WIDTH_US: u64 = 600_000;
 
 /// The visible range of the run and the selection, shared between the painter and the diagram's controls.
 ///
@@ -48,7 +48,7 @@ impl Viewport {
     /// Creates a viewport that scrolls with the run.
     pub fn new(axis: Axis) -> Viewport {
         Viewport {
-            width: Cell::new(OPENING_US),
+            width: Cell::new(INITIAL_WIDTH_US),
             fixed: Cell::new(None),
             axis: Cell::new(axis),
             back: Cell::new(0),
@@ -63,18 +63,18 @@ impl Viewport {
     }
 
     /// Returns whether the axis spaces events evenly, regardless of their times.
-    pub fn steps(&self) -> bool {
+    pub fn has_event_axis(&self) -> bool {
         self.axis.get() == Axis::Events
     }
 
     /// Returns whether the axis is divided into message rounds.
-    pub fn rounds(&self) -> bool {
+    pub fn has_round_axis(&self) -> bool {
         self.axis.get() == Axis::Rounds
     }
 
     /// Centres an event, unless it is already within the middle 80% of the viewport.
     pub fn reveal(&self, event: u32, time_us: u64) {
-        let offset = if self.steps() { (u64::from(event) + 1) * STEP } else { time_us };
+        let offset = if self.has_event_axis() { (u64::from(event) + 1) * STEP } else { time_us };
         let width = self.width.get();
         let from = self.from.get();
         if !(from + width / 10..=from + width / 10 * 9).contains(&offset) {
@@ -83,7 +83,7 @@ impl Viewport {
     }
 
     /// Returns whether the diagram is zoomed out so far that it shows each leader's time in office as a block.
-    pub fn far(&self) -> bool {
+    pub fn is_zoomed_out(&self) -> bool {
         self.axis.get() == Axis::Time && self.width.get() > FAR_US
     }
 }
@@ -113,7 +113,7 @@ impl SpaceTime {
             stage,
             viewport,
             diagram: SpacetimeDiagram::default(),
-            auto_width: OPENING_US,
+            auto_width: INITIAL_WIDTH_US,
             auto_width_inputs: None,
         }
     }
@@ -133,14 +133,14 @@ impl SpaceTime {
         let is_set_by_user = window.steps
             || window.rounds
             || self.viewport.fixed.get().is_some()
-            || ![OPENING_US, self.auto_width].contains(&window.width);
+            || ![INITIAL_WIDTH_US, self.auto_width].contains(&window.width);
         let inputs = Some((scene.shown, window.size.0));
-        let is_narrating = scene.telling.beat.is_some() && scene.telling.progress < 1.0;
+        let is_narrating = scene.narration.beat.is_some() && scene.narration.progress < 1.0;
         if is_set_by_user || self.auto_width_inputs == inputs || is_narrating {
             return;
         }
-        window.width = OPENING_US;
-        if !scene.telling.playing {
+        window.width = INITIAL_WIDTH_US;
+        if !scene.narration.playing {
             window.width = self.diagram.fitting_width(scene.session, window);
         }
         self.auto_width = window.width;
@@ -160,7 +160,7 @@ impl Paint for SpaceTime {
         let mut window = Window::default();
         // `Window` is non-exhaustive, so its fields are set one by one.
         window.width = viewport.width.get();
-        window.steps = viewport.steps();
+        window.steps = viewport.has_event_axis();
         window.shown = scene.shown;
         window.size = (self.surface.width, self.surface.height);
         window.rows = rows;
@@ -169,9 +169,9 @@ impl Paint for SpaceTime {
         window.selected = viewport.selected.get();
         window.quorum = viewport.quorum_events.borrow().clone();
         window.round = viewport.round.get();
-        window.beat = scene.telling.beat.cloned();
+        window.beat = scene.narration.beat.cloned();
         window.clocks = viewport.clocks.get();
-        window.rounds = viewport.rounds();
+        window.rounds = viewport.has_round_axis();
         window.back = viewport.back.get();
         self.auto_zoom(scene, &mut window);
         let viewport = &self.viewport;
@@ -179,7 +179,7 @@ impl Paint for SpaceTime {
         window.from = viewport.fixed.get().unwrap_or(following(now, window.width));
         let (diagram, hover) = self.diagram.draw(session, &window);
         viewport.from.set(window.from);
-        viewport.back.set(window.back.min(self.diagram.most_back()));
+        viewport.back.set(window.back.min(self.diagram.max_scroll_back()));
         viewport.hover.set(hover);
         drawing::paint(&self.surface, scene.palette, &diagram.shapes);
     }

@@ -236,7 +236,7 @@ impl ValenceSearch {
         let CheckRequest { question, bounds, .. } = CheckRequest::from_json(request, session.scenario())?;
         let model = Rc::new(ClusterModel::of(origin(&session), &question)?);
         let start = model.starts()[0].clone();
-        let slot = valence::place(&model, &start);
+        let slot = valence::decision_index(&model, &start);
         let max_states = bounds.states.min(MAX_VALENCE_STATES);
         let search = valence::ValenceSearch::new(model, &start, slot, Vec::new(), max_states);
         Ok(ValenceSearch { session, search, found: None })
@@ -290,7 +290,7 @@ impl RoundsSearch {
 
 impl Search for RoundsSearch {
     fn run(&mut self, _budget: u32) -> bool {
-        let has_more_seeds = self.0.each_mut().map(|rounds| rounds.toss().unwrap_or(false));
+        let has_more_seeds = self.0.each_mut().map(|rounds| rounds.run_next_seed().unwrap_or(false));
         has_more_seeds == [true; 2]
     }
 

@@ -130,7 +130,7 @@ fn controls(actions: &Actions, node: Option<NodeId>, nodes: usize, playing: bool
     };
     let onchange = actions.handler(|actions, event: Event| {
         let node = dom::value(&event).parse().ok().map(NodeId);
-        actions.details(Some(Details::Algorithm(node)));
+        actions.set_details(Some(Details::Algorithm(node)));
     });
     let option =
         |id: NodeId| html! { <option value={id.0.to_string()} selected={node == Some(id)}>{ id.to_string() }</option> };
@@ -314,12 +314,12 @@ impl Listing<'_> {
         let onclick = move |_| {
             let protocol = actions.playback.read(|session, _| session.scenario().protocol.id);
             match variant.and_then(|variant| library::bug(protocol, variant.id)).map(|bug| bug.scenario()) {
-                Some(Ok(scenario)) => actions.try_start(scenario),
-                Some(Err(message)) => actions.refuse(message),
+                Some(Ok(scenario)) => actions.start_or_report(scenario),
+                Some(Err(message)) => actions.show_error(message),
                 None => actions.restore_rule(),
             }
             // Starting a run closes this panel, so reopen it.
-            actions.details(Some(Details::Algorithm(None)));
+            actions.set_details(Some(Details::Algorithm(None)));
             note.set(None);
         };
         html! {

@@ -62,7 +62,8 @@ pub fn use_announcer(actions: &Actions, state: &State, notes: &Notes) -> Html {
 fn verdicts(state: &State, held: &[bool], notes: &Notes) -> Vec<Announcement> {
     let of_activity =
         |activity: &Activity| activity.verdicts(held, state.right_answer.as_ref(), notes.dead_end.as_deref());
-    let mut announcements = Vec::from_iter(notes.refusal.iter().chain(&state.practice_verdict).map(Announcement::new));
+    let mut announcements =
+        Vec::from_iter(notes.rejection.iter().chain(&state.practice_verdict).map(Announcement::new));
     announcements.extend(state.activity().map(of_activity).unwrap_or_default());
     if let Some(Notice::Done(message)) = &state.notice {
         announcements.push(Announcement::new(message));
@@ -75,7 +76,7 @@ fn language(actions: &Actions, state: &State) -> Option<String> {
     match &state.screen {
         Screen::Activity(Activity::Lesson(progress)) => actions.language(&progress.lesson.id),
         Screen::Activity(Activity::Challenge(attempt)) => actions.language(&attempt.challenge.id),
-        Screen::Slide(place) => place.deck.language.clone(),
+        Screen::Slide(location) => location.deck.language.clone(),
         _ => None,
     }
 }

@@ -14,11 +14,11 @@ use yew::prelude::*;
 /// Renders the authoring tools or the link to the editor, depending on the screen.
 pub fn bar(actions: &Actions, state: &State) -> Html {
     let (kind, name) = match &state.screen {
-        Screen::Run if state.making.is_some() => return tools(actions, state),
+        Screen::Run if state.authoring.is_some() => return tools(actions, state),
         Screen::Activity(Activity::Lesson(progress)) => (Kind::Lesson, progress.lesson.id.clone()),
         Screen::Activity(Activity::Challenge(attempt)) => (Kind::Challenge, attempt.challenge.id.clone()),
         Screen::Identify(challenge) => (Kind::Challenge, challenge.id.clone()),
-        Screen::Slide(place) => (Kind::Slides, place.deck.title.clone()),
+        Screen::Slide(location) => (Kind::Slides, location.deck.title.clone()),
         _ => return html! {},
     };
     html! { <EditorLink {kind} {name} /> }
@@ -31,7 +31,7 @@ fn tools(actions: &Actions, state: &State) -> Html {
             { super::steps::buttons(actions) }
             <Link class="link" to={Page::Material}>{ crate::sections::words::MATERIAL }</Link>
             <button type="button" class="icon" aria-label={words::CLOSE_BAR}
-                onclick={actions.on(|actions| actions.set_making(None))}>
+                onclick={actions.on(|actions| actions.set_authoring(None))}>
                 { "×" }
             </button>
         </section>
@@ -65,7 +65,7 @@ fn challenge_tools(actions: &Actions, state: &State) -> Html {
                 onclick={actions.on(Actions::mark_takeover)}>
                 { takeover_label.unwrap_or_else(|| challenge::words::MARK.to_owned()) }
             </button>
-            if let Some(key) = state.making.and_then(|making| making.draft) {
+            if let Some(key) = state.authoring.and_then(|authoring| authoring.draft) {
                 { make_button("replace-run", challenge::words::REPLACE, Some(key)) }
             } else {
                 { make_button("make-challenge", challenge::words::MAKE, None) }

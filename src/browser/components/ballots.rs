@@ -1,7 +1,7 @@
 //! The table of Paxos ballots beside the nodes. Each ballot (an [`Attempt`]) has a column, which shows what each
 //! acceptor promised and accepted. A *folded* column replaces several ballots with their count.
 
-use super::symbols::{Mark, count_of, mark, value};
+use super::symbols::{Mark, mark, quorum_dots, value};
 use consensus_engine::protocol::NodeId;
 use consensus_presentation::english;
 use consensus_presentation::protocols::paxos::attempts::internal::{has_missed_accept, shows_decision};
@@ -65,7 +65,7 @@ pub fn headings(attempts: &Attempts) -> Html {
 }
 
 /// Renders the row beside `node`: what it has promised and accepted in each ballot.
-pub fn beside(attempts: &Attempts, node: NodeId) -> Html {
+pub fn node_row(attempts: &Attempts, node: NodeId) -> Html {
     let cell = |attempt: &Attempt| {
         let acceptor = &attempt.acceptors[node.index()];
         let frame =
@@ -133,7 +133,7 @@ pub fn notes(attempts: &Attempts) -> Html {
                 if !title.is_empty() {
                     <b>{ title }</b>
                 }
-                { count_of(attempt.accepted, attempts.need) }{ description }
+                { quorum_dots(attempt.accepted, attempts.need) }{ description }
             </p>
         }
     };

@@ -37,7 +37,7 @@ fn arrow(path: &'static str) -> Html {
 /// Renders the names of the beats before the current one. Later beats are omitted, so that students can predict them.
 pub fn trail(actions: &Actions) -> Html {
     actions.playback.query(|player| {
-        let Some((_, earlier)) = player.told().split_last() else { return html! {} };
+        let Some((_, earlier)) = player.narrated_beats().split_last() else { return html! {} };
         // List the newest beat first. The style sheet reverses the order and clips the oldest ones.
         let names = earlier.iter().rev().take(MAX_TRAIL_BEATS).map(|beat| html! { <li>{ beat.name.clone() }</li> });
         html! { <ol class="trail" reversed=true aria-label={words::TRAIL}>{ for names }</ol> }
@@ -48,7 +48,7 @@ pub fn trail(actions: &Actions) -> Html {
 pub fn line(actions: &Actions) -> Html {
     let [title_lang, text_lang] = super::deck::languages(actions);
     actions.playback.query(|player| {
-        let (title, text) = match (player.told().last(), player.narration()) {
+        let (title, text) = match (player.narrated_beats().last(), player.narration()) {
             (Some(beat), _) => (beat.title(), beat.details().to_owned()),
             (None, Some(slide)) if player.shows_caption() => (slide.caption.clone(), slide.text.clone()),
             _ => Default::default(),

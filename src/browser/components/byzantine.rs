@@ -24,9 +24,9 @@ pub fn button(actions: &Actions, id: &'static str, class: &'static str) -> Optio
     Some(html! {
         if has_byzantine_nodes {
             <button type="button" {id} {class} aria-haspopup="dialog"
-                onclick={actions.on(|actions| actions.open(Overlay::Faces))}>{ liars::TITLE }</button>
+                onclick={actions.on(|actions| actions.open(Overlay::Twins))}>{ liars::TITLE }</button>
         } else {
-            <button type="button" {id} {class} onclick={actions.on(Actions::make_leader_lie)}>
+            <button type="button" {id} {class} onclick={actions.on(Actions::make_leader_byzantine)}>
                 { liars::make_lie(scenario.protocol) }
             </button>
         }
@@ -42,7 +42,7 @@ pub fn explained_button(actions: &Actions, id: &'static str) -> Option<Html> {
 
 /// Renders the dialog that assigns each honest node to one of the two twins.
 #[component]
-pub fn Faces() -> Html {
+pub fn TwinsDialog() -> Html {
     let actions = use_actions();
     let audiences = actions.playback.read(|session, _| session.world().liars().audiences);
     // The nodes that talk to the second twin. All other honest nodes talk to the first.
@@ -71,7 +71,7 @@ pub fn Faces() -> Html {
     };
     let honest = audiences[0].union(audiences[1]);
     let chosen = *second_group;
-    let apply = actions.on_with(Some(chosen), Actions::choose_faces);
+    let apply = actions.on_with(Some(chosen), Actions::set_twin_audience);
     html! {
         <Dialog title={liars::TITLE}>
             <p class="soft">{ liars::NOTE }</p>
@@ -82,7 +82,7 @@ pub fn Faces() -> Html {
                 if chosen.is_empty() {
                     <p class="soft">{ liars::ONE_FACE }</p>
                 }
-                <button type="button" class="link" onclick={actions.on(|actions| actions.choose_faces(None))}>
+                <button type="button" class="link" onclick={actions.on(|actions| actions.set_twin_audience(None))}>
                     { liars::STOP }
                 </button>
                 <button type="button" class="button" disabled={chosen.is_empty()}

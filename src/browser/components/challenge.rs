@@ -65,7 +65,7 @@ pub fn Challenge(ChallengeProps { attempt, tool, by_hand, notes, .. }: &Challeng
             Solution::Impossible { .. } if why.suffices() => {
                 submit_claim(&actions, &Attempt { why, ..attempt.clone() })
             }
-            Solution::Impossible { .. } => actions.attempt(Attempt { why, ..attempt.clone() }),
+            Solution::Impossible { .. } => actions.set_attempt(Attempt { why, ..attempt.clone() }),
         })
     };
     let unjudged = attempt.is_unjudged();
@@ -210,12 +210,12 @@ fn progress_and_limits(actions: &Actions, attempt: &Attempt, by_hand: bool, is_d
 
 /// Renders a button that opens the course's next unsolved challenge. Embeds and stand-alone handouts have none.
 fn next_challenge_button(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Option<Html> {
-    if address::embedded() || challenge.handout && !courses::is_own() {
+    if address::embedded() || challenge.handout && !courses::is_custom() {
         return None;
     }
     let course = actions.state().course.clone()?.ok()?;
     let next = next_challenge(&learner::record(), &course.listed_challenges().collect::<Vec<_>>(), &challenge.id)?;
-    let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::go);
+    let onclick = actions.on_with(Destination::Challenge(next.id.clone()), Actions::navigate);
     let class = if challenge.handout { "button second" } else { "button" };
     let label = words::internal::next_challenge(&next.title);
     Some(html! { <button type="button" {class} id="next-challenge" {onclick}>{ label }</button> })
@@ -240,7 +240,7 @@ fn task(actions: &Actions, Attempt { challenge, .. }: &Attempt) -> Html {
 
 fn all_challenges_link(actions: &Actions) -> Html {
     html! {
-        if actions.state().only_task().is_none() {
+        if actions.state().only_item_route().is_none() {
             <Link class="link" to={Page::Challenges(Filter::default())}>{ crate::sections::words::ALL_CHALLENGES }</Link>
         }
     }
@@ -357,7 +357,7 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
     }
     let rule = |index: usize| {
         let onclick = actions.on_with(Attempt { rule: Some(index), ..attempt.clone() }, |actions, attempt| {
-            actions.attempt(attempt);
+            actions.set_attempt(attempt);
             // The feedback appears above the choices.
             dom::scroll_to_top();
         });
@@ -388,5 +388,5 @@ fn missing_rule_quiz(actions: &Actions, attempt: &Attempt) -> Html {
 
 /// Records the claim that the goal is impossible. [`Examination`] then checks it.
 fn submit_claim(actions: &Actions, attempt: &Attempt) {
-    actions.attempt(Attempt { claimed: true, ..attempt.clone() });
+    actions.set_attempt(Attempt { claimed: true, ..attempt.clone() });
 }

@@ -220,12 +220,13 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
             if outcome.is_err() {
                 menu.set_value(&takeover.to_string());
             }
-            actions.notice(None);
-            actions.report(outcome);
+            actions.set_notice(None);
+            actions.report_error(outcome);
         }
     };
-    let play_again =
-        actions.on_with((key, draft.clone()), |actions, (key, draft)| actions.report(actions.play_again(key, &draft)));
+    let open_draft_run = actions.on_with((key, draft.clone()), |actions, (key, draft)| {
+        actions.report_error(actions.open_draft_run(key, &draft))
+    });
     html! {
         <>
             <h2>{ words::SOLUTION }</h2>
@@ -233,7 +234,7 @@ fn solution(&EditContext { actions, key, draft }: &EditContext<'_>) -> Html {
                 { words::TAKEOVER }<select {onchange}>{ for moments.into_iter().map(option) }</select>
             </label>
             <ol class="solution-steps">{ for steps.into_iter().map(|step| html! { <li>{ step }</li> }) }</ol>
-            <p><button type="button" class="link" onclick={play_again}>{ words::PLAY_AGAIN }</button></p>
+            <p><button type="button" class="link" onclick={open_draft_run}>{ words::PLAY_AGAIN }</button></p>
         </>
     }
 }
@@ -291,8 +292,8 @@ fn Outcome(EditorProps { number, draft }: &EditorProps) -> Html {
     };
     dom::use_slices(SLICE_MS, advance, move || update.force_update());
     let review = review.borrow();
-    let error = review.as_ref().err().cloned().or_else(|| challenge::text_fault(draft));
-    let preview = actions.on_with(draft.clone(), |actions, draft| actions.report(actions.try_challenge(&draft)));
+    let error = review.as_ref().err().cloned().or_else(|| challenge::text_error(draft));
+    let preview = actions.on_with(draft.clone(), |actions, draft| actions.report_error(actions.try_challenge(&draft)));
     html! {
         <section class="outcome" aria-label={words::OUTCOME}>
             <div role="status">

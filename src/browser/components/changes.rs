@@ -1,7 +1,7 @@
 //! The buttons that revert or repeat the user's changes to a run: *Undo*, *Start again* and *Replay the same faults*.
 
 use crate::actions::Actions;
-use crate::dom::unless_repeated;
+use crate::dom::ignore_double_click;
 use crate::route::Pane;
 use crate::state::{Screen, State};
 use consensus_presentation::internal::changes;
@@ -17,7 +17,7 @@ pub fn buttons(actions: &Actions) -> Html {
         actions.playback.query(changes::can_start_again) && !matches!(actions.state().screen, Screen::Slide(_));
     let click_handler = |action: fn(&Actions)| {
         let actions = actions.clone();
-        unless_repeated(move || action(&actions))
+        ignore_double_click(move || action(&actions))
     };
     html! {
         if undo.is_some() || can_replay || can_start_again {

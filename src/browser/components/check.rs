@@ -231,7 +231,7 @@ pub fn Check(CheckProps { scenario }: &CheckProps) -> Html {
     let adversary = actions.on_with(scenario.clone(), |actions, scenario| {
         let network = Network::asynchronous(scenario.network.min_us, Scheduler::Adversary);
         actions.close();
-        actions.try_start(Scenario { network, ..(*scenario).clone() });
+        actions.start_or_report(Scenario { network, ..(*scenario).clone() });
     });
     let input = |label: &'static str, id: &'static str, value: &str, node: &NodeRef| {
         let value = value.to_owned();
@@ -299,7 +299,7 @@ fn clamped_value(input: &NodeRef, min: u32, max: u32) -> u32 {
 fn results_view(actions: &Actions, results: &Results, max_states: Option<u32>) -> Html {
     let Results { progress, verdict, limits, why, steps, link, rounds, .. } = results;
     let open = |actions: &Actions, link: String| {
-        actions.report(actions.visit(|| actions.open_link(&link, actions.state().screen.clone())))
+        actions.report_error(actions.visit(|| actions.open_link(&link, actions.state().screen.clone())))
     };
     html! {
         <div class="found">

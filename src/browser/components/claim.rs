@@ -63,7 +63,8 @@ pub fn Examination(ExaminationProps { attempt }: &ExaminationProps) -> Html {
             move || drop(checker)
         }
     });
-    let cancel = actions.on_with(Attempt { claimed: false, why: Why::NoClaim, ..attempt.clone() }, Actions::attempt);
+    let cancel =
+        actions.on_with(Attempt { claimed: false, why: Why::NoClaim, ..attempt.clone() }, Actions::set_attempt);
     html! {
         if attempt.claimed {
             <p class="working" id="examining">

@@ -3,7 +3,7 @@
 
 use super::file::OpenFiles;
 use super::headline::notice_line;
-use super::history_check::{HistoryOptions, Judging};
+use super::history_check::{HistoryCheck, HistoryOptions};
 use crate::actions::use_actions;
 use crate::dom;
 use crate::route::{Layout, Page, Pane, Route};
@@ -91,7 +91,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
             file.take();
             options.take();
             pending_check.set(None);
-            actions.go(Page::Histories);
+            actions.navigate(Page::Histories);
         }
     };
     let start_check = {
@@ -112,7 +112,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
                     file.replace(Some(text.into()));
                     start_check.emit(());
                 }
-                Err(message) => actions.refuse(message),
+                Err(message) => actions.show_error(message),
             }
         })
     };
@@ -128,13 +128,13 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
             is_stale.set(!matches!(result, Some(Ok(_))));
             match result {
                 Some(Ok(history)) => actions.visit_screen(Screen::History(Rc::new(history), file.borrow().clone())),
-                Some(Err(message)) => actions.refuse(message),
+                Some(Err(message)) => actions.show_error(message),
                 None => {}
             }
         })
     };
     let back = actions.on(|actions| {
-        actions.go(Route { layout: Layout { pane: Pane::Clients, ..Layout::default() }, ..Route::default() })
+        actions.navigate(Route { layout: Layout { pane: Pane::Clients, ..Layout::default() }, ..Route::default() })
     });
     html! {
         <>
@@ -146,9 +146,9 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
                     if opened.is_some() {
                         <button type="button" class="link" id="back-to-run" onclick={back}>{ words::BACK }</button>
                     }
-                    <OpenFiles class="link" several=false
+                    <OpenFiles class="link" multiple=false
                         label={if opened.is_some() && !is_example { words::OPEN_ANOTHER } else { words::OPEN }}
-                        accept={history_file::ENDINGS} most={history_file::LARGEST} {open} />
+                        accept={history_file::ENDINGS} max_bytes={history_file::LARGEST} {open} />
                     if !is_example || *is_stale {
                         <button type="button" class="link" id="example" onclick={show_example}>
                             { words::SHOW_EXAMPLE }
@@ -162,7 +162,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
                     <HistoryOptions {change} />
                 }
                 if let Some(text) = &*pending_check {
-                    <Judging text={text.clone()} {done} />
+                    <HistoryCheck text={text.clone()} {done} />
                 }
             </section>
             <div class="operations" ref={container}>
@@ -181,7 +181,7 @@ pub fn Clients(ClientsProps { now, opened, file, notice, .. }: &ClientsProps) ->
             if opened.is_none() {
                 <p class="curtain">
                     { words::curtain(view.nodes) }
-                    <button type="button" id="show-nodes" onclick={actions.on(|actions| actions.show(Pane::Stage))}>
+                    <button type="button" id="show-nodes" onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>
                         { words::NODES }
                     </button>
                 </p>

@@ -43,7 +43,7 @@ fn Field(FieldProps { node, example }: &FieldProps) -> Html {
                 // On a phone, the keyboard and the details panel would hide the command's effect.
                 if dom::media_matches("(max-width: 640px)") {
                     let _ = field.blur();
-                    actions.details(None);
+                    actions.set_details(None);
                 }
             }
         }
@@ -65,8 +65,8 @@ pub fn cost(actions: &Actions, commands: &CommandView, embed: bool) -> Html {
     let Some((client, cost)) = &commands.cost else { return html! {} };
     let (subject, metrics) = words::cost(client, *cost);
     let compare = actions.on(|actions| {
-        actions.show(Pane::Costs);
-        dom::point_at("#cost-chart".to_owned());
+        actions.show_pane(Pane::Costs);
+        dom::focus_when_rendered("#cost-chart".to_owned());
     });
     html! {
         <section class="command-cost" aria-label={words::COST}>

@@ -73,7 +73,7 @@ fn switch(actions: &Actions, (pane, fault): (Pane, Option<FaultChoice>)) {
     if pane == Pane::Compare(Kind::Networks) {
         actions.update(|state| state.layout.fault = fault);
     }
-    actions.show(pane);
+    actions.show_pane(pane);
 }
 
 fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html {
@@ -81,7 +81,7 @@ fn tab(name: &'static str, chosen: bool, onclick: Callback<MouseEvent>) -> Html 
 }
 
 fn back_button(actions: &Actions) -> Html {
-    let onclick = actions.on_with(Pane::Stage, Actions::show);
+    let onclick = actions.on_with(Pane::Stage, Actions::show_pane);
     html! { <p class="foot"><button type="button" class="link" {onclick}>{ words::BACK }</button></p> }
 }
 
@@ -133,7 +133,7 @@ fn Runs(&RunsProps { kind, fault }: &RunsProps) -> Html {
             <li key={name.clone()}>
                 <div>
                     <button type="button" class="link"
-                        onclick={actions.on_with((*bar.scenario).clone(), Actions::try_start)}>
+                        onclick={actions.on_with((*bar.scenario).clone(), Actions::start_or_report)}>
                         { name }
                     </button>
                     <p class="soft">{ note }</p>

@@ -2,7 +2,7 @@
 //! A [`Place`] identifies one slide of a deck, and a *beat* is one narrated step of a run.
 
 use crate::actions::Actions;
-use crate::state::{Bench, Screen, State};
+use crate::state::{Screen, State, WorkbenchStatus};
 use consensus_presentation::deck::internal::{Deck, Place, shows_own_words, under_title};
 use consensus_presentation::deck::{Entry, words};
 use consensus_presentation::headline::Headline;
@@ -13,15 +13,15 @@ use yew::prelude::*;
 /// Returns the `lang` attributes of the headline's title and text. Each is the deck's language if the slide's author
 /// wrote that part, and `None` if the page generated it.
 pub fn languages(actions: &Actions) -> [Option<String>; 2] {
-    let Screen::Slide(place) = &actions.state().screen else { return [None, None] };
-    let title_is_authored = place.shown().caption().is_some();
+    let Screen::Slide(location) = &actions.state().screen else { return [None, None] };
+    let title_is_authored = location.shown().caption().is_some();
     let text_is_authored = actions.playback.query(shows_own_words);
     [title_is_authored, text_is_authored]
-        .map(|is_authored| if is_authored { place.deck.language.clone() } else { None })
+        .map(|is_authored| if is_authored { location.deck.language.clone() } else { None })
 }
 
 fn slide_title(state: &State) -> Option<&str> {
-    if let Screen::Slide(place) = &state.screen { place.shown().title() } else { None }
+    if let Screen::Slide(location) = &state.screen { location.shown().title() } else { None }
 }
 
 /// Returns the run's headline, under the slide's title if there is one.
@@ -43,7 +43,7 @@ pub fn with_slide_title(actions: &Actions, player: &Player, name: String, text: 
 }
 
 /// Renders the navigation bar: the deck's title, the slide number, and the Previous, Next and Close buttons.
-pub fn line(actions: &Actions, place: &Place) -> Html {
+pub fn navigation_bar(actions: &Actions, location: &Place) -> Html {
     let slide_button = |label: &'static str, symbol: &'static str, target: Option<Place>| {
         let disabled = target.is_none();
         let onclick = actions.on_with(target, |actions, target| {
@@ -57,26 +57,26 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
     };
     // The Compare screen and the code editor have their own headlines, so the slide's caption moves into this bar.
     let state = actions.state();
-    let is_headline_taken = state.layout.pane.compares() || state.bench != Bench::Closed;
-    let caption = if is_headline_taken { place.shown().caption() } else { None };
+    let is_headline_taken = state.layout.pane.compares() || state.bench != WorkbenchStatus::Closed;
+    let caption = if is_headline_taken { location.shown().caption() } else { None };
     html! {
         <nav class="deck" aria-label={words::LABEL}>
             if let Some(caption) = caption {
-                <b class="slide-caption" lang={place.deck.language.clone()}>{ caption }</b>
+                <b class="slide-caption" lang={location.deck.language.clone()}>{ caption }</b>
             } else {
-                <b lang={place.deck.language.clone()}>{ &place.deck.title }</b>
+                <b lang={location.deck.language.clone()}>{ &location.deck.title }</b>
             }
-            { slide_button(words::PREVIOUS, "‹", actions.turned(place, -1, Entry::Beginning)) }
+            { slide_button(words::PREVIOUS, "‹", actions.adjacent_slide(location, -1, Entry::Beginning)) }
             <span aria-live="polite">
-                { words::place(place.slide, place.deck.slides.len()) }
+                { words::place(location.slide, location.deck.slides.len()) }
                 // Announce a text-only slide here. The page's live region announces slides with a run.
-                if let Some(slide) = place.plain() {
-                    <span class="hidden" lang={place.deck.language.clone()}>
+                if let Some(slide) = location.plain() {
+                    <span class="hidden" lang={location.deck.language.clone()}>
                         { ": " }{ &slide.caption }{ " " }{ &slide.text }
                     </span>
                 }
             </span>
-            { slide_button(words::NEXT, "›", actions.turned(place, 1, Entry::Beginning)) }
+            { slide_button(words::NEXT, "›", actions.adjacent_slide(location, 1, Entry::Beginning)) }
             <button type="button" class="icon" aria-label={words::LEAVE} title={words::LEAVE}
                 onclick={actions.on(Actions::leave_deck)}>{ "×" }</button>
         </nav>
@@ -84,7 +84,7 @@ pub fn line(actions: &Actions, place: &Place) -> Html {
 }
 
 /// Renders the placeholder for a deck that is still loading, or the `reason` why it failed to load.
-pub fn missing(actions: &Actions, reason: Option<&String>) -> Html {
+pub fn placeholder(actions: &Actions, reason: Option<&String>) -> Html {
     match reason {
         None => html! { <h1>{ words::LOADING }</h1> },
         Some(message) => html! {

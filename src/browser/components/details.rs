@@ -4,7 +4,7 @@
 use super::algorithm::Algorithm;
 use super::events::{first_visible_row, scroll_to_present};
 use super::inspector::inspector;
-use super::lookahead::Found;
+use super::lookahead::LatestReport;
 use super::{events, messages, properties as guarantees};
 use crate::actions::use_actions;
 use crate::dom;
@@ -37,7 +37,7 @@ pub struct DetailsProps {
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
     /// The model checker's report on how each possible next step affects the decision.
-    pub lookahead: Found,
+    pub lookahead: LatestReport,
     /// The hash of the trace up to the cursor.
     pub hash: String,
     pub playing: bool,
@@ -45,7 +45,7 @@ pub struct DetailsProps {
 
 impl DetailsProps {
     /// Copies the data that the panel needs from `view`.
-    pub fn new(opened: Opened, view: &View, lookahead: Found) -> DetailsProps {
+    pub fn new(opened: Opened, view: &View, lookahead: LatestReport) -> DetailsProps {
         DetailsProps {
             opened,
             properties: view.properties.clone(),
@@ -113,7 +113,7 @@ pub fn Details(props: &DetailsProps) -> Html {
     let search = (*opened == Opened::Events).then(|| events::search(&actions.playback, log));
     let onkeydown = actions.handler(|actions, event: KeyboardEvent| {
         if event.key() == "Escape" {
-            actions.details(None);
+            actions.set_details(None);
         }
     });
     html! {
@@ -121,7 +121,7 @@ pub fn Details(props: &DetailsProps) -> Html {
             <div class="head">
                 <h2 id="details-title">{ title }</h2>
                 <button type="button" class="icon" id="close-details" aria-label={dialog::CLOSE}
-                    onclick={actions.on(|actions| actions.details(None))}>{ "×" }</button>
+                    onclick={actions.on(|actions| actions.set_details(None))}>{ "×" }</button>
             </div>
             { for search }
             <div class="body" id="details-body" tabindex="0" role="region" aria-labelledby="details-title" {onscroll}>
@@ -173,7 +173,7 @@ fn use_close_when_empty(props: &DetailsProps) {
         if !is_empty {
             last_nonempty_panel.replace(Some(opened));
         } else if is_idle && last_nonempty_panel.take() == Some(opened) {
-            actions.details(None);
+            actions.set_details(None);
         }
     });
 }

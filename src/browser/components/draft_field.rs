@@ -92,7 +92,7 @@ pub fn Choice(ChoiceProps { label, options, chosen, choose }: &ChoiceProps) -> H
             }
         }
     });
-    let onchange = choose.reform(|event: Event| dom::chosen(&event));
+    let onchange = choose.reform(|event: Event| dom::selected_index(&event));
     html! {
         <label class="step-choice">
             <span>{ *label }</span>

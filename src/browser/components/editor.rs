@@ -28,11 +28,11 @@ fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
     let click_handler = |action| actions.on_with(key, action);
     let undo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.undo(draft)));
     let redo = click_handler(|actions, key| actions.change_draft(key, |draft, history| history.redo(draft)));
-    let save = click_handler(|actions, key| actions.report(actions.save_own_copy(key).map(drop)));
+    let save = click_handler(|actions, key| actions.report_error(actions.download_lecturer_copy(key).map(drop)));
     let hand_out = click_handler(|actions, key| actions.spawn(async move |actions| actions.hand_out_draft(key).await));
     let remove = click_handler(|actions, key| {
         drafts::remove(key);
-        actions.go(Page::Material);
+        actions.navigate(Page::Material);
     });
     let history = drafts::history(key);
     html! {
@@ -55,7 +55,7 @@ fn header(actions: &Actions, key: Key, draft: &Draft) -> Html {
                     { words::SAVE }
                 </button>
                 <button type="button" class="tool" id="remove-draft" onclick={remove}>{ words::REMOVE }</button>
-                if drafts::lasts(key) {
+                if drafts::is_persisted(key) {
                     <span class="soft">{ words::KEPT }</span>
                 } else {
                     <b class="alarm" role="alert">{ words::NOT_KEPT }</b>

@@ -42,7 +42,7 @@ pub fn Opener(OpenerProps { request }: &OpenerProps) -> Html {
 }
 
 /// Encodes an SVG document as a `data:` URL.
-pub fn image(svg: &str) -> String {
+pub fn svg_data_url(svg: &str) -> String {
     format!("data:image/svg+xml;charset=utf-8,{}", String::from(js_sys::encode_uri_component(svg)))
 }
 
@@ -362,16 +362,16 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
     let on_page: Callback<InputEvent> =
         dom::bind(&page, |event| dom::value(event).parse::<usize>().map_or(0, |number| number - 1));
     let kinds = actions.playback.read(|session, _| session.scenario().protocol.message_kinds());
-    let on_kind = change(|choices, event| choices.figure_type = FigureType::MENU[dom::chosen(event)].0);
+    let on_kind = change(|choices, event| choices.figure_type = FigureType::MENU[dom::selected_index(event)].0);
     let on_slide = change(|choices, _| choices.slide = !choices.slide);
     let on_unit = change(|choices, event| {
-        choices.counts_events = dom::chosen(event) == 1;
+        choices.counts_events = dom::selected_index(event) == 1;
         choices.from.clear();
         choices.to.clear();
         choices.episode = 0;
     });
-    let on_episode = change(|choices, event| choices.episode = dom::chosen(event));
-    let on_axis = change(|choices, event| choices.axis = dom::chosen(event));
+    let on_episode = change(|choices, event| choices.episode = dom::selected_index(event));
+    let on_axis = change(|choices, event| choices.axis = dom::selected_index(event));
     let on_width = change(|choices, event| choices.width = dom::value(event));
     let on_heartbeats = change(|choices, _| choices.heartbeats = !choices.heartbeats);
     let on_bare = change(|choices, _| choices.bare = !choices.bare);
@@ -430,7 +430,7 @@ pub fn FigureDialog(FigureDialogProps { request }: &FigureDialogProps) -> Html {
             <div class={classes!("figure-preview", (figure_type.has_width() && !choices.slide).then_some("long"))}
                 role="group" aria-label={words::TITLE} tabindex="0">
                 if let Some(svg) = svgs.get(shown) {
-                    <img ref={preview.clone()} alt={words::PREVIEW} src={image(svg)} />
+                    <img ref={preview.clone()} alt={words::PREVIEW} src={svg_data_url(svg)} />
                 }
             </div>
             <p class="soft figure-advice" role="status">{ if *is_saving { words::SAVING_SLIDES } else { advice } }</p>

@@ -16,7 +16,7 @@ pub fn open_button(actions: &Actions, class: &'static str) -> Html {
         actions.handler(|actions, bytes: Vec<u8>| actions.spawn(async move |actions| actions.open_file(&bytes).await));
     html! {
         <OpenBytes label={sections::words::OPEN} {class} accept=".json,.html,.zip,.csv,.tsv,.txt"
-            most={class::bounds::BYTES} {open} />
+            max_bytes={class::bounds::BYTES} {open} />
     }
 }
 
@@ -26,21 +26,21 @@ pub struct OpenFileProps {
     /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
     /// The maximum size in bytes. A larger file is rejected without being read.
-    pub most: usize,
+    pub max_bytes: usize,
     /// Receives the text of the file, whatever its encoding was.
     pub open: Callback<String>,
 }
 
 /// Renders a button that reads one file as text. Errors appear in the page's notice.
 #[component]
-pub fn OpenFile(OpenFileProps { label, accept, most, open }: &OpenFileProps) -> Html {
+pub fn OpenFile(OpenFileProps { label, accept, max_bytes, open }: &OpenFileProps) -> Html {
     let actions = use_actions();
     let open = open.clone();
     let open = Callback::from(move |bytes: Vec<u8>| match input::text(&bytes) {
         Ok(text) => open.emit(text.into_owned()),
-        Err(message) => actions.refuse(message),
+        Err(message) => actions.show_error(message),
     });
-    html! { <OpenBytes label={*label} accept={*accept} most={*most} {open} /> }
+    html! { <OpenBytes label={*label} accept={*accept} max_bytes={*max_bytes} {open} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]
@@ -49,7 +49,7 @@ pub struct OpenBytesProps {
     /// The file types that the picker offers, as in the HTML `accept` attribute.
     pub accept: &'static str,
     /// The maximum size in bytes. A larger file is rejected without being read.
-    pub most: usize,
+    pub max_bytes: usize,
     /// Receives the bytes of the file.
     pub open: Callback<Vec<u8>>,
     /// The button's CSS class.
@@ -59,14 +59,14 @@ pub struct OpenBytesProps {
 
 /// Renders a button that reads one file as bytes. Errors appear in the page's notice.
 #[component]
-pub fn OpenBytes(OpenBytesProps { label, accept, most, open, class }: &OpenBytesProps) -> Html {
+pub fn OpenBytes(OpenBytesProps { label, accept, max_bytes, open, class }: &OpenBytesProps) -> Html {
     let actions = use_actions();
     let open = open.clone();
     let open = Callback::from(move |files: Files| match files {
         Ok(files) => files.into_iter().for_each(|(_, bytes)| open.emit(bytes)),
-        Err(message) => actions.refuse(message),
+        Err(message) => actions.show_error(message),
     });
-    html! { <OpenFiles label={*label} accept={*accept} most={*most} class={*class} several=false {open} /> }
+    html! { <OpenFiles label={*label} accept={*accept} max_bytes={*max_bytes} class={*class} multiple=false {open} /> }
 }
 
 /// The name and contents of each selected file, or an error message.
@@ -77,16 +77,16 @@ pub struct OpenFilesProps {
     pub label: &'static str,
     pub accept: &'static str,
     /// The maximum total size of the files, in bytes.
-    pub most: usize,
+    pub max_bytes: usize,
     pub class: &'static str,
     /// Whether more than one file can be chosen.
-    pub several: bool,
+    pub multiple: bool,
     pub open: Callback<Files>,
 }
 
 /// Renders a button that reads one or more files, and leaves error handling to the `open` callback.
 #[component]
-pub fn OpenFiles(OpenFilesProps { label, accept, most, class, several, open }: &OpenFilesProps) -> Html {
+pub fn OpenFiles(OpenFilesProps { label, accept, max_bytes, class, multiple, open }: &OpenFilesProps) -> Html {
     let input = use_node_ref();
     let open_picker = use_actions().on_with(input.clone(), |_, input| {
         if let Some(input) = input.cast::<HtmlElement>() {
@@ -94,7 +94,7 @@ pub fn OpenFiles(OpenFilesProps { label, accept, most, class, several, open }: &
         }
     });
     let open = open.clone();
-    let size_limit = *most;
+    let size_limit = *max_bytes;
     let onchange = move |event: Event| {
         let input: HtmlInputElement = event.target_unchecked_into();
         let Some(list) = input.files().filter(|list| list.length() > 0) else { return };
@@ -109,7 +109,7 @@ pub fn OpenFiles(OpenFilesProps { label, accept, most, class, several, open }: &
     html! {
         <>
             <button type="button" class={*class} onclick={open_picker}>{ *label }</button>
-            <input type="file" class="nowhere" accept={*accept} multiple={*several} tabindex="-1" aria-hidden="true"
+            <input type="file" class="nowhere" accept={*accept} multiple={*multiple} tabindex="-1" aria-hidden="true"
                 aria-label={*label} ref={input} {onchange} />
         </>
     }

@@ -25,7 +25,7 @@ pub fn menus(actions: &Actions, filter: &Filter, page: fn(Filter) -> Page, [show
             let onchange = move |event: Event| {
                 let mut new_filter = filter.clone();
                 *field(&mut new_filter) = dom::value(&event);
-                actions.go(page(new_filter));
+                actions.navigate(page(new_filter));
             };
             let option = |(id, title): (&'static str, &'static str)| {
                 html! {

@@ -57,7 +57,7 @@ impl Focused {
     fn new(element: Element) -> Focused {
         // Only in message lists is the button at the same index an equivalent replacement.
         let list = closest(&element, "ul.messages, ul.tray").and_then(|list| {
-            let index = buttons(&list, "button").iter().position(|button| **button == element)?;
+            let index = query_all(&list, "button").iter().position(|button| **button == element)?;
             Some((list, index))
         });
         let text = closest(&element, ".explained").filter(|text| *text != element);
@@ -67,7 +67,7 @@ impl Focused {
     /// Returns the button that has taken this one's index in its list of messages, or else the list's last button.
     fn neighbour(&self) -> Option<HtmlElement> {
         let (list, index) = self.list.as_ref().filter(|(list, _)| list.is_connected())?;
-        buttons(list, "button:enabled").into_iter().take(index + 1).next_back()
+        query_all(list, "button:enabled").into_iter().take(index + 1).next_back()
     }
 }
 
@@ -133,7 +133,7 @@ impl Tracker {
 
 /// Returns the next message to deliver, preferably within `container`, or else the `fallback` element within it.
 fn message_or(container: &Element, fallback: &str) -> Option<Successor> {
-    let first = |parent: &Element, selector| buttons(parent, selector).into_iter().next();
+    let first = |parent: &Element, selector| query_all(parent, selector).into_iter().next();
     match first(container, MESSAGE).or_else(|| first(&document_element(), MESSAGE)) {
         Some(message) => Some(Successor::Final(message)),
         None => first(container, fallback).map(Successor::UntilMessage),
@@ -301,9 +301,9 @@ fn connected(element: &Option<Element>) -> Option<&Element> {
 }
 
 /// Returns the descendants of `list` that match `selector`.
-pub(super) fn buttons(list: &Element, selector: &str) -> Vec<HtmlElement> {
-    let Ok(buttons) = list.query_selector_all(selector) else { return Vec::new() };
-    (0..buttons.length()).filter_map(|index| buttons.item(index)?.dyn_into().ok()).collect()
+pub(super) fn query_all(list: &Element, selector: &str) -> Vec<HtmlElement> {
+    let Ok(elements) = list.query_selector_all(selector) else { return Vec::new() };
+    (0..elements.length()).filter_map(|index| elements.item(index)?.dyn_into().ok()).collect()
 }
 
 /// Moves the focus into an element that has just opened, and back when it closes.

@@ -36,7 +36,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
         section(Part::Scenario, "", html! { <><ul>{ for runs }</ul>{ deck::open_button(actions, deck) }</> })
     };
     let exercise = |exercise: &ListedExercise| {
-        let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::go);
+        let open = actions.on_with(Destination::Workbench(exercise.key.clone()), Actions::navigate);
         let lang = course.language_of_exercise(exercise);
         item("{}", (&exercise.title, lang), (&exercise.summary, None), passed(exercise), open)
     };
@@ -49,7 +49,7 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
     html! {
         <>
             <h1 class="course-title" lang={course.language.clone()}>{ &course.title }</h1>
-            if let Some(cause) = &course.fault {
+            if let Some(cause) = &course.load_error {
                 <p class="dead-end" role="alert">{ words::internal::stored_copy(cause) }</p>
             }
             <div class="onward">
@@ -68,8 +68,8 @@ pub fn page(actions: &Actions, course: &Course) -> Html {
 }
 
 /// Renders the banner for leaving the course: back to the editor from a preview, or Close for a course from a file.
-pub fn way_out(actions: &Actions) -> Html {
-    let Some(opened) = courses::kept_course() else { return html! {} };
+pub fn exit_banner(actions: &Actions) -> Html {
+    let Some(opened) = courses::stored_course() else { return html! {} };
     html! {
         <p class="opened-course">
             if let Some(key) = opened.draft {
@@ -132,7 +132,7 @@ fn item(symbol: &'static str, title: Text, summary: Text, done: bool, onclick: C
 /// other as a plain run.
 fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     let captioned = |caption: &str, text: &str| {
-        let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::go);
+        let open = actions.on_with(Destination::Deck(deck.source.clone(), slide), Actions::navigate);
         let lang = || deck.language.clone();
         item("▷", (caption, lang()), (text, lang()), false, open)
     };
@@ -145,17 +145,23 @@ fn scenario(actions: &Actions, deck: &Rc<Deck>, slide: usize) -> Html {
     };
     let (title, summary) = words::run(run);
     let open = match run.clone() {
-        Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::go),
-        Run::Scenario(scenario) => actions.on_with(*scenario, Actions::try_start),
+        Run::Link(link) => actions.on_with(Route::of_link(&link), Actions::navigate),
+        Run::Scenario(scenario) => actions.on_with(*scenario, Actions::start_or_report),
     };
     item("▷", (&title, None), (&summary, None), false, open)
 }
 
 /// Renders a set of practice questions, with the number answered so far.
 fn practice(actions: &Actions, set: &Rc<PracticeSet>) -> Html {
-    let sheet = courses::kept_sheet(set);
+    let sheet = courses::stored_sheet(set);
     let [answered, total] = tally(sheet.answers.iter().map(Option::is_some));
     let route = courses::sheet_route(set);
     let title = (set.title.as_str(), actions.language(&set.id));
-    item("?", title, (&words::questions(answered, total), None), answered == total, actions.on_with(route, Actions::go))
+    item(
+        "?",
+        title,
+        (&words::questions(answered, total), None),
+        answered == total,
+        actions.on_with(route, Actions::navigate),
+    )
 }

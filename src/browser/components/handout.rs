@@ -9,7 +9,7 @@ use super::share;
 use crate::actions::{Actions, use_actions};
 use crate::download::save;
 use crate::route::{Page, Route};
-use crate::state::{Form, Material};
+use crate::state::{HandoutFormat, Material};
 use crate::{courses, dom, files, single_file};
 use consensus_engine::learning::class;
 use consensus_engine::scenario::json;
@@ -29,17 +29,17 @@ use yew::prelude::*;
 const SLICE_MS: f64 = 50.0;
 
 /// The export formats, each with its label and description.
-const EXPORT_FORMATS: [(Form, &str, &str); 6] = [
-    (Form::Page, "One HTML file", "Students open it from their disk, also offline, and hand in a link."),
+const EXPORT_FORMATS: [(HandoutFormat, &str, &str); 6] = [
+    (HandoutFormat::Page, "One HTML file", "Students open it from their disk, also offline, and hand in a link."),
     (
-        Form::Package,
+        HandoutFormat::Package,
         "SCORM package",
         "For Moodle or another learning platform, which records the results. In Moodle, leave “Maximum grade” at 100.",
     ),
-    (Form::Folder, "Folder (zip)", "For your own web server."),
-    (Form::Link, "Link", "Each student gets different questions."),
-    (Form::Embedding, "Embedded in a page", "HTML for your course page."),
-    (Form::File, "JSON file", "Students open it in the playground, under Learn."),
+    (HandoutFormat::Folder, "Folder (zip)", "For your own web server."),
+    (HandoutFormat::Link, "Link", "Each student gets different questions."),
+    (HandoutFormat::Embedding, "Embedded in a page", "HTML for your course page."),
+    (HandoutFormat::File, "JSON file", "Students open it in the playground, under Learn."),
 ];
 
 /// Renders the material's title and the export form. The form is reset whenever the material changes.
@@ -74,7 +74,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let source = &material.source;
     let shared_copy = use_mut_ref(|| StudentsCopy::begin(&material.file));
     let keep_hints = use_state(|| material.hints);
-    let form = use_state(|| Form::Page);
+    let form = use_state(|| HandoutFormat::Page);
     let list = use_state(|| None::<ClassList>);
     let status = use_state(String::new);
     let copy = shared_copy.borrow();
@@ -117,7 +117,7 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
             actions.spawn(async move |actions| {
                 let saved = async { save_as(chosen, &material, &text?, keep_hints).await }.await;
                 status.set(saved.as_deref().map(words::saved_for_students).unwrap_or_default());
-                saved.map(|_| actions.note_handouts(&material.source))
+                saved.map(|_| actions.mark_handed_out(&material.source))
             });
         }
     };
@@ -126,17 +126,17 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
         (Some(_), Some(Assignment::Practice(set))) => Some(set),
         _ => None,
     };
-    let is_available = |(form, ..): &(Form, &str, &str)| match form {
-        Form::Link => set.is_some(),
-        Form::Embedding => source.id().is_some(),
+    let is_available = |(form, ..): &(HandoutFormat, &str, &str)| match form {
+        HandoutFormat::Link => set.is_some(),
+        HandoutFormat::Embedding => source.id().is_some(),
         _ => true,
     };
-    let radio_button = |(option, name, description): (Form, &'static str, &'static str)| {
+    let radio_button = |(option, name, description): (HandoutFormat, &'static str, &'static str)| {
         let (actions, material, form) = (actions.clone(), material.clone(), form.setter());
         let onchange = move |_| {
             form.set(option);
-            if option == Form::Embedding {
-                actions.note_handouts(&material.source);
+            if option == HandoutFormat::Embedding {
+                actions.mark_handed_out(&material.source);
             }
         };
         html! {
@@ -150,7 +150,9 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
     let unsupported_in_scorm = [Part::Practice, Part::Exercise, Part::Deck];
     let has_unsupported = unsupported_in_scorm.iter().any(|part| !part.items(&material.file).is_empty());
     let format_note = match chosen {
-        Form::Package => (has_unsupported && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS),
+        HandoutFormat::Package => {
+            (has_unsupported && source.id().is_none()).then_some(outline::words::internal::PACKAGE_LACKS)
+        }
         _ => (source.assignments.len() > 1).then_some(outline::words::internal::LINK_PER_TASK),
     };
     let has_challenge = source.assignments.iter().any(|assignment| assignment.challenge().is_some());
@@ -183,9 +185,9 @@ fn ExportForm(ExportFormProps { material }: &ExportFormProps) -> Html {
                 { class_list(&actions, list.as_ref(), set_class) }
             }
             <div id="handout">
-                if let (Form::Link, Some(set)) = (chosen, set) {
+                if let (HandoutFormat::Link, Some(set)) = (chosen, set) {
                     { share::link_field(words::SET_NOTE, &Route::of_link(&Sheet::new(set.clone(), None).link())) }
-                } else if chosen == Form::Embedding {
+                } else if chosen == HandoutFormat::Embedding {
                     { share::file_embedding(words::EMBED_NOTE, &text.unwrap_or_default()) }
                 } else {
                     <p class="onward">
@@ -225,7 +227,7 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<C
     let open = {
         let (actions, set_class) = (actions.clone(), set_class.clone());
         move |bytes: Vec<u8>| {
-            actions.report(ClassList::read(&bytes, None).map(|list| set_class.emit(list)).map_err(String::from))
+            actions.report_error(ClassList::read(&bytes, None).map(|list| set_class.emit(list)).map_err(String::from))
         }
     };
     let column_menu = list.filter(|list| list.table().width() > 1).map(|list| {
@@ -252,7 +254,7 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<C
             <p class="soft" role="status">{ list.map_or(words::CLASS_NOTE.to_owned(), ClassList::notice) }</p>
             <p class="marking">
                 <OpenBytes label={words::OPEN_CLASS} accept=".txt,.csv,.tsv,text/plain,text/csv"
-                    most={class::bounds::BYTES} {open} />
+                    max_bytes={class::bounds::BYTES} {open} />
                 { column_menu }
             </p>
         </div>
@@ -260,12 +262,12 @@ fn class_list(actions: &Actions, list: Option<&ClassList>, set_class: Callback<C
 }
 
 /// Downloads the students' copy `text` in the given format, and returns the file name.
-async fn save_as(form: Form, material: &Material, text: &str, keep_hints: bool) -> Result<String, String> {
+async fn save_as(form: HandoutFormat, material: &Material, text: &str, keep_hints: bool) -> Result<String, String> {
     let id = material.source.id();
     let course_json = if id.is_some() { course_of(text)? } else { json::parse(text.as_bytes())? };
     let course = Draft::new(Kind::Course, course_json);
-    if matches!(form, Form::Page | Form::Folder) {
-        return single_file::save_course(&course, form == Form::Folder).await;
+    if matches!(form, HandoutFormat::Page | HandoutFormat::Folder) {
+        return single_file::save_course(&course, form == HandoutFormat::Folder).await;
     }
     // The other formats do not bundle the built-in items, so add a students' copy of each that the course refers to.
     let mut handout = Handout::begin(&courses::source(text).await?)?;
@@ -273,9 +275,9 @@ async fn save_as(form: Form, material: &Material, text: &str, keep_hints: bool) 
     let text = handout.text(keep_hints);
     let course_file_name = course.file_name();
     let stem = id.unwrap_or(course_file_name.trim_end_matches(".json"));
-    let name = format!("{stem}-{}", if form == Form::Package { "scorm.zip" } else { "for-students.json" });
-    if form == Form::Package {
-        save_package(&name, &text).await.map_err(files::sentence)?;
+    let name = format!("{stem}-{}", if form == HandoutFormat::Package { "scorm.zip" } else { "for-students.json" });
+    if form == HandoutFormat::Package {
+        save_package(&name, &text).await.map_err(files::error_message)?;
     } else {
         save(&name, &text);
     }

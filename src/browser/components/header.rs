@@ -1,10 +1,10 @@
-//! The page header: the site's name, links to its five main sections (`Place`), *Search* and *Share*, and the tabs of
+//! The page header: the site's name, links to its five main sections (`Section`), *Search* and *Share*, and the tabs of
 //! the current section.
 
 use super::link::{self, Link};
 use crate::actions::Actions;
 use crate::route::{Page, Route};
-use crate::sections::{Feature, Place, feature_of, features, is_offered, words};
+use crate::sections::{Feature, Section, feature_of, features, is_offered, words};
 use crate::state::{Screen, State};
 use consensus_presentation::labels::{self, top};
 use yew::prelude::*;
@@ -13,26 +13,26 @@ const SEARCH_ICON: &str = "M12 12l5 5M13.5 7.5a6 6 0 1 1-12 0 6 6 0 0 1 12 0z";
 const SHARE_ICON: &str = "M9 12V1.5M5 5l4-4 4 4M2 10v7h14v-7";
 
 /// Renders the header.
-pub fn top(actions: &Actions, state: &State) -> Html {
-    let current = Place::of(state);
-    let section_link = |place: Place| {
-        let id = format!("place-{}", place.title().to_lowercase());
+pub fn bar(actions: &Actions, state: &State) -> Html {
+    let current = Section::of(state);
+    let section_link = |section: Section| {
+        let id = format!("place-{}", section.title().to_lowercase());
         html! {
-            <Link key={place.title()} class="tab" {id} to={place.route()} current={current == Some(place)}>
-                { place.title() }
+            <Link key={section.title()} class="tab" {id} to={section.route()} current={current == Some(section)}>
+                { section.title() }
             </Link>
         }
     };
     let is_search_page = matches!(state.screen, Screen::Page(Page::Search(_)));
-    let is_teach_page = current == Some(Place::Teach) && !matches!(state.screen, Screen::Slide(_));
+    let is_teach_page = current == Some(Section::Teach) && !matches!(state.screen, Screen::Slide(_));
     // A course that consists of a single task needs no navigation.
-    let has_menus = is_teach_page || state.only_task().is_none();
+    let has_menus = is_teach_page || state.only_item_route().is_none();
     // A lecturer's course determines which links exist, and its title shifts them. Wait until it has loaded, so that no
     // link moves under the pointer.
-    let shows_sections = has_menus && (state.course.is_some() || !crate::courses::is_own());
-    let is_listed = |place: &Place| current == Some(*place) || is_offered(state, &place.route());
-    let sections: Vec<Place> =
-        if shows_sections { Place::ALL.into_iter().filter(is_listed).collect() } else { Vec::new() };
+    let shows_sections = has_menus && (state.course.is_some() || !crate::courses::is_custom());
+    let is_listed = |section: &Section| current == Some(*section) || is_offered(state, &section.route());
+    let sections: Vec<Section> =
+        if shows_sections { Section::ALL.into_iter().filter(is_listed).collect() } else { Vec::new() };
     html! {
         <header>
             <div class="top">
@@ -70,8 +70,8 @@ fn icon(path_data: &'static str, label: &'static str) -> Html {
 }
 
 fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
-    let is_teach_section = current.place == Place::Teach;
-    let section_tabs = features().into_iter().filter(|feature| feature.is_tab && feature.place == current.place);
+    let is_teach_section = current.section == Section::Teach;
+    let section_tabs = features().into_iter().filter(|feature| feature.is_tab && feature.section == current.section);
     let section_tabs = section_tabs
         .filter(|feature| is_teach_section || feature.title == current.title || is_offered(state, &feature.route));
     let tab = |Feature { title, about, route, .. }: Feature| {
@@ -80,7 +80,7 @@ fn tabs(actions: &Actions, state: &State, current: &Feature) -> Html {
         }
     };
     html! {
-        <nav class="tabs" aria-label={current.place.title()}>
+        <nav class="tabs" aria-label={current.section.title()}>
             <>{ for section_tabs.map(tab) }</>
             if is_teach_section && crate::address::manual("").is_some() {
                 { link::manual("plans.html", "", "tab", html! { words::MANUAL }) }

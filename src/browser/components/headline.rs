@@ -5,7 +5,7 @@ use super::glossary::Explained;
 use super::symbols::value;
 use crate::actions::{Actions, use_actions};
 use crate::address;
-use crate::dom::unless_repeated;
+use crate::dom::ignore_double_click;
 use crate::state::{Notice, Overlay, State, Tool};
 use consensus_engine::scenario::{Action as RunAction, Verb};
 use consensus_presentation::details::Details;
@@ -43,7 +43,7 @@ pub struct HeadlineProps {
     /// Whether the page is embedded in another, which hides the tools and the repair button.
     pub embed: bool,
     /// The trace hash while the run is paused, or `None` while it plays.
-    pub rests_at: Option<String>,
+    pub paused_hash: Option<String>,
     /// Whether delivery is manual and messages are waiting.
     pub by_hand: bool,
     /// The field for the visitor's command.
@@ -56,16 +56,16 @@ pub fn use_notice(actions: &Actions, notice: &Option<Notice>) {
     let actions = actions.clone();
     use_effect_with(notice.clone(), move |notice| {
         let done = matches!(notice, Some(Notice::Done(_)));
-        let timer = done.then(|| Timeout::new(NOTICE_MS, move || actions.notice(None)));
+        let timer = done.then(|| Timeout::new(NOTICE_MS, move || actions.set_notice(None)));
         move || drop(timer)
     });
 }
 
 /// Renders the button that delivers all waiting messages, if delivery is manual (`by_hand`) and that is allowed.
-pub fn settle(actions: &Actions, by_hand: bool) -> Html {
+pub fn deliver_all_button(actions: &Actions, by_hand: bool) -> Html {
     let allowed = actions.playback.query(|player| player.refuses(&RunAction::Step(Verb::Settle))).is_none();
     let actions = actions.clone();
-    let onclick = unless_repeated(move || actions.perform(Verb::Settle));
+    let onclick = ignore_double_click(move || actions.perform(Verb::Settle));
     html! {
         if by_hand && allowed {
             <button type="button" class="button second" id="settle" {onclick}>{ words::SETTLE }</button>
@@ -75,11 +75,11 @@ pub fn settle(actions: &Actions, by_hand: bool) -> Html {
 
 /// Renders the buttons for manual delivery: one lists the waiting messages, and one delivers them all.
 pub fn delivery_buttons(actions: &Actions, by_hand: bool) -> Html {
-    let messages = actions.on(|actions| actions.details(Some(Details::Messages)));
+    let messages = actions.on(|actions| actions.set_details(Some(Details::Messages)));
     html! {
         if by_hand {
             <button type="button" class="button second" onclick={messages}>{ learning::words::MESSAGES }</button>
-            { settle(actions, by_hand) }
+            { deliver_all_button(actions, by_hand) }
         }
     }
 }
@@ -93,7 +93,7 @@ pub fn controls(actions: &Actions, state: &State) -> HeadlineControls {
 /// Renders the title, the explanation, the command input and the buttons.
 #[component]
 pub fn Headline(
-    HeadlineProps { headline, controls, notice, tool, changed, embed, rests_at, by_hand, field }: &HeadlineProps,
+    HeadlineProps { headline, controls, notice, tool, changed, embed, paused_hash, by_hand, field }: &HeadlineProps,
 ) -> Html {
     let actions = use_actions();
     let HeadlineControls { run: controls, has_left_item } = controls;
@@ -106,7 +106,7 @@ pub fn Headline(
         html! {
             // The key replaces the button, so that the focus does not stay on one that now does something else.
             <button type="button" {class} {id} key={suggestion.label.clone()}
-                onclick={unless_repeated(move || actions.follow(&action))}>{ &suggestion.label }</button>
+                onclick={ignore_double_click(move || actions.follow_suggestion(&action))}>{ &suggestion.label }</button>
         }
     };
     let suggestions = [("suggestion", "button"), ("second", "button second")].into_iter().zip(&controls.suggestions);
@@ -114,7 +114,7 @@ pub fn Headline(
     let tool_prompt = selected_tool.map(|(_, name)| words::choose(name));
     let byzantine_tool = byzantine_tool(&actions);
     // An embed links to its run in the full page. The link is not updated during playback.
-    let full_page_link = use_memo((*embed, rests_at.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
+    let full_page_link = use_memo((*embed, paused_hash.clone()), |_| embed.then(|| actions.link().unwrap_or_default()));
     let [title_lang, lead_lang] = super::deck::languages(&actions);
     let lead_lang = if tool_prompt.is_some() { None } else { lead_lang };
     let offers_byzantine_tool = headline.broken.is_none() || !controls.byzantine.is_empty();
@@ -138,7 +138,7 @@ pub fn Headline(
             { field.clone() }
             <div class="try">
                 <>{ for suggestions.map(suggestion) }</>
-                { settle(&actions, *by_hand) }
+                { deliver_all_button(&actions, *by_hand) }
                 if !embed {
                     { repair(&actions, controls) }
                     if *changed && headline.broken.is_none() {
@@ -178,10 +178,13 @@ fn repair(actions: &Actions, controls: &Controls) -> Html {
     let (label, onclick) = match &controls.repair {
         Some(repair) => {
             let action = Try::Act(repair.actions.clone());
-            (repair.label.clone(), Callback::from(unless_repeated(move || actions.follow(&action))))
+            (repair.label.clone(), Callback::from(ignore_double_click(move || actions.follow_suggestion(&action))))
         }
         None if controls.byzantine.is_empty() => return html! {},
-        None => (make_honest(controls.byzantine), Callback::from(unless_repeated(move || actions.choose_faces(None)))),
+        None => (
+            make_honest(controls.byzantine),
+            Callback::from(ignore_double_click(move || actions.set_twin_audience(None))),
+        ),
     };
     // The key replaces the button for the next repair, so that a repeated key press does not trigger that one too.
     html! {
@@ -207,7 +210,7 @@ pub fn tools(actions: &Actions, selected: Option<Tool>, allowed: Option<&[&str]>
         let tool_after_click = if is_selected { None } else { Some(tool) };
         html! {
             <button type="button" class="tool" aria-pressed={is_selected.to_string()}
-                onclick={unless_repeated(move || actions.select(tool_after_click))}>{ name }</button>
+                onclick={ignore_double_click(move || actions.select(tool_after_click))}>{ name }</button>
         }
     };
     let required_verb = |tool: Tool| match tool {
@@ -254,14 +257,14 @@ fn fact(fact: &Fact) -> Html {
 pub fn notice_line(actions: &Actions, notice: &Notice) -> Html {
     let (class, role, message) = match notice {
         Notice::Done(message) => ("notice", None, message),
-        Notice::Refused(message) | Notice::Warning(message) => ("notice refused", Some("alert"), message),
+        Notice::Error(message) | Notice::Warning(message) => ("notice refused", Some("alert"), message),
     };
     html! {
         <p {class} {role}>
             { message }
             if role.is_some() {
                 <button type="button" class="icon" aria-label={dialog::CLOSE}
-                    onclick={actions.on(|actions| actions.notice(None))}>{ "×" }</button>
+                    onclick={actions.on(|actions| actions.set_notice(None))}>{ "×" }</button>
             }
         </p>
     }

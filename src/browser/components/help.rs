@@ -27,7 +27,7 @@ pub struct Notes {
     /// Why the attempt can no longer succeed, if that is certain.
     pub dead_end: Option<String>,
     /// Why a node rejected the message that the learner has just delivered.
-    pub refusal: Option<String>,
+    pub rejection: Option<String>,
 }
 
 /// Returns the memoised feedback on the current attempt.
@@ -42,14 +42,14 @@ pub fn use_notes(actions: &Actions, activity: Option<&Activity>, view: &View) ->
     let notes = use_memo((activity, view.held.clone(), view.held_after, check_key), |(activity, tasks_done, ..)| {
         let Some(activity) = activity else { return Notes::default() };
         let dead_end = actions.playback.read(|session, _| activity.dead_end(session.world(), tasks_done));
-        Notes { dead_end, refusal: actions.playback.read(|session, _| refusal(session)) }
+        Notes { dead_end, rejection: actions.playback.read(|session, _| refusal(session)) }
     });
     (*notes).clone()
 }
 
 /// Renders the reason why a node rejected the last message, if it did.
 pub fn rejection(notes: &Notes) -> Html {
-    html! { <div>{ for notes.refusal.iter().map(|refusal| html! { <p class="refusal">{ refusal }</p> }) }</div> }
+    html! { <div>{ for notes.rejection.iter().map(|reason| html! { <p class="refusal">{ reason }</p> }) }</div> }
 }
 
 /// Renders the hints revealed so far.
@@ -87,7 +87,7 @@ pub fn restart_button(actions: &Actions, activity: &Activity, is_primary: bool) 
         (false, false) => ("link", words::AGAIN),
     };
     let (actions, activity) = (actions.clone(), activity.clone());
-    let onclick = crate::dom::unless_repeated(move || actions.try_again(&activity));
+    let onclick = crate::dom::ignore_double_click(move || actions.try_again(&activity));
     html! { <button type="button" {class} id="again" {onclick}>{ label }</button> }
 }
 

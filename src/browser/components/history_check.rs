@@ -9,7 +9,7 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 #[derive(Clone, PartialEq, Properties)]
-pub struct JudgingProps {
+pub struct HistoryCheckProps {
     /// The text of the file, with its options.
     pub text: Rc<str>,
     /// Receives the verdict or an error message, or `None` if the user cancels.
@@ -18,7 +18,7 @@ pub struct JudgingProps {
 
 /// Runs the check while mounted, and renders a progress bar with a Cancel button.
 #[component]
-pub fn Judging(JudgingProps { text, done }: &JudgingProps) -> Html {
+pub fn HistoryCheck(HistoryCheckProps { text, done }: &HistoryCheckProps) -> Html {
     // The progress, and whether linearizability is already refuted. After that, the worker only seeks an explanation.
     let state = use_state_eq(|| None::<(Progress, bool)>);
     use_effect_with(text.clone(), {

@@ -19,7 +19,7 @@ use yew::prelude::*;
 const ID_STORAGE_KEY: &str = "student";
 
 /// Renders the screen on which a personal challenge asks for the ID.
-pub fn identify(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
+pub fn id_screen(actions: &Actions, challenge: &Rc<Challenge>) -> Html {
     let begin = {
         let (actions, challenge) = (actions.clone(), challenge.clone());
         Callback::from(move |student| actions.begin_as(challenge.clone(), student))

@@ -20,7 +20,7 @@ pub fn inspector(actions: &Actions, node: &Node, cluster: &Cluster, log: &List, 
             actions.intervene_together(&verbs.into_iter().map(Intervention::Step).collect::<Vec<_>>());
             // On a phone, the panel would hide the action's effect.
             if dom::media_matches("(max-width: 640px)") {
-                actions.details(None);
+                actions.set_details(None);
             }
         });
         // The key keeps Yew from reusing a focused button for a different action.

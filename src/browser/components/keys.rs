@@ -37,7 +37,7 @@ pub fn use_keys(actions: &Actions, embed: bool) {
 
 fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     let state = actions.state();
-    if !state.keys || state.overlay.is_some() {
+    if !state.shortcuts_enabled || state.overlay.is_some() {
         return;
     }
     if event.ctrl_key() || event.alt_key() || event.meta_key() || event.default_prevented() {
@@ -52,7 +52,7 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
     }
     if event.key() == "/" && !embed {
         event.prevent_default();
-        return actions.go(Page::Search(String::new()));
+        return actions.navigate(Page::Search(String::new()));
     }
     // Characters typed right after "/" can arrive before the search box has the focus.
     if matches!(state.screen, Screen::Page(Page::Search(_))) && event.key().trim().chars().count() == 1 {
@@ -77,7 +77,7 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
         return;
     }
     let playback = &actions.playback;
-    let is_presenting = state.lecture;
+    let is_presenting = state.lecture_mode;
     match (event.key().as_str(), event.shift_key()) {
         (" ", _) if target_is_in("button, a, [type=checkbox], [role=button], [role=tab]") => return,
         ("ArrowLeft" | "ArrowRight", _) if target_is_in("[role=tablist]") => return,
@@ -100,10 +100,10 @@ fn handle_key(actions: &Actions, event: &KeyboardEvent, embed: bool) {
         }
         ("l", _) => playback.change(|player| player.run_until(Goal::Leader)),
         ("z", _) => actions.undo(),
-        ("p", _) => actions.update(|state| state.lecture = !is_presenting),
+        ("p", _) => actions.update(|state| state.lecture_mode = !is_presenting),
         ("?", _) => actions.open(Overlay::Keys),
         ("Escape", _) => {
-            actions.details(None);
+            actions.set_details(None);
             actions.select(None);
         }
         _ => return,
@@ -119,7 +119,8 @@ fn page_is_scrollable() -> bool {
 
 /// Renders the dialog that lists the shortcuts, with a checkbox for whether they are `enabled`.
 pub fn keys(actions: &Actions, enabled: bool) -> Html {
-    let onchange = actions.handler(|actions, event| actions.update(|state| state.keys = dom::checked(&event)));
+    let onchange =
+        actions.handler(|actions, event| actions.update(|state| state.shortcuts_enabled = dom::checked(&event)));
     let key = |(keys, effect): &(&'static str, &'static str)| {
         html! { <div><dt>{ *keys }</dt><dd>{ *effect }</dd></div> }
     };

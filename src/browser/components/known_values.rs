@@ -24,7 +24,7 @@ pub fn headings(knowledge: &Knowledge) -> Html {
 }
 
 /// Renders the row beside `node`: the values that it knew in each round, and its decision.
-pub fn beside(knowledge: &Knowledge, node: NodeId) -> Html {
+pub fn node_row(knowledge: &Knowledge, node: NodeId) -> Html {
     let relay_steps = knowledge.hidden.as_ref().map_or(&[][..], |(_, relay_steps)| relay_steps);
     let is_visible = |round: u64| knowledge.rounds.iter().any(|known| known.number == round);
     let value_cell = |round: u64, index: usize, known: bool| {

@@ -208,7 +208,7 @@ fn challenge_card(actions: &Actions, progress: &LessonProgress, challenge: &Rc<C
         if progress.is_last() {
             actions.end_lesson(&progress.lesson);
         }
-        actions.go(Destination::Challenge(id.clone()));
+        actions.navigate(Destination::Challenge(id.clone()));
     };
     html! {
         <li>
@@ -286,8 +286,9 @@ fn question_view(
             </>
         };
     }
-    let skip_to_result = actions.on(|actions| actions.playback.change(Player::hurry));
-    let answer_with_moment = actions.on_with(progress.clone(), |actions, progress| actions.point_at_moment(&progress));
+    let skip_to_result = actions.on(|actions| actions.playback.change(Player::skip_until_conditions_hold));
+    let answer_with_moment =
+        actions.on_with(progress.clone(), |actions, progress| actions.answer_with_current_event(&progress));
     let choice = |(index, text): (usize, &str)| {
         html! {
             <li>

@@ -26,7 +26,7 @@ pub fn files(actions: &Actions) -> Html {
         <p class="foot">
             <button type="button" class="link" {onclick}>{ record::words::SAVE }</button>
             <OpenBytes label={words::OPEN_FILE} accept=".json,.txt,.csv,.tsv,application/json,text/plain,text/csv"
-                most={class::bounds::BYTES} {open} />
+                max_bytes={class::bounds::BYTES} {open} />
             <span class="soft">{ record::words::STORED_HERE }</span>
         </p>
     }
@@ -49,7 +49,8 @@ pub fn lessons(actions: &Actions, course: &Course) -> Html {
         .filter(|challenge| progress.has_challenge(&challenge.id) && !actions.has_changed(challenge))
         .count();
     let minutes = core.iter().map(|lesson| usize::from(lesson.minutes)).sum();
-    let is_started = |lesson: &Rc<Lesson>| progress.stop(lesson).is_some() || !to_retry(&progress, lesson).is_empty();
+    let is_started =
+        |lesson: &Rc<Lesson>| progress.last_opened_page(lesson).is_some() || !to_retry(&progress, lesson).is_empty();
     let is_expanded = finished_in_core == core.len()
         || finished > finished_in_core
         || course.all_lessons().skip(core.len()).any(is_started);
@@ -85,7 +86,7 @@ pub(super) fn core_path(course: &Course) -> &[Rc<Lesson>] {
 }
 
 fn open_lesson(actions: &Actions, lesson: &Rc<Lesson>, step: usize) -> Callback<MouseEvent> {
-    actions.on_with(Destination::Lesson(lesson.id.clone(), step), Actions::go)
+    actions.on_with(Destination::Lesson(lesson.id.clone(), step), Actions::navigate)
 }
 
 /// Renders the button that resumes, retries or starts the next lesson. Returns `None` if all are finished.
@@ -115,7 +116,7 @@ pub(super) fn lesson_lists(actions: &Actions, course: &Course) -> Vec<Html> {
     let mut lesson = |lesson: &Rc<Lesson>| {
         number += 1;
         let finished = progress.has_lesson(&lesson.id);
-        let stopped_at = progress.stop(lesson);
+        let stopped_at = progress.last_opened_page(lesson);
         let steps_to_retry = to_retry(&progress, lesson);
         let resume_step = stopped_at.or(steps_to_retry.first().copied());
         html! {
@@ -179,7 +180,7 @@ pub(super) fn challenge_list(actions: &Actions, challenges: &[Rc<Challenge>]) ->
         html! {
             <li key={challenge.id.clone()}>
                 <button type="button" data-challenge={challenge.id.clone()} title={challenge.mission.clone()}
-                    onclick={actions.on_with(Destination::Challenge(challenge.id.clone()), Actions::go)}>
+                    onclick={actions.on_with(Destination::Challenge(challenge.id.clone()), Actions::navigate)}>
                     <i class="flag" aria-hidden="true">{ if solved { "⚑" } else { "⚐" } }</i>
                     <span lang={actions.language(&challenge.id)}>
                         { &challenge.title }

@@ -39,13 +39,13 @@ pub fn Link(LinkProps { to, class, id, title, current, children }: &LinkProps) -
     let actions = use_actions();
     let route = to.clone();
     // An embed keeps the content that its host page set, so its links open in a new tab.
-    let opens_new_tab = actions.holds_item();
-    let href = if opens_new_tab { address::public(to) } else { address::href(to) };
+    let opens_new_tab = actions.has_embedded_item();
+    let href = if opens_new_tab { address::shareable_url(to) } else { address::href(to) };
     let onclick = move |event: MouseEvent| {
         let has_modifier = event.ctrl_key() || event.meta_key() || event.shift_key() || event.alt_key();
         if !opens_new_tab && !has_modifier {
             event.prevent_default();
-            actions.go(route.clone());
+            actions.navigate(route.clone());
         }
     };
     html! {

@@ -10,7 +10,8 @@ use yew::prelude::*;
 
 /// Renders the menu of clock kinds. `None` hides the clocks.
 pub fn menu(selected: Option<ClockKind>, on_select: Callback<Option<ClockKind>>) -> Html {
-    let onchange = on_select.reform(|event: Event| words::CHOICES.get(dom::chosen(&event)).and_then(|(_, kind)| *kind));
+    let onchange =
+        on_select.reform(|event: Event| words::CHOICES.get(dom::selected_index(&event)).and_then(|(_, kind)| *kind));
     let option = |(name, kind)| html! { <option selected={kind == selected}>{ name }</option> };
     html! {
         <span class="clock-menu">

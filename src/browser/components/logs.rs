@@ -33,15 +33,15 @@ pub struct ListProps {
     pub asked: bool,
     /// Whether this is the log of a Byzantine node's second twin.
     #[prop_or_default]
-    pub second_face: bool,
+    pub is_second_twin: bool,
 }
 
 /// Renders the visible part of one node's log.
 #[component]
 pub fn List(properties: &ListProps) -> Html {
-    let ListProps { list, columns, terms, entry_key, committed_columns, holders, animates, asked, second_face } =
+    let ListProps { list, columns, terms, entry_key, committed_columns, holders, animates, asked, is_second_twin } =
         properties;
-    let label = if *second_face { words::second_list(list.node) } else { words::list(list.node) };
+    let label = if *is_second_twin { words::second_list(list.node) } else { words::list(list.node) };
     // Animate only new entries.
     let last_rendered_index = use_mut_ref(|| None::<u64>);
     let last_index = list.cells.iter().flatten().map(|cell| cell.position).max().unwrap_or(0);
@@ -138,7 +138,7 @@ fn Cell(CellProps { cell, is_new, holders, asked, term, follows_gap, meaning, is
             if let Some(node) = *asked {
                 <button type="button" class="name" onclick={move |event: MouseEvent| {
                     event.stop_propagation();
-                    actions.point_at_command(node, index);
+                    actions.answer_with_command(node, index);
                 }}>{ cell.text.to_string() }</button>
             } else if cell.text.is_empty() {
                 <i class="no-op"></i><span class="hidden">{ words::NO_COMMAND }</span>

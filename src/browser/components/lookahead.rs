@@ -86,10 +86,10 @@ fn valence(lookahead: &LookaheadReport) -> Html {
 }
 
 /// The latest report of the search, and whether it is final.
-pub type Found = Option<(Rc<LookaheadReport>, bool)>;
+pub type LatestReport = Option<(Rc<LookaheadReport>, bool)>;
 
 /// Describes how delivering `message` would change the valence.
-pub fn effect_of_delivery(found: &Found, message: u32) -> Html {
+pub fn effect_of_delivery(found: &LatestReport, message: u32) -> Html {
     let mut steps = found.iter().flat_map(|(lookahead, _)| &lookahead.steps);
     let step = steps.find(|step| step.messages.contains(&message));
     let complete = found.as_ref().is_some_and(|(_, complete)| *complete);
@@ -103,7 +103,7 @@ pub fn effect_of_delivery(found: &Found, message: u32) -> Html {
 }
 
 /// Lists the possible next steps other than deliveries, and how each would change the valence.
-pub fn other_steps(found: &Found) -> Html {
+pub fn other_steps(found: &LatestReport) -> Html {
     let steps = found.iter().flat_map(|(lookahead, _)| &lookahead.steps).filter(|step| step.messages.is_empty());
     let line = |step: &StepReport| {
         html! { <li data-kind={step.kind.clone()}>{ words::step(&step.kind, &step.step, &step.makes) }</li> }

@@ -26,7 +26,7 @@ pub fn page(actions: &Actions, crash: bool) -> Html {
     let crash_button = |(with_crash, name): (bool, &'static str)| {
         html! {
             <button type="button" class="tool" aria-pressed={(with_crash == crash).to_string()}
-                onclick={actions.on_with(Page::Map { crash: with_crash }, Actions::go)}>{ name }</button>
+                onclick={actions.on_with(Page::Map { crash: with_crash }, Actions::navigate)}>{ name }</button>
         }
     };
     html! {
@@ -207,7 +207,7 @@ pub fn Theorem(&TheoremProps { square }: &TheoremProps) -> Html {
                         } else {
                             <span class="soft">{ map::words::RUNNING }</span>
                         }
-                        <button type="button" class="link" onclick={move |_| actions.try_start(trial.example())}>
+                        <button type="button" class="link" onclick={move |_| actions.start_or_report(trial.example())}>
                             { map::words::point_of(trial) }
                             <span class="hidden">{ format!(": {}", cell.protocol.title) }</span>
                         </button>

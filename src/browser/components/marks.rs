@@ -185,7 +185,7 @@ fn RowMarking(RowMarkingProps { table, assignment, claim_grade, file }: &RowMark
 /// Returns a callback that leaves this screen, which also cancels the marking.
 #[hook]
 fn use_close() -> Callback<MouseEvent> {
-    use_actions().on(|actions| actions.go(Page::Marking))
+    use_actions().on(|actions| actions.navigate(Page::Marking))
 }
 
 /// Renders a progress bar with a cancel button. `row_counts` is `(marked, total)`, if known.

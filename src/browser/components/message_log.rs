@@ -35,7 +35,7 @@ pub fn MessageLog() -> Html {
             CACHED_LOG.take();
             opened.set(None);
             yew::platform::spawn_local(async move {
-                dom::next_turn().await;
+                dom::yield_to_event_loop().await;
                 let result = files.and_then(Opened::read).map(Rc::new);
                 CACHED_LOG.set(result.clone().ok());
                 opened.set(Some(result));
@@ -73,7 +73,7 @@ pub fn MessageLog() -> Html {
                 <ul class="log-notes">{ for notes.iter().map(list_item) }</ul>
             </div>
             <p class="aids">
-                <OpenFiles label={words::OPEN} accept="" most={message_log::MOST_BYTES} class="button" several=true
+                <OpenFiles label={words::OPEN} accept="" max_bytes={message_log::MOST_BYTES} class="button" multiple=true
                     {open} />
                 if let Some(finding) = finding {
                     <Link class="link" to={Destination::Scenario(finding.scenario.to_owned())}>{ words::WHY }</Link>
@@ -117,7 +117,7 @@ fn NamesForm(NamesFormProps { names, rename }: &NamesFormProps) -> Html {
         let meanings = unknown.meanings();
         let onchange = move |event: Event| {
             // The first option leaves the name unmapped.
-            let meaning = dom::chosen(&event).checked_sub(1).map(|option| meanings[option]);
+            let meaning = dom::selected_index(&event).checked_sub(1).map(|option| meanings[option]);
             changes.borrow_mut().insert(index, meaning);
         };
         html! {
@@ -194,7 +194,9 @@ fn Events(EventsProps { opened: SharedLog(opened) }: &EventsProps) -> Html {
     };
     let on_node = {
         let state = state.clone();
-        move |event: Event| state.set(Selection { node: dom::chosen(&event).checked_sub(1), ..(*state).clone() })
+        move |event: Event| {
+            state.set(Selection { node: dom::selected_index(&event).checked_sub(1), ..(*state).clone() })
+        }
     };
     let events = selection.events(opened);
     let page = selection.page(&events);

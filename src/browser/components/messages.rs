@@ -1,6 +1,6 @@
 //! The panel that lists the messages in flight, with buttons to deliver, drop, hold, delay or duplicate each one.
 
-use super::lookahead::{Found, effect_of_delivery, other_steps};
+use super::lookahead::{LatestReport, effect_of_delivery, other_steps};
 use super::symbols::colour_class;
 use crate::actions::Actions;
 use consensus_engine::scenario::Action;
@@ -10,7 +10,7 @@ use consensus_presentation::internal::arrival::Obstacle;
 use yew::prelude::*;
 
 /// Renders the list of messages or, if `is_single`, the details of the one message that the user selected.
-pub fn list(actions: &Actions, messages: &Messages, lookahead: &Found, is_single: bool) -> Html {
+pub fn list(actions: &Actions, messages: &Messages, lookahead: &LatestReport, is_single: bool) -> Html {
     if is_single && let [line] = &messages.lines[..] {
         return message_details(actions, line, messages.inboxes, lookahead);
     }
@@ -64,7 +64,7 @@ fn obstacle(actions: &Actions, line: &MessageLine) -> Option<Obstacle> {
 }
 
 /// Renders one message's arrival status, action buttons and fields. The panel's title already describes the message.
-fn message_details(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &Found) -> Html {
+fn message_details(actions: &Actions, line: &MessageLine, manual: bool, lookahead: &LatestReport) -> Html {
     let mut offered = message_actions(actions, line, manual).into_iter();
     let first = offered.next();
     let field = |field: &Field| {
@@ -158,7 +158,7 @@ fn action_button(
     let onclick = move |_| {
         actions.intervene(action.clone());
         if closes_panel {
-            actions.details(None);
+            actions.set_details(None);
         }
     };
     html! { <button type="button" {class} aria-label={format!("{label}: {name}")} {onclick}>{ label }</button> }

@@ -6,7 +6,7 @@ use super::licences::Licences;
 use crate::actions::Actions;
 use crate::dom;
 use crate::route::Pane;
-use crate::state::{LookaheadStatus, Making, Overlay, Screen, State, Theme};
+use crate::state::{Authoring, LookaheadStatus, Overlay, Screen, State, Theme};
 use consensus_engine::protocol::Problem;
 use consensus_position::internal::Position;
 use consensus_presentation::compare::Kind;
@@ -23,7 +23,7 @@ fn edit_state(actions: &Actions) {
     actions.close();
     match actions.playback.read(|session, _| Position::of_run(session.world())) {
         Ok(position) => actions.edit_position(position.to_string()),
-        Err(error) => actions.refuse(error),
+        Err(error) => actions.show_error(error),
     }
 }
 
@@ -35,23 +35,23 @@ pub fn more(actions: &Actions, state: &State) -> Html {
             <li><button type="button" {id} onclick={actions.on_with(overlay, Actions::open)}>{ name }</button></li>
         }
     };
-    let show_messages = actions.on(|actions| actions.details(Some(Details::Messages)));
+    let show_messages = actions.on(|actions| actions.set_details(Some(Details::Messages)));
     let compare_item = |kind: &Kind| {
-        let onclick = actions.on_with(Pane::Compare(*kind), Actions::show);
+        let onclick = actions.on_with(Pane::Compare(*kind), Actions::show_pane);
         html! {
             <li>
                 <button type="button" id="compare" {onclick}>{ consensus_presentation::compare::words::OPEN }</button>
             </li>
         }
     };
-    let show_clients = actions.on(|actions| actions.show(Pane::Clients));
+    let show_clients = actions.on(|actions| actions.show_pane(Pane::Clients));
     let network_step = actions.playback.read(|session, _| setup::network_step(session.world()));
-    let start_authoring = actions.on(|actions| actions.set_making(Some(Making::default())));
-    let show_diagram = actions.on(|actions| actions.show(Pane::Diagram));
+    let start_authoring = actions.on(|actions| actions.set_authoring(Some(Authoring::default())));
+    let show_diagram = actions.on(|actions| actions.show_pane(Pane::Diagram));
     let panel_item = |name: &'static str, panel: Details| {
         html! {
             <li class="phone">
-                <button type="button" onclick={actions.on_with(Some(panel), Actions::details)}>{ name }</button>
+                <button type="button" onclick={actions.on_with(Some(panel), Actions::set_details)}>{ name }</button>
             </li>
         }
     };

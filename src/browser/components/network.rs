@@ -76,7 +76,7 @@ pub fn details(actions: &Actions, status: &NetworkStatus) -> Html {
 pub fn step_button(actions: &Actions, verb: &Verb, id: Option<&'static str>, class: &'static str) -> Html {
     let label = interventions::verb(verb);
     let (actions, verb) = (actions.clone(), verb.clone());
-    let onclick = crate::dom::unless_repeated(move || {
+    let onclick = crate::dom::ignore_double_click(move || {
         actions.close();
         actions.perform(verb.clone());
         actions.play();

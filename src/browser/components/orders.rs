@@ -9,7 +9,7 @@ use consensus_presentation::protocols::broadcast::words;
 use yew::prelude::*;
 
 /// Renders a node's delivered messages, the lines to the next row, and a note on the messages that it holds back.
-pub fn beside(orders: &Orders, node: NodeId, held_back: Option<String>) -> Html {
+pub fn node_row(orders: &Orders, node: NodeId, held_back: Option<String>) -> Html {
     let held_back = held_back.map(|note| html! { <p class="held-back">{ note }</p> });
     let sequence = &orders.sequences[node.index()];
     if sequence.is_out_of_sight() {

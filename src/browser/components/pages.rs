@@ -8,7 +8,7 @@ use super::{file, front_page, glossary_page, quiz, scenarios, search, teach, wor
 use crate::actions::Actions;
 use crate::courses::{self, Course};
 use crate::route::{Destination, Page, Route};
-use crate::sections::{Place, words};
+use crate::sections::{Section, words};
 use crate::state::{Screen, State};
 use consensus_engine::learning::lesson::Exercise;
 use consensus_presentation::learning;
@@ -27,7 +27,7 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
             });
         }
         Screen::Loading(Route { destination: Destination::Deck(..), .. }, reason) => {
-            deck::missing(actions, reason.as_ref())
+            deck::placeholder(actions, reason.as_ref())
         }
         Screen::Loading(_, None) => html! { <h1>{ learning::words::LOADING }</h1> },
         Screen::Loading(_, Some(error)) => html! {
@@ -38,7 +38,7 @@ pub fn screen(actions: &Actions, state: &State) -> Option<Html> {
             </section>
         },
         Screen::Practice(drill) => practice::screen(actions, drill),
-        Screen::Identify(challenge) => homework::identify(actions, challenge),
+        Screen::Identify(challenge) => homework::id_screen(actions, challenge),
         Screen::Sheet(sheet) => homework::sheet(actions, sheet),
         Screen::Handout(material) => handout::screen(material),
         Screen::Marks(class) => html! {
@@ -64,9 +64,9 @@ fn page(actions: &Actions, state: &State, page: &Page) -> Html {
         html! { <section class="lessons">{ content }{ footer }</section> }
     };
     match page {
-        Page::Lessons if courses::is_own() => html! {
+        Page::Lessons if courses::is_custom() => html! {
             <>
-                { front_page::way_out(actions) }
+                { front_page::exit_banner(actions) }
                 { with_course(&|course| front_page::page(actions, course), lessons::files(actions)) }
             </>
         },
@@ -103,12 +103,12 @@ pub fn use_course(actions: &Actions, state: &State) {
     let offers_challenges =
         state.lesson().is_some_and(|progress| matches!(progress.current().exercise, Exercise::Challenges(_)));
     // If a lecturer's course is open, every page shows its title in the header.
-    let shows_course_title = courses::is_own() && !crate::address::embedded();
+    let shows_course_title = courses::is_custom() && !crate::address::embedded();
     let needed = page_uses_course || offers_challenges || shows_course_title;
-    let is_previewing_draft = courses::kept_course().is_some_and(|course| course.draft.is_some());
-    let is_teach_page = matches!(&state.screen, Screen::Page(_)) && Place::of(state) == Some(Place::Teach);
+    let is_previewing_draft = courses::stored_course().is_some_and(|course| course.draft.is_some());
+    let is_teach_page = matches!(&state.screen, Screen::Page(_)) && Section::of(state) == Some(Section::Teach);
     let actions = actions.clone();
-    use_effect_with((needed, courses::kept_course().is_some(), is_teach_page), move |(needed, ..)| {
+    use_effect_with((needed, courses::stored_course().is_some(), is_teach_page), move |(needed, ..)| {
         if is_previewing_draft && is_teach_page {
             actions.close_course();
         } else if *needed {

@@ -137,7 +137,7 @@ impl PanZoom {
 
     /// Multiplies the visible range by `factor`, keeping the point at `fraction` of the width fixed.
     fn zoom(&self, fraction: f64, factor: f64) {
-        if self.viewport.rounds() {
+        if self.viewport.has_round_axis() {
             return;
         }
         let before = self.width();
@@ -156,7 +156,7 @@ impl PanZoom {
 
     /// Pans by a fraction of the visible range.
     fn pan(&self, fraction: f64) {
-        if self.viewport.rounds() {
+        if self.viewport.has_round_axis() {
             return self.scroll_rounds(-PIXELS_PER_ROUND * fraction.signum());
         }
         self.pan_to(self.viewport.from.get() as f64 + fraction * self.width());
@@ -170,7 +170,7 @@ impl PanZoom {
     /// Moves the playhead to `x`.
     fn seek(&self, x: f64, plot_width: f64) {
         let time = self.time_at(x, plot_width).max(0.0) as u64;
-        if self.viewport.steps() {
+        if self.viewport.has_event_axis() {
             self.playback.seek((time / STEP) as u32)
         } else {
             self.playback.change(|player| player.seek_time(time))
@@ -198,9 +198,9 @@ impl PanZoom {
         self.pointers.borrow_mut().push((event.pointer_id(), x));
         if self.pointers.borrow().len() == 1 {
             let (events, shown) = self.playback.read(|session, shown| (session.world().events(), shown));
-            let playhead = if self.viewport.steps() { u64::from(events) * STEP } else { shown };
+            let playhead = if self.viewport.has_event_axis() { u64::from(events) * STEP } else { shown };
             let playhead_x = LEFT + (playhead as f64 - self.viewport.from.get() as f64) / self.width() * plot_width;
-            let scrub = !self.viewport.rounds() && ((x - playhead_x).abs() < SCRUB_DISTANCE || y < TOP);
+            let scrub = !self.viewport.has_round_axis() && ((x - playhead_x).abs() < SCRUB_DISTANCE || y < TOP);
             self.mode.set(Some(if scrub { DragMode::Scrub } else { DragMode::Pan }));
             self.moved.set(false);
         }
@@ -229,7 +229,7 @@ impl PanZoom {
         }
         match self.mode.get() {
             Some(DragMode::Scrub) if self.moved.get() => self.seek(x, plot_width),
-            Some(DragMode::Pan) if self.viewport.rounds() => self.scroll_rounds(x - previous_x),
+            Some(DragMode::Pan) if self.viewport.has_round_axis() => self.scroll_rounds(x - previous_x),
             Some(DragMode::Pan) if self.moved.get() => self.pan_to(from - (x - start) / plot_width * width),
             _ => {}
         }
@@ -249,12 +249,12 @@ impl PanZoom {
 
     fn on_wheel(&self, event: &WheelEvent) {
         let is_sideways = event.shift_key() || event.delta_x().abs() > event.delta_y().abs();
-        if self.viewport.rounds() && !is_sideways {
+        if self.viewport.has_round_axis() && !is_sideways {
             return;
         }
         event.prevent_default();
         let (x, _, plot_width) = self.position(event);
-        if self.viewport.rounds() {
+        if self.viewport.has_round_axis() {
             self.scroll_rounds(-event.delta_x() - event.delta_y());
         } else if is_sideways {
             self.pan((event.delta_x() + event.delta_y()) / plot_width);
@@ -293,8 +293,8 @@ impl PanZoom {
                 let (x, _, plot_width) = self.position(event.unchecked_ref());
                 match self.viewport.hover.get() {
                     Some(event_number) => select.emit(Some(event_number)),
-                    None if self.viewport.far() => self.zoom_to_detail(x, plot_width),
-                    None if self.viewport.rounds() => select.emit(None),
+                    None if self.viewport.is_zoomed_out() => self.zoom_to_detail(x, plot_width),
+                    None if self.viewport.has_round_axis() => select.emit(None),
                     None if x > LEFT => self.seek(x, plot_width),
                     None => {}
                 }

@@ -30,14 +30,14 @@ pub fn notes(picture: &Picture) -> Html {
 }
 
 /// Renders the content of one node's row.
-pub fn beside(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
+pub fn node_row(picture: &Picture, node: NodeId, actions: &Actions) -> Html {
     match picture {
         Picture::Lists => html! {},
-        Picture::Attempts(attempts) => ballots::beside(attempts, node),
-        Picture::Knowledge(knowledge) => known_values::beside(knowledge, node),
-        Picture::Votes(votes) => votes::beside(votes, node),
+        Picture::Attempts(attempts) => ballots::node_row(attempts, node),
+        Picture::Knowledge(knowledge) => known_values::node_row(knowledge, node),
+        Picture::Votes(votes) => votes::node_row(votes, node),
         Picture::Orders(orders) => {
-            orders::beside(orders, node, actions.playback.read(|session, _| held_back::note(session.world(), node)))
+            orders::node_row(orders, node, actions.playback.read(|session, _| held_back::note(session.world(), node)))
         }
     }
 }

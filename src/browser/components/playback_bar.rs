@@ -28,8 +28,8 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
     } else {
         (words::PLAY, PLAY_ICON)
     };
-    let onchange =
-        actions.handler(|actions, event| actions.playback.change(|player| player.set_speed(dom::chosen(&event))));
+    let onchange = actions
+        .handler(|actions, event| actions.playback.change(|player| player.set_speed(dom::selected_index(&event))));
     let speed = |(index, speed): (usize, &f64)| {
         html! { <option value={index.to_string()} selected={*speed == clock.speed}>{ words::speed(*speed) }</option> }
     };
@@ -38,11 +38,11 @@ pub fn bar(actions: &Actions, state: &State, embed: bool) -> Html {
         let panel_after_click = if is_open { None } else { Some(panel) };
         html! {
             <button type="button" class="link" {id} aria-expanded={is_open.to_string()}
-                onclick={actions.on_with(panel_after_click, Actions::details)}>{ label }</button>
+                onclick={actions.on_with(panel_after_click, Actions::set_details)}>{ label }</button>
         }
     };
     let shows_diagram = state.layout.pane == Pane::Diagram;
-    let toggle_diagram = actions.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, Actions::show);
+    let toggle_diagram = actions.on_with(if shows_diagram { Pane::Stage } else { Pane::Diagram }, Actions::show_pane);
     let algorithm_label = consensus_presentation::algorithm::words::OPEN;
     html! {
         <footer class="clock" aria-label={words::LABEL}>

@@ -30,8 +30,9 @@ extern "C" {
 /// Converts 16:9 SVG documents to numbered PNG files, and downloads them as `<name>.zip`. An error is a message for the
 /// user.
 pub async fn save_slides(name: &str, slides: Vec<String>) -> Result<(), String> {
-    let module: Archives = JsFuture::from(files::load("download.js")).await.map_err(files::sentence)?.unchecked_into();
-    let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(files::sentence)?;
+    let module: Archives =
+        JsFuture::from(files::load("download.js")).await.map_err(files::error_message)?.unchecked_into();
+    let zip = JsFuture::from(module.zip_slides(name, slides)).await.map_err(files::error_message)?;
     download::save_blob(&format!("{name}.zip"), zip.unchecked_ref());
     Ok(())
 }

@@ -102,7 +102,7 @@ fn Practice(PracticeProps { kind, seed, children }: &PracticeProps) -> Html {
         last_answer.set(Some((seed, was_counted)));
     });
     let on_next = Callback::from(move |()| actions.open_practice(kind, Some(seed.wrapping_add(1))));
-    let href = address::public(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
+    let href = address::shareable_url(&Destination::Practice(kind.id.to_owned(), Some(seed.to_string())).into());
     html! {
         <section class="practice" aria-label={words::PRACTICE}>
             <p class="where">

@@ -31,12 +31,12 @@ pub struct RunSentenceProps {
     pub clock: Option<Rc<Clock>>,
     /// Whether the page shows the global state, rather than what a single node knows.
     #[prop_or(true)]
-    pub everything: bool,
+    pub shows_global_state: bool,
 }
 
 /// Renders the sentence and, below it, the panel that is open.
 #[component]
-pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &RunSentenceProps) -> Html {
+pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, shows_global_state }: &RunSentenceProps) -> Html {
     let actions = use_actions();
     let menu_button = |id: &'static str, text: String, hint: &'static str, panel: Overlay| {
         let is_open = overlay.as_ref() == Some(&panel);
@@ -56,7 +56,7 @@ pub fn RunSentence(RunSentenceProps { scenario, overlay, clock, everything }: &R
     let (status, timing, outlook, lapse) = actions.playback.read(|session, shown| {
         let world = session.world();
         let timing = Timing::of(session.world(), shown);
-        let status = if clock.is_some() && *everything { NetworkStatus::of(world, shown) } else { None };
+        let status = if clock.is_some() && *shows_global_state { NetworkStatus::of(world, shown) } else { None };
         (status, timing, Outlook::of(world, timing), world.lapse_cause(shown))
     });
     let (delays, clocks) =
@@ -137,7 +137,7 @@ fn Panel(PanelProps { title, links_to_map, children }: &PanelProps) -> Html {
             <div class="head">
                 <h2>{ *title }</h2>
                 if *links_to_map {
-                    <button type="button" class="link" id="map" onclick={actions.on(|actions| actions.go(Page::MAP))}>
+                    <button type="button" class="link" id="map" onclick={actions.on(|actions| actions.navigate(Page::MAP))}>
                         { map::words::OPEN }
                     </button>
                 }
@@ -189,7 +189,7 @@ fn protocol_panel(actions: &Actions, scenario: &Scenario) -> Html {
                     <div class="cards">
                         <button type="button" class="card" id="protocol-own"
                             aria-pressed={workbench::is_script(scenario.protocol).to_string()}
-                            onclick={actions.on(|actions| actions.go(workbench_destination(actions)))}>
+                            onclick={actions.on(|actions| actions.navigate(workbench_destination(actions)))}>
                             <b>{ workbench::words::WRITE }</b><span>{ workbench::words::ABOUT }</span>
                         </button>
                     </div>
@@ -214,7 +214,7 @@ fn size_panel(actions: &Actions, scenario: &Scenario) -> Html {
         card(actions, format!("nodes-{nodes}"), nodes == scenario.nodes, change_scenario, html! { <b>{ nodes }</b> })
     };
     let reseed = actions.on_with(scenario.clone(), |actions, current| {
-        actions.try_start(Scenario { seed: dom::random_seed(), ..current })
+        actions.start_or_report(Scenario { seed: dom::random_seed(), ..current })
     });
     html! {
         <Panel key="nodes" title={words::NODES}>

@@ -28,7 +28,7 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
     let actions = use_actions();
     let show_all = use_state_eq(|| false);
     let toggle = actions.on_with(show_all.clone(), |_, show_all| show_all.set(!*show_all));
-    let open = actions.handler(|actions, text: String| actions.report(actions.open_run_file(&text)));
+    let open = actions.handler(|actions, text: String| actions.report_error(actions.open_run_file(&text)));
     let count = library::all().count() + library::BUGS.len();
     let is_filtered = *filter != Filter::default();
     let listed = use_memo((filter.clone(), *show_all || is_filtered), |(filter, shows_list)| {
@@ -43,7 +43,7 @@ pub fn Scenarios(ScenariosProps { filter }: &ScenariosProps) -> Html {
         <section class="scenarios" aria-labelledby="scenarios-title">
             <div class="head">
                 <h1 id="scenarios-title">{ words::TITLE }</h1>
-                <OpenFile label={words::OPEN_FILE} accept=".json,.txt,application/json" most={bounds::FILE_BYTES}
+                <OpenFile label={words::OPEN_FILE} accept=".json,.txt,application/json" max_bytes={bounds::FILE_BYTES}
                     {open} />
                 if !is_filtered {
                     <button type="button" class="link" id="all-scenarios" aria-pressed={show_all.to_string()}
@@ -114,7 +114,7 @@ fn FeaturedGroups() -> Html {
     });
     let pictures = use_pictures(&entries);
     let item = |(index, Entry { stem, scenario, .. }): (usize, &Entry)| {
-        let onclick = actions.on_with(scenario.clone(), Actions::try_start);
+        let onclick = actions.on_with(scenario.clone(), Actions::start_or_report);
         let picture = pictures.get(index).cloned().flatten();
         html! {
             <li key={*stem}>
@@ -143,7 +143,7 @@ fn FeaturedGroups() -> Html {
 /// Renders a section for each protocol, in which the scenarios of its deliberately broken variants come last.
 fn by_protocol(actions: &Actions, scenarios: &[(&'static str, Scenario)]) -> Html {
     let item = |(stem, scenario): &(&'static str, Scenario)| {
-        let onclick = actions.on_with(scenario.clone(), Actions::try_start);
+        let onclick = actions.on_with(scenario.clone(), Actions::start_or_report);
         html! {
             <li key={*stem}><button type="button" data-scenario={*stem} {onclick}>{ &scenario.title }</button></li>
         }

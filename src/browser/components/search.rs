@@ -64,7 +64,7 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
     use_effect_with(query.clone(), {
         let actions = actions.clone();
         move |_| {
-            let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.remember());
+            let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history());
             move || drop(timer)
         }
     });
@@ -113,7 +113,7 @@ pub fn Search(SearchProps { query, course }: &SearchProps) -> Html {
 /// Handles a key press: Enter in the search field opens the first result, and the arrow keys move the focus.
 fn navigate_results(page: &NodeRef, event: &KeyboardEvent) {
     // The search field, followed by the results.
-    let focusable = page.cast().map(|page| super::focus::buttons(&page, "input, .hit")).unwrap_or_default();
+    let focusable = page.cast().map(|page| super::focus::query_all(&page, "input, .hit")).unwrap_or_default();
     let target = event.target_dyn_into::<HtmlElement>();
     let Some(index) = focusable.iter().position(|element| Some(element) == target.as_ref()) else { return };
     match event.key().as_str() {
@@ -132,7 +132,12 @@ fn navigate_results(page: &NodeRef, event: &KeyboardEvent) {
 fn build_index(course: Option<&Course>, sections: Option<&Value>) -> Index {
     let mut index = Index::new();
     for feature in features() {
-        index.add_place(feature.title, feature.about, feature.keywords, &feature.route.print(&Context::default()));
+        index.add_place(
+            feature.title,
+            feature.description,
+            feature.keywords,
+            &feature.route.print(&Context::default()),
+        );
     }
     for exercise in &CATALOGUE.exercises {
         let address = Route::from(Destination::Workbench(exercise.id.clone())).print(&Context::default());
@@ -180,7 +185,7 @@ fn result_item(hit: &Hit, sections: Option<&Value>) -> Html {
     };
     let onclick = move |_: MouseEvent| {
         if let Some(selector) = &target_selector {
-            dom::point_at(selector.clone());
+            dom::focus_when_rendered(selector.clone());
         }
     };
     html! { <li {onclick}>{ item }</li> }

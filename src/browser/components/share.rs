@@ -147,12 +147,12 @@ pub fn file_embedding(label: &'static str, json: &str) -> Html {
 
 /// Renders the address of a route in a field, with a button that copies it.
 pub fn link_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::public(route)} /> }
+    html! { <CopyField {label} text={address::shareable_url(route)} /> }
 }
 
 /// Does the same as [`link_field`] for a link that a student hands in.
 pub fn answer_field(label: &'static str, route: &Route) -> Html {
-    html! { <CopyField {label} text={address::public(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} /> }
+    html! { <CopyField {label} text={address::shareable_url(route)} local_file_note={learning_words::HAND_IN_FROM_DISK} /> }
 }
 
 #[derive(Clone, PartialEq, Properties)]

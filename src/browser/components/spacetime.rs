@@ -71,14 +71,14 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
         Callback::from(move |()| playback.read(|session, shown| visible_figure(&viewport, session, shown)))
     };
     let (title, lead) = headline(props, explanation.as_ref(), &viewport, &playback);
-    let is_overview = viewport.far();
+    let is_overview = viewport.is_zoomed_out();
     let selected = viewport.selected.get();
     let clock_reading = clocks.map(|_| {
         let run = playback.read(|session, _| (session.scenario().clone(), session.interventions().to_vec()));
         html! { <Reading event={selected} {run} choose={selection.callback(Selection::reveal)} /> }
     });
-    let faces = playback.read(|session, _| Faces::of(session.world(), cluster, logs));
-    let keyboard_help = if viewport.rounds() { axis::KEYS } else { words::KEYS };
+    let twins = playback.read(|session, _| Faces::of(session.world(), cluster, logs));
+    let keyboard_help = if viewport.has_round_axis() { axis::KEYS } else { words::KEYS };
     let past = html! {
         <canvas ref={canvas} role="img" aria-label={words::LABEL} title={keyboard_help} tabindex="0"></canvas>
     };
@@ -97,7 +97,7 @@ pub fn SpacetimeDiagram(props: &SpacetimeDiagramProps) -> Html {
                 { for clock_reading }
             </section>
             <Stage cluster={cluster.clone()} logs={logs.clone()} picture={Rc::new(Picture::Lists)} problem={*problem}
-                tool={None} details={None} broken={None} {faces} {past} />
+                tool={None} details={None} violation={None} {twins} {past} />
             <Printed request={figure} />
         </>
     }
@@ -120,10 +120,10 @@ fn headline(
             words::violation(&selected.detail, selected.missing_rule)
         }
         Some(selected) => words::event(&selected.detail, cluster.nodes.len()),
-        None if viewport.far() => words::summary(&playback.read(|session, _| Summary::of(session))),
+        None if viewport.is_zoomed_out() => words::summary(&playback.read(|session, _| Summary::of(session))),
         None => {
             let (title, default_lead) = words::ROUNDS;
-            let lead = if viewport.rounds() { axis::ROUNDS } else { default_lead };
+            let lead = if viewport.has_round_axis() { axis::ROUNDS } else { default_lead };
             (title.to_owned(), lead.to_owned())
         }
     }

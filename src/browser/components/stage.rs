@@ -18,7 +18,7 @@ mod work;
 pub use evidence::evidence;
 
 use super::columns::use_name_width;
-use super::picture::{self, beside, headings};
+use super::picture::{self, headings, node_row};
 use crate::actions::use_actions;
 use crate::canvas::{Report, Shared};
 use crate::dom;
@@ -51,7 +51,7 @@ pub struct StageProps {
     /// The details panel that is open beside the stage.
     pub details: Option<Details>,
     /// The violated property to show with the logs.
-    pub broken: Option<Rc<BrokenGuarantee>>,
+    pub violation: Option<Rc<BrokenGuarantee>>,
     /// Facts about the nodes, such as terms and timers. `None` beside the space–time diagram.
     #[prop_or_default]
     pub evidence: Option<Rc<Evidence>>,
@@ -60,16 +60,16 @@ pub struct StageProps {
     pub work: Option<OpenWork>,
     /// The twins that simulate each Byzantine node, and which nodes hear from which twin.
     #[prop_or_default]
-    pub faces: Option<Faces>,
+    pub twins: Option<Faces>,
     /// The nodes' states, and the client that is drawn.
     #[prop_or_default]
     pub commands: Rc<CommandView>,
     /// The nodes that the learner picked as a prediction, in the order picked.
     #[prop_or_default]
-    pub bets: Vec<NodeId>,
+    pub predicted_nodes: Vec<NodeId>,
     /// The nodes that are the right answer to a question.
     #[prop_or_default]
-    pub right: Vec<NodeId>,
+    pub correct_nodes: Vec<NodeId>,
     /// Whether the learner answers a question by a click on a command.
     #[prop_or_default]
     pub asks_for_command: bool,
@@ -85,11 +85,11 @@ impl StageProps {
     /// Collects the input for the layout. `opened` is the node whose inbox is open.
     fn content<'a>(&'a self, inboxes: &'a Inboxes, opened: Option<NodeId>) -> Content<'a> {
         let mut content = Content::new(&self.cluster, &self.logs, &self.picture, self.problem, inboxes);
-        content.broken = self.broken.as_deref();
+        content.broken = self.violation.as_deref();
         content.opened = opened;
-        content.bets = &self.bets;
+        content.bets = &self.predicted_nodes;
         content.work = self.work.as_ref();
-        content.faces = self.faces.as_ref();
+        content.faces = self.twins.as_ref();
         content.numbered = matches!(self.details, Some(Details::Algorithm(_) | Details::Node(_)));
         content.unrolled = self.past.is_some();
         content.commands = Some(&*self.commands);
@@ -102,13 +102,13 @@ impl StageProps {
     }
 
     fn highlights(&self) -> Highlights {
-        let broken = if self.shows_logs() { self.broken.as_ref() } else { None };
-        let disagreement = broken.and_then(|broken| broken.disagreement.as_ref());
+        let violation = if self.shows_logs() { self.violation.as_ref() } else { None };
+        let disagreement = violation.and_then(|violation| violation.disagreement.as_ref());
         let sides = disagreement.into_iter().flat_map(|disagreement| &disagreement.sides);
         Highlights {
             inspected: if let Some(Details::Node(node)) = self.details { Some(node) } else { None },
-            bets: self.bets.clone(),
-            correct: self.right.clone(),
+            predicted_nodes: self.predicted_nodes.clone(),
+            correct: self.correct_nodes.clone(),
             disagreeing: sides.map(|(node, _)| *node).collect(),
         }
     }
@@ -139,7 +139,7 @@ const DEFAULT_FONT_SIZE: f64 = 13.5;
 /// Measures the available space, computes the layout and renders the stage.
 #[component]
 pub fn Stage(props: &StageProps) -> Html {
-    let StageProps { cluster, logs, picture, tool, broken, faces, commands, past, .. } = props;
+    let StageProps { cluster, logs, picture, tool, violation, twins, commands, past, .. } = props;
     let actions = use_actions();
     let stage = use_node_ref();
     let rows = use_node_ref();
@@ -166,7 +166,7 @@ pub fn Stage(props: &StageProps) -> Html {
     painter::use_gutter(&shared, &board, measured.is_some());
     inbox::use_auto_close(&opened, board.tray.is_some(), props.solved);
     // On a phone, the text of a result pushes the last rows under the playback controls, so scroll them into view.
-    use_effect_with(board.sizes.compact && (props.solved || !props.right.is_empty()), |has_result| {
+    use_effect_with(board.sizes.compact && (props.solved || !props.correct_nodes.is_empty()), |has_result| {
         // An iframe must not scroll the page that embeds it.
         if *has_result && dom::may_take_focus() {
             dom::reveal(".board".to_owned(), false);
@@ -178,12 +178,12 @@ pub fn Stage(props: &StageProps) -> Html {
     let pictures: Option<Vec<Html>> = if props.shows_logs() {
         None
     } else {
-        Some(NodeId::all(cluster.nodes.len()).map(|node| beside(picture, node, &actions)).collect())
+        Some(NodeId::all(cluster.nodes.len()).map(|node| node_row(picture, node, &actions)).collect())
     };
     let pointer = PointerHandlers { actions, shared, rows: rows.clone() };
     let highlights = props.highlights();
     let class = props.classes(&board.sizes, &report, &highlights);
-    let guarantee = broken.as_ref().map(|broken| notes::broken_guarantee(broken, faces.as_ref()));
+    let guarantee = violation.as_ref().map(|violation| notes::broken_guarantee(violation, twins.as_ref()));
     html! {
         <section {class} aria-label={words::LABEL} ref={stage} onclick={pointer.on_click(tool.is_some())}
             onpointermove={pointer.on_move()} onpointerleave={pointer.on_leave()}>
@@ -196,7 +196,7 @@ pub fn Stage(props: &StageProps) -> Html {
                 if past.is_none() {
                     <canvas ref={canvas} aria-hidden="true"></canvas>
                 }
-                <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} faces={faces.clone()}
+                <Rows board={board.clone()} cluster={cluster.clone()} logs={logs.clone()} twins={twins.clone()}
                     evidence={props.evidence.clone()} inboxes={inboxes.clone()} {pictures} {highlights} tool={*tool}
                     {shows_terms} {playing} animates={playing && !report.is_fast}
                     asks_for_command={props.asks_for_command} on_open={opened.setter()} />

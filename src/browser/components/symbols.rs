@@ -58,7 +58,7 @@ pub fn mark(mark: Mark) -> Html {
 }
 
 /// Renders progress towards a quorum as `need` dots, of which the first `have` are filled.
-pub fn count_of(have: usize, need: usize) -> Html {
+pub fn quorum_dots(have: usize, need: usize) -> Html {
     let dot = |i: usize| html! { <i class={classes!((i >= have).then_some("lacks"))}></i> };
     html! {
         <span class="count-of" aria-hidden="true">{ for (0..need).map(dot) }</span>

@@ -20,7 +20,7 @@ pub struct TableColumnsProps {
 #[component]
 pub fn TableColumns(TableColumnsProps { table, guessed, choose }: &TableColumnsProps) -> Html {
     let role_menu = |role: Role| {
-        let is_ambiguous = !table.doubt(role).is_empty();
+        let is_ambiguous = !table.ambiguous_columns(role).is_empty();
         let selected = if is_ambiguous { &[] } else { table.taken(role) };
         // Offer the multi-column combinations first, and then each single column.
         let mut options: Vec<Vec<usize>> = [selected, guessed.taken(role)].map(Vec::from).into();

@@ -48,7 +48,7 @@ pub fn page(course: &Course) -> Html {
             <h1>{ words::REMEMBER }</h1>
             <p class="lead">{ &course.title }<span class="of-one-page">{ path_words::ONE_PAGE }</span></p>
             <div class="aids"><button type="button" class="button" onclick={print}>{ words::PRINT }</button></div>
-            if courses::is_own() {
+            if courses::is_custom() {
                 { full_summary }
             } else {
                 <details><summary>{ path_words::LONG_SUMMARY }</summary>{ full_summary }</details>

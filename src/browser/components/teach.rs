@@ -21,13 +21,13 @@ use yew::prelude::*;
 /// Renders the page that lists the lecturer's drafts and offers to create one.
 pub fn material(actions: &Actions, course: Option<&Course>) -> Html {
     let new_course = actions.on(|actions| actions.open_draft(outline::new_course()));
-    let built_in_course = if courses::is_own() { None } else { course };
+    let built_in_course = if courses::is_custom() { None } else { course };
     html! {
         <section class="lessons drafts">
             <h1>{ words::MATERIAL }</h1>
             <p class="lead">{ words::MATERIAL_NOTE }</p>
             <p class="onward">
-                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_making)}>
+                <button type="button" class="button" id="make" onclick={actions.on(Actions::begin_authoring)}>
                     { words::MAKE }
                 </button>
                 <button type="button" class="button second" onclick={new_course}>{ outline::words::START }</button>

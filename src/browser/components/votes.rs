@@ -28,7 +28,7 @@ pub fn headings(votes: &Votes) -> Html {
 }
 
 /// Renders a node's row: its vote in each round, and its decision.
-pub fn beside(votes: &Votes, node: NodeId) -> Html {
+pub fn node_row(votes: &Votes, node: NodeId) -> Html {
     let node_votes = &votes.votes[node.index()];
     let cell = |(column, vote): (usize, &Option<Vote>)| {
         let reason = vote.as_ref().and_then(|vote| vote.next);

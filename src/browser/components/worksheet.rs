@@ -191,7 +191,7 @@ fn points_cell(row: usize, name: &str, outcome: Outcome, policy: &UseStateHandle
     };
     let onchange = policy_handler(policy, move |policy, event| {
         policy.decisions.retain(|(other, _)| *other != row);
-        policy.decisions.extend(CHOICES[dom::chosen(event)].map(|awards_points| (row, awards_points)));
+        policy.decisions.extend(CHOICES[dom::selected_index(event)].map(|awards_points| (row, awards_points)));
     });
     html! {
         <select aria-label={words::internal::points_of(name)} {onchange}>

@@ -25,7 +25,7 @@ pub enum Folder<'a> {
     Own(&'a str),
     /// The folder of the shipped lessons. Also used for a collection that has no URL.
     Shipped,
-    /// Like `Shipped`, but reads the [copies](files::copy) bundled at build time.
+    /// Like `Shipped`, but reads the [copies](files::bundled_copy) bundled at build time.
     Copies,
 }
 
@@ -39,7 +39,7 @@ pub struct Fetched {
 impl Fetched {
     /// Fetches all files of a collection concurrently. Each round tries the next location of those still missing.
     pub async fn for_collection(collection: &Value, folder: Folder<'_>) -> Result<Fetched, String> {
-        let request = if matches!(folder, Folder::Copies) { files::copy } else { files::file };
+        let request = if matches!(folder, Folder::Copies) { files::bundled_copy } else { files::file };
         let (folder, shipped_first) = if let Folder::Own(path) = folder { (path, false) } else { ("lessons/", true) };
         let address =
             |location: &Place| format!("{}{}", if location.shipped { "" } else { folder }, escape(&location.path));
@@ -60,7 +60,7 @@ impl Fetched {
                     Ok(response) => Some(read_body(&address(&location), response).await?),
                     // Try the other locations: when offline, a file that does not exist also gives a network error.
                     Err(error) => {
-                        fetched.failures.push((location.path.clone(), files::sentence(error)));
+                        fetched.failures.push((location.path.clone(), files::error_message(error)));
                         None
                     }
                 };
@@ -113,7 +113,7 @@ pub async fn fetch(address: &str) -> Result<String, String> {
 
 /// Awaits `request` and returns the response body. `address` is used only in error messages.
 pub async fn text(address: &str, request: Promise) -> Result<String, String> {
-    let response = JsFuture::from(request).await.map_err(files::sentence)?;
+    let response = JsFuture::from(request).await.map_err(files::error_message)?;
     read_body(address, response.unchecked_into()).await
 }
 

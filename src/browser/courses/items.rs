@@ -4,7 +4,7 @@
 //! may have edited the individual files since, so an item is fetched from its own file when it is opened.
 
 use super::fetching::{escape, fetch};
-use super::{Course, SHIPPED, is_own, load_from, stored_file};
+use super::{Course, SHIPPED, is_custom, load_from, stored_file};
 use consensus_engine::learning::{Challenge, Document, Lesson};
 use consensus_engine::scenario::json;
 use consensus_presentation::collection::Part;
@@ -39,12 +39,12 @@ pub fn site_has_challenge(challenge: &Challenge) -> bool {
 
 /// Returns whether the course's item may be a build-time copy, without the site owner's edits.
 fn is_bundled_copy(course: &Course, id: &str) -> bool {
-    !is_own() && course.shipped.iter().any(|name| name == id)
+    !is_custom() && course.shipped.iter().any(|name| name == id)
 }
 
 /// Reloads the shipped course with the site owner's edits. Returns `course` if it is a lecturer's or if loading fails.
 pub async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
-    if is_own() {
+    if is_custom() {
         return course;
     }
     let Ok(edited) = load_from(SHIPPED).await else { return course };
@@ -55,7 +55,7 @@ pub async fn with_site_edits(course: Rc<Course>) -> Rc<Course> {
 /// Loads one lesson without the rest of the course. Returns `None` unless the page shows the shipped course and that
 /// course lists `id`.
 pub async fn find_shipped_lesson(id: &str) -> Option<Rc<Lesson>> {
-    if is_own() {
+    if is_custom() {
         return None;
     }
     let collection = json::parse(fetch(SHIPPED).await.ok()?.as_bytes()).ok()?;
@@ -78,7 +78,7 @@ pub async fn find_lesson(course: &Course, id: &str) -> Result<Option<Rc<Lesson>>
         }
         (None, Some(Document::Lesson(opened))) if opened.id == id => Some(Rc::new(*opened)),
         // The playground may suggest a shipped lesson that the lecturer's course does not list.
-        (None, _) if is_own() => load_file().await.unwrap_or_default(),
+        (None, _) if is_custom() => load_file().await.unwrap_or_default(),
         (listed, _) => listed,
     })
 }

@@ -30,7 +30,7 @@ pub fn stored_file() -> Option<Document> {
 
 /// A course from a local file or an editor preview, which the tab shows instead of the course in its URL.
 #[derive(Serialize, Deserialize)]
-pub struct Opened {
+pub struct OpenedCourse {
     /// The course's JSON.
     pub text: String,
     /// The draft being previewed, or `None` for a local file.
@@ -38,7 +38,7 @@ pub struct Opened {
 }
 
 thread_local! {
-    static COURSE: RefCell<Option<Rc<Opened>>> = RefCell::new(read_course_from_storage());
+    static COURSE: RefCell<Option<Rc<OpenedCourse>>> = RefCell::new(read_course_from_storage());
 }
 
 /// Returns the storage key of the opened course. It includes the URL's course, because the tab may navigate to another.
@@ -46,23 +46,23 @@ fn course_key() -> String {
     format!("course {} {}", address::public_page(), address::parameter("lessons").unwrap_or_default())
 }
 
-fn read_course_from_storage() -> Option<Rc<Opened>> {
+fn read_course_from_storage() -> Option<Rc<OpenedCourse>> {
     if address::embedded() {
         return None;
     }
     let text = storage::read_in_tab(&course_key())?;
-    serde_json::from_str::<Option<Opened>>(&text).ok()?.map(Rc::new)
+    serde_json::from_str::<Option<OpenedCourse>>(&text).ok()?.map(Rc::new)
 }
 
 /// Saves the course opened in this tab, or clears it for `None`.
-pub fn keep_course(course: Option<Opened>) {
+pub fn store_course(course: Option<OpenedCourse>) {
     storage::write_in_tab(&course_key(), &serde_json::to_string(&course).unwrap_or_default());
     COURSE.set(course.map(Rc::new));
     store::refresh_scope();
 }
 
-/// Returns the course last saved by [`keep_course`].
-pub fn kept_course() -> Option<Rc<Opened>> {
+/// Returns the course last saved by [`store_course`].
+pub fn stored_course() -> Option<Rc<OpenedCourse>> {
     COURSE.with_borrow(Clone::clone)
 }
 
@@ -72,13 +72,13 @@ fn sheet_key(set: &PracticeSet) -> String {
 
 /// Saves a student's answers, so that the front page of a lecturer's course can link back to them.
 pub fn store_sheet(sheet: &Sheet) {
-    if super::is_own() && !address::embedded() {
+    if super::is_custom() && !address::embedded() {
         store::write(&sheet_key(&sheet.set), &sheet.link());
     }
 }
 
 /// Returns the saved answers to a set, or an empty sheet if there are none or the URL names a different student.
-pub fn kept_sheet(set: &Rc<PracticeSet>) -> Sheet {
+pub fn stored_sheet(set: &Rc<PracticeSet>) -> Sheet {
     let saved = store::read(&sheet_key(set)).and_then(|text| Sheet::from_link(&link::best(&text)?)?.ok());
     let url_student = address::student();
     let mut sheet = Sheet::new(set.clone(), None);

@@ -1,7 +1,7 @@
 //! Browser storage for a learner's progress, with separate keys for each course. Many courses can share an origin, and
 //! thus its storage: for example, all courses on one Moodle site.
 
-use super::kept_course;
+use super::stored_course;
 use crate::{address, storage};
 use consensus_engine::scenario::json;
 use gloo::utils::window;
@@ -14,7 +14,7 @@ thread_local! {
 /// Returns an identifier for the lecturer's course, or `None` for the built-in course. A hosted course is identified by
 /// its path. A course in a file is identified by its title, because its path changes with each download or upload.
 fn scope() -> Option<String> {
-    let bytes = match (kept_course(), address::parameter("lessons")) {
+    let bytes = match (stored_course(), address::parameter("lessons")) {
         (Some(opened), _) => opened.text.clone().into_bytes(),
         (None, Some(lessons)) => {
             let path = window().location().pathname().ok()?;
@@ -34,7 +34,7 @@ pub(super) fn refresh_scope() {
 }
 
 /// Returns `key` scoped to the current course. The built-in course uses `key` unchanged.
-pub fn name(key: &str) -> String {
+pub fn scoped_key(key: &str) -> String {
     SCOPE.with_borrow(|scope| match scope {
         Some(scope) => format!("{key} in {scope}"),
         None => key.to_owned(),
@@ -44,10 +44,10 @@ pub fn name(key: &str) -> String {
 /// Reads the current course's value for `key`. Falls back to the unscoped key, which earlier releases used for all
 /// courses.
 pub fn read(key: &str) -> Option<String> {
-    storage::read(&name(key)).or_else(|| storage::read(key))
+    storage::read(&scoped_key(key)).or_else(|| storage::read(key))
 }
 
 /// Writes the current course's value for `key`.
 pub fn write(key: &str, text: &str) {
-    storage::write(&name(key), text);
+    storage::write(&scoped_key(key), text);
 }

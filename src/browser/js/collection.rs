@@ -13,13 +13,13 @@ pub(super) fn load_file(find: &Function, location: &Place) -> Result<Option<Stri
     let path = location.path.as_str();
     let content = match find.call2(&JsValue::NULL, &path.into(), &location.shipped.into()) {
         Ok(content) => content,
-        Err(thrown) if thrown.is_instance_of::<js_sys::Error>() => return Err(files::sentence(thrown)),
+        Err(thrown) if thrown.is_instance_of::<js_sys::Error>() => return Err(files::error_message(thrown)),
         Err(_) => return Err(format!("the option files failed for {path}")),
     };
     if content.is_undefined() {
         return Ok(None);
     }
     let text = read_text_or_json(&content, "expected the content of a file")
-        .map_err(|cause| format!("{path}: {}", files::sentence(cause.into())))?;
+        .map_err(|cause| format!("{path}: {}", files::error_message(cause.into())))?;
     Ok(Some(text))
 }

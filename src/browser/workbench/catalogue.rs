@@ -10,13 +10,13 @@ pub static CATALOGUE: LazyLock<Catalogue> =
 
 #[derive(Deserialize)]
 pub struct Catalogue {
-    pub exercises: Vec<Listed>,
-    pub templates: Vec<Listed>,
+    pub exercises: Vec<CatalogueEntry>,
+    pub templates: Vec<CatalogueEntry>,
 }
 
 /// The index entry of an exercise or a template.
 #[derive(Deserialize)]
-pub struct Listed {
+pub struct CatalogueEntry {
     /// The ID of an exercise. Empty for a template.
     #[serde(default)]
     pub id: String,

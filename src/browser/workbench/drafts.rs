@@ -83,8 +83,8 @@ impl Work {
 }
 
 /// Returns whether the work on an exercise will survive a reload.
-pub fn lasts(key: &str) -> bool {
-    storage::lasts(&store::name(&storage_key(key)))
+pub fn is_persisted(key: &str) -> bool {
+    storage::is_persisted(&store::scoped_key(&storage_key(key)))
 }
 
 /// Records that the visitor has run `code` as their draft.

@@ -50,13 +50,14 @@ extern "C" {
 pub async fn load(on_edit: impl Fn(String) + 'static, on_run: impl Fn() + 'static) -> Result<Editor, String> {
     let requests =
         Array::of3(&files::load("editor.js"), &files::load("interpreter.js"), &files::file("interpreter.wasm"));
-    let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(files::sentence)?.unchecked_into();
+    let loaded: Array = JsFuture::from(Promise::all(&requests)).await.map_err(files::error_message)?.unchecked_into();
     let editor_module: Module = loaded.get(0).unchecked_into();
     let interpreter_module: Module = loaded.get(1).unchecked_into();
     let interpreter_wasm = loaded.get(2);
 
     let interpreter = interpreter_module.create_interpreter(&interpreter_wasm);
-    let interpreter: HostInterpreter = JsFuture::from(interpreter).await.map_err(files::sentence)?.unchecked_into();
+    let interpreter: HostInterpreter =
+        JsFuture::from(interpreter).await.map_err(files::error_message)?.unchecked_into();
     consensus_workbench::install(Box::new(interpreter));
     let on_edit = Closure::<dyn Fn(String)>::new(on_edit).into_js_value();
     let on_run = Closure::<dyn Fn()>::new(on_run).into_js_value();

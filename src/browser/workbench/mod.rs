@@ -14,9 +14,9 @@ mod trials;
 pub mod words;
 
 use crate::actions::Actions;
-use crate::address::{self, Entry};
+use crate::address::{self, HistoryEntry};
 use crate::route::{Destination, Route};
-use crate::state::{Bench, Screen};
+use crate::state::{Screen, WorkbenchStatus};
 use consensus_engine::scenario::{link, program};
 use consensus_presentation::workbench::words::not_loaded;
 use consensus_workbench::Scope;
@@ -72,7 +72,7 @@ impl Actions {
             (Screen::Workbench(_), Ok(route)) if !address::embedded() => {
                 self.set_screen(Screen::Loading(route, Some(message)));
             }
-            _ => self.refuse(message),
+            _ => self.show_error(message),
         }
     }
 
@@ -89,7 +89,7 @@ impl Actions {
         }
         let current = self.bench().task.clone();
         // Reuse only built-in tasks: a lecturer's file may have been replaced under the same key.
-        if current.ours && current.key == key {
+        if current.is_built_in && current.key == key {
             return Ok((current, None));
         }
         match Task::load(key).await {
@@ -128,9 +128,9 @@ impl Actions {
                 }
             }
         }
-        self.remember();
+        self.save_to_history();
         if let Some(message) = load_error {
-            self.refuse(message);
+            self.show_error(message);
         }
     }
 
@@ -145,7 +145,7 @@ impl Actions {
         if is_trusted && (was_last_run || matches_draft) {
             self.show_draft();
             if !self.bench().shows(code) {
-                self.say(Some(words::EDITED));
+                self.set_editor_note(Some(words::EDITED));
             }
         } else {
             self.show_code(code, Some(shared_run.clone()));
@@ -168,13 +168,13 @@ impl Actions {
                 self.change_bench(|bench| bench.approved_programs.push(source.code.clone()));
                 self.permit_code();
                 self.open_run(&shared_run, &source.code);
-                self.remember();
+                self.save_to_history();
             }
             Offer::Stop => self.stop_trial(),
             Offer::GoTo(line) => self.bench().editor.go_to(*line),
             Offer::Play(link, _) => self.replay(link),
             Offer::Shorten(steps) => self.shorten(*steps),
-            Offer::Next(exercise) => self.go(Destination::Workbench(exercise.id.clone())),
+            Offer::Next(exercise) => self.navigate(Destination::Workbench(exercise.id.clone())),
         }
     }
 
@@ -221,7 +221,7 @@ impl Actions {
             bench.code = code;
         });
         let run_is_outdated = self.running_code().is_some_and(|running_code| !self.bench().shows(&running_code));
-        self.say(run_is_outdated.then_some(words::EDITED));
+        self.set_editor_note(run_is_outdated.then_some(words::EDITED));
     }
 
     /// Replaces the draft, and archives the previous one. If `is_trusted`, the new code runs without asking.
@@ -241,9 +241,9 @@ impl Actions {
             self.begin_run(true);
         } else {
             // Remove the shared link from the URL, or a reload would ask for consent again.
-            address::write(&self.state().screen.destination().into(), Entry::New);
+            address::write(&self.state().screen.destination().into(), HistoryEntry::New);
             self.clear_stage(None);
-            self.say(None);
+            self.set_editor_note(None);
         }
         if should_archive {
             self.change_bench(|bench| bench.note = Some(Note::Replaced(before.code.clone())));
@@ -262,12 +262,12 @@ impl Actions {
             bench.task.exercise.as_ref().map_or(words::DEFAULT_TASK, |exercise| (&exercise.title, &exercise.task));
         self.set_summary(match bench.guest {
             Some(_) => Summary::new(words::GUEST.0, words::GUEST.1),
-            None => Summary { introduces: true, ..Summary::new(title, task.lines().next().unwrap_or_default()) },
+            None => Summary { shows_task: true, ..Summary::new(title, task.lines().next().unwrap_or_default()) },
         });
     }
 
     /// Sets the status line below the editor. `None` restores the default text.
-    pub fn say(&self, note: Option<&str>) {
+    pub fn set_editor_note(&self, note: Option<&str>) {
         self.change_bench(|bench| bench.note = note.map(|note| Note::Text(note.to_owned())));
     }
 
@@ -278,7 +278,11 @@ impl Actions {
     /// Returns the code of the run on the stage.
     fn running_code(&self) -> Option<String> {
         let state = self.state();
-        if state.bench == Bench::Running { Some(state.scenario.protocol.source()?.code.clone()) } else { None }
+        if state.bench == WorkbenchStatus::Running {
+            Some(state.scenario.protocol.source()?.code.clone())
+        } else {
+            None
+        }
     }
 
     /// Removes the run from the stage. If `shared_run` is a link, it stays in the URL.
@@ -286,7 +290,7 @@ impl Actions {
         let link = shared_run.filter(|text| link::in_file(text)).map(|text| Route::of_link(text).fragment());
         self.playback.pause();
         self.update(|state| {
-            state.bench = Bench::Waiting(link);
+            state.bench = WorkbenchStatus::Waiting(link);
             state.layout = Default::default();
             state.lookahead = None;
         });
@@ -295,7 +299,7 @@ impl Actions {
     /// Puts the run of a link or a scenario file on the stage. Its code must be allowed.
     fn put_on_stage(&self, text: &str) {
         let before = self.state();
-        self.report(self.open_allowed(text, before.screen.clone()));
+        self.report_error(self.open_trusted_link(text, before.screen.clone()));
         // A test can finish while a dialog is open. Keep that dialog open.
         self.update(|state| state.overlay.clone_from(&before.overlay));
     }

@@ -1,6 +1,6 @@
 //! The content of the header above the protocol editor: the task or a test result, and buttons for the next action.
 
-use super::catalogue::Listed;
+use super::catalogue::CatalogueEntry;
 use super::words::count;
 
 /// The text and the buttons of the header.
@@ -14,7 +14,7 @@ pub struct Summary {
     /// The buttons. The first is the primary one.
     pub offers: Vec<Offer>,
     /// Whether `lead` is the first paragraph of the task's description.
-    pub introduces: bool,
+    pub shows_task: bool,
     /// For a test result: the tested code, and the title to show instead once that code has been edited.
     pub about: Option<(String, String)>,
 }
@@ -33,7 +33,7 @@ pub enum Offer {
     /// Searches for a failing run shorter than this number of steps.
     Shorten(u32),
     /// Opens the next exercise.
-    Next(&'static Listed),
+    Next(&'static CatalogueEntry),
 }
 
 impl Offer {
@@ -61,7 +61,7 @@ impl Summary {
     }
 
     /// Returns whether a test is running.
-    pub fn working(&self) -> bool {
+    pub fn is_testing(&self) -> bool {
         matches!(self.offers[..], [Offer::Stop])
     }
 }

@@ -2,7 +2,7 @@
 //!
 //! An exercise is built in, or comes from a local file, a lecturer's course or a URL. Errors are messages for the user.
 
-use super::catalogue::{CATALOGUE, Listed};
+use super::catalogue::{CATALOGUE, CatalogueEntry};
 use super::drafts::Work;
 use super::words;
 use crate::courses;
@@ -11,7 +11,7 @@ use consensus_workbench::Exercise;
 /// The key prefix of an exercise that was opened from a local file.
 const LOCAL_FILE_PREFIX: &str = "file:";
 
-impl Listed {
+impl CatalogueEntry {
     /// Fetches the file of this built-in exercise or template.
     pub async fn load(&self) -> Result<String, String> {
         courses::fetch(&format!("exercises/{}", self.file)).await
@@ -27,14 +27,14 @@ pub struct Task {
     /// The code that the editor starts with.
     pub starter: String,
     /// Whether the task is built in. Only then may its starter code run without the visitor's consent.
-    pub ours: bool,
+    pub is_built_in: bool,
 }
 
 impl Task {
     /// Loads the task with this key. The empty key gives the first template, without an exercise.
     pub async fn load(key: &str) -> Result<Task, String> {
         if key.is_empty() {
-            return Ok(Task { starter: CATALOGUE.templates[0].load().await?, ours: true, ..Task::default() });
+            return Ok(Task { starter: CATALOGUE.templates[0].load().await?, is_built_in: true, ..Task::default() });
         }
         let entry = CATALOGUE.exercises.iter().find(|entry| entry.id == key);
         let bytes = if let Some(entry) = entry {
@@ -53,7 +53,7 @@ impl Task {
         };
         let exercise = Exercise::from_json(bytes)?;
         let starter = exercise.starter.clone();
-        Ok(Task { key: key.to_owned(), exercise: Some(exercise), starter, ours: entry.is_some() })
+        Ok(Task { key: key.to_owned(), exercise: Some(exercise), starter, is_built_in: entry.is_some() })
     }
 
     /// Saves an exercise file in the browser, so that it survives a reload, and returns its key.
@@ -64,12 +64,12 @@ impl Task {
     }
 
     /// Returns the built-in exercise that follows this one.
-    pub fn next(&self) -> Option<&'static Listed> {
+    pub fn next(&self) -> Option<&'static CatalogueEntry> {
         CATALOGUE.exercises.iter().skip_while(|entry| entry.id != self.key).nth(1)
     }
 
     /// Returns whether this code may run without the visitor's consent.
     pub fn trusts(&self, code: &str) -> bool {
-        (self.ours && code == self.starter) || super::drafts::is_own(&self.key, code)
+        (self.is_built_in && code == self.starter) || super::drafts::is_own(&self.key, code)
     }
 }

@@ -8,13 +8,13 @@ use super::summary::{Offer, Summary};
 use super::words;
 use crate::actions::Actions;
 use crate::dom;
-use crate::state::Bench;
+use crate::state::WorkbenchStatus;
 use consensus_engine::erased::program::{NO_FAILURE, ProgramFailure, Source};
 use consensus_engine::scenario::{link, program};
 use consensus_engine::session::Session;
 use consensus_presentation::player::Player;
 use consensus_presentation::workbench::steps::{self, Step, Steps};
-use consensus_presentation::workbench::{self as run, words::lit as handler_label};
+use consensus_presentation::workbench::{self as run, words::highlight_label as handler_label};
 use consensus_workbench::{Failure, Scope, Stage, Trial, TrialOptions, Verdict};
 use yew::platform::spawn_local;
 
@@ -165,7 +165,7 @@ impl Actions {
         }
         let is_violation = failure.is_none();
         let Some(sentence) = failure.map(|failure| failure.sentence).or(violation) else { return };
-        if bench.tests.failure_reported || bench.summary.working() {
+        if bench.tests.failure_reported || bench.summary.is_testing() {
             return;
         }
         let Ok(link) = self.playback.query(Player::link) else { return };
@@ -202,7 +202,7 @@ impl Actions {
         let warnings: Vec<String> =
             description["warnings"].as_array().into_iter().flatten().map(words::warning).collect();
         let note = warnings.join(" ");
-        self.say(if note.is_empty() { None } else { Some(note.as_str()) });
+        self.set_editor_note(if note.is_empty() { None } else { Some(note.as_str()) });
         Some(bench.code.clone())
     }
 
@@ -210,9 +210,9 @@ impl Actions {
     fn show_code_error(&self, ProgramFailure { sentence, line }: &ProgramFailure, code: &str) {
         let bench = self.bench();
         self.clear_stage(bench.guest.as_deref());
-        self.remember();
+        self.save_to_history();
         // Clear the status line, which may refer to the run that was just removed.
-        self.say(None);
+        self.set_editor_note(None);
         let summary = Summary::new(&words::does_not_load(*line), &words::capitalised(sentence));
         let offers = line.iter().copied().map(Offer::GoTo).collect();
         self.announce_summary(Summary { offers, ..summary }.about(code, words::DOES_NOT_LOAD_EARLIER));
@@ -240,7 +240,7 @@ impl Actions {
         if autoplay {
             self.play();
         }
-        self.remember();
+        self.save_to_history();
     }
 
     /// Shows `summary` in the header and scrolls to it, because it may be off screen in a narrow window.
@@ -277,12 +277,12 @@ impl Actions {
         };
         spawn_local(async move {
             let verdict = 'trial: loop {
-                dom::next_turn().await;
+                dom::yield_to_event_loop().await;
                 let is_cancelled = actions.bench().tests.generation != bench.tests.generation;
                 if is_cancelled {
                     return;
                 }
-                if actions.state().bench == Bench::Closed {
+                if actions.state().bench == WorkbenchStatus::Closed {
                     return actions.stop_trial();
                 }
                 actions.change_bench(|bench| bench.summary.lead = trial.progress().sentence());
@@ -328,7 +328,7 @@ impl Actions {
         self.set_failing_run(Some(link.clone()));
         self.change_bench(|bench| bench.tests.reuse_scenario = false);
         self.put_on_stage(link);
-        self.remember();
+        self.save_to_history();
         // A trial minimizes every failure except the one that it was given to retry.
         let shortened = *stage != Stage::First;
         let note = if *shortest {

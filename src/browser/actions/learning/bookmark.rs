@@ -17,7 +17,7 @@ thread_local! {
 }
 
 fn storage_key(lesson: &Lesson) -> String {
-    store::name(&format!("bookmark:{}:{}", lesson.id, EMBEDDED_STEP.get()))
+    store::scoped_key(&format!("bookmark:{}:{}", lesson.id, EMBEDDED_STEP.get()))
 }
 
 /// Returns the step at which a lesson opens. `requested` is the step in the URL, if any.
@@ -28,7 +28,7 @@ pub fn initial_step(lesson: &Lesson, requested: Option<usize>) -> usize {
         EMBEDDED_STEP.set(requested.unwrap_or(0));
         storage::read_in_tab(&storage_key(lesson)).and_then(|step| step.parse().ok()).or(requested)
     } else {
-        requested.or_else(|| learner::record().stop(lesson))
+        requested.or_else(|| learner::record().last_opened_page(lesson))
     };
     step.unwrap_or(0).min(pages(lesson) - 1)
 }

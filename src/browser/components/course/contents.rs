@@ -16,7 +16,7 @@ pub(super) fn list(context: &EditContext) -> Html {
         if groups.is_empty() {
             return None;
         }
-        let add = context.on(move |outline| dom::point_at(format!("#group-{}", outline.add_group(part))));
+        let add = context.on(move |outline| dom::focus_when_rendered(format!("#group-{}", outline.add_group(part))));
         Some(html! {
             <div key={part.field()} class="course-part">
                 <h3>{ words::heading(part) }</h3>
@@ -84,7 +84,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
             outline.shift(location, down);
             // Keep the focus on this button as the entry moves.
             if let Some((group, index)) = destination {
-                dom::point_at(format!("#entry-{group}-{index} .{class}"));
+                dom::focus_when_rendered(format!("#entry-{group}-{index} .{class}"));
             }
         });
         let label = words::shift(&title, down);
@@ -104,7 +104,7 @@ fn entry_row(context: &EditContext, location: At, entry: &Entry) -> Html {
                     entry.draft = Some(key);
                 }
             });
-            context.actions.go(Page::Draft(key.to_string()));
+            context.actions.navigate(Page::Draft(key.to_string()));
         };
         html! { <button type="button" class="tool" aria-label={words::edit(&title)} {onclick}>{ words::EDIT }</button> }
     });

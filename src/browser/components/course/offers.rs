@@ -4,7 +4,7 @@
 use super::EditContext;
 use crate::actions::Actions;
 use crate::components::file::OpenFile;
-use crate::workbench::catalogue::{CATALOGUE, Listed};
+use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::{courses, dom, drafts};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::authoring;
@@ -25,9 +25,11 @@ pub(super) fn use_offers(actions: &Actions) -> Option<Rc<Vec<Offer>>> {
     use_effect_with((), move |()| {
         yew::platform::spawn_local(async move {
             let mut offers: Vec<Offer> = Offer::scenarios().collect();
-            let exercise = |Listed { id, title, summary, .. }: &Listed| Offer::new(Part::Exercise, id, title, summary);
+            let exercise = |CatalogueEntry { id, title, summary, .. }: &CatalogueEntry| {
+                Offer::new(Part::Exercise, id, title, summary)
+            };
             offers.extend(CATALOGUE.exercises.iter().map(exercise));
-            actions.report(fetch_offers(&mut offers).await);
+            actions.report_error(fetch_offers(&mut offers).await);
             set_offers.set(Some(Rc::new(offers)));
         });
     });
@@ -69,7 +71,7 @@ pub(super) fn Offers(OffersProps { context }: &OffersProps) -> Html {
     let sections: Vec<Html> = Part::ALL.into_iter().filter_map(|part| section(context, part, &filter)).collect();
     let add_set = context.on(|outline| {
         let (group, index) = outline.add(Entry::new(Part::Practice, new_set(dom::random_seed())));
-        dom::point_at(format!("#entry-{group}-{index} input"));
+        dom::focus_when_rendered(format!("#entry-{group}-{index} input"));
     });
     let open = {
         let context = context.clone();
@@ -85,7 +87,7 @@ pub(super) fn Offers(OffersProps { context }: &OffersProps) -> Html {
             }
             <p class="aids">
                 <button type="button" class="link" onclick={add_set}>{ words::ADD_SET }</button>
-                <OpenFile label={words::ADD_FILE} accept=".json,.txt,application/json" most={bounds::FILE_BYTES}
+                <OpenFile label={words::ADD_FILE} accept=".json,.txt,application/json" max_bytes={bounds::FILE_BYTES}
                     {open} />
             </p>
             <label class="course-filter">
@@ -123,10 +125,10 @@ fn section(context: &EditContext, part: Part, filter: &str) -> Option<Html> {
 fn add_file(context: &EditContext, text: &str) {
     let mut result = Ok(());
     context.change(None, |outline| result = outline.add_file(text));
-    context.actions.notice(None);
+    context.actions.set_notice(None);
     if let Err(message) = result {
         dom::scroll_to_top();
-        context.actions.refuse(message);
+        context.actions.show_error(message);
     }
 }
 

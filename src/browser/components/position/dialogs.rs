@@ -3,7 +3,7 @@
 
 use crate::components::dialog::Dialog;
 use crate::components::link::Link;
-use crate::components::{figure::image, png, share};
+use crate::components::{figure::svg_data_url, png, share};
 use crate::route::{Page, Route};
 use crate::state::Overlay;
 use crate::{dom, download};
@@ -47,7 +47,7 @@ fn FigureDialog(FigureDialogProps { position, answer }: &FigureDialogProps) -> H
             <div class="figure-choices">
                 <label>
                     <span class="soft">{ figure_words::KIND }</span>
-                    <select onchange={dom::bind(&chosen, dom::chosen)}>
+                    <select onchange={dom::bind(&chosen, dom::selected_index)}>
                         for (index, (_, label)) in offered.iter().enumerate() {
                             <option selected={index == *chosen}>{ *label }</option>
                         }
@@ -140,7 +140,7 @@ fn Preview(PreviewProps { position, answer, shows, as_slide, children }: &Previe
         <>
             <div class={classes!("figure-preview", (!as_slide).then_some("long"))} role="group"
                 aria-label={figure_words::PREVIEW} tabindex="0">
-                <img ref={preview} alt={sheet.alt().to_owned()} src={image(&svg)} />
+                <img ref={preview} alt={sheet.alt().to_owned()} src={svg_data_url(&svg)} />
             </div>
             <p class="soft figure-advice" role="status">{ sheet.advice().join(" ") }</p>
             if *png_failed {

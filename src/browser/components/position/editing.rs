@@ -95,10 +95,10 @@ pub fn use_editing(text: Option<&str>) -> Editing {
         Editing { snapshot: Rc::new(EDITOR.with_borrow(Editor::clone)), actions: actions.clone(), rerender, focus };
     use_effect_with(actions.clone(), |actions| {
         sync_app_state(actions);
-        actions.remember();
+        actions.save_to_history();
     });
     use_effect_with(editing.snapshot.draft().text.clone(), |_| {
-        let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.remember());
+        let timer = Timeout::new(URL_DEBOUNCE_MS, move || actions.save_to_history());
         move || drop(timer)
     });
     let focus = editing.focus.clone();

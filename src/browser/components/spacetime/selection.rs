@@ -47,7 +47,7 @@ impl Selection {
         let quorum = explanation.as_ref().and_then(|explanation| explanation.detail.quorum.clone());
         viewport.quorum_events.replace(quorum.map(|(_, events)| events).unwrap_or_default());
         match &explanation {
-            Some(Explanation { confirmation: Some(confirmation), .. }) if !viewport.rounds() => {
+            Some(Explanation { confirmation: Some(confirmation), .. }) if !viewport.has_round_axis() => {
                 self.zoom_to_round(confirmation)
             }
             _ => viewport.round.set(None),

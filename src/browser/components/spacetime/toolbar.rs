@@ -67,7 +67,7 @@ pub fn Toolbar(props: &ToolbarProps) -> Html {
         <div class="history-tools">
             <div class="try">
                 <button type="button" class="button" id="back-to-now"
-                    onclick={actions.on(|actions| actions.show(Pane::Stage))}>{ words::BACK }</button>
+                    onclick={actions.on(|actions| actions.show_pane(Pane::Stage))}>{ words::BACK }</button>
                 <span class="axes" role="group" aria-label={axis::LABEL}>{ for Axis::ALL.map(axis_button) }</span>
                 <button type="button" class="link" id="far" onclick={click(ViewportChange::ToggleOverview)}>
                     { if *is_overview { words::NEAR } else { words::FAR } }

@@ -3,7 +3,7 @@
 
 use super::selection::Selection;
 use crate::actions::use_actions;
-use crate::canvas::{OPENING_US, STEP, SpaceTime, Surface, Viewport};
+use crate::canvas::{INITIAL_WIDTH_US, STEP, SpaceTime, Surface, Viewport};
 use crate::components::pan_zoom::PanZoom;
 use consensus_engine::session::Session;
 use consensus_presentation::figure::{Kind, Moment, Request};
@@ -73,7 +73,7 @@ fn zoom_to_fit_clocks(viewport: &Viewport, kind: ClockKind, canvas_width: i32) {
     let step = if kind == ClockKind::Lamport { LAMPORT_STEP_PX } else { VECTOR_STEP_PX };
     let width = (canvas_width / step).max(MIN_VISIBLE_EVENTS) as u64 * STEP;
     let panned_centre =
-        if viewport.steps() { viewport.fixed.get().map(|from| from + viewport.width.get() / 2) } else { None };
+        if viewport.has_event_axis() { viewport.fixed.get().map(|from| from + viewport.width.get() / 2) } else { None };
     let centre = viewport.selected.get().map(|event| u64::from(event) * STEP).or(panned_centre);
     viewport.axis.set(Axis::Events);
     viewport.width.set(width);
@@ -99,12 +99,12 @@ impl ViewportChange {
         match self {
             ViewportChange::Axis(axis) => {
                 viewport.axis.set(axis);
-                viewport.width.set(if axis == Axis::Events { INITIAL_EVENTS_WIDTH } else { OPENING_US });
+                viewport.width.set(if axis == Axis::Events { INITIAL_EVENTS_WIDTH } else { INITIAL_WIDTH_US });
                 pan_zoom.follow();
             }
             ViewportChange::ToggleOverview => {
-                if viewport.far() {
-                    viewport.width.set(OPENING_US);
+                if viewport.is_zoomed_out() {
+                    viewport.width.set(INITIAL_WIDTH_US);
                     viewport.fixed.set(None);
                 } else {
                     // Show the whole run with a margin of 5%.
@@ -125,11 +125,11 @@ impl ViewportChange {
 
 /// Returns a request for a figure of the visible range, clipped to what has been simulated.
 pub fn visible_figure(viewport: &Viewport, session: &Session, shown_us: u64) -> Request {
-    if viewport.rounds() {
+    if viewport.has_round_axis() {
         let to = Some(Moment::Event(session.world().events()));
         return Request { kind: Some(Kind::Spacetime), to, ..Request::default() };
     }
-    let by_events = viewport.steps();
+    let by_events = viewport.has_event_axis();
     let from = viewport.from.get();
     let to = from + viewport.width.get();
     let head = session.head();

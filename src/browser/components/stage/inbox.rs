@@ -72,7 +72,7 @@ fn message_button(actions: &Actions, message: &Waiting, by_hand: bool) -> (Strin
             actions.intervene(Action::DeliverMessage { id });
         } else {
             actions.playback.pause();
-            actions.details(Some(Details::Message(id)));
+            actions.set_details(Some(Details::Message(id)));
         }
     });
     (words::card(message, delivers), onclick)
@@ -196,7 +196,7 @@ pub fn Tray(TrayProps { area, messages, by_hand, row_top, on_open }: &TrayProps)
     let list_item = |line: &MessageLine| {
         let message = messages.iter().find(|message| message.id == line.id)?;
         let (name, onclick) = message_button(&actions, message, *by_hand);
-        let show_details = actions.on_with(Some(Details::Message(line.id)), Actions::details);
+        let show_details = actions.on_with(Some(Details::Message(line.id)), Actions::set_details);
         Some(html! {
             <li key={line.id}>
                 <button type="button" class="letter" title={name.clone()} {onclick}>

@@ -2,7 +2,7 @@
 //! and the violated property.
 
 use super::positioning::Placed;
-use crate::components::symbols::count_of;
+use crate::components::symbols::quorum_dots;
 use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::stage::layout::{Board, Note, NoteKind};
 use consensus_presentation::stage::violation::BrokenGuarantee;
@@ -49,7 +49,7 @@ fn note(note: &Note) -> Html {
             for (bold, regular) in &note.lines {
                 <p aria-hidden={is_visual_only.then_some("true")}>
                     if let NoteKind::Side(Some((have, need))) = note.kind {
-                        { count_of(have, need) }
+                        { quorum_dots(have, need) }
                     }
                     <b>{ bold }</b>{ regular }
                 </p>
@@ -59,8 +59,8 @@ fn note(note: &Note) -> Html {
 }
 
 /// Renders the name, statement and citation of the violated property.
-pub fn broken_guarantee(guarantee: &BrokenGuarantee, faces: Option<&Faces>) -> Html {
-    let [title, statement, citation] = words::broken(guarantee, faces);
+pub fn broken_guarantee(guarantee: &BrokenGuarantee, twins: Option<&Faces>) -> Html {
+    let [title, statement, citation] = words::broken(guarantee, twins);
     html! {
         <aside class="broken-guarantee" aria-label={words::BROKEN}>
             <h2>{ title }</h2>

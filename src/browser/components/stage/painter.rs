@@ -2,7 +2,7 @@
 //! painter runs on every frame, outside Yew.
 
 use crate::actions::use_actions;
-use crate::canvas::{Flights, Report, Shared, Surface};
+use crate::canvas::{MessagePainter, Report, Shared, Surface};
 use consensus_presentation::stage::layout::Board;
 use std::rc::Rc;
 use web_sys::HtmlCanvasElement;
@@ -19,7 +19,7 @@ pub fn use_painter(canvas: &NodeRef, shared: &Rc<Shared>) -> UseStateHandle<Repo
     use_effect_with((), move |()| {
         let surface = canvas.cast::<HtmlCanvasElement>().and_then(Surface::new);
         let on_report = Callback::from(move |report| setter.set(report));
-        let painter = surface.map(|surface| Flights::new(surface, shared, on_report));
+        let painter = surface.map(|surface| MessagePainter::new(surface, shared, on_report));
         let id = painter.map(|painter| playback.attach(Box::new(painter)));
         move || {
             if let Some(id) = id {

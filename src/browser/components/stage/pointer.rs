@@ -37,7 +37,7 @@ impl PointerHandlers {
                 && closest("button, .tray").is_none()
             {
                 actions.playback.pause();
-                return actions.details(Some(Details::Message(id)));
+                return actions.set_details(Some(Details::Message(id)));
             }
             // Touch screens cannot hover, so a tap shows the fields of a message whose details are no longer available.
             handlers.hover(handlers.position(&event));

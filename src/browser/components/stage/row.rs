@@ -101,7 +101,7 @@ pub fn Row(props: &RowProps) -> Html {
             set_tab_stop.set(id);
             match tool {
                 Some(tool) => actions.use_tool(tool, id),
-                None => actions.details((!is_inspected).then_some(Details::Node(id))),
+                None => actions.set_details((!is_inspected).then_some(Details::Node(id))),
             }
         }
     };

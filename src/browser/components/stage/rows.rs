@@ -22,7 +22,7 @@ pub struct RowsProps {
     pub board: Rc<Board>,
     pub cluster: Rc<Cluster>,
     pub logs: Rc<Logs>,
-    pub faces: Option<Faces>,
+    pub twins: Option<Faces>,
     pub evidence: Option<Rc<Evidence>>,
     pub inboxes: Inboxes,
     /// Protocol-specific content for each row, indexed by node. `None` if the rows show logs.
@@ -47,7 +47,7 @@ pub struct Highlights {
     /// The node whose details panel is open.
     pub inspected: Option<NodeId>,
     /// The nodes that the learner picked as a prediction.
-    pub bets: Vec<NodeId>,
+    pub predicted_nodes: Vec<NodeId>,
     /// The nodes that are the correct answer to a question.
     pub correct: Vec<NodeId>,
     /// The nodes that have committed different commands.
@@ -61,7 +61,7 @@ pub fn Rows(props: &RowsProps) -> Html {
         board,
         cluster,
         logs,
-        faces,
+        twins,
         pictures,
         highlights,
         tool,
@@ -89,9 +89,9 @@ pub fn Rows(props: &RowsProps) -> Html {
             <Row key={id.0} node={node.clone()} area={row.area} role={row.role.clone()} inbox={inbox(props, row)}
                 {name} tool={*tool} node_count={cluster.nodes.len()}
                 is_tab_stop={*tab_stop == id} set_tab_stop={tab_stop.setter()}
-                twin_description={faces.as_ref().map(|faces| words::hears(faces.heard_by(id), false))}
+                twin_description={twins.as_ref().map(|twins| words::hears(twins.heard_by(id), false))}
                 is_inspected={highlights.inspected == Some(id)} disagrees={highlights.disagreeing.contains(&id)}
-                is_predicted={highlights.bets.contains(&id)} is_correct={highlights.correct.contains(&id)}>
+                is_predicted={highlights.predicted_nodes.contains(&id)} is_correct={highlights.correct.contains(&id)}>
                 if let Some(pictures) = pictures {
                     { pictures[id.index()].clone() }
                 } else {
@@ -105,12 +105,12 @@ pub fn Rows(props: &RowsProps) -> Html {
     };
     let twin_row = |id: NodeId| {
         let row = board.second_faces.iter().find(|row| row.node == id)?;
-        let twin = faces.as_ref()?.second_of(id)?;
+        let twin = twins.as_ref()?.second_of(id)?;
         Some(html! {
             <TwinRow key={format!("second-{id}")} node={twin.node.clone()} area={row.area} role={row.role.clone()}>
                 <List list={twin.list.clone()} columns={columns.clone()} {terms} {entry_key} {committed_columns}
                     animates={props.animates}
-                    holders={None} second_face=true />
+                    holders={None} is_second_twin=true />
             </TwinRow>
         })
     };

@@ -99,14 +99,14 @@ fn AddedDialog(AddedDialogProps { draft_key: key, index, draft }: &AddedDialogPr
             if result.is_ok() {
                 actions.add_part(kind, None, part.clone());
             }
-            actions.report(result)
+            actions.report_error(result)
         }
     });
     let discard = actions.on_with((key, other_indices), |actions, (key, other_indices)| {
-        actions.report(actions.arrange_parts(key, &other_indices));
+        actions.report_error(actions.arrange_parts(key, &other_indices));
         actions.close();
     });
-    let open_editor = actions.on_with(Page::Draft(key.to_string()), Actions::go);
+    let open_editor = actions.on_with(Page::Draft(key.to_string()), Actions::navigate);
     let file = draft.file.clone();
     html! {
         <Dialog title={words::added(part_kind.name, index, draft.title())}>

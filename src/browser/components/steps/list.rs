@@ -200,7 +200,7 @@ pub fn PartList(PartListProps { draft, kind, file, form, children }: &PartListPr
                 <button type="button" class="button" id="show-parts" onclick={preview}>
                     { part_kind.preview_label }
                 </button>
-                <button type="button" class="button second" id="add-part" onclick={actions.on(Actions::begin_making)}>
+                <button type="button" class="button second" id="add-part" onclick={actions.on(Actions::begin_authoring)}>
                     { part_kind.add_label }
                 </button>
             </p>

@@ -46,7 +46,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
         let code = bench.code.clone();
         move |_| save(&name, &code)
     };
-    let is_unsaved = bench.guest.is_none() && !drafts::lasts(key);
+    let is_unsaved = bench.guest.is_none() && !drafts::is_persisted(key);
     let note = match &bench.note {
         Some(Note::Text(text)) => html! { text },
         Some(Note::Replaced(previous_code)) => {
@@ -89,7 +89,7 @@ pub fn Code(CodeProps { bench: SharedWorkbench(bench) }: &CodeProps) -> Html {
             if let Some(exercise) = exercise && bench.guest.is_none() {
                 <div class="task">
                     <div class="toggles">{ for (0..=exercise.hints.len()).map(tab_button) }</div>
-                    { for current_tab.map(|tab| tab_content(exercise, tab, bench.summary.introduces)) }
+                    { for current_tab.map(|tab| tab_content(exercise, tab, bench.summary.shows_task)) }
                 </div>
             }
             { (*editor).clone() }

@@ -4,7 +4,7 @@ use crate::actions::Actions;
 use crate::components::file::OpenBytes;
 use crate::components::link::card;
 use crate::route::{Destination, Page};
-use crate::workbench::catalogue::{CATALOGUE, Listed};
+use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::workbench::drafts::Work;
 use crate::workbench::task::Task;
 use crate::workbench::words;
@@ -16,12 +16,12 @@ use yew::prelude::*;
 /// Renders a card for each exercise, cards for free coding and for auditing a log, and a button to open an exercise
 /// file.
 pub fn page(actions: &Actions) -> Html {
-    let exercise_card = |(number, Listed { id, title, summary, .. }): (usize, &Listed)| {
+    let exercise_card = |(number, CatalogueEntry { id, title, summary, .. }): (usize, &CatalogueEntry)| {
         let passed_suffix = if Work::of(id).pass.is_some() { words::PASSED } else { "" };
         card(Destination::Workbench(id.clone()).into(), &format!("{number}. {title}{passed_suffix}"), summary)
     };
     let open = actions.handler(|actions, bytes: Vec<u8>| {
-        actions.report(Task::store(&bytes).map(|key| actions.go(Destination::Workbench(key))));
+        actions.report_error(Task::store(&bytes).map(|key| actions.navigate(Destination::Workbench(key))));
     });
     let (free_coding_title, free_coding_summary) = words::NO_EXERCISE;
     html! {
@@ -34,7 +34,7 @@ pub fn page(actions: &Actions) -> Html {
                 { card(Page::Logs.into(), message_log::words::OWN_RAFT, message_log::words::ABOUT) }
             </ul>
             <p class="foot">
-                <OpenBytes label={words::OPEN_EXERCISE} accept=".json,application/json" most={bounds::FILE_BYTES}
+                <OpenBytes label={words::OPEN_EXERCISE} accept=".json,application/json" max_bytes={bounds::FILE_BYTES}
                     {open} />
             </p>
         </section>

@@ -7,9 +7,9 @@ mod steps;
 pub mod templates;
 
 use super::glossary::Explained;
-use super::headline::{notice_line, settle, tools};
+use super::headline::{deliver_all_button, notice_line, tools};
 use crate::actions::Actions;
-use crate::state::{Bench, State};
+use crate::state::{State, WorkbenchStatus};
 use crate::workbench::drafts::Work;
 use crate::workbench::model::Workbench;
 use crate::workbench::summary::Offer;
@@ -32,7 +32,7 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
         let actions = actions.clone();
         let action = suggestion.what;
         html! {
-            <button type="button" class="link" onclick={move |_| actions.follow(&action)}>{ suggestion.label }</button>
+            <button type="button" class="link" onclick={move |_| actions.follow_suggestion(&action)}>{ suggestion.label }</button>
         }
     });
     // Tell the style sheet if the header already reports the run's error or violation.
@@ -53,7 +53,7 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
                 { header(actions, bench) }
                 <code::Code bench={code::SharedWorkbench(bench.clone())} />
             </div>
-            if state.bench == Bench::Running {
+            if state.bench == WorkbenchStatus::Running {
                 <section class="bench-run" aria-label={run_words::RUN}>
                     <h2><Explained text={headline.title.clone()} /></h2>
                     <div class="aids">
@@ -61,7 +61,7 @@ pub fn screen(actions: &Actions, state: &State, stage: Html, by_hand: bool) -> H
                             <p class={classes!("soft", duplicate_class)}>{ lead }</p>
                         }
                         { suggestion }
-                        { settle(actions, by_hand && headline.broken.is_none()) }
+                        { deliver_all_button(actions, by_hand && headline.broken.is_none()) }
                         if headline.broken.is_none() && !clock.over {
                             { tools(actions, state.tool, None) }
                         }
@@ -94,10 +94,10 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
                 onclick={move |_| actions.take_offer(&offer)}>{ &label }</button>
         }
     };
-    let pass = if summary.introduces { Work::of(&bench.task.key).pass } else { None };
+    let pass = if summary.shows_task { Work::of(&bench.task.key).pass } else { None };
     let run_class = classes!("button", (!summary.offers.is_empty()).then_some("second"));
     html! {
-        <section class={classes!("headline", summary.introduces.then_some("introduces"))}>
+        <section class={classes!("headline", summary.shows_task.then_some("introduces"))}>
             <h1>{ title }</h1>
             <p class="lead">{ &summary.lead }</p>
             <ul class="checked">
@@ -110,7 +110,7 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
                 if !summary.offers.is_empty() {
                     <div class="offers">
                         <>{ for summary.offers.iter().enumerate().map(offer_button) }</>
-                        if summary.working() {
+                        if summary.is_testing() {
                             <progress aria-label={words::WORKING} />
                         }
                     </div>
@@ -133,7 +133,7 @@ fn header(actions: &Actions, bench: &Workbench) -> Html {
             </div>
             // While tests run, announce only the title, so that progress updates do not interrupt screen readers.
             <p class="hidden" role="status">
-                { if summary.working() { title.clone() } else { format!("{title} {}", summary.lead) } }
+                { if summary.is_testing() { title.clone() } else { format!("{title} {}", summary.lead) } }
             </p>
         </section>
     }

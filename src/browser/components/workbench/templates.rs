@@ -3,7 +3,7 @@
 use crate::actions::Actions;
 use crate::components::dialog::Dialog;
 use crate::components::file::OpenBytes;
-use crate::workbench::catalogue::{CATALOGUE, Listed};
+use crate::workbench::catalogue::{CATALOGUE, CatalogueEntry};
 use crate::workbench::drafts::Work;
 use crate::workbench::model::Workbench;
 use crate::workbench::words;
@@ -17,7 +17,7 @@ fn load_code(actions: &Actions, code: Result<String, String>, auto_run: bool) {
     actions.close();
     match code {
         Ok(code) => actions.replace_draft(&code, auto_run),
-        Err(error) => actions.say(Some(&error)),
+        Err(error) => actions.set_editor_note(Some(&error)),
     }
 }
 
@@ -32,7 +32,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
     let load_on_click = |code, auto_run| {
         actions.on_with((code, auto_run), |actions, (code, auto_run)| load_code(actions, Ok(code), auto_run))
     };
-    let template_card = |template: &'static Listed| {
+    let template_card = |template: &'static CatalogueEntry| {
         let actions = actions.clone();
         let onclick = move |_| {
             let (actions, visit) = (actions.clone(), actions.state().visit);
@@ -57,7 +57,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
             <div class="templates">
                 <div class="cards">
                     if task.exercise.is_some() {
-                        { card(words::STARTER.0, words::STARTER.1, load_on_click(task.starter.clone(), task.ours)) }
+                        { card(words::STARTER.0, words::STARTER.1, load_on_click(task.starter.clone(), task.is_built_in)) }
                     }
                     { for CATALOGUE.templates.iter().map(template_card) }
                 </div>
@@ -66,7 +66,7 @@ pub fn dialog(actions: &Actions, bench: &Workbench) -> Html {
                     <div class="cards">{ for versions }</div>
                 }
                 <p>
-                    <OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json" most={bounds::FILE_BYTES} {open} />
+                    <OpenBytes label={words::OPEN_CODE} accept=".js,.mjs,.txt,.json" max_bytes={bounds::FILE_BYTES} {open} />
                 </p>
             </div>
         </Dialog>
