@@ -12,7 +12,7 @@
 //! // Run three nodes of Raft for two seconds.
 //! let json = r#"{"version": 1, "protocol": "raft", "nodes": 3,
 //!     "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 2000}}"#;
-//! let mut session = Session::new(Scenario::from_json(json)?)?;
+//! let mut session = Session::try_new(Scenario::try_from_json(json)?)?;
 //! session.run();
 //!
 //! // Print the key moments, such as the first election.
@@ -21,9 +21,9 @@
 //! }
 //!
 //! // Draw the nodes and their logs.
-//! let figure = Figure::of(&session, session.world().now(), &Request::default())?;
+//! let figure = Figure::try_of(&session, session.world().now(), &Request::default())?;
 //! assert!(figure.svg().contains("<svg"));
-//! # Ok::<(), String>(())
+//! # Ok::<(), Box<dyn std::error::Error>>(())
 //! ```
 //!
 //! | module | what it offers |

@@ -90,7 +90,10 @@ fn assert_fair(draft: &Draft, name: &str) {
     let solved = challenge.solved().unwrap_or_else(|why| panic!("{name}: {why}"));
     assert_eq!(grade(&challenge, &solved).reasons, [], "{name}: {text}");
     let opens = u64::from(challenge.open().unwrap().world().events());
-    assert!(solved.interventions.iter().all(|it| it.event >= opens), "{name}: a move comes too early in {text}");
+    assert!(
+        solved.interventions.iter().all(|intervention| intervention.event >= opens),
+        "{name}: a move comes too early in {text}"
+    );
     let mut idle = Session::new(challenge.scenario.clone()).unwrap();
     assert!(!idle.run_until(challenge.goal.clone()), "{name}: doing nothing meets {text}");
     assert_eq!(Draft::from_file(&text).unwrap().text().unwrap(), text, "{name}");
@@ -169,7 +172,7 @@ fn a_goal_that_waiting_meets_or_the_solution_misses_is_refused() {
     assert!(Review::begin(&draft).unwrap_err().starts_with("Your own solution would fail."));
     challenge::set_goal(&mut draft, &Goal::NoLeader(5000));
     challenge::allow(&mut draft, &GROUPS[0], true);
-    challenge::allow(&mut draft, GROUPS.iter().find(|it| it.verbs.contains(&"heal")).unwrap(), false);
+    challenge::allow(&mut draft, GROUPS.iter().find(|group| group.verbs.contains(&"heal")).unwrap(), false);
     assert!(Review::begin(&draft).unwrap_err().contains("partition is not allowed"));
 }
 
@@ -221,7 +224,7 @@ fn the_faults_of_a_shipped_scenario_become_the_solution() {
         let scenario: Scenario = shipped.scenario().unwrap();
         let Ok(draft) = challenge::from_run(&Session::new(scenario).unwrap().recording(), None, 0) else { continue };
         assert_fair(&draft, shipped.stem);
-        goals.extend(challenge::proposals(&draft).iter().map(|it| kind(&it.goal)));
+        goals.extend(challenge::proposals(&draft).iter().map(|proposal| kind(&proposal.goal)));
         lost.extend(challenge::not_repeated(&draft).map(|_| shipped.stem));
         made += 1;
     }
@@ -270,7 +273,7 @@ fn a_student_wins_neither_by_going_back_nor_by_going_on_for_ever() {
         session.advance(at_us);
         assert!(session.perform(Verb::Crash { node: LEADER }));
         session.advance(at_us + 3_000_000);
-        grade(&challenge, &session.recording()).reasons.into_iter().map(|it| it.sentence).collect::<String>()
+        grade(&challenge, &session.recording()).reasons.into_iter().map(|reason| reason.sentence).collect::<String>()
     };
     assert_eq!(reasons(5_000_000), "");
     assert!(reasons(1_000_000).starts_with("Intervention 1 does not count: moves begin at"));

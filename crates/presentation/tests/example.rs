@@ -1,7 +1,7 @@
 //! The example at the top of `src/lib.rs`. The crate has no doctests, because each would be linked as a program of its own.
 
 #[test]
-fn the_example_runs() -> Result<(), String> {
+fn the_example_runs() -> Result<(), Box<dyn std::error::Error>> {
     use consensus_engine::{scenario::Scenario, session::Session};
     use consensus_presentation::beats;
     use consensus_presentation::figure::{Figure, Request};
@@ -9,7 +9,7 @@ fn the_example_runs() -> Result<(), String> {
     // Run three nodes of Raft for two seconds.
     let json = r#"{"version": 1, "protocol": "raft", "nodes": 3,
         "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 2000}}"#;
-    let mut session = Session::new(Scenario::from_json(json)?)?;
+    let mut session = Session::try_new(Scenario::try_from_json(json)?)?;
     session.run();
 
     // Print the key moments, such as the first election.
@@ -18,7 +18,7 @@ fn the_example_runs() -> Result<(), String> {
     }
 
     // Draw the nodes and their logs.
-    let figure = Figure::of(&session, session.world().now(), &Request::default())?;
+    let figure = Figure::try_of(&session, session.world().now(), &Request::default())?;
     assert!(figure.svg().contains("<svg"));
     Ok(())
 }

@@ -27,9 +27,9 @@ fn paths(code: &str) -> Vec<Module> {
     let code = code.trim_start();
     if code.starts_with('{') {
         let (mut all, mut depth) = (Vec::new(), 0);
-        for (at, letter) in code.char_indices() {
-            depth += i32::from(letter == '{') - i32::from(letter == '}');
-            match (depth, letter) {
+        for (at, character) in code.char_indices() {
+            depth += i32::from(character == '{') - i32::from(character == '}');
+            match (depth, character) {
                 (0, _) => break,
                 (1, '{' | ',') => all.extend(paths(&code[at + 1..])),
                 _ => {}
@@ -37,7 +37,7 @@ fn paths(code: &str) -> Vec<Module> {
         }
         return all;
     }
-    let rest = code.trim_start_matches(|letter: char| letter.is_alphanumeric() || letter == '_');
+    let rest = code.trim_start_matches(|character: char| character.is_alphanumeric() || character == '_');
     let name = vec![code[..code.len() - rest.len()].to_owned()];
     let tails = rest.strip_prefix("::").map_or(vec![Vec::new()], paths);
     tails.into_iter().map(|tail| [name.clone(), tail].concat()).collect()
@@ -48,7 +48,7 @@ fn imports(folder: impl AsRef<Path>) -> BTreeMap<Module, BTreeSet<Module>> {
     let mut sources = BTreeMap::new();
     read(&Path::new(env!("CARGO_MANIFEST_DIR")).join(folder), &Vec::new(), &mut sources);
     let of = |(module, code): (&Module, &String)| {
-        let is_inside_path = |letter: char| letter.is_alphanumeric() || "_:$".contains(letter);
+        let is_inside_path = |character: char| character.is_alphanumeric() || "_:$".contains(character);
         let starts = code.match_indices("::").map(|(at, _)| code[..at].trim_end_matches(is_inside_path).len());
         // A path into another crate has no module. An item of the crate's root stands for itself.
         let resolve = |path: Module| {
@@ -85,7 +85,7 @@ fn no_protocol_imports_another() {
 }
 
 /// Returns whether a chain of imports leads from a module back to it.
-fn is_in_circle(module: &Module, imports: &BTreeMap<Module, BTreeSet<Module>>) -> bool {
+fn is_in_cycle(module: &Module, imports: &BTreeMap<Module, BTreeSet<Module>>) -> bool {
     let (mut reached, mut pending) = (BTreeSet::new(), vec![module]);
     while let Some(next) = pending.pop() {
         pending.extend(imports.get(next).into_iter().flatten().filter(|other| reached.insert(*other)));
@@ -94,13 +94,13 @@ fn is_in_circle(module: &Module, imports: &BTreeMap<Module, BTreeSet<Module>>) -
 }
 
 #[test]
-fn no_files_import_each_other_in_a_circle() {
-    let mut in_circles = Vec::new();
+fn no_files_import_each_other_in_a_cycle() {
+    let mut in_cycles = Vec::new();
     for folder in crate::source_folders() {
         let imports = imports(&folder);
         assert!(imports.values().flatten().count() > 20, "{folder:?}");
-        let modules = imports.keys().filter(|module| is_in_circle(module, &imports));
-        in_circles.extend(modules.map(|module| folder.join(module.join("/"))));
+        let modules = imports.keys().filter(|module| is_in_cycle(module, &imports));
+        in_cycles.extend(modules.map(|module| folder.join(module.join("/"))));
     }
-    assert!(in_circles.is_empty(), "{in_circles:#?}");
+    assert!(in_cycles.is_empty(), "{in_cycles:#?}");
 }

@@ -284,6 +284,9 @@ fn the_right_answers_of_every_question_are_named() {
     assert_eq!((of("paxos", 1).nodes(), &*of("paxos", 1).sentence), (vec![NodeId(2)], "The right answer is: n2."));
     let order = of("viewstamped-replication", 0);
     assert_eq!((order.nodes(), &*order.sentence), (vec![NodeId(2), NodeId(3)], "The right answer is: n2, then n3."));
-    assert_eq!(["one", "two", "four"].map(|it| of("what-committed-means", 0).has_command(it)), [false, true, false]);
+    assert_eq!(
+        ["one", "two", "four"].map(|command| of("what-committed-means", 0).has_command(command)),
+        [false, true, false]
+    );
     assert_eq!(of("paxos", 5).sentence, "The right answer is: the moment at 0.074 s.");
 }

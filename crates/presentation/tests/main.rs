@@ -13,6 +13,7 @@ mod broadcast_diagram;
 mod challenges;
 mod course;
 mod durations;
+mod errors;
 mod evidence;
 mod example;
 mod finding;

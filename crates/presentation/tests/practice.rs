@@ -268,7 +268,8 @@ fn models(question: &Question) -> Vec<String> {
     let all = || question.table.rows.iter().map(times);
     // Some definitions demand that an early message arrives by GST + Δ. No answer may depend on that.
     assert!(all().all(|(sent, delay)| sent >= gst || sent + delay.unwrap_or(0) <= gst + delta));
-    let bounded = |from| all().filter(|(sent, _)| *sent >= from).all(|(_, delay)| delay.is_some_and(|it| it <= delta));
+    let bounded =
+        |from| all().filter(|(sent, _)| *sent >= from).all(|(_, delay)| delay.is_some_and(|delay| delay <= delta));
     let allowed = [bounded(0), bounded(gst), all().all(|(_, delay)| delay.is_some())];
     question.choices.iter().zip(allowed).filter(|(_, allowed)| *allowed).map(|(name, _)| name.clone()).collect()
 }
@@ -293,7 +294,8 @@ fn flood(question: &Question, input: fn(&Row) -> Option<&str>) -> Vec<String> {
 fn ben_or(row: &Row) -> Vec<String> {
     let f = number(row, "f");
     assert_eq!(row.cells.len(), 5 - f);
-    let with = |least| ["0", "1"].into_iter().find(|v| row.cells.iter().filter(|it| it.text == *v).count() >= least);
+    let with =
+        |least| ["0", "1"].into_iter().find(|v| row.cells.iter().filter(|cell| cell.text == *v).count() >= least);
     one(&match (&*row.name, with(f + 1), with(1)) {
         ("reports", ..) => format!("It proposes {}", with(3).unwrap_or("“?”")),
         (_, Some(value), _) => format!("It decides {value}"),
@@ -399,9 +401,9 @@ fn check(kind: &Kind, seeds: u64) -> u64 {
         expected.sort_unstable();
         assert_eq!(answer, expected, "{} {seed}: {:#?}", kind.id, Question { run: None, ..question.clone() });
         assert!(question.several || answer.len() == 1, "{} {seed}", kind.id);
-        let explained = question.explanation.as_ref().is_some_and(|it| !it.reasons.is_empty());
+        let explained = question.explanation.as_ref().is_some_and(|explanation| !explanation.reasons.is_empty());
         assert_eq!(explained, question.handled, "{} {seed}: a handler's answer comes with its rule", kind.id);
-        let from_last: Vec<usize> = question.answer.iter().map(|it| question.choices.len() - it).collect();
+        let from_last: Vec<usize> = question.answer.iter().map(|choice| question.choices.len() - choice).collect();
         for constant in [format!("{answer:?}"), format!("first {:?}", question.answer), format!("last {from_last:?}")] {
             *answers.entry(constant).or_default() += 1;
         }

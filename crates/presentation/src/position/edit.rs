@@ -1,10 +1,11 @@
 //! Applies edits to a position: Raft logs or Paxos acceptor states that the user has entered. The edits come from the
 //! board, a grid with one row per node.
 
-use super::words;
 use consensus_position::internal::{
-    Acceptor, AcceptorState, Acceptors, Ballot, Entry, Leader, Logs, Position, Promised, Proposal, Server, Term,
+    Acceptor, AcceptorState, Acceptors, Ballot, Entry, Leader, Logs, Mistake, Position, Promised, Proposal, Server,
+    Term,
 };
+use thiserror::Error;
 
 /// A selected cell, or a whole node if `column` is `None`. The column after a log's last entry is the slot for a new
 /// entry.
@@ -38,12 +39,24 @@ pub enum Edit {
     Value(String),
 }
 
+/// Why an edit is rejected.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum EditError {
+    /// The edit would leave a gap at the end of a log.
+    #[error("A log cannot end in a hole. Add the entry after it first.")]
+    HoleAtEnd,
+    /// The parser rejects the edited position, for example because it is too large.
+    #[error("{}", .0.message)]
+    Invalid(Mistake),
+}
+
 /// The values that the board offers for a proposal.
 pub(super) const VALUES: [&str; 4] = ["red", "blue", "green", "orange"];
 
 impl Edit {
-    /// Returns the edited position, or a one-sentence error if it would be invalid.
-    pub fn apply(&self, position: &Position, spot: Spot) -> Result<Position, String> {
+    /// Returns the edited position, or an error if it would be invalid.
+    pub fn apply(&self, position: &Position, spot: Spot) -> Result<Position, EditError> {
         let mut changed = position.clone();
         match &mut changed {
             Position::Raft(logs) => self.change_logs(logs, spot)?,
@@ -51,10 +64,10 @@ impl Edit {
             Position::Broadcast(_) => {}
         }
         // Print and reparse the result, because the parser enforces the size limits.
-        Position::read(&changed.to_string()).map_err(|mistake| mistake.message)
+        Position::read(&changed.to_string()).map_err(EditError::Invalid)
     }
 
-    fn change_logs(&self, logs: &mut Logs, Spot { row, column }: Spot) -> Result<(), String> {
+    fn change_logs(&self, logs: &mut Logs, Spot { row, column }: Spot) -> Result<(), EditError> {
         let empty = |name| Server { name, log: Some(Vec::new()), ..Server::default() };
         let is_leader = logs.leader.is_some_and(|leader| leader.node == row);
         let node = &mut logs.nodes[row];
@@ -96,7 +109,7 @@ impl Edit {
                 }
             }
             (Edit::Hole, Some(column)) => {
-                let log = node.log.as_mut().filter(|log| column + 1 < log.len()).ok_or(words::HOLE_AT_END)?;
+                let log = node.log.as_mut().filter(|log| column + 1 < log.len()).ok_or(EditError::HoleAtEnd)?;
                 log[column] = None;
             }
             (Edit::RemoveEntry, Some(column)) => {

@@ -50,7 +50,7 @@ pub struct Editor {
     kind: Kind,
     selection: Option<Spot>,
     /// Why the last edit was rejected.
-    refusal: Option<String>,
+    edit_error: Option<String>,
     /// Whether the last key typed a term.
     has_typed_term: bool,
 }
@@ -67,7 +67,7 @@ impl Default for Editor {
                 undo_stack: Vec::new(),
             }
         };
-        Editor { drafts: KINDS.map(draft), kind: Kind::Raft, selection: None, refusal: None, has_typed_term: false }
+        Editor { drafts: KINDS.map(draft), kind: Kind::Raft, selection: None, edit_error: None, has_typed_term: false }
     }
 }
 
@@ -91,7 +91,7 @@ impl Editor {
 
     /// Returns why the last edit was rejected, if it was.
     pub fn refusal(&self) -> Option<&str> {
-        self.refusal.as_deref()
+        self.edit_error.as_deref()
     }
 
     /// Returns the position, or `None` if the text does not parse.
@@ -153,7 +153,7 @@ impl Editor {
     /// Selects `spot`, clamped to the board. `None` clears the selection.
     pub fn select(&mut self, spot: Option<Spot>) {
         let rows = self.current().map(board::rows).unwrap_or_default();
-        self.refusal = None;
+        self.edit_error = None;
         self.selection = None;
         if let Some(spot) = spot
             && !rows.is_empty()
@@ -182,7 +182,7 @@ impl Editor {
                     _ => self.selection,
                 });
             }
-            Err(message) => self.refusal = Some(message),
+            Err(error) => self.edit_error = Some(error.to_string()),
         }
     }
 
@@ -233,7 +233,7 @@ impl Editor {
             _ => {
                 let Ok(digit @ 1..=9) = key.parse() else { return false };
                 self.set_number(digit);
-                if is_log && self.refusal.is_none() {
+                if is_log && self.edit_error.is_none() {
                     self.select(Some(right));
                     self.has_typed_term = true;
                 }

@@ -1,9 +1,10 @@
 //! Formats the analysis of a position (a cluster state that the user types) as JSON or plain text, for the command line
 //! and the JavaScript API.
 
+use super::address;
 use super::figure::table::{Row, Table};
 use super::figure::words;
-use super::{address, runs};
+use super::runs::{self, WitnessError};
 use consensus_position::internal::{
     Answer, Cell, Detail, Effort, Facts, Finding, Mistake, Panel, Position, Process, Reading, answer,
 };
@@ -35,7 +36,7 @@ impl Report {
     }
 
     /// Returns the object that `docs/positions.md` describes. Fails if a run is too large for a link.
-    pub fn json(&self) -> Result<Value, String> {
+    pub fn json(&self) -> Result<Value, WitnessError> {
         let answer = &self.answer;
         let facts = match &answer.facts {
             Facts::Raft { electable, safe } => json!({ "kind": "raft", "electable": electable, "safe": safe }),
@@ -54,7 +55,7 @@ impl Report {
                 "at_risk": answer.at_risk,
                 "findings": findings_json(&answer.findings)?,
                 "remarks": findings_json(&answer.remarks)?,
-                "details": answer.details.iter().map(detail_json).collect::<Result<Value, String>>()?,
+                "details": answer.details.iter().map(detail_json).collect::<Result<Value, WitnessError>>()?,
                 "story": Value::from_iter(self.panels().iter().map(panel_json)),
                 "run": answer.witness.as_ref().map(runs::link_of).transpose()?,
             }),
@@ -96,7 +97,7 @@ impl Report {
     }
 }
 
-fn detail_json(detail: &Detail) -> Result<Value, String> {
+fn detail_json(detail: &Detail) -> Result<Value, WitnessError> {
     Ok(json!({ "title": detail.title, "findings": findings_json(&detail.findings)? }))
 }
 
@@ -104,7 +105,7 @@ fn panel_json(panel: &Panel) -> Value {
     json!({ "title": panel.title, "caption": panel.caption, "leader": panel.leader, "state": panel.state.to_string() })
 }
 
-fn findings_json(findings: &[Finding]) -> Result<Value, String> {
+fn findings_json(findings: &[Finding]) -> Result<Value, WitnessError> {
     let finding = |finding: &Finding| {
         let run = finding.proof.as_ref().map(|proof| runs::link_of(&proof.run)).transpose()?;
         Ok(json!({ "text": finding.text, "cells": finding.cells, "run": run }))

@@ -45,7 +45,6 @@ pub const LEADER: &str = "Leader";
 pub const DOWN: &str = "Down";
 pub const REMOVE: &str = "Remove";
 pub const REMOVE_NODE: &str = "Remove the node";
-pub const HOLE_AT_END: &str = "A log cannot end in a hole. Add the entry after it first.";
 pub const EMPTY: &str = "empty log";
 pub const AT_FAULT: &str = "at fault";
 pub const AT_RISK: &str = "can still be lost";

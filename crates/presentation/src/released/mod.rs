@@ -1,3 +1,4 @@
-//! Types that are kept only for compatibility with earlier releases. Each is re-exported at its original path.
+//! Items that are kept only for compatibility with earlier releases. Each is available at its original path.
 
 pub mod deck;
+mod string_errors;

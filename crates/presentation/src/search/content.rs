@@ -68,7 +68,7 @@ impl Index {
 
     /// Adds a scenario under its own title, and again under each glossary term that uses it as an example.
     fn add_scenario(&mut self, shipped: &library::Shipped) {
-        let Ok(scenario) = shipped.scenario() else { return };
+        let Ok(scenario) = shipped.try_scenario() else { return };
         let variant = scenario.protocol.variants.iter().find(|variant| variant.id == scenario.variant);
         let text = match variant {
             Some(variant) if scenario.watch.is_empty() => {

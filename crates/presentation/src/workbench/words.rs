@@ -26,7 +26,7 @@ pub const PROPERTIES_NOTE: &str = "What the program promises, and whether that h
 pub const NONE_BROKEN: &str = "None: this run stays within its network model.";
 
 /// Labels the highlighted handler in the code editor with the step and the node that ran it.
-pub fn lit(step: Option<u32>, node: NodeId) -> String {
+pub fn highlight_label(step: Option<u32>, node: NodeId) -> String {
     step.map_or_else(|| node.to_string(), |step| format!("step {step}, {node}"))
 }
 
@@ -43,4 +43,9 @@ pub fn violation(name: &str, why: &str) -> String {
 /// Reports that the editor or the interpreter failed to load. `cause` must be a complete sentence.
 pub fn not_loaded(cause: &str) -> String {
     format!("The workbench cannot start. {cause} Reload the page to try again.")
+}
+
+/// An earlier name of [`highlight_label`].
+pub fn lit(step: Option<u32>, node: NodeId) -> String {
+    highlight_label(step, node)
 }

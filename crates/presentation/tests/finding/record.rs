@@ -278,7 +278,7 @@ fn a_test_survives_reloads_and_its_result_says_how_much_it_shows() {
     let [weak, slip] = test.weaknesses(&record)[..] else { panic!("not two topics") };
     assert_eq!(words::weakness(&weak), "1 of 2 right in this test, 1 of 4 right overall. This topic needs practice.");
     assert!(words::weakness(&slip).ends_with("in this test. Try a few more to be sure."));
-    assert_eq!([weak, slip].map(|it| it.lesson(&lessons).unwrap().id.as_str()), ["zab", "paxos"]);
+    assert_eq!([weak, slip].map(|weakness| weakness.lesson(&lessons).unwrap().id.as_str()), ["zab", "paxos"]);
     assert_eq!(mistakes(&record), ["zab-history", slip.kind.id]);
 }
 

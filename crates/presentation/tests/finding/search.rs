@@ -20,7 +20,9 @@ fn index() -> Index {
     for part in read("SUMMARY").split("\n# ") {
         let pages = part.lines().filter_map(|line| line.split_once("](")?.1.strip_suffix(".md)"));
         for page in pages.filter(|page| *page != "glossary") {
-            for (number, (heading, text)) in read(page).split("\n#").filter_map(|it| it.split_once('\n')).enumerate() {
+            for (number, (heading, text)) in
+                read(page).split("\n#").filter_map(|section| section.split_once('\n')).enumerate()
+            {
                 let mut section = section(heading.trim_matches(['#', ' ']), text, part.starts_with("Extend"));
                 section["address"] = format!("manual/{page}.html#{number}").into();
                 sections.push(section);

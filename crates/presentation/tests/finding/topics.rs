@@ -18,7 +18,8 @@ fn everything_has_a_topic_and_no_topic_is_empty() {
     let of_scenario =
         |it: &library::Shipped| (it.stem.to_owned(), topics::of_scenario(it.stem, &it.scenario().unwrap()));
     let scenarios: Vec<_> = library::all().chain(library::BUGS).map(of_scenario).collect();
-    let challenges: Vec<_> = challenges().iter().map(|it| (it.id.clone(), topics::of_challenge(it))).collect();
+    let challenges: Vec<_> =
+        challenges().iter().map(|challenge| (challenge.id.clone(), topics::of_challenge(challenge))).collect();
     for list in [scenarios, challenges] {
         let without: Vec<_> = list.iter().filter(|(_, topics)| topics.is_empty()).collect();
         assert!(without.is_empty(), "{without:?}");
@@ -50,7 +51,7 @@ fn every_term_leads_to_a_run_and_to_a_page_that_exist() {
     let lessons = lessons();
     for entry in ENTRIES {
         let example = entry.example();
-        let lesson = example.lesson.map(|(id, page)| (lessons.iter().find(|it| it.id == id).expect(id), page));
+        let lesson = example.lesson.map(|(id, page)| (lessons.iter().find(|lesson| lesson.id == id).expect(id), page));
         assert!(lesson.is_none_or(|(lesson, page)| page < pages(lesson)), "{}", entry.id);
         let of_the_tool = [glossary::Section::Runs, glossary::Section::Testing].contains(&entry.section);
         assert!(lesson.is_some() || of_the_tool, "{}", entry.id);
@@ -66,7 +67,7 @@ fn a_term_that_opens_a_broken_variant_says_so() {
     let is_silent = |entry: &&glossary::Entry| {
         let example = entry.example();
         let scenario = example.scenario.map(|name| library::find(name).unwrap().scenario().unwrap());
-        scenario.is_some_and(|it| it.variant != "correct") && !example.note.contains("variant")
+        scenario.is_some_and(|scenario| scenario.variant != "correct") && !example.note.contains("variant")
     };
     assert_eq!(ENTRIES.iter().filter(is_silent).map(|entry| entry.id).collect::<Vec<_>>(), [""; 0]);
 }

@@ -52,7 +52,7 @@ fn whim(random: &mut Random, world: &World) -> Option<Action> {
     let id = flights.get(random.below(flights.len().max(1) as u64) as usize).copied();
     let propose = || {
         let value =
-            world.scenario().protocol.values.first().map_or(format!("v{}", world.events()), |it| it.to_string());
+            world.scenario().protocol.values.first().map_or(format!("v{}", world.events()), |value| value.to_string());
         Verb::Propose { node, value }
     };
     Some(Action::Step(match (world.network().manual(), random.below(10)) {
@@ -62,9 +62,10 @@ fn whim(random: &mut Random, world: &World) -> Option<Action> {
         (true, _) | (false, 0) => propose(),
         (_, 1..=3) => Verb::Crash { node: leader },
         (_, 4) => Verb::Crash { node },
-        (_, 5) => {
-            Verb::Restart { node: NodeId::all(nodes.into()).find(|it| !world.up().contains(*it))?, disk_lost: false }
-        }
+        (_, 5) => Verb::Restart {
+            node: NodeId::all(nodes.into()).find(|node| !world.up().contains(*node))?,
+            disk_lost: false,
+        },
         (_, 6 | 7) => Verb::Partition { groups: vec![[leader].into_iter().collect()] },
         (_, 8) => Verb::Heal,
         _ => return Some(Action::DropMessage { id: id? }),
@@ -94,9 +95,11 @@ pub fn at_some_moment(seed: u64) -> Player {
     let last = player.session().world().events();
     match random.below(4) {
         0 => player.seek(random.within(first.into(), last.into()) as u32),
-        1 => player.seek(player.session().interventions().last().map_or(first, |it| it.event as u32)),
+        1 => player.seek(player.session().interventions().last().map_or(first, |last| last.event as u32)),
         2 if !manual => player.run_to(player.shown() + random.below(30_000)),
-        _ if manual => player.seek(player.session().interventions().first().map_or(first, |it| it.event as u32 + 1)),
+        _ if manual => {
+            player.seek(player.session().interventions().first().map_or(first, |earliest| earliest.event as u32 + 1))
+        }
         _ => {}
     }
     player

@@ -111,7 +111,7 @@ fn every_text_of_a_shipped_lesson_can_be_edited_up_to_the_limit_of_the_format() 
                 let mut file = file.clone();
                 *file.pointer_mut(&field.pointer).unwrap() = json!("é".repeat(length));
                 assert_eq!(Lesson::from_json(&file.to_string()).is_ok(), fits, "{}", field.pointer);
-                assert_eq!(texts::lesson_mistake(&file).is_some_and(|it| it.contains(&field.label)), !fits);
+                assert_eq!(texts::lesson_mistake(&file).is_some_and(|message| message.contains(&field.label)), !fits);
             }
         }
     }

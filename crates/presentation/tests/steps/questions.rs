@@ -137,7 +137,7 @@ fn paxos_asks_for_its_value_only_until_the_stage_shows_it_as_chosen() {
     let mut chosen_but_unknown = 0;
     while page.session().world().frontier() == 0 {
         let is_chosen = format!("{:?}", page.view().picture).contains("chosen: true");
-        assert_eq!(proposals(&page).iter().any(|it| it.ask.contains("Which value")), !is_chosen);
+        assert_eq!(proposals(&page).iter().any(|proposal| proposal.ask.contains("Which value")), !is_chosen);
         chosen_but_unknown += usize::from(is_chosen);
         page.step();
     }
@@ -183,7 +183,9 @@ fn no_node_is_the_first_to_decide_after_another_one_has_decided() {
 
 #[test]
 fn the_first_beats_of_paxos_and_the_broadcasts_offer_several_questions() {
-    for protocol in registry::ALL.iter().filter(|it| it.id == "paxos" || it.problem == Problem::Broadcast) {
+    for protocol in
+        registry::ALL.iter().filter(|protocol| protocol.id == "paxos" || protocol.problem == Problem::Broadcast)
+    {
         let mut page = player(&setup::with_protocol(&setup::opening(), protocol));
         let mut counts = Vec::new();
         for _ in 0..8 {

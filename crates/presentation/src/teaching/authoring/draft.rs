@@ -3,10 +3,11 @@
 use super::files::{Fields, Header};
 use super::words;
 use consensus_engine::learning::internal::DeckFile;
-use consensus_engine::learning::{Challenge, Collection, Lesson};
-use consensus_engine::scenario::json;
+use consensus_engine::learning::{Challenge, Collection, DocumentError, Lesson};
+use consensus_engine::scenario::{JsonError, json};
 use serde::{Deserialize, Serialize};
 use serde_json::Value;
+use thiserror::Error;
 
 /// The kind of file that a draft holds.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -17,6 +18,24 @@ pub enum Kind {
     Lesson,
     Slides,
     Course,
+}
+
+/// Why a file cannot be opened in an editor.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum DraftError {
+    /// The file is not valid JSON.
+    #[error(transparent)]
+    Json(#[from] JsonError),
+    /// The file breaks the rules of its format.
+    #[error(transparent)]
+    Document(#[from] DocumentError),
+    /// The file is the students' copy of a challenge, which has no solution.
+    #[error("{}", words::HANDOUT)]
+    IsHandout,
+    /// There is no editor for this kind of file.
+    #[error("{}", words::NO_EDITOR)]
+    NoEditor,
 }
 
 /// A file that need not be valid yet. It is stored as JSON, so that fields unknown to the editor are preserved.
@@ -34,26 +53,26 @@ impl Draft {
         Draft { kind, file, notes: Value::Null }
     }
 
-    /// Parses and validates a file, and infers its kind from its fields. The error is a message for the user.
-    pub fn from_file(text: &str) -> Result<Draft, String> {
-        let file = json::parse(text.as_bytes())?;
+    /// Parses and validates a file, and infers its kind from its fields.
+    pub fn try_from_file(text: &str) -> Result<Draft, DraftError> {
+        let file = json::try_parse(text.as_bytes())?;
         let has_field = |field: &str| file.get(field).is_some();
         if Header::read(&file).handout {
-            return Err(words::HANDOUT.to_owned());
+            return Err(DraftError::IsHandout);
         }
         let kind = if has_field("mission") {
             Kind::Challenge
         } else if has_field("steps") {
             Kind::Lesson
         } else if has_field("protocol") || has_field("starter") || has_field("questions") || !has_field("title") {
-            return Err(words::NO_EDITOR.to_owned());
+            return Err(DraftError::NoEditor);
         } else if file.as_object().is_some_and(is_deck) {
             Kind::Slides
         } else {
             Kind::Course
         };
         let draft = Draft::new(kind, file);
-        draft.text()?;
+        draft.try_text()?;
         Ok(draft)
     }
 
@@ -74,14 +93,14 @@ impl Draft {
         format!("{}.json", if name.is_empty() { "untitled" } else { &name })
     }
 
-    /// Serialises the file, and validates it with the parser of its format. The error is a message for the user.
-    pub fn text(&self) -> Result<String, String> {
+    /// Serialises the file, and validates it with the parser of its format.
+    pub fn try_text(&self) -> Result<String, DocumentError> {
         let text = self.file.as_object().map(json::file).unwrap_or_default();
         match self.kind {
-            Kind::Challenge => Challenge::from_json(&text).map(drop),
-            Kind::Lesson => Lesson::from_json(&text).map(drop),
+            Kind::Challenge => Challenge::try_from_json(&text).map(drop),
+            Kind::Lesson => Lesson::try_from_json(&text).map(drop),
             Kind::Slides => DeckFile::from_json(&text).map(drop),
-            Kind::Course => Collection::from_json(&text).map(drop),
+            Kind::Course => Collection::try_from_json(&text).map(drop),
         }?;
         Ok(text)
     }

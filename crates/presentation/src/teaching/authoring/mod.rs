@@ -8,8 +8,11 @@ mod history;
 pub mod steps;
 pub mod words;
 
-pub use draft::{Draft, Kind};
+pub use draft::{Draft, DraftError, Kind};
 pub use history::History;
+
+use consensus_engine::learning::DocumentError;
+use thiserror::Error;
 
 /// Items for the playground's web page. They are not part of the supported API, and can change in any release.
 #[doc(hidden)]
@@ -20,13 +23,33 @@ pub mod internal {
     pub use super::steps::plain::{ADD_PLAIN_SLIDE, Extent, new_plain_slide};
 }
 
+/// Why a draft cannot be saved.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum SaveError {
+    /// A text field of a challenge is invalid.
+    #[error(transparent)]
+    Challenge(#[from] challenge::ChallengeError),
+    /// A lesson or a slide deck is invalid.
+    #[error(transparent)]
+    Content(#[from] steps::ContentError),
+    /// The file breaks the rules of its format.
+    #[error(transparent)]
+    Document(#[from] DocumentError),
+}
+
 /// Validates a draft, and returns the JSON text to save. An error names the invalid field as the editor labels it.
+pub fn try_saved(draft: &Draft) -> Result<String, SaveError> {
+    match draft.kind {
+        Kind::Challenge => challenge::check_texts(draft)?,
+        Kind::Lesson => steps::texts::check_lesson(&draft.file)?,
+        Kind::Slides => steps::texts::check_deck(&draft.file)?,
+        Kind::Course => {}
+    }
+    Ok(draft.try_text()?)
+}
+
+/// Like [`try_saved`], but returns the error as text.
 pub fn saved(draft: &Draft) -> Result<String, String> {
-    let mistake = match draft.kind {
-        Kind::Challenge => challenge::text_fault(draft),
-        Kind::Lesson => steps::texts::lesson_mistake(&draft.file),
-        Kind::Slides => steps::texts::deck_mistake(&draft.file),
-        Kind::Course => None,
-    };
-    mistake.map_or_else(|| draft.text(), Err)
+    try_saved(draft).map_err(|error| error.to_string())
 }

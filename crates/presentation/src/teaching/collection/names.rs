@@ -3,11 +3,12 @@
 //! An item is either written inline or referred to by name. A name is looked up in the collection's folder first, and
 //! then among the *shipped* files, which come with the playground.
 
-use super::Part;
+use super::{ItemError, Part};
 use consensus_engine::learning::deck::Run;
 use consensus_engine::scenario::json;
 use serde_json::Value;
 use std::collections::BTreeMap;
+use thiserror::Error;
 
 /// A location at which a referenced file may exist.
 #[derive(Clone, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -20,6 +21,24 @@ pub struct Place {
 
 /// A callback that reads the file at a location. It returns `None` if the file does not exist.
 pub type Find<'a> = &'a dyn Fn(&Place) -> Result<Option<String>, String>;
+
+/// Why a file reference in a collection cannot be resolved.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum LookupError {
+    /// The [`Find`] callback failed.
+    #[error("{message}")]
+    Callback { message: String },
+    /// The file at `path` is invalid.
+    #[error("{path}: {cause}")]
+    Invalid { path: String, cause: Box<ItemError> },
+    /// The file is not in the collection's folder, which is its only possible location.
+    #[error("{path} is not in the folder of the collection")]
+    NotInFolder { path: String },
+    /// The file is neither in the collection's folder nor among the shipped files.
+    #[error("{path} is not in the folder of the collection, and no such {} is shipped", .kind.noun())]
+    NotInFolderOrShipped { path: String, kind: Part },
+}
 
 /// A reference by name from a collection to the file of an item.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -64,11 +83,14 @@ impl Name {
     }
 
     /// Finds and validates the file. Skips files of another kind, because a lesson and a challenge may share a name.
-    pub fn find(&self, find: Find<'_>) -> Result<Found, String> {
+    pub fn try_find(&self, find: Find<'_>) -> Result<Found, LookupError> {
         let mut first_error = None;
         for place in self.places() {
-            let Some(text) = find(&place)? else { continue };
-            let parsed = self.parse_item(&text).map_err(|error| format!("{}: {error}", place.path));
+            let contents = find(&place).map_err(|message| LookupError::Callback { message })?;
+            let Some(text) = contents else { continue };
+            let parsed = self
+                .parse_item(&text)
+                .map_err(|cause| LookupError::Invalid { path: place.path.clone(), cause: Box::new(cause) });
             if self.has_expected_kind(&text) {
                 return parsed.map(|item| Found { place, item });
             }
@@ -77,7 +99,7 @@ impl Name {
                 first_error = first_error.or(parsed.err());
             }
         }
-        Err(first_error.unwrap_or_else(|| self.not_found_message()))
+        Err(first_error.unwrap_or_else(|| self.not_found_error()))
     }
 
     /// Returns whether `text` looks like the right kind of item, even if it is invalid.
@@ -85,21 +107,21 @@ impl Name {
         if self.part == Part::Scenario {
             return true;
         }
-        match json::parse(text.as_bytes()) {
+        match json::try_parse(text.as_bytes()) {
             Ok(file) => Part::of(&file) == Some(self.part),
             Err(_) => json::resembles(text),
         }
     }
 
-    fn parse_item(&self, text: &str) -> Result<Value, String> {
+    fn parse_item(&self, text: &str) -> Result<Value, ItemError> {
         if self.part == Part::Scenario {
-            return Ok(match Run::from_file(text)? {
+            return Ok(match Run::try_from_file(text)? {
                 Run::Scenario(scenario) => scenario.to_value(),
                 Run::Link(link) => link.trim().into(),
             });
         }
-        let mut file = json::parse(text.as_bytes())?;
-        self.part.check(&file)?;
+        let mut file = json::try_parse(text.as_bytes())?;
+        self.part.try_check(&file)?;
         if let (Part::Deck, Some(fields)) = (self.part, file.as_object_mut()) {
             // A whole collection can serve as a deck. Keep only its slides, or its solutions would reach the students.
             fields.retain(|field, _| ["version", "title", "scenarios"].contains(&field.as_str()));
@@ -107,14 +129,14 @@ impl Name {
         Ok(file)
     }
 
-    fn not_found_message(&self) -> String {
+    fn not_found_error(&self) -> LookupError {
         let places = self.places();
-        let noun = self.part.noun();
-        let mut message = format!("{} is not in the folder of the collection", places[0].path);
+        let path = places[0].path.clone();
         if places.iter().any(|place| place.shipped) {
-            message += &format!(", and no such {noun} is shipped");
+            LookupError::NotInFolderOrShipped { path, kind: self.part }
+        } else {
+            LookupError::NotInFolder { path }
         }
-        message
     }
 }
 
@@ -135,7 +157,7 @@ pub fn names(collection: &Value) -> Vec<Name> {
     references
 }
 
-/// What [`gather`] does with the name of a shipped file.
+/// What [`try_gather`] does with the name of a shipped file.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 #[non_exhaustive]
 pub enum Shipped {
@@ -146,25 +168,25 @@ pub enum Shipped {
 }
 
 /// Replaces the file references in a collection with the contents of the files.
-pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), String> {
+pub fn try_gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), LookupError> {
     for part in Part::ALL {
         for item in part.items_mut(collection) {
             if let Some(name) = Name::of(part, item) {
-                let found = name.find(find)?;
+                let found = name.try_find(find)?;
                 let inlines_shipped = shipped == Shipped::Replace && part != Part::Exercise;
                 if !found.place.shipped || inlines_shipped {
                     *item = found.item;
                 }
             }
             if part == Part::Deck {
-                gather(item, shipped, find)?;
+                try_gather(item, shipped, find)?;
             }
         }
     }
     Ok(())
 }
 
-/// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`gather`].
+/// A cache of prefetched files, for callers that load asynchronously and so cannot block inside [`try_gather`].
 #[derive(Clone, Debug, Default)]
 pub struct Files {
     fetched: BTreeMap<Place, Option<String>>,
@@ -218,4 +240,9 @@ impl Files {
     pub fn get(&self, place: &Place) -> Option<String> {
         self.fetched.get(place).cloned().flatten()
     }
+}
+
+/// Like [`try_gather`], but returns the error as text.
+pub fn gather(collection: &mut Value, shipped: Shipped, find: Find<'_>) -> Result<(), String> {
+    try_gather(collection, shipped, find).map_err(|error| error.to_string())
 }

@@ -2,10 +2,32 @@
 
 use consensus_engine::learning::internal::DeckFile;
 use consensus_engine::learning::practice::PracticeSet;
-use consensus_engine::learning::{Challenge, Lesson};
-use consensus_engine::scenario::Scenario;
-use consensus_workbench::Exercise;
+use consensus_engine::learning::{Challenge, DocumentError, Lesson};
+use consensus_engine::scenario::{JsonError, Scenario, ScenarioError};
+use consensus_workbench::{Exercise, ExerciseError};
 use serde_json::Value;
+use thiserror::Error;
+
+/// Why a file is not a valid item of a collection.
+#[derive(Clone, Debug, PartialEq, Eq, Error)]
+#[non_exhaustive]
+pub enum ItemError {
+    /// The file is not valid JSON.
+    #[error(transparent)]
+    Json(#[from] JsonError),
+    /// The lesson, challenge, practice set, deck or run is invalid.
+    #[error(transparent)]
+    Document(#[from] DocumentError),
+    /// The scenario is invalid.
+    #[error(transparent)]
+    Scenario(#[from] ScenarioError),
+    /// The programming exercise is invalid.
+    #[error(transparent)]
+    Exercise(#[from] ExerciseError),
+    /// The file should be a deck, but has no list of slides.
+    #[error("scenarios: missing; a deck lists scenarios")]
+    NotADeck,
+}
 
 /// A kind of item in a collection.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
@@ -74,18 +96,17 @@ impl Part {
     }
 
     /// Checks that `file` parses as an item of this kind.
-    pub fn check(self, file: &Value) -> Result<(), String> {
+    pub fn try_check(self, file: &Value) -> Result<(), ItemError> {
         let text = file.to_string();
         match self {
-            Part::Lesson => Lesson::from_json(&text).map(drop),
-            Part::Scenario => Scenario::from_json(&text).map(drop),
-            Part::Challenge => Challenge::from_json(&text).map(drop),
-            Part::Practice => PracticeSet::read(file).map(drop),
-            Part::Exercise => Exercise::from_json(&text).map(drop),
-            Part::Deck => {
-                DeckFile::from_json(&text)?.map(drop).ok_or("scenarios: missing; a deck lists scenarios".into())
-            }
+            Part::Lesson => _ = Lesson::try_from_json(&text)?,
+            Part::Scenario => _ = Scenario::try_from_json(&text)?,
+            Part::Challenge => _ = Challenge::try_from_json(&text)?,
+            Part::Practice => _ = PracticeSet::try_read(file)?,
+            Part::Exercise => _ = Exercise::try_from_json(&text)?,
+            Part::Deck => _ = DeckFile::from_json(&text)?.ok_or(ItemError::NotADeck)?,
         }
+        Ok(())
     }
 
     /// Returns all items of this kind in a collection, with any groups flattened.

@@ -62,20 +62,21 @@ fn append_with_space(text: &mut String, more: &str) {
     text.push_str(more);
 }
 
-/// Draws the run up to `request.to`, or by default up to the point at which the slide opens.
-fn render_svg(run: &Run, request: Request) -> Result<String, String> {
+/// Draws the run up to `request.to`, or by default up to the point at which the slide opens. Returns `None`
+/// if the run cannot be opened or drawn.
+fn render_svg(run: &Run, request: Request) -> Option<String> {
     let (session, beginning) = match run {
         Run::Scenario(scenario) => {
-            (Session::new(scenario.checked()?)?, Moment::Time(scenario.opens_at_us.unwrap_or(0)))
+            (Session::try_new(scenario.try_checked().ok()?).ok()?, Moment::Time(scenario.opens_at_us.unwrap_or(0)))
         }
         Run::Link(text) => {
-            let session = Session::open(link::decode(text)?.0)?;
+            let session = Session::try_open(link::try_decode(text).ok()?.0).ok()?;
             let events = session.world().events();
             (session, Moment::Event(events))
         }
     };
-    let mut figure = Figure::of(&session, 0, &Request { to: request.to.or(Some(beginning)), ..request })?;
+    let mut figure = Figure::try_of(&session, 0, &Request { to: request.to.or(Some(beginning)), ..request }).ok()?;
     // Do not name the rule that a broken protocol variant skips: it is often the answer to the slide's question.
     figure.names_rule = false;
-    Ok(figure.svg())
+    Some(figure.svg())
 }

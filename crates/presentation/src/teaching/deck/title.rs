@@ -9,7 +9,7 @@ use consensus_stage::player::Player;
 
 /// Returns whether the current text was written by the slide's author, rather than generated.
 pub fn shows_own_words(player: &Player) -> bool {
-    player.shows_caption() || player.told().last().is_some_and(|beat| beat.own_words)
+    player.shows_caption() || player.narrated_beats().last().is_some_and(|beat| beat.own_words)
 }
 
 /// Returns `headline` with the slide's `title` in place of its own.
@@ -17,7 +17,8 @@ pub fn shows_own_words(player: &Player) -> bool {
 /// The original title starts the lead, unless the author has written the current text. A title that reports a violation
 /// is always kept, but follows the author's text, which may be the answer to the preceding question.
 pub fn under_title(title: &str, headline: &Headline, player: &Player) -> Headline {
-    let names_violation = player.told().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
+    let names_violation =
+        player.narrated_beats().last().is_some_and(|beat| matches!(beat.claim, BeatClaim::Violated { .. }));
     let text = format!("{} {}", headline.lead.0, headline.lead.1).trim().to_owned();
     let lead = if headline.title == title {
         headline.lead.clone()

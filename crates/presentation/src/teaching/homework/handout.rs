@@ -4,7 +4,7 @@
 //! one. Finding usable seeds requires the solution, so the handout lists them.
 
 use super::source::challenges;
-use super::{Assignment, Instances, Source, Student, words};
+use super::{Assignment, HandoutError, Instances, Source, Student, words};
 use consensus_engine::learning::challenge::{SOLUTION_FIELDS, Solution};
 use consensus_engine::learning::{Challenge, grade};
 use consensus_engine::scenario::{Scenario, json};
@@ -36,14 +36,16 @@ struct ChallengeEntry {
 
 impl Handout {
     /// Starts building a handout. Fails if a reference solution does not solve its challenge.
-    pub fn begin(source: &Source) -> Result<Handout, String> {
+    pub fn try_begin(source: &Source) -> Result<Handout, HandoutError> {
         let mut entries = Vec::new();
         for assignment in &source.assignments {
             let Assignment::Challenge(challenge) = assignment else { continue };
             if !challenge.handout && matches!(challenge.solution, Solution::Steps(_)) {
-                let solved = challenge.solved().map_err(|error| format!("{}: {error}", challenge.id))?;
+                let solved = challenge
+                    .try_solved()
+                    .map_err(|cause| HandoutError::Solution { id: challenge.id.clone(), cause })?;
                 if let Some(reason) = grade(challenge, &solved).reasons.first() {
-                    return Err(words::unsolved(&challenge.id, &reason.sentence));
+                    return Err(HandoutError::Unsolved { id: challenge.id.clone(), reason: reason.sentence.clone() });
                 }
             }
             let instances = if challenge.handout { None } else { Instances::of(challenge) };

@@ -171,13 +171,13 @@ pub fn instance(challenge: &Challenge, student: &Student, seed: u64) -> Challeng
 
 /// Returns the student whose [`instance`] has this scenario.
 pub fn student_of(scenario: &Scenario) -> Option<Student> {
-    Student::new(scenario.title.strip_prefix(TITLE_PREFIX)?).ok()
+    Student::try_new(scenario.title.strip_prefix(TITLE_PREFIX)?).ok()
 }
 
 /// Returns whether the grader accepts the run with these steps.
 fn is_solved_by(challenge: &Challenge, steps: &[Step]) -> bool {
-    Session::new(challenge.scenario.clone()).is_ok_and(|mut session| {
-        solution::play(&mut session, steps).is_ok()
+    Session::try_new(challenge.scenario.clone()).is_ok_and(|mut session| {
+        solution::try_play(&mut session, steps).is_ok()
             && session.run_until(challenge.goal.clone())
             && grade(challenge, &session.recording()).met
     })
@@ -186,13 +186,13 @@ fn is_solved_by(challenge: &Challenge, steps: &[Step]) -> bool {
 /// Returns whether the grader accepts the run without interventions.
 fn is_solved_by_waiting(challenge: &Challenge) -> bool {
     // Waiting rarely reaches the goal, so check that first with a cheaper run that keeps no history.
-    let world = Session::start(Recording::new(challenge.scenario.clone()));
+    let world = Session::initial_world(Recording::new(challenge.scenario.clone()));
     world.is_ok_and(|mut world| run_until(challenge.goal.clone(), &mut world)) && is_solved_by(challenge, &[])
 }
 
 /// Returns the state of each node at the point where the student takes over.
 fn initial_states(challenge: &Challenge) -> Option<Vec<NodeState>> {
-    let session = challenge.open().ok()?;
+    let session = challenge.try_open().ok()?;
     let world = session.world();
     let state = |node| NodeState { is_leader: world.leadership(node).is_some(), is_up: world.up().contains(node) };
     Some(NodeId::all(challenge.scenario.nodes.into()).map(state).collect())
@@ -200,7 +200,7 @@ fn initial_states(challenge: &Challenge) -> Option<Vec<NodeState>> {
 
 /// Returns the times of all events in the run without interventions.
 fn event_times(challenge: &Challenge) -> Option<Vec<u64>> {
-    let mut session = Session::new(challenge.scenario.clone()).ok()?;
+    let mut session = Session::try_new(challenge.scenario.clone()).ok()?;
     session.run();
     Some(session.world().trace().events.iter().map(|event| event.at).collect())
 }

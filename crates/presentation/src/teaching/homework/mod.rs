@@ -5,6 +5,7 @@
 //! work, and [`crate::teaching::marks`] grades those links.
 
 mod class_list;
+mod error;
 mod handout;
 mod instances;
 mod sheet;
@@ -13,6 +14,7 @@ mod student;
 pub mod words;
 
 pub use class_list::ClassList;
+pub use error::{HandoutError, SourceError, StudentIdError};
 pub use handout::Handout;
 pub use instances::{Instances, instance, student_of};
 pub use sheet::Sheet;

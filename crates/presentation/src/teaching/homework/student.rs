@@ -1,6 +1,6 @@
 //! Validates and normalizes student IDs, so that different spellings of one ID get the same homework.
 
-use super::words;
+use super::StudentIdError;
 use consensus_engine::fingerprint::scramble;
 
 /// The maximum length of an ID, in characters.
@@ -15,12 +15,12 @@ pub struct Student {
 
 impl Student {
     /// Parses an ID and collapses its whitespace. Fails if it is too long or has no letter or digit.
-    pub fn new(typed: &str) -> Result<Student, String> {
+    pub fn try_new(typed: &str) -> Result<Student, StudentIdError> {
         let parts = typed.split(|character: char| character.is_whitespace() || character.is_control());
         let id = parts.filter(|part| !part.is_empty()).collect::<Vec<_>>().join(" ");
         let key = id_key(&id);
         if key.is_empty() || id.chars().count() > MAX_ID_CHARS {
-            return Err(words::bad_id(MAX_ID_CHARS));
+            return Err(StudentIdError { max_chars: MAX_ID_CHARS });
         }
         Ok(Student { id, key })
     }

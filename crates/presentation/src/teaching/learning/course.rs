@@ -295,7 +295,7 @@ impl LessonProgress {
     #[doc(hidden)]
     pub fn will_be_right(&self) -> bool {
         let Some(question) = self.question() else { return false };
-        let Ok(Some(mut session)) = self.lesson.open(self.step) else { return false };
+        let Ok(Some(mut session)) = self.lesson.try_open(self.step) else { return false };
         session.run_until(question.until.clone());
         self.judged(&session).and_then(|judged| judged.feedback).is_some_and(|feedback| feedback.right)
     }

@@ -23,7 +23,7 @@ const MIN_PARTICIPANT_PREFIX_CHARS: usize = 8;
 /// Parses a table. For each of [`Role::ALL`], `chosen` lists the headings or numbers of the columns that the user has
 /// selected. An empty list keeps the guess.
 pub fn read(bytes: &[u8], chosen: &[Vec<String>]) -> Result<Table, InputError> {
-    let mut table = Table::read(bytes).map_err(InputError::Unreadable)?;
+    let mut table = Table::try_read(bytes).map_err(|error| InputError::Unreadable(error.to_string()))?;
     shorten_names(&mut table);
     for (role, names) in Role::ALL.iter().zip(chosen).filter(|(_, names)| !names.is_empty()) {
         let columns = names.iter().map(|name| table.column(name)).collect::<Result<Vec<_>, _>>()?;
@@ -79,20 +79,21 @@ pub fn settle(table: &mut Table, assignment: &Assignment) {
         class.likely.iter().any(|index| class.assignment(*index) == *assignment)
     };
     if (2..=bounds::LINKS).contains(&table.taken(Role::Answer).len()) {
-        let candidates: Vec<usize> = table.doubt(Role::Answer).iter().copied().filter(answers_assignment).collect();
+        let candidates: Vec<usize> =
+            table.ambiguous_columns(Role::Answer).iter().copied().filter(answers_assignment).collect();
         if candidates.len() == 1 {
             table.choose(Role::Answer, &candidates);
         }
     }
     // The IDs are read from the links, so the answer column must be unambiguous first.
-    if table.doubt(Role::Answer).is_empty() {
+    if table.ambiguous_columns(Role::Answer).is_empty() {
         find_ids(table, assignment);
     }
 }
 
 /// Returns the first role whose column is still ambiguous, with a message for the lecturer.
 pub fn question(table: &Table) -> Option<(Role, String)> {
-    let role = [Role::Answer, Role::Id].into_iter().find(|role| !table.doubt(*role).is_empty())?;
+    let role = [Role::Answer, Role::Id].into_iter().find(|role| !table.ambiguous_columns(*role).is_empty())?;
     Some((role, words::which_column(table, role)))
 }
 
@@ -118,7 +119,7 @@ pub(super) fn find_ids(table: &mut Table, assignment: &Assignment) {
 /// Selects the first candidate for the ID column if all candidates match the links to the same rows, as student numbers
 /// and e-mail addresses may. The choice then cannot affect any mark.
 fn choose_among_equivalent_id_columns(table: &mut Table) {
-    let Some((&first, others)) = table.doubt(Role::Id).split_first() else { return };
+    let Some((&first, others)) = table.ambiguous_columns(Role::Id).split_first() else { return };
     let students: Vec<Student> = table.rows.iter().flat_map(|row| row.links()).filter_map(student_in_link).collect();
     let expected = rows_per_student(table, first, &students);
     if others.iter().all(|other| rows_per_student(table, *other, &students) == expected) {
@@ -135,10 +136,10 @@ fn rows_per_student(table: &Table, column: usize, students: &[Student]) -> Vec<V
 }
 
 fn student_in_link(link: &Found) -> Option<Student> {
-    match Sheet::from_link(link) {
+    match Sheet::try_from_link(link) {
         Some(sheet) => sheet.ok()?.student,
         None => {
-            let (recording, _) = link::decode(&link.run).ok()?;
+            let (recording, _) = link::try_decode(&link.run).ok()?;
             student_of(&recording.scenario)
         }
     }

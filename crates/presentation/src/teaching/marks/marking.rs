@@ -46,7 +46,7 @@ impl Marking {
             self.reject_if_copied(&mut mark, &table.rows);
             (mark, belongs)
         });
-        let student = mark.student.as_deref().and_then(|id| Student::new(id).ok());
+        let student = mark.student.as_deref().and_then(|id| Student::try_new(id).ok());
         let is_unknown = student.as_ref().is_some_and(|student| self.roster.rows_of(student).is_empty());
         let has_unmatched_score = is_unknown && mark.other_score.is_some_and(|score| score.right > 0);
         if mark.status == Status::OtherId || has_unmatched_score {
@@ -73,7 +73,7 @@ impl Marking {
         if mark.status != Status::OtherId {
             return;
         }
-        let Some(Ok(student)) = mark.student.as_deref().map(Student::new) else { return };
+        let Some(Ok(student)) = mark.student.as_deref().map(Student::try_new) else { return };
         let index = self.marks.len();
         // A student who entered their own name has not copied, even if that name is also a classmate's ID.
         if is_in_name(student.id(), &rows[index].name, self.roster.id(index)) {
@@ -137,11 +137,11 @@ fn members<'a>(groups: &'a Groups, key: &str) -> impl Iterator<Item = usize> + u
 /// Re-encodes a link's run without its texts and its cursor, so that copies of one run compare equal. Returns `None`
 /// for a claim, because all correct claims are identical.
 fn normalized_run(link: &str) -> Option<String> {
-    let (mut recording, _) = link::decode(link).ok()?;
+    let (mut recording, _) = link::try_decode(link).ok()?;
     if class::claims(link) {
         return None;
     }
     recording.scenario.title.clear();
     recording.scenario.watch.clear();
-    link::carry(&Recording { cursor: None, left_at_us: None, ..recording }).ok()
+    link::encode_for_worker(&Recording { cursor: None, left_at_us: None, ..recording }).ok()
 }

@@ -29,8 +29,8 @@ impl ProgramMark {
         let Submission { name, codes, error, .. } = submission;
         let mut verdicts = Vec::new();
         for code in codes {
-            let trial = Trial::new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
-            let mut trial = trial.map_err(|message| InputError::Refused(format!("{name}: {message}")))?;
+            let trial = Trial::try_new(code, TrialOptions { exercise: Some(exercise), ..TrialOptions::default() });
+            let mut trial = trial.map_err(|error| InputError::Refused(format!("{name}: {error}")))?;
             verdicts.extend(trial.advance(u64::MAX).cloned());
         }
         let stage = |verdict: &Verdict| verdict.failure.as_ref().map_or(u8::MAX, |failure| failure.stage as u8);

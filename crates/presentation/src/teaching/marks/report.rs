@@ -6,22 +6,23 @@
 use super::id_matching::ids_match;
 use super::marker::Marker;
 use super::marking::Marking;
-use super::{Class, columns, words};
+use super::{AssignmentError, Class, GradeError, columns, words};
 use crate::teaching::homework::{Assignment, Instances, Sheet, Source, Student, instance};
 use consensus_engine::InputError;
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::claim::Claim;
 use consensus_engine::learning::class::{CLAIM, Mark, Role, Row, Table};
-use consensus_engine::learning::grade::{Grade, grade, grade_claim};
+use consensus_engine::learning::grade::{Grade, grade, try_grade_claim};
+use consensus_engine::learning::{Challenge, ClaimError};
 use consensus_engine::scenario::{Recording, link};
 use serde_json::{Value, json};
 
 /// Selects an assignment from `source`: the one with this `id`, the only one, or the one that most links in `table`
 /// answer.
-pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, String> {
+pub fn try_choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, AssignmentError> {
     let assignments = &source.assignments;
     let chosen = match (id, &assignments[..], table) {
-        (_, [], _) => return Err(words::NOTHING_TO_MARK.to_owned()),
+        (_, [], _) => return Err(AssignmentError::NoAssignments),
         (Some(id), ..) => assignments.iter().find(|assignment| assignment.id() == id).cloned(),
         (None, [only], _) => Some(only.clone()),
         (None, _, Some(table)) => {
@@ -33,12 +34,14 @@ pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Resul
         }
         (None, _, None) => None,
     };
-    chosen.ok_or_else(|| words::choose_among(&assignments.iter().map(Assignment::id).collect::<Vec<_>>()))
+    chosen.ok_or_else(|| AssignmentError::Undetermined {
+        ids: assignments.iter().map(|assignment| assignment.id().to_owned()).collect(),
+    })
 }
 
-/// Selects the assignment as [`choose`] does, and then determines the table's answer and ID columns for it.
+/// Selects the assignment as [`try_choose`] does, and then determines the table's answer and ID columns for it.
 pub fn settle(source: &Source, id: Option<&str>, table: &mut Table) -> Result<Assignment, InputError> {
-    let assignment = choose(source, id, Some(table)).map_err(InputError::Refused)?;
+    let assignment = try_choose(source, id, Some(table)).map_err(|error| InputError::Refused(error.to_string()))?;
     columns::settle(table, &assignment);
     if source.assignments.len() > 1 {
         table.notices.push(format!("the challenge {} is marked", assignment.id()));
@@ -61,26 +64,27 @@ pub fn solution(assignment: &Assignment, student: Option<Student>) -> Result<Str
     let solved = match Instances::of(challenge) {
         Some(instances) if !challenge.handout => {
             let student = student?;
-            instance(challenge, &student, instances.seed_of(&student)).solved()
+            instance(challenge, &student, instances.seed_of(&student)).try_solved()
         }
-        _ => challenge.solved(),
+        _ => challenge.try_solved(),
     };
-    solved.and_then(|solved| link::encode(&solved)).map_err(InputError::Refused)
+    let solved = solved.map_err(|error| InputError::Refused(error.to_string()))?;
+    link::try_encode(&solved).map_err(|error| InputError::Refused(error.to_string()))
 }
 
 /// Grades one submission: a text with a link, a scenario file, or the word [`CLAIM`]. If `student` is `None`, accepts
 /// whichever ID the link carries.
-pub fn grade_one(
+pub fn try_grade_one(
     assignment: &Assignment,
     text: &str,
     student: Option<&Student>,
     threads: usize,
-) -> Result<Value, String> {
+) -> Result<Value, GradeError> {
     let submitted_link = if link::in_file(text) { link::best(text) } else { None };
     let mut search_summary = None;
     let mark = match assignment {
         Assignment::Challenge(challenge) if submitted_link.is_none() && !text.trim().eq_ignore_ascii_case(CLAIM) => {
-            let (recording, _) = Recording::from_file(text.as_bytes())?;
+            let (recording, _) = Recording::try_from_file(text.as_bytes())?;
             Mark::graded(Ok(grade(challenge, &recording)))
         }
         _ => {
@@ -91,7 +95,7 @@ pub fn grade_one(
         }
     };
     if let Err(error) = &mark.grade {
-        return Err(error.clone());
+        return Err(GradeError::UngradedMark { message: error.clone() });
     }
     let mut report = grade_json(&mark);
     if let Some(sentence) = search_summary {
@@ -144,11 +148,20 @@ pub fn columns_json(table: &Table) -> Value {
     json!({"id": numbers(Role::Id), "name": numbers(Role::Name), "answer": numbers(Role::Answer)})
 }
 
-/// Grades the claim that the assignment is impossible. If it holds, stores the search's bounds in `search_summary`.
+/// Implements the [`JudgeClaim`](super::JudgeClaim) callback, whose error is text.
 fn check_claim(assignment: &Assignment, threads: usize, search_summary: &mut Option<String>) -> Result<Grade, String> {
     let Assignment::Challenge(challenge) = assignment else { return Err(words::NO_SHEET.to_owned()) };
-    let Some(claim) = Claim::of(challenge)? else { return grade_claim(challenge, threads) };
-    let verdict = claim.examine(&challenge.scenario, threads)?;
+    examine_claim(challenge, threads, search_summary).map_err(|error| error.to_string())
+}
+
+/// Grades the claim that the challenge is impossible. If it holds, stores the search's bounds in `search_summary`.
+fn examine_claim(
+    challenge: &Challenge,
+    threads: usize,
+    search_summary: &mut Option<String>,
+) -> Result<Grade, ClaimError> {
+    let Some(claim) = Claim::try_of(challenge)? else { return try_grade_claim(challenge, threads) };
+    let verdict = claim.try_examine(&challenge.scenario, threads)?;
     *search_summary = verdict.met.then(|| verdict.sentence.clone());
     Ok(verdict.into())
 }
@@ -166,4 +179,19 @@ fn grade_json(mark: &Mark) -> Value {
         object["score"] = json!({"right": score.right, "of": score.of});
     }
     object
+}
+
+/// Like [`try_choose`], but returns the error as text.
+pub fn choose(source: &Source, id: Option<&str>, table: Option<&Table>) -> Result<Assignment, String> {
+    try_choose(source, id, table).map_err(|error| error.to_string())
+}
+
+/// Like [`try_grade_one`], but returns the error as text.
+pub fn grade_one(
+    assignment: &Assignment,
+    text: &str,
+    student: Option<&Student>,
+    threads: usize,
+) -> Result<Value, String> {
+    try_grade_one(assignment, text, student, threads).map_err(|error| error.to_string())
 }

@@ -90,7 +90,7 @@ pub(super) fn untitled_challenge(scenario: &Scenario) -> String {
 
 /// Lists the candidate columns for an ambiguous role (the ID, the name or the answer).
 pub fn which_column(table: &Table, role: Role) -> String {
-    match table.doubt(role) {
+    match table.ambiguous_columns(role) {
         [only] => format!("the only links are in {}, which seems to be your own solution", table.label(*only)),
         columns => format!("the {} could be in {}", role.word(), table.labels(columns, "or")),
     }

@@ -20,6 +20,7 @@ use consensus_engine::learning::class::{Flag, Mark, Role, Status, Table, claims}
 use indexmap::IndexMap;
 use std::collections::BTreeMap;
 use std::ops::Range;
+use thiserror::Error;
 
 /// The text of a worksheet or a quiz export, and the location of each grade in it.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -112,33 +113,32 @@ pub struct Filled {
 }
 
 /// Why a file cannot be used as a worksheet.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Error)]
 #[non_exhaustive]
 pub enum WorksheetError {
     /// The file is not text in UTF-8.
+    #[error("{}", words::NOT_UTF_8)]
     NotUtf8,
     /// The table has no column for grades.
+    #[error("{}", words::NO_GRADES)]
     NoGrades,
     /// The row in this line of the file does not have one cell for each heading.
+    #[error("{}", words::wrong_cell_count(*.0))]
     RaggedRow(usize),
     /// The grade in this line of the file is not a number.
+    #[error("{}", words::non_numeric_grade(*.0))]
     BadGrade(usize),
     /// The assignment is graded on a scale, not in points.
+    #[error("{}", words::SCALE)]
     Scale,
     /// The cell under "Grade can be changed" in this line of the file is not a known word for "yes" or "no".
+    #[error("{}", words::unknown_lock(*.0))]
     UnknownLock(usize),
 }
 
 impl From<WorksheetError> for InputError {
     fn from(error: WorksheetError) -> InputError {
-        InputError::Refused(match error {
-            WorksheetError::NotUtf8 => words::NOT_UTF_8.to_owned(),
-            WorksheetError::NoGrades => words::NO_GRADES.to_owned(),
-            WorksheetError::RaggedRow(line) => words::wrong_cell_count(line),
-            WorksheetError::BadGrade(line) => words::non_numeric_grade(line),
-            WorksheetError::Scale => words::SCALE.to_owned(),
-            WorksheetError::UnknownLock(line) => words::unknown_lock(line),
-        })
+        InputError::Refused(error.to_string())
     }
 }
 

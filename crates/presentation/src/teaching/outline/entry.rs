@@ -1,7 +1,7 @@
 //! The items in the course editor. An [`Entry`] is an item that the course contains, such as a lesson or a challenge.
 //! An [`Offer`] is an item that ships with the playground, and that a lecturer can add to the course.
 
-use super::words;
+use super::{EntryError, words};
 use crate::teaching::authoring::internal::{Fields, Header, SetFile};
 use crate::teaching::authoring::{Draft, Kind};
 use crate::teaching::collection::{Name, Part};
@@ -30,7 +30,7 @@ impl Offer {
     /// Returns the shipped scenarios.
     pub fn scenarios() -> impl Iterator<Item = Offer> {
         library::all().chain(library::BUGS).filter_map(|shipped| {
-            let scenario = shipped.scenario().ok()?;
+            let scenario = shipped.try_scenario().ok()?;
             Some(Offer::new(Part::Scenario, shipped.stem, &scenario.title, scenario.protocol.title))
         })
     }
@@ -125,18 +125,18 @@ impl Entry {
         self.part == earlier.part && (self.item == earlier.item || has_same_id)
     }
 
-    /// Returns the reason why the entry cannot be saved, or `None` if it is valid.
-    pub(super) fn problem(&self, offers: &[Offer]) -> Option<String> {
+    /// Checks that the entry can be saved.
+    pub(super) fn check(&self, offers: &[Offer]) -> Result<(), EntryError> {
         let is_reference = Name::of(self.part, &self.item).is_some();
         if is_reference {
             // The browser can resolve only the names of shipped items.
-            return if self.offer(offers).is_some() { None } else { Some(words::FILE_MISSING.to_owned()) };
+            return if self.offer(offers).is_some() { Ok(()) } else { Err(EntryError::FileMissing) };
         }
         match self.part {
             // Scenarios and exercises have no editor, and were validated when their files were opened.
-            Part::Scenario | Part::Exercise => None,
-            Part::Practice if SetFile::read(&self.item).questions.is_empty() => Some(words::NO_QUESTIONS.to_owned()),
-            _ => self.part.check(&self.item).err().map(|error| words::unfinished(&error)),
+            Part::Scenario | Part::Exercise => Ok(()),
+            Part::Practice if SetFile::read(&self.item).questions.is_empty() => Err(EntryError::NoQuestions),
+            _ => self.part.try_check(&self.item).map_err(|cause| EntryError::Unfinished { cause }),
         }
     }
 }

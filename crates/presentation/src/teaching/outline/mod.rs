@@ -4,14 +4,16 @@
 //! can be linked to another draft, and then picks up the changes to that draft. [`Part`] is the kind of an entry.
 
 mod entry;
+mod error;
 mod practice_set;
 mod reopening;
 mod students;
 pub mod words;
 
 pub use entry::{Entry, Offer};
+pub use error::{CourseError, EntryError, StudentsCopyError, StudentsCopyProblem};
 pub use practice_set::{count_questions, new_set, set_count};
-pub use reopening::{course_of, on_desk, reopen};
+pub use reopening::{course_of, find_existing_draft, on_desk, reopen, try_course_of, try_reopen};
 pub use students::StudentsCopy;
 
 use super::authoring::internal::{Fields, Header};
@@ -137,9 +139,9 @@ impl Outline {
         (group, self.groups[group].entries.len() - 1)
     }
 
-    /// Adds the item in a file, or all its items if the file is a course. Returns an error message if it is invalid.
-    pub fn add_file(&mut self, text: &str) -> Result<(), String> {
-        let added = Outline::read(&Draft::new(Kind::Course, course_of(text)?));
+    /// Adds the item in a file, or all its items if the file is a course. Fails if it is invalid.
+    pub fn try_add_file(&mut self, text: &str) -> Result<(), CourseError> {
+        let added = Outline::read(&Draft::new(Kind::Course, try_course_of(text)?));
         for entry in added.entries() {
             self.add(entry.clone());
         }
@@ -194,37 +196,42 @@ impl Outline {
 
     /// Returns the reason why `entry` cannot be saved, or `None` if it is valid. `offers` are the shipped items.
     pub fn problem(&self, entry: &Entry, offers: &[Offer]) -> Option<String> {
-        if let Some(problem) = entry.problem(offers) {
-            return Some(problem);
-        }
-        let id = entry.id()?;
+        self.check_entry(entry, offers).err().map(|error| error.to_string())
+    }
+
+    fn check_entry(&self, entry: &Entry, offers: &[Offer]) -> Result<(), EntryError> {
+        entry.check(offers)?;
+        let Some(id) = entry.id() else { return Ok(()) };
         let uses_of_id = self.entries().filter(|other| other.part == entry.part && other.id() == Some(id)).count();
-        if uses_of_id > 1 && entry.part != Part::Scenario { Some(words::same_id(id)) } else { None }
+        if uses_of_id > 1 && entry.part != Part::Scenario {
+            return Err(EntryError::DuplicateId { id: id.to_owned() });
+        }
+        Ok(())
     }
 
     /// Validates the course and returns the lecturer's copy: `draft` with this outline, without its empty groups.
     /// The error describes the first problem.
-    pub fn finish(&self, draft: &Draft, offers: &[Offer]) -> Result<Draft, String> {
+    pub fn try_finish(&self, draft: &Draft, offers: &[Offer]) -> Result<Draft, CourseError> {
         for entry in self.entries() {
-            if let Some(problem) = self.problem(entry, offers) {
-                return Err(words::in_entry(&entry.title(offers), &problem));
+            if let Err(cause) = self.check_entry(entry, offers) {
+                return Err(CourseError::Entry { title: entry.title(offers), cause: Box::new(cause) });
             }
         }
         let groups: Vec<Group> = self.groups.iter().filter(|group| !group.entries.is_empty()).cloned().collect();
         if groups.is_empty() {
-            return Err(words::EMPTY.to_owned());
+            return Err(CourseError::Empty);
         }
         if !is_valid_title(&Header::read(&draft.file).title, MAX_TITLE_CHARS) {
-            return Err(words::NO_TITLE.to_owned());
+            return Err(CourseError::InvalidTitle);
         }
         let mut titled_groups = groups.iter().filter(|group| group.part.field_in_group().is_some());
         if titled_groups.any(|group| !is_valid_title(&group.title, MAX_GROUP_TITLE_CHARS)) {
-            return Err(words::NO_GROUP_TITLE.to_owned());
+            return Err(CourseError::InvalidGroupTitle);
         }
         let mut finished = draft.clone();
         Outline { groups }.write(&mut finished);
         // Serialising the draft validates it.
-        finished.text()?;
+        finished.try_text()?;
         Ok(finished)
     }
 }

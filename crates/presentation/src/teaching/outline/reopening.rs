@@ -4,7 +4,7 @@
 //! The file may be the students' copy, whose challenges are *handouts* without solutions. The solutions are restored
 //! from the drafts where possible.
 
-use super::{Drafts, Entry, Group, MAX_TITLE_CHARS, Outline, new_course, words};
+use super::{CourseError, Drafts, Entry, Group, MAX_TITLE_CHARS, Outline, new_course};
 use crate::teaching::authoring::internal::{Fields, Header};
 use crate::teaching::authoring::{Draft, Kind};
 use crate::teaching::collection::Part;
@@ -12,36 +12,36 @@ use consensus_engine::learning::Collection;
 use consensus_engine::scenario::{json, link};
 use serde_json::Value;
 
-/// Parses a course file, or wraps a file with a single item in a new course. Returns an error message if it is invalid.
-pub fn course_of(text: &str) -> Result<Value, String> {
+/// Parses a course file, or wraps a file with a single item in a new course. Fails if it is invalid.
+pub fn try_course_of(text: &str) -> Result<Value, CourseError> {
     if link::in_file(text) {
         return single_item_course(Part::Scenario, text.trim().into());
     }
-    let file = json::parse(text.as_bytes())?;
+    let file = json::try_parse(text.as_bytes())?;
     let list_count = Part::ALL.into_iter().filter(|part| file.get(part.field()).is_some()).count();
     match Part::of(&file) {
         // A slide deck and a course both have a `scenarios` list, but only a course has other lists too.
         Some(part) if part != Part::Deck || list_count == 1 => {
-            part.check(&file)?;
+            part.try_check(&file)?;
             single_item_course(part, file)
         }
-        _ if list_count == 0 => Err(words::NO_ITEM.to_owned()),
+        _ if list_count == 0 => Err(CourseError::UnknownKind),
         _ => validate_course(text, file),
     }
 }
 
 /// Returns `file`, the parsed `text`, if it is a valid course. The engine's parser does not validate programming
 /// exercises, so they are checked separately.
-fn validate_course(text: &str, file: Value) -> Result<Value, String> {
-    Collection::from_json(text)?;
+fn validate_course(text: &str, file: Value) -> Result<Value, CourseError> {
+    Collection::try_from_json(text)?;
     for exercise in Part::Exercise.items(&file).into_iter().filter(|item| item.is_object()) {
-        Part::Exercise.check(exercise)?;
+        Part::Exercise.try_check(exercise)?;
     }
     Ok(file)
 }
 
 /// Returns a course that contains only `item`, and takes its title from it.
-fn single_item_course(part: Part, item: Value) -> Result<Value, String> {
+fn single_item_course(part: Part, item: Value) -> Result<Value, CourseError> {
     let mut draft = new_course();
     let title = Header::read(&item).title;
     if !title.is_empty() {
@@ -51,19 +51,19 @@ fn single_item_course(part: Part, item: Value) -> Result<Value, String> {
     outline.add(Entry::new(part, item));
     outline.write(&mut draft);
     // Serialising the draft validates it.
-    draft.text()?;
+    draft.try_text()?;
     Ok(draft.file)
 }
 
-/// Opens a saved course as a draft, or returns an error message if the file is invalid.
+/// Opens a saved course as a draft. Fails if the file is invalid.
 ///
 /// Entries are linked again to the `drafts` that they came from, and a handout regains its solution if a draft has it.
-/// If the course itself is among the drafts, the result has the file that [`on_desk`] returns.
-pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, String> {
-    let file = match json::parse(text.as_bytes()) {
+/// If the course itself is among the drafts, the result has the file that [`find_existing_draft`] returns.
+pub fn try_reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, CourseError> {
+    let file = match json::try_parse(text.as_bytes()) {
         // A course with only scenarios looks like a slide deck. Treat it as a course here.
         Ok(file) if Part::of(&file) == Some(Part::Deck) => validate_course(text, file)?,
-        _ => course_of(text)?,
+        _ => try_course_of(text)?,
     };
     let known_entries = entries_in(drafts);
     let mut draft = Draft::new(Kind::Course, file);
@@ -76,7 +76,7 @@ pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, String> {
         }
     }
     outline.write(&mut draft);
-    if let Some((_, existing)) = on_desk(&draft, drafts) {
+    if let Some((_, existing)) = find_existing_draft(&draft, drafts) {
         draft.file = existing.file;
     }
     Ok(draft)
@@ -93,7 +93,7 @@ fn entries_in(drafts: Drafts<'_>) -> Vec<Entry> {
 
 /// Finds an existing draft of the same course as `opened`; either may be the students' copy. Returns its key, and the
 /// draft with any missing solutions filled in from `opened`.
-pub fn on_desk(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
+pub fn find_existing_draft(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
     if opened.kind != Kind::Course {
         return None;
     }
@@ -151,4 +151,19 @@ fn is_origin(candidate: &Entry, saved: &Entry) -> bool {
     let has_same = |field: &str| candidate.item[field] == saved.item[field];
     // A challenge from another year may have the same id, so the goal or the title must match too.
     has_solution && has_same("id") && (has_same("goal") || has_same("title"))
+}
+
+/// An earlier name of [`find_existing_draft`].
+pub fn on_desk(opened: &Draft, drafts: Drafts<'_>) -> Option<(u32, Draft)> {
+    find_existing_draft(opened, drafts)
+}
+
+/// Like [`try_course_of`], but returns the error as text.
+pub fn course_of(text: &str) -> Result<Value, String> {
+    try_course_of(text).map_err(|error| error.to_string())
+}
+
+/// Like [`try_reopen`], but returns the error as text.
+pub fn reopen(text: &str, drafts: Drafts<'_>) -> Result<Draft, String> {
+    try_reopen(text, drafts).map_err(|error| error.to_string())
 }

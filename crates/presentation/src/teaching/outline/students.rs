@@ -3,11 +3,11 @@
 //! A challenge without its solution is a *handout*. A personalised challenge has several *instances*: variations of its
 //! run, so that students get different ones.
 
-use super::words;
+use super::{StudentsCopyError, StudentsCopyProblem, words};
 use crate::teaching::authoring::internal::{Fields, Header};
 use crate::teaching::collection::Part;
 use crate::teaching::homework::{self, Handout, Source, Student};
-use consensus_engine::learning::{Collection, Lesson};
+use consensus_engine::learning::{Collection, DocumentError, Lesson};
 use consensus_engine::scenario::json;
 use serde_json::Value;
 
@@ -25,16 +25,15 @@ pub struct StudentsCopy {
 impl StudentsCopy {
     /// Starts the copy, after checking the lessons and solutions in `file` by playing them. The error names the first
     /// item that fails.
-    pub fn begin(file: &Value) -> Result<StudentsCopy, String> {
-        let with_title = |item: &Value, error: String| words::in_entry(&Header::read(item).title, &error);
+    pub fn try_begin(file: &Value) -> Result<StudentsCopy, StudentsCopyError> {
         for item in embedded_items(file, Part::Lesson) {
-            let lesson = Lesson::from_json(&item.to_string()).map_err(|error| with_title(item, error))?;
-            lesson.check().map_err(|error| with_title(item, error))?;
+            let lesson = Lesson::try_from_json(&item.to_string()).map_err(|error| with_title(item, error))?;
+            lesson.try_check().map_err(|error| with_title(item, error))?;
         }
         let mut handouts = Vec::new();
         for item in embedded_items(file, Part::Challenge) {
-            let source = Source::find(&item.to_string(), &|_| Ok(None)).map_err(|error| with_title(item, error))?;
-            handouts.push(Handout::begin(&source).map_err(|error| with_title(item, error))?);
+            let source = Source::try_find(&item.to_string(), &|_| Ok(None)).map_err(|error| with_title(item, error))?;
+            handouts.push(Handout::try_begin(&source).map_err(|error| with_title(item, error))?);
         }
         Ok(StudentsCopy { file: file.clone(), handouts })
     }
@@ -67,9 +66,9 @@ impl StudentsCopy {
         counts.fold((0, 0), |(found_sum, total_sum), (found, total)| (found_sum + found, total_sum + total))
     }
 
-    /// Returns the copy as JSON, with or without `hints`, or an error message if the result is not a valid course.
+    /// Returns the copy as JSON, with or without `hints`. Fails if the result is not a valid course.
     /// Before the first [`StudentsCopy::advance`], all students get the same run.
-    pub fn text(&self, hints: bool) -> Result<String, String> {
+    pub fn try_text(&self, hints: bool) -> Result<String, DocumentError> {
         match (Part::of(&self.file), self.handouts.first()) {
             (Some(Part::Challenge), Some(handout)) => return Ok(handout.text(hints)),
             (Some(Part::Lesson | Part::Practice), _) => return Ok(self.file.to_string()),
@@ -78,10 +77,10 @@ impl StudentsCopy {
         let mut file = self.file.clone();
         let challenges = Part::Challenge.items_mut(&mut file).into_iter().filter(|item| item.is_object());
         for (item, handout) in challenges.zip(&self.handouts) {
-            *item = json::parse(handout.text(hints).as_bytes())?;
+            *item = json::try_parse(handout.text(hints).as_bytes())?;
         }
         let text = file.to_string();
-        Collection::from_json(&text)?;
+        Collection::try_from_json(&text)?;
         Ok(text)
     }
 
@@ -100,6 +99,11 @@ impl StudentsCopy {
         }
         notices
     }
+}
+
+/// Wraps `cause` in an error that names `item`.
+fn with_title(item: &Value, cause: impl Into<StudentsCopyProblem>) -> StudentsCopyError {
+    StudentsCopyError { title: Header::read(item).title, cause: Box::new(cause.into()) }
 }
 
 /// Returns the items of one kind that `file` contains in full rather than by name, or `file` itself if it is one.

@@ -249,7 +249,7 @@ fn zab_question(moment: &Moment<'_, Zab>, shorter_wins: bool) -> Option<Question
         _ => None,
     });
     acks.retain(|(node, _)| promised.contains(*node) || *node == moment.from);
-    acks.push((moment.to, (disk.current_epoch, disk.history.behind(0))));
+    acks.push((moment.to, (disk.current_epoch, disk.history.after(0))));
     acks.sort_by_key(|(node, _)| *node);
     let report = |(node, (epoch, history)): &(NodeId, (u32, Txns))| {
         let cells = history.iter().enumerate().map(|(column, txn)| Cell {

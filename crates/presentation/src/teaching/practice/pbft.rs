@@ -13,7 +13,7 @@ use serde_json::json;
 
 pub const VOTES: Kind = Kind {
     id: "pbft-votes",
-    topic: topics::LIARS.title,
+    topic: topics::BYZANTINE.title,
     title: "PBFT: prepared, or ready to execute?",
     about: "A vote arrives at one of four to six replicas.",
     generate: |random| find_question(random, &[Case::Accepted, Case::Prepared, Case::Executes], try_random_run),

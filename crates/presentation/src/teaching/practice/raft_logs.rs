@@ -100,7 +100,7 @@ fn mistake(variant_id: &str, answer: usize) -> Option<Mistake> {
 
 /// Plays an example run of the solver up to the time at which the page should first show it, and records it.
 fn recording(run: &Run) -> Option<Recording> {
-    let mut session = Session::new(Scenario::from_json(&run.scenario).ok()?).ok()?;
+    let mut session = Session::try_new(Scenario::try_from_json(&run.scenario).ok()?).ok()?;
     moment::open(&mut session);
     Some(session.recording())
 }

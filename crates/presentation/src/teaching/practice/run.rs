@@ -30,8 +30,8 @@ pub fn session(random: &mut Random, protocol: &str, nodes: u8, mut fields: Value
     fields["nodes"] = json!(nodes);
     fields["seed"] = json!(random.below(1 << 31));
     fields["stop"] = json!({"at_ms": 60_000, "quiescent": true});
-    let scenario = Scenario::from_json(fields.to_string()).expect("a valid scenario");
-    Session::new(scenario).expect("a valid scenario")
+    let scenario = Scenario::try_from_json(fields.to_string()).expect("a valid scenario");
+    Session::try_new(scenario).expect("a valid scenario")
 }
 
 /// Returns a network in which every message takes from 1 ms to `delta_ms`.

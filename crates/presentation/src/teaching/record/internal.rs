@@ -88,7 +88,7 @@ pub fn end(record: &mut Record, lesson: &Lesson) -> bool {
 /// Returns the steps still to pass in a lesson that the learner has left from its last page. Returns an empty list for
 /// any other lesson.
 pub fn to_retry(record: &Record, lesson: &Lesson) -> Vec<usize> {
-    let has_ended = record.stop(lesson).is_none() && record.passed.iter().any(|(id, _)| *id == lesson.id);
+    let has_ended = record.last_opened_page(lesson).is_none() && record.passed.iter().any(|(id, _)| *id == lesson.id);
     if has_ended { open_steps(record, lesson) } else { Vec::new() }
 }
 

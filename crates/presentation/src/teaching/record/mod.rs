@@ -126,9 +126,14 @@ impl Record {
     }
 
     /// Returns the last opened page of an unfinished lesson, clamped in case the lesson has become shorter.
-    pub fn stop(&self, lesson: &Lesson) -> Option<usize> {
+    pub fn last_opened_page(&self, lesson: &Lesson) -> Option<usize> {
         let (_, page) = self.stops.iter().find(|(id, _)| *id == lesson.id)?;
         Some(pages(lesson).saturating_sub(1).min(*page))
+    }
+
+    /// An earlier name of [`Self::last_opened_page`].
+    pub fn stop(&self, lesson: &Lesson) -> Option<usize> {
+        self.last_opened_page(lesson)
     }
 
     /// Returns the most recently opened unfinished lesson among `lessons`, and the page at which to resume it.
@@ -136,7 +141,7 @@ impl Record {
         let recency = |lesson: &Lesson| self.stops.iter().position(|(id, _)| *id == lesson.id);
         let started = lessons.into_iter().filter_map(|lesson| Some((recency(lesson)?, lesson)));
         let (_, lesson) = started.max_by_key(|(recency, _)| *recency)?;
-        Some((lesson, self.stop(lesson)?))
+        Some((lesson, self.last_opened_page(lesson)?))
     }
 
     /// Records the answer to a practice question. Returns `false`, and changes nothing, if it was answered before.

@@ -33,11 +33,11 @@ pub(crate) const FLP: Topic = topic("flp", "FLP and randomisation", "never-wrong
 pub(crate) const COMMITTING: Topic = topic("committing", "Logs and commits", "what-committed-means");
 pub(crate) const LEADER_CHANGE: Topic = topic("leader-change", "Leader change", "same-crash-four-protocols");
 pub(crate) const CLIENTS: Topic = topic("clients", "What clients see", "what-the-client-knows");
-pub(crate) const LIARS: Topic = topic("liars", "Byzantine faults and PBFT", "a-log-with-a-liar");
+pub(crate) const BYZANTINE: Topic = topic("liars", "Byzantine faults and PBFT", "a-log-with-a-liar");
 
 /// All topics, in the order of the course.
 pub const TOPICS: &[Topic] =
-    &[ORDER, ROUNDS, NETWORKS, QUORUMS, ELECTIONS, RECOVERY, PAXOS, FLP, COMMITTING, LEADER_CHANGE, CLIENTS, LIARS];
+    &[ORDER, ROUNDS, NETWORKS, QUORUMS, ELECTIONS, RECOVERY, PAXOS, FLP, COMMITTING, LEADER_CHANGE, CLIENTS, BYZANTINE];
 
 /// Returns the topic with this id.
 pub fn find(id: &str) -> Option<&'static Topic> {
@@ -66,7 +66,7 @@ fn implies_topic(scenario: &Scenario, topic: &Topic) -> bool {
     // A deliberately broken variant has the topics of the built-in scenario that demonstrates its bug.
     let bug_scenario = library::bug(scenario.protocol.id, scenario.variant);
     is_protocol_topic
-        || (*topic == LIARS && scenario.settings.iter().any(enables_byzantine_nodes))
+        || (*topic == BYZANTINE && scenario.settings.iter().any(enables_byzantine_nodes))
         || (*topic == FLP && scenario.network.scheduler == Scheduler::Adversary)
         || bug_scenario.is_some_and(|bug| shipped::has_scenario(topic, bug.stem))
 }

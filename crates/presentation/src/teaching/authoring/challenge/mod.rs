@@ -10,6 +10,7 @@
 //! cannot intervene before the takeover.
 
 mod allowed;
+mod error;
 mod goal;
 mod proposals;
 mod random_play;
@@ -18,14 +19,16 @@ mod split;
 pub mod words;
 
 pub use allowed::{GROUPS, Group};
+pub use error::ChallengeError;
 pub use goal::Goal;
 pub use proposals::{Proposal, proposals};
-pub use review::{Review, text_fault, without_goal, without_texts};
+pub(super) use review::check_texts;
+pub use review::{Review, text_error, text_fault, without_goal, without_texts};
 pub use split::{Takeover, takeovers};
 
 use super::files::{ChallengeFile, ChallengeNotes, Fields, Header, Limits};
 use super::{Draft, Kind};
-use consensus_engine::learning::Challenge;
+use consensus_engine::learning::{Challenge, DocumentError};
 use consensus_engine::properties::Name;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Condition, Recording, Scenario, json, library, link};
@@ -46,13 +49,13 @@ const SAME_RULE_SIMILARITY: f64 = 0.5;
 
 /// Creates a challenge from a run. Students take over after `takeover` events, by default just before the lecturer's
 /// first move. `tag` makes the challenge's id unique.
-pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, String> {
+pub fn try_from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, ChallengeError> {
     let id = format!("{}-challenge-{tag:04x}", run.scenario.protocol.id);
     let mut draft = Draft::new(Kind::Challenge, json!({"version": 1, "id": id, "title": "", "mission": ""}));
     give_hints(&mut draft, true);
     let with_takeover = |takeover: Option<u32>| {
         let mut draft = draft.clone();
-        set_run(&mut draft, run, takeover).map(|()| draft)
+        try_set_run(&mut draft, run, takeover).map(|()| draft)
     };
     let first_attempt = with_takeover(takeover);
     let reproduces_violation = |draft: &Draft| not_repeated(draft).is_none();
@@ -75,7 +78,7 @@ pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draf
 
 /// Returns the properties that a run violates, up to its cursor or to the end of its script.
 fn violated_in(run: &Recording) -> Vec<Name> {
-    let Ok(mut world) = Session::start(run.clone()) else { return Vec::new() };
+    let Ok(mut world) = Session::initial_world(run.clone()) else { return Vec::new() };
     let cursor = run.cursor.unwrap_or(u64::MAX);
     let is_manual = world.network().manual();
     while (u64::from(world.events()) < cursor || is_manual || world.scripted()) && world.step() {}
@@ -88,16 +91,16 @@ pub fn not_repeated(draft: &Draft) -> Option<String> {
 }
 
 /// Creates a draft from a built-in challenge. The copy gets a new id, to keep its marks and progress separate.
-pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
-    let mut draft = Draft::new(Kind::Challenge, json::parse(text.as_bytes())?);
-    let id = format!("{}-{tag:04x}", Challenge::from_json(text)?.id);
+pub fn try_from_shipped(text: &str, tag: u16) -> Result<Draft, DocumentError> {
+    let mut draft = Draft::new(Kind::Challenge, json::try_parse(text.as_bytes())?);
+    let id = format!("{}-{tag:04x}", Challenge::try_from_json(text)?.id);
     Header::edit(&mut draft.file, |header| header.id = Some(id));
     Ok(draft)
 }
 
 /// Replaces the run of a draft. Keeps the lecturer's texts, and the goal if the new run reaches it. On error, the draft
 /// is unchanged.
-pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), String> {
+pub fn try_set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), ChallengeError> {
     let split = split::split_run(run, takeover)?;
     let mut next = draft.clone();
     let variant = |Header { protocol, variant, .. }| (protocol, variant);
@@ -119,7 +122,7 @@ pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Res
     let lost_violation =
         violated_in(run).into_iter().find(|name| !reproduces_violation && !happens_without_moves(name));
     ChallengeNotes::edit(&mut next.notes, |notes| {
-        notes.run = link::carry(run).ok();
+        notes.run = link::encode_for_worker(run).ok();
         notes.takeover = Some(split.takeover);
         notes.not_repeated = lost_violation.map(|name| name.text().to_owned());
     });
@@ -128,7 +131,7 @@ pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Res
     let goal = Goal::of(&ChallengeFile::read(&next.file).goal);
     let kept = goal.map_or_else(|| next.clone(), |goal| with_goal(&next, &goal));
     let mut candidates = std::iter::once(kept).chain(proposed.iter().map(|proposal| with_goal(&next, &proposal.goal)));
-    let mut next = candidates.find(|next| Review::begin(next).is_ok()).ok_or(words::NOTHING_ACHIEVED)?;
+    let mut next = candidates.find(|next| Review::try_begin(next).is_ok()).ok_or(ChallengeError::NoGoalReached)?;
     next.file = refresh_default_texts(draft, next.file);
     *draft = next;
     Ok(())
@@ -136,18 +139,18 @@ pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Res
 
 /// Returns the run that a draft was made from, and the number of events before the takeover. If that run was not
 /// stored, replays the solution.
-pub fn run_of(draft: &Draft) -> Result<(Recording, u32), String> {
+pub fn try_run_of(draft: &Draft) -> Result<(Recording, u32), ChallengeError> {
     if let ChallengeNotes { run: Some(run), takeover: Some(takeover), .. } = ChallengeNotes::read(&draft.notes) {
-        return Ok((link::carried(&run)?.0, takeover));
+        return Ok((link::decode_from_worker(&run)?.0, takeover));
     }
-    let challenge = Challenge::from_json(&without_goal(draft).to_string())?;
-    Ok((challenge.solved()?, challenge.open()?.world().events()))
+    let challenge = Challenge::try_from_json(&without_goal(draft).to_string())?;
+    Ok((challenge.try_solved()?, challenge.try_open()?.world().events()))
 }
 
 /// Describes the goal of a draft as an English clause.
 pub fn goal_in_words(draft: &Draft) -> Option<String> {
     let file = ChallengeFile::read(&draft.file);
-    Some(Condition::from_json(&file.goal.to_string(), scenario_of(&file)?.nodes).ok()?.in_words())
+    Some(Condition::try_from_json(&file.goal.to_string(), scenario_of(&file)?.nodes).ok()?.in_words())
 }
 
 /// Sets the maximum number of moves. `None` removes the limit.
@@ -234,8 +237,8 @@ pub fn scenario(draft: &Draft) -> Option<Scenario> {
 /// Returns the scenario in the file of a challenge.
 fn scenario_of(file: &ChallengeFile) -> Option<Scenario> {
     match &file.scenario {
-        Value::String(name) => library::find(name)?.scenario().ok(),
-        scenario => Scenario::from_json(scenario.to_string()).ok(),
+        Value::String(name) => library::find(name)?.try_scenario().ok(),
+        scenario => Scenario::try_from_json(scenario.to_string()).ok(),
     }
 }
 
@@ -289,4 +292,24 @@ fn rule_choices(scenario: &Scenario) -> Vec<String> {
         }
     }
     rules.into_iter().map(str::to_owned).collect()
+}
+
+/// Like [`try_from_run`], but returns the error as text.
+pub fn from_run(run: &Recording, takeover: Option<u32>, tag: u16) -> Result<Draft, String> {
+    try_from_run(run, takeover, tag).map_err(|error| error.to_string())
+}
+
+/// Like [`try_set_run`], but returns the error as text.
+pub fn set_run(draft: &mut Draft, run: &Recording, takeover: Option<u32>) -> Result<(), String> {
+    try_set_run(draft, run, takeover).map_err(|error| error.to_string())
+}
+
+/// Like [`try_run_of`], but returns the error as text.
+pub fn run_of(draft: &Draft) -> Result<(Recording, u32), String> {
+    try_run_of(draft).map_err(|error| error.to_string())
+}
+
+/// Like [`try_from_shipped`], but returns the error as text.
+pub fn from_shipped(text: &str, tag: u16) -> Result<Draft, String> {
+    try_from_shipped(text, tag).map_err(|error| error.to_string())
 }

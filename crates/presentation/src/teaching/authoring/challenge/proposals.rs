@@ -34,7 +34,7 @@ pub struct Proposal {
 /// Returns the goals that the draft's solution reaches, the most interesting first.
 pub fn proposals(draft: &Draft) -> Vec<Proposal> {
     let file = without_goal(draft);
-    let Ok(Challenge { scenario, solution: Solution::Steps(steps), .. }) = Challenge::from_json(&file.to_string())
+    let Ok(Challenge { scenario, solution: Solution::Steps(steps), .. }) = Challenge::try_from_json(&file.to_string())
     else {
         return Vec::new();
     };
@@ -70,8 +70,8 @@ fn propose(goal: &Goal, solved: &World, idle: &World) -> Option<Proposal> {
 
 /// Plays `steps` in the scenario, and then runs it to its end.
 fn run_to_end(scenario: &Scenario, steps: &[Step]) -> Option<Session> {
-    let mut session = Session::new(scenario.clone()).ok()?;
-    solution::play(&mut session, steps).ok()?;
+    let mut session = Session::try_new(scenario.clone()).ok()?;
+    solution::try_play(&mut session, steps).ok()?;
     session.run();
     Some(session)
 }
@@ -129,7 +129,7 @@ fn candidates(world: &World) -> Vec<Goal> {
 fn max_reached(goal: &Goal, world: &World) -> u64 {
     let scenario = world.scenario();
     let nodes = NodeId::all(scenario.nodes.into());
-    let parse = |json: Value| Condition::from_json(&json.to_string(), scenario.nodes).ok();
+    let parse = |json: Value| Condition::try_from_json(&json.to_string(), scenario.nodes).ok();
     let leaderships = || world.leaderships().iter();
     match goal {
         Goal::Differ => holds(&Condition::Lists(Lists::Differ), world).into(),
@@ -145,7 +145,7 @@ fn max_reached(goal: &Goal, world: &World) -> u64 {
         Goal::NoDelivery(_) => {
             let opens_at_us = scenario.opens_at_us.unwrap_or(0);
             let first_delivery = parse(goal.state()).and_then(|delivers| {
-                let mut replay = world.at_start().ok()?;
+                let mut replay = world.try_at_start().ok()?;
                 evaluation::run_until(delivers, &mut replay).then(|| replay.now())
             });
             // The goal's time window is inclusive, so it must end just before the first delivery.

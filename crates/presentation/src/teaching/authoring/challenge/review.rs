@@ -2,7 +2,7 @@
 //! solution must win, doing nothing must lose, and random moves should rarely win.
 
 use super::super::Draft;
-use super::{RULE_CHOICES, random_play, words};
+use super::{ChallengeError, RULE_CHOICES, random_play, words};
 use crate::teaching::authoring::files::{ChallengeFile, Fields};
 use consensus_engine::learning::challenge::Solution;
 use consensus_engine::learning::{Challenge, grade, solution};
@@ -31,20 +31,20 @@ pub struct Review {
 impl Review {
     /// Checks that the solution wins and that doing nothing loses. The error tells the lecturer why the challenge
     /// cannot be handed out.
-    pub fn begin(draft: &Draft) -> Result<Review, String> {
+    pub fn try_begin(draft: &Draft) -> Result<Review, ChallengeError> {
         if ChallengeFile::read(&draft.file).allow == Some(Vec::new()) {
-            return Err(words::NOTHING_ALLOWED.to_owned());
+            return Err(ChallengeError::NoMovesAllowed);
         }
-        let challenge = Challenge::from_json(&without_texts(draft).to_string())?;
-        let mut idle = Session::new(challenge.scenario.clone())?;
-        solution::play(&mut idle, &[])?;
+        let challenge = Challenge::try_from_json(&without_texts(draft).to_string())?;
+        let mut idle = Session::try_new(challenge.scenario.clone())?;
+        solution::try_play(&mut idle, &[])?;
         if random_play::wins(&challenge, &mut idle) {
-            return Err(words::NOTHING_WINS.to_owned());
+            return Err(ChallengeError::WonWithoutMoves);
         }
         if let Solution::Steps(_) = challenge.solution
-            && let Some(reason) = grade(&challenge, &challenge.solved()?).reasons.first()
+            && let Some(reason) = grade(&challenge, &challenge.try_solved()?).reasons.first()
         {
-            return Err(words::unsolved(&reason.sentence));
+            return Err(ChallengeError::Unsolved { reason: reason.sentence.clone() });
         }
         Ok(Review { challenge, tried: 0, won: 0, events: 0 })
     }
@@ -116,12 +116,28 @@ pub fn without_goal(draft: &Draft) -> Value {
     file
 }
 
-/// Returns an error message for the first text field that is empty or too long.
-pub fn text_fault(draft: &Draft) -> Option<String> {
+/// Checks that no text field is empty or too long.
+pub(crate) fn check_texts(draft: &Draft) -> Result<(), ChallengeError> {
     let ChallengeFile { title, mission, after, hints, .. } = ChallengeFile::read(&draft.file);
-    let mut texts = words::TEXTS.into_iter().zip([title, mission, after]).chain(repeat(words::HINT).zip(hints));
-    texts.find_map(|(field, value)| match value.chars().count() {
-        0 => Some(words::empty(field.label)),
-        length => (length > field.most).then(|| words::too_long(field.label, length, field.most)),
-    })
+    let texts = words::TEXTS.into_iter().zip([title, mission, after]).chain(repeat(words::HINT).zip(hints));
+    for (field, text) in texts {
+        let chars = text.chars().count();
+        if chars == 0 {
+            return Err(ChallengeError::EmptyText { label: field.label });
+        }
+        if chars > field.most {
+            return Err(ChallengeError::TextTooLong { label: field.label, chars, max_chars: field.most });
+        }
+    }
+    Ok(())
+}
+
+/// Returns an error message for the first text field that is empty or too long.
+pub fn text_error(draft: &Draft) -> Option<String> {
+    check_texts(draft).err().map(|error| error.to_string())
+}
+
+/// An earlier name of [`text_error`].
+pub fn text_fault(draft: &Draft) -> Option<String> {
+    text_error(draft)
 }

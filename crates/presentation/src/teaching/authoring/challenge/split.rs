@@ -2,7 +2,7 @@
 //! students take control, becomes the scenario. The moves after it, such as crashes, become the solution.
 
 use super::allowed::is_move;
-use super::words;
+use super::{ChallengeError, words};
 use consensus_engine::learning::solution;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, Step, Stop, Verb, bounds};
 use consensus_engine::session::Session;
@@ -39,7 +39,7 @@ pub struct Takeover {
 /// Returns the takeover points to offer: the start of the run, the event that the lecturer `marked`, and the point
 /// before each move.
 pub fn takeovers(run: &Recording, marked: u32) -> Vec<Takeover> {
-    let Ok(mut world) = Session::start(run.clone()) else { return Vec::new() };
+    let Ok(mut world) = Session::initial_world(run.clone()) else { return Vec::new() };
     let moves = run.interventions.iter().map(|intervention| (intervention.event as u32, Some(&intervention.action)));
     let mut moments: Vec<_> = moves.chain([(0, None), (marked, None)]).collect();
     moments.sort_by_key(|(event, _)| *event);
@@ -68,10 +68,10 @@ fn number_duplicates(moments: &[Takeover]) -> Vec<Takeover> {
 
 /// Splits `run` after `takeover` events, by default before the first move. If the lecturer made no move after that
 /// point, the script's remaining faults become the solution.
-pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitRun, String> {
+pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitRun, ChallengeError> {
     let takeover = takeover.map_or_else(|| first_move(run), Ok)?;
     let setup_count = run.interventions.partition_point(|intervention| intervention.event < takeover.into());
-    let mut world = Session::start(run.clone())?;
+    let mut world = Session::initial_world(run.clone())?;
     let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
     let setup_steps = interventions_as_steps(&mut world, run, setup_count)?;
     step_to(&mut world, takeover);
@@ -106,7 +106,7 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     // Complete the solution with the lecturer's moves.
     steps.extend(interventions_as_steps(&mut world, run, usize::MAX)?);
     if let Some(step) = steps.iter().find(|step| !is_move(&step.verb)) {
-        return Err(words::no_student_can(&interventions::verb(&step.verb)));
+        return Err(ChallengeError::UnavailableMove { verb: step.verb.clone() });
     }
     for step in &mut steps {
         step.at_us = if is_manual { None } else { step.at_us.map(|at| at.max(opens_at_us + 1)) };
@@ -114,9 +114,9 @@ pub(super) fn split_run(run: &Recording, takeover: Option<u32>) -> Result<SplitR
     step_to(&mut world, run.cursor.map_or(u32::MAX, |cursor| cursor as u32));
     let solution = replay_and_set_end(&mut scenario, steps, world.now())?;
     if solution.is_empty() {
-        return Err(words::NO_MOVE.to_owned());
+        return Err(ChallengeError::NoMoves);
     }
-    Ok(SplitRun { scenario: scenario.checked()?, solution, takeover })
+    Ok(SplitRun { scenario: scenario.try_checked()?, solution, takeover })
 }
 
 fn step_to(world: &mut World, event: u32) {
@@ -129,15 +129,15 @@ fn is_fault(verb: &Verb) -> bool {
 
 /// Returns the number of events before the lecturer's first move, or else before the script's first fault. An
 /// intervention that students cannot make belongs to the setup, as does everything before it.
-fn first_move(run: &Recording) -> Result<u32, String> {
+fn first_move(run: &Recording) -> Result<u32, ChallengeError> {
     let is_setup_only =
         |intervention: &Intervention| matches!(&intervention.action, Action::Step(verb) if !is_move(verb));
     let setup_count = run.interventions.iter().rposition(is_setup_only).map_or(0, |last| last + 1);
     if let Some(first) = run.interventions.get(setup_count) {
         return Ok(first.event as u32);
     }
-    let fault = run.scenario.script.iter().position(|step| is_fault(&step.verb)).ok_or(words::NO_MOVE)?;
-    let mut world = Session::start(run.clone())?;
+    let fault = run.scenario.script.iter().position(|step| is_fault(&step.verb)).ok_or(ChallengeError::NoMoves)?;
+    let mut world = Session::initial_world(run.clone())?;
     let mut before = 0;
     while world.next_step() <= fault {
         before = world.events();
@@ -150,7 +150,7 @@ fn first_move(run: &Recording) -> Result<u32, String> {
 
 /// Returns the number of events before each step of the script, from its first fault on.
 pub(super) fn script_step_events(run: &Recording) -> Vec<u32> {
-    let (Ok(first), Ok(mut world)) = (first_move(run), Session::start(run.clone())) else { return Vec::new() };
+    let (Ok(first), Ok(mut world)) = (first_move(run), Session::initial_world(run.clone())) else { return Vec::new() };
     step_to(&mut world, first);
     let mut moments = Vec::new();
     while world.scripted() {
@@ -181,7 +181,7 @@ fn with_explicit_times(script: &[Step], is_manual: bool) -> Vec<Step> {
 }
 
 /// Converts the next `count` interventions of `run` to script steps, and advances `world` to the last of them.
-fn interventions_as_steps(world: &mut World, run: &Recording, count: usize) -> Result<Vec<Step>, String> {
+fn interventions_as_steps(world: &mut World, run: &Recording, count: usize) -> Result<Vec<Step>, ChallengeError> {
     let is_manual = run.scenario.network.scheduler == Scheduler::Manual;
     let mut steps = Vec::new();
     for intervention in run.interventions.iter().skip(world.interventions().len()).take(count) {
@@ -191,7 +191,9 @@ fn interventions_as_steps(world: &mut World, run: &Recording, count: usize) -> R
             Action::ReleaseMessage { .. } => continue,
             ref other => other.clone(),
         };
-        let verb = action.as_verb(world).ok_or_else(|| words::no_step(&interventions::action(&intervention.action)))?;
+        let verb = action
+            .as_verb(world)
+            .ok_or_else(|| ChallengeError::UnscriptableMove { action: intervention.action.clone() })?;
         // A step at a whole millisecond would run before the other events at that time, so add 1 µs.
         let at_us = (!is_manual).then(|| world.now() + u64::from(world.now().is_multiple_of(1000)));
         steps.push(Step { at_us, verb, optional: false });
@@ -212,15 +214,19 @@ fn held_us(world: &World, id: u32, interventions: &[Intervention]) -> u64 {
 
 /// Replays `steps`, and returns those that have an effect. Under the random scheduler, also sets the scenario's end so
 /// that students get twice the lecturer's time. `watched_us` is how far the lecturer watched the run.
-fn replay_and_set_end(scenario: &mut Scenario, mut steps: Vec<Step>, watched_us: u64) -> Result<Vec<Step>, String> {
+fn replay_and_set_end(
+    scenario: &mut Scenario,
+    mut steps: Vec<Step>,
+    watched_us: u64,
+) -> Result<Vec<Step>, ChallengeError> {
     let is_timed = scenario.network.scheduler == Scheduler::Random;
     if is_timed {
         scenario.stop = Stop { at_us: Some(bounds::AT_MS * 1000), events: None, quiescent: false };
     }
-    let mut session = Session::new(scenario.clone())?;
+    let mut session = Session::try_new(scenario.clone())?;
     steps.retain_mut(|step| {
         step.optional = false;
-        solution::play(&mut session, std::slice::from_ref(step)).is_ok()
+        solution::try_play(&mut session, std::slice::from_ref(step)).is_ok()
     });
     if is_timed {
         let opens_at_us = scenario.opens_at_us.unwrap_or(0);

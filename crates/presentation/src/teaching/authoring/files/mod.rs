@@ -58,7 +58,7 @@ pub struct StepFile {
 
 impl StepFile {
     /// Returns whether the step only links to challenges or practice questions. Such a step needs no run.
-    pub fn leads_on(&self) -> bool {
+    pub fn links_to_exercises(&self) -> bool {
         self.challenges.is_some() || self.practice.is_some()
     }
 }

@@ -4,7 +4,7 @@
 //! gets a copy of that run as its own scenario.
 
 use super::opening::Opening;
-use super::{texts, words};
+use super::{ContentError, LessonStepError, texts, words};
 use crate::teaching::authoring::files::{Fields, Header, LessonFile, StepFile};
 use crate::teaching::learning::right_answer::RightAnswer;
 use consensus_engine::learning::Lesson;
@@ -46,13 +46,13 @@ pub fn copy(mut lesson: Value, salt: u64) -> Value {
 /// Returns whether a step continues the run of the one before it.
 pub fn continues(step: &Value) -> bool {
     let step = StepFile::read(step);
-    step.scenario.is_none() && !step.leads_on()
+    step.scenario.is_none() && !step.links_to_exercises()
 }
 
 /// Appends a step, but before a final step that links to challenges or practice. Returns the new step's index.
 pub fn add(lesson: &mut Value, step: Value) -> usize {
     LessonFile::edit(lesson, |LessonFile { steps, .. }| {
-        let has_closing_step = steps.last().is_some_and(|last| StepFile::read(last).leads_on());
+        let has_closing_step = steps.last().is_some_and(|last| StepFile::read(last).links_to_exercises());
         let index = if has_closing_step { steps.len() - 1 } else { steps.len() };
         steps.insert(index, step);
         index
@@ -72,15 +72,15 @@ pub fn skeleton(lesson: &Value) -> Value {
     skeleton
 }
 
-fn parse_skeleton(lesson: &Value) -> Result<Lesson, String> {
-    Lesson::from_json(&skeleton(lesson).to_string()).map_err(|message| texts::with_readable_location(&message))
+fn parse_skeleton(lesson: &Value) -> Result<Lesson, ContentError> {
+    Lesson::try_from_json(&skeleton(lesson).to_string()).map_err(ContentError::Document)
 }
 
 /// Returns the right answer to the question of a step.
 pub fn right_answer(lesson: &Value, index: usize) -> Option<RightAnswer> {
     let lesson = parse_skeleton(lesson).ok()?;
     let Exercise::Question(question) = &lesson.steps.get(index)?.exercise else { return None };
-    let mut session = lesson.open(index).ok()??;
+    let mut session = lesson.try_open(index).ok()??;
     if !session.run_until(question.until.clone()) {
         return None;
     }
@@ -89,7 +89,7 @@ pub fn right_answer(lesson: &Value, index: usize) -> Option<RightAnswer> {
 
 /// Returns the lesson with only the steps whose indexes are in `order`, in that order. Each step still opens the same
 /// run. Fails if a step cannot be separated from its predecessor.
-pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, String> {
+pub fn try_arranged(lesson: &Value, order: &[usize]) -> Result<Value, LessonStepError> {
     let old_steps = steps(lesson);
     let mut new_steps = Vec::new();
     // A step that only links to challenges does not affect the run, so it does not count as a predecessor.
@@ -106,23 +106,24 @@ pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, String> {
 }
 
 /// Returns the step at `index`, with the run that it continues copied into it as a scenario.
-fn with_own_run(file: &Value, index: usize) -> Result<Value, String> {
+fn with_own_run(file: &Value, index: usize) -> Result<Value, LessonStepError> {
     let lesson = parse_skeleton(file)?;
     let mut step = steps(file)[index].clone();
-    let (scenario, world) = match lesson.open(index)? {
+    let (scenario, world) = match lesson.try_open(index)? {
         Some(session) => (session.scenario().clone(), session.world().clone()),
         // A step that follows tasks continues the run of their solution.
         None => {
-            let Some(solved) = (0..index).rev().find_map(|earlier| lesson.solved(earlier).ok()) else {
+            let Some(solved) = (0..index).rev().find_map(|earlier| lesson.try_solved(earlier).ok()) else {
                 return Ok(step);
             };
-            let scenario = Session::as_scenario(solved.recording()).map_err(|_| words::inseparable(index))?;
+            let scenario =
+                Session::try_as_scenario(solved.recording()).map_err(|_| LessonStepError::Inseparable { index })?;
             (scenario, solved.world().clone())
         }
     };
     let opening = Opening::after(scenario, world.events(), world.now())?;
     if opening.late_by > 0 {
-        return Err(words::inseparable(index));
+        return Err(LessonStepError::Inseparable { index });
     }
     // If the scenario is unchanged, reuse the JSON of the earlier step that defines it.
     let source = (0..index).rfind(|earlier| lesson.steps[*earlier].scenario.is_some());
@@ -132,4 +133,9 @@ fn with_own_run(file: &Value, index: usize) -> Result<Value, String> {
     let scenario = original_json.unwrap_or_else(|| opening.session.scenario().to_value());
     StepFile::edit(&mut step, |step| (step.scenario, step.opens_at_ms) = (Some(scenario), opening.at_ms()));
     Ok(step)
+}
+
+/// Like [`try_arranged`], but returns the error as text.
+pub fn arranged(lesson: &Value, order: &[usize]) -> Result<Value, String> {
+    try_arranged(lesson, order).map_err(|error| error.to_string())
 }

@@ -21,6 +21,7 @@
 //! - A script cannot hold back a single message, or deliver one early under the random scheduler. Such a run is
 //!   rejected as a lesson step, but a slide can show it.
 
+mod error;
 pub mod lesson;
 mod opening;
 pub(super) mod plain;
@@ -28,3 +29,5 @@ pub mod questions;
 pub mod slide;
 pub mod texts;
 pub mod words;
+
+pub use error::{ContentError, LessonStepError, SlideError, TextError};

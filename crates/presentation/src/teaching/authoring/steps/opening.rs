@@ -3,7 +3,7 @@
 //!
 //! Several events can share a timestamp (an instant), and a step can only open after all of them.
 
-use super::words;
+use super::LessonStepError;
 use consensus_engine::scenario::{Action, Intervention, Recording, Scenario, Scheduler, bounds};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::{Event, World};
@@ -27,18 +27,19 @@ pub(super) struct Opening {
 impl Opening {
     /// Creates an opening at the cursor of `session`. `shown_us` is the time that the page displays. Fails if a script
     /// cannot repeat the interventions.
-    pub fn of(session: &Session, shown_us: u64) -> Result<Opening, String> {
+    pub fn of(session: &Session, shown_us: u64) -> Result<Opening, LessonStepError> {
         for intervention in session.interventions() {
             match intervention.action {
-                Action::TakeOver { .. } => return Err(words::TAKEN_OVER.to_owned()),
-                Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => return Err(words::HELD.to_owned()),
+                Action::TakeOver { .. } => return Err(LessonStepError::SchedulerChanged),
+                Action::HoldMessage { .. } | Action::ReleaseMessage { .. } => return Err(LessonStepError::MessageHeld),
                 Action::DeliverMessage { .. } if session.scenario().network.scheduler == Scheduler::Random => {
-                    return Err(words::DELIVERED_EARLY.to_owned());
+                    return Err(LessonStepError::MessageDeliveredEarly);
                 }
                 _ => {}
             }
         }
-        let mut scenario = Session::as_scenario(truncated_recording(session)).map_err(|_| words::NOT_REPEATABLE)?;
+        let mut scenario =
+            Session::try_as_scenario(truncated_recording(session)).map_err(|_| LessonStepError::NotRepeatable)?;
         if !session.interventions().is_empty() {
             // The title and description apply to the run without the interventions.
             (scenario.title, scenario.watch) = Default::default();
@@ -47,7 +48,7 @@ impl Opening {
     }
 
     /// Opens `scenario` after `events` events, or as soon afterwards as a timestamp can express.
-    pub fn after(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, String> {
+    pub fn after(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, LessonStepError> {
         // The first events start the nodes.
         let events = events.max(scenario.nodes.into());
         let direct = Opening::at_instant(scenario, events, shown_us)?;
@@ -66,8 +67,8 @@ impl Opening {
     }
 
     /// Opens the run after all events of the instant that it reaches with `events` events.
-    fn at_instant(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, String> {
-        let mut session = Session::new(scenario.checked()?)?;
+    fn at_instant(scenario: Scenario, events: u32, shown_us: u64) -> Result<Opening, LessonStepError> {
+        let mut session = Session::try_new(scenario.try_checked()?)?;
         session.seek(events);
         let instant = session.world().now();
         session.advance(instant);
@@ -101,11 +102,11 @@ impl Opening {
 /// Replays the run with each intervention moved after the other events of its instant, where a script can express it.
 /// The cursor keeps its time. Returns `None` if a moved intervention has no effect, or under the manual scheduler.
 pub(super) fn realigned(session: &Session) -> Option<Session> {
-    let mut original = Session::start(session.recording()).ok()?;
+    let mut original = Session::initial_world(session.recording()).ok()?;
     if original.network().manual() {
         return None;
     }
-    let mut moved = Session::new(session.scenario().clone()).ok()?;
+    let mut moved = Session::try_new(session.scenario().clone()).ok()?;
     let mut replay = |moved: &mut Session, interventions: &[Intervention]| {
         interventions.iter().try_for_each(|intervention| {
             while u64::from(original.events()) < intervention.event && original.step() {}

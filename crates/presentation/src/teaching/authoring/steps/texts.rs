@@ -1,6 +1,6 @@
 //! Lists the editable text fields in the JSON of a lesson or a slide deck, and validates their contents.
 
-use super::words;
+use super::{ContentError, TextError, words};
 use crate::teaching::authoring::files::{Fields, LessonFile, PlainFile, SlideFile, StepFile, slides, steps};
 use consensus_engine::learning::Lesson;
 use consensus_engine::learning::deck::Narration;
@@ -8,7 +8,9 @@ use consensus_engine::learning::internal::{DeckFile, PlainSlide};
 use serde_json::Value;
 
 /// The maximum number of words in the text of a lesson step.
-pub const MOST_WORDS: usize = 40;
+pub const MAX_WORDS: usize = 40;
+/// An earlier name of [`MAX_WORDS`].
+pub const MOST_WORDS: usize = MAX_WORDS;
 
 // The length limits of the file formats.
 const MAX_LESSON_TITLE_CHARS: usize = 60;
@@ -69,27 +71,31 @@ impl Field {
         if self.optional && input.is_empty() { Value::Null } else { input.into() }
     }
 
-    /// Returns an error message if the field's text is invalid.
-    fn mistake(&self, file: &Value) -> Option<String> {
+    /// Validates the field's text in `file`.
+    fn check(&self, file: &Value) -> Result<(), TextError> {
         let text = self.text(file);
         if text.is_empty() && !self.optional && !self.is_cell {
-            return Some(words::empty(&self.label));
+            return Err(TextError::Empty { label: self.label.clone() });
         }
         let word_count = text.split_whitespace().count();
         if let Some(max_words) = self.most_words
             && word_count > max_words
         {
-            return Some(words::too_long(&self.label, word_count, max_words, "words"));
+            return Err(TextError::TooManyWords { label: self.label.clone(), count: word_count, max: max_words });
         }
         let char_count = text.chars().count();
         if char_count > self.most_characters {
-            return Some(words::too_long(&self.label, char_count, self.most_characters, "characters"));
+            return Err(TextError::TooManyChars {
+                label: self.label.clone(),
+                count: char_count,
+                max: self.most_characters,
+            });
         }
         let is_choice = self.choice.is_some() && self.pointer.ends_with("/text");
         if is_choice && ["yes", "no"].contains(&text.to_ascii_lowercase().as_str()) {
-            return Some(words::guessable(&self.label));
+            return Err(TextError::YesOrNoChoice { label: self.label.clone() });
         }
-        None
+        Ok(())
     }
 }
 
@@ -106,7 +112,7 @@ pub fn of_step(lesson: &Value, index: usize) -> Vec<Field> {
     let step = steps(lesson).get(index).map(StepFile::read).unwrap_or_default();
     let pointer = |path: &str| format!("/steps/{index}/{path}");
     let body = Field::new(words::TEXT, pointer("text"), MAX_PARAGRAPH_CHARS);
-    let mut fields = vec![Field { most_words: Some(MOST_WORDS), optional: step.leads_on(), ..body }];
+    let mut fields = vec![Field { most_words: Some(MAX_WORDS), optional: step.links_to_exercises(), ..body }];
     if step.ask.is_some() {
         fields.push(Field::new(words::QUESTION, pointer("ask"), MAX_QUESTION_CHARS));
     }
@@ -183,53 +189,53 @@ pub fn of_stop(slide: usize, stop: usize) -> Field {
     Field { optional: true, ..Field::detail(words::own_words(stop), pointer, Narration::TEXT_CHARS) }
 }
 
-/// Returns the first error in `parts`, prefixed with the name of its part. Each part is a name, such as "Step 3", with
-/// its fields.
-fn first_mistake(file: &Value, mut parts: impl Iterator<Item = (String, Vec<Field>)>) -> Option<String> {
-    let (part, mistake) =
-        parts.find_map(|(part, fields)| Some((part, fields.iter().find_map(|field| field.mistake(file))?)))?;
-    Some(if part.is_empty() { mistake } else { format!("{part}: {mistake}") })
+fn check_fields(file: &Value, fields: &[Field]) -> Result<(), TextError> {
+    fields.iter().try_for_each(|field| field.check(file))
+}
+
+/// Validates the fields of one step, takeaway or slide. `section` is its label, such as "Step 3".
+fn check_section(file: &Value, section: String, fields: &[Field]) -> Result<(), ContentError> {
+    check_fields(file, fields).map_err(|cause| ContentError::SectionText { section, cause })
+}
+
+/// Checks that a lesson can be shown and saved.
+pub(crate) fn check_lesson(lesson: &Value) -> Result<(), ContentError> {
+    let LessonFile { steps, remember, .. } = LessonFile::read(lesson);
+    check_fields(lesson, &of_lesson())?;
+    for index in 0..steps.len() {
+        check_section(lesson, words::numbered(words::STEP, index), &of_step(lesson, index))?;
+    }
+    for index in 0..remember.len() {
+        check_section(lesson, words::numbered(words::TAKEAWAY, index), &of_takeaway(index))?;
+    }
+    if steps.is_empty() {
+        return Err(ContentError::NoSteps);
+    }
+    Lesson::try_from_json(&lesson.to_string())?;
+    Ok(())
+}
+
+/// Checks that a deck can be shown and saved.
+pub(crate) fn check_deck(deck: &Value) -> Result<(), ContentError> {
+    check_fields(deck, &of_deck())?;
+    for (index, slide) in slides(deck).iter().enumerate() {
+        let mut fields = of_slide(deck, index);
+        fields.extend((0..SlideFile::read(slide).stops.len()).map(|stop| of_stop(index, stop)));
+        check_section(deck, words::numbered(words::SLIDE, index), &fields)?;
+    }
+    if slides(deck).is_empty() {
+        return Err(ContentError::NoSlides);
+    }
+    DeckFile::from_json(&deck.to_string())?;
+    Ok(())
 }
 
 /// Returns why a lesson cannot be shown or saved, in one sentence that names the step.
 pub fn lesson_mistake(lesson: &Value) -> Option<String> {
-    let LessonFile { steps, remember, .. } = LessonFile::read(lesson);
-    let step = |index| (words::numbered(words::STEP, index), of_step(lesson, index));
-    let takeaway = |index| (words::numbered(words::TAKEAWAY, index), of_takeaway(index));
-    let parts = [(String::new(), of_lesson())].into_iter().chain((0..steps.len()).map(step));
-    if let Some(mistake) = first_mistake(lesson, parts.chain((0..remember.len()).map(takeaway))) {
-        return Some(mistake);
-    }
-    if steps.is_empty() {
-        return Some(words::NO_STEPS.to_owned());
-    }
-    Lesson::from_json(&lesson.to_string()).err().map(|message| with_readable_location(&message))
+    check_lesson(lesson).err().map(|error| error.to_string())
 }
 
 /// Returns why a deck cannot be shown or saved, in one sentence that names the slide.
 pub fn deck_mistake(deck: &Value) -> Option<String> {
-    let slide = |(index, slide)| {
-        let stops = (0..SlideFile::read(slide).stops.len()).map(|stop| of_stop(index, stop));
-        (words::numbered(words::SLIDE, index), of_slide(deck, index).into_iter().chain(stops).collect())
-    };
-    let parts = [(String::new(), of_deck())].into_iter().chain(slides(deck).iter().enumerate().map(slide));
-    if let Some(mistake) = first_mistake(deck, parts) {
-        return Some(mistake);
-    }
-    if slides(deck).is_empty() {
-        return Some(words::NO_SLIDES.to_owned());
-    }
-    DeckFile::from_json(&deck.to_string()).err().map(|message| with_readable_location(&message))
-}
-
-/// Rewrites a parser error to start with a label such as "Step 3" instead of a path such as `steps[2].until`.
-pub(super) fn with_readable_location(message: &str) -> String {
-    let rewrite = |(list, name): (&str, &str)| {
-        let (index, rest) = message.strip_prefix(list)?.split_once(']')?;
-        Some(format!("{}: {}.", words::numbered(name, index.parse().ok()?), rest.split_once(": ")?.1))
-    };
-    [("steps[", words::STEP), ("scenarios[", words::SLIDE)]
-        .into_iter()
-        .find_map(rewrite)
-        .unwrap_or_else(|| message.to_owned())
+    check_deck(deck).err().map(|error| error.to_string())
 }

@@ -203,7 +203,7 @@ pub fn step_summary(step: &Value) -> (String, String) {
     let (kind, text) = match (&step.ask, step.tasks.first()) {
         (Some(ask), _) => (QUESTION, ask),
         (_, Some(task)) => ("Tasks", &task.text),
-        _ if step.leads_on() => ("Challenges and practice", &step.text),
+        _ if step.links_to_exercises() => ("Challenges and practice", &step.text),
         _ => (TEXT, &step.text),
     };
     (kind.to_owned(), text.clone())

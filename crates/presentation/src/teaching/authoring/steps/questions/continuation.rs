@@ -35,7 +35,7 @@ pub(super) struct Period {
 impl<'a> Continuation<'a> {
     /// Simulates the whole run. Returns `None` if no event follows the opening.
     pub fn of(opening: &'a Opening) -> Option<Continuation<'a>> {
-        let mut finished = Session::new(opening.session.scenario().clone()).ok()?;
+        let mut finished = Session::try_new(opening.session.scenario().clone()).ok()?;
         finished.run();
         (finished.world().events() > opening.world().events()).then_some(Continuation { opening, finished })
     }
@@ -94,7 +94,7 @@ impl<'a> Continuation<'a> {
         }
         let until = json!({ "at_ms": self.opening.at_us.div_ceil(1000) + ms });
         let mut world = self.start().clone();
-        let is_reached = evaluation::run_until(Condition::from_json(&until.to_string(), 1).ok()?, &mut world);
+        let is_reached = evaluation::run_until(Condition::try_from_json(&until.to_string(), 1).ok()?, &mut world);
         if !is_reached || world.ended().is_some() {
             return None;
         }

@@ -117,7 +117,7 @@ fn deliveries_through_instant(run: &Continuation<'_>, event: u32) -> impl Iterat
 
 /// Returns whether the page already shows a Paxos value as chosen, which happens before the nodes learn it.
 fn shows_chosen_value(now: &World) -> bool {
-    let Ok(mut session) = Session::new(now.scenario().as_ref().clone()) else { return false };
+    let Ok(mut session) = Session::try_new(now.scenario().as_ref().clone()) else { return false };
     session.seek(now.events());
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let view = View::of(&mut session, PlaybackStatus::paused(now.now()), options, &mut ViewCache::default());

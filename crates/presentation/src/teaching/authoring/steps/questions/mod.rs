@@ -9,6 +9,7 @@ mod leaders;
 mod properties;
 mod situation;
 
+use super::LessonStepError;
 use super::opening::{self, Opening};
 use consensus_engine::evaluation;
 use consensus_engine::learning::Lesson;
@@ -38,11 +39,11 @@ pub struct Offer {
 impl Offer {
     /// Generates the steps for the cursor of `session`. `shown_us` is the time that the page displays. Fails if a
     /// script cannot reproduce the run.
-    pub fn at(session: &Session, shown_us: u64) -> Result<Offer, String> {
+    pub fn try_at(session: &Session, shown_us: u64) -> Result<Offer, LessonStepError> {
         let (opening, realigned) = match Opening::of(session, shown_us) {
             Ok(opening) => (opening, None),
             Err(error) => {
-                let moved = opening::realigned(session).ok_or(&error)?;
+                let Some(moved) = opening::realigned(session) else { return Err(error) };
                 (Opening::of(&moved, shown_us).map_err(|_| error)?, Some(moved.recording()))
             }
         };
@@ -130,7 +131,7 @@ fn verify(Candidate { ask, until, answers, reply }: Candidate, run: &Continuatio
 
     // Parse the step as part of a minimal lesson, and grade it as the page would.
     let lesson = json!({ "version": 1, "id": "a", "title": "A", "summary": "A", "minutes": 1, "steps": [step] });
-    let Exercise::Question(question) = Lesson::from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
+    let Exercise::Question(question) = Lesson::try_from_json(&lesson.to_string()).ok()?.steps.pop()?.exercise else {
         return None;
     };
     let mut world = run.start().clone();

@@ -1,7 +1,7 @@
 //! Generates the default text of a lesson step. It describes the cluster and the upcoming faults, which students must
 //! know to predict what happens next.
 
-use super::super::texts::MOST_WORDS;
+use super::super::texts::MAX_WORDS;
 use super::super::words::cluster;
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::Scheduler;
@@ -19,13 +19,13 @@ pub(super) fn text(now: &World, graded: &World) -> String {
     let faults: IndexSet<String> = events.filter_map(describe_fault).collect();
     if !faults.is_empty() {
         sentences.push(format!("Next, {}.", english::joined(&Vec::from_iter(faults))));
-        if word_count(&sentences) > MOST_WORDS {
+        if word_count(&sentences) > MAX_WORDS {
             sentences.pop();
             sentences.push(MORE_FAULTS.to_owned());
         }
     }
     // If the text is still too long, drop details after the first sentence. The page also shows the cluster's state.
-    while word_count(&sentences) > MOST_WORDS {
+    while word_count(&sentences) > MAX_WORDS {
         sentences.remove(1);
     }
     sentences.join(" ")
