@@ -209,8 +209,8 @@ test("after one visit to the playground the manual works offline, with its runs 
 test("the sections hold the plain text of each page but the glossary", () => {
   const pages = new Set(SECTIONS.map(({ address }) => address.match(/^manual\/(.*)#/)[1]));
   assert.deepEqual([...pages], [...PAGES.keys()].filter((name) => name !== "glossary.html"));
-  const { text, ...place } = SECTIONS.find(({ address }) => address === "manual/embedding.html#hosting");
-  assert.deepEqual(place, { page: "Embedding, figures and hosting", heading: "Hosting", address: "manual/embedding.html#hosting" });
+  const { text, ...place } = SECTIONS.find(({ address }) => address === "manual/hosting.html#host-the-playground");
+  assert.deepEqual(place, { page: "Host the playground", heading: "Host the playground", address: "manual/hosting.html#host-the-playground" });
   assert.match(text, /^consensus-playground\.html · the whole playground in one file$/m, "a row is a line");
   assert.match(text, /^The playground is static\. .* cargo xtask package .*:$/m, "a paragraph is a line");
   assert.doesNotMatch(text, /USB stick/, "the next section begins at its heading");

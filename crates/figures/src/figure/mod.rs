@@ -1,7 +1,7 @@
 //! Makes figures of a run for handouts, papers and slides, as SVG or as a Mermaid sequence diagram.
 //!
 //! A figure shows the *rows* (each node's state at one moment), a *storyboard* (panels of the logs at several moments)
-//! or a space–time diagram. It comes with *advice*: warnings and hints for its author. `docs/embedding.md` is the
+//! or a space–time diagram. It comes with *advice*: warnings and hints for its author. `docs/figures.md` is the
 //! manual.
 //!
 //! ```text
