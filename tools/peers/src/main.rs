@@ -4,8 +4,8 @@
 //! follower waits for its leader for 10 ticks, and the leader gets one proposal in each millisecond. Links keep the order
 //! of messages. Everything runs in memory, and on one thread unless a row says otherwise.
 //!
-//! The benchmarks of one table are interleaved, so that other load on the machine slows them equally. Compare the ratios
-//! within a table, not the absolute numbers.
+//! The benchmarks of one table are interleaved, so that other load on the machine slows them equally. Compare the
+//! ratios within a table, not the absolute numbers.
 
 mod cluster;
 mod omni_paxos;

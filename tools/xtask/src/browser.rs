@@ -1,6 +1,7 @@
 //! Finds Chrome or Chromium and its driver, and builds the commands that run browser tests with them.
 
-use crate::project::{self, Result, command, find, node_script, output, run};
+use crate::project::{self, command, find, node_script, output, run};
+use anyhow::{Context, Result, bail};
 use std::ffi::OsString;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -47,10 +48,9 @@ pub fn share_temporary_folder(tests: &mut Command, browser: &Path, snap_name: &s
 /// Fails if [`BROWSER_VARIABLE`] is set to something other than an existing file.
 pub fn check_override() -> Result<()> {
     match env::var_os(BROWSER_VARIABLE) {
-        Some(path) if !Path::new(&path).is_file() => Err(format!(
-            "{BROWSER_VARIABLE} must be the path of a browser's program, but {} is no file",
-            path.display()
-        )),
+        Some(path) if !Path::new(&path).is_file() => {
+            bail!("{BROWSER_VARIABLE} must be the path of a browser's program, but {} is no file", path.display())
+        }
         _ => Ok(()),
     }
 }
@@ -78,11 +78,11 @@ pub fn check_driver() -> Result<()> {
 
 fn compare_versions(browser: &Path, driver: &Path) -> Result<()> {
     match (major_version(browser), major_version(driver)) {
-        (Some(needed), Some(found)) if needed != found => Err(format!(
+        (Some(needed), Some(found)) if needed != found => bail!(
             "{} is for version {found}, but {} has version {needed}; {DRIVER_ADVICE}",
             driver.display(),
             browser.display()
-        )),
+        ),
         _ => Ok(()),
     }
 }
@@ -143,7 +143,7 @@ pub fn configure_driver(wasm_pack: &mut Command) -> Result<()> {
     let file = project::target().join("webdriver.json");
     let browser = browser.replace('\\', "/");
     fs::write(&file, format!(r#"{{"goog:chromeOptions": {{"binary": "{browser}"}}}}"#))
-        .map_err(|error| format!("{}: {error}", file.display()))?;
+        .with_context(|| file.display().to_string())?;
     wasm_pack.env("WASM_BINDGEN_TEST_WEBDRIVER_JSON", file);
     Ok(())
 }

@@ -3,7 +3,8 @@
 //! Each Rust release adds lints, so they are errors only under the `rust-version` in `Cargo.toml`, which CI installs.
 //! Under other versions, they are warnings.
 
-use crate::project::{self, Result, cargo, command, output, run};
+use crate::project::{self, cargo, command, output, run};
+use anyhow::{Context, Result};
 use std::fs;
 
 /// Checks the formatting of the workspace and of `tools/peers`, which is separate so that its dependencies stay out of
@@ -33,10 +34,10 @@ fn lint_level_flag() -> Result<&'static str> {
 
 /// Returns whether the compiler matches the project's `rust-version`. Prints a note if it does not.
 fn is_strict() -> Result<bool> {
-    let manifest = fs::read_to_string(project::root().join("Cargo.toml")).map_err(|error| error.to_string())?;
+    let manifest = fs::read_to_string(project::root().join("Cargo.toml"))?;
     let rust_version = manifest.lines().find_map(|line| line.strip_prefix("rust-version = \"")?.strip_suffix('"'));
-    let rust_version = rust_version.ok_or("Cargo.toml has no rust-version")?;
-    let compiler = output(command("rustc").arg("--version")).ok_or("`rustc --version` failed")?;
+    let rust_version = rust_version.context("Cargo.toml has no rust-version")?;
+    let compiler = output(command("rustc").arg("--version")).context("`rustc --version` failed")?;
     let strict = compiler.starts_with(&format!("rustc {rust_version}."));
     if !strict {
         println!(

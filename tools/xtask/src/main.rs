@@ -25,8 +25,9 @@ mod stages;
 mod tools;
 mod usual_commands;
 
+use anyhow::{Context, Result, bail};
 use page::Build;
-use project::{Result, node_script, run};
+use project::{node_script, run};
 use std::process::ExitCode;
 use tools::Tool;
 
@@ -67,7 +68,7 @@ fn main() -> ExitCode {
     match dispatch(&arguments) {
         Ok(()) => ExitCode::SUCCESS,
         Err(error) => {
-            eprintln!("xtask: {error}");
+            eprintln!("xtask: {error:#}");
             ExitCode::FAILURE
         }
     }
@@ -76,7 +77,7 @@ fn main() -> ExitCode {
 fn dispatch(arguments: &[String]) -> Result<()> {
     let Some((task, rest)) = arguments.split_first() else {
         println!("{HELP}");
-        return Err("which task?".into());
+        bail!("which task?");
     };
     match task.as_str() {
         "serve" => serve(rest),
@@ -96,7 +97,7 @@ fn dispatch(arguments: &[String]) -> Result<()> {
         }
         unknown => {
             println!("{HELP}");
-            Err(format!("there is no task `{unknown}`"))
+            bail!("there is no task `{unknown}`")
         }
     }
 }
@@ -115,14 +116,15 @@ fn serve(arguments: &[String]) -> Result<()> {
         match (flag, inline_value) {
             ("--port", value) => {
                 let value = value.or_else(|| rest.next().map(String::as_str));
-                port = value.and_then(|digits| digits.parse().ok()).ok_or("--port expects a number from 0 to 65535")?;
+                port =
+                    value.and_then(|digits| digits.parse().ok()).context("--port expects a number from 0 to 65535")?;
             }
             ("--no-opt", None) => build = Build::Quick,
             ("--release", None) => build = Build::Release,
             ("--manual", None) => manual = true,
             ("--watch", None) => watch = true,
             _ => {
-                return Err(format!("serve knows --port, --watch, --manual and --release, not `{argument}`"));
+                bail!("serve knows --port, --watch, --manual and --release, not `{argument}`");
             }
         }
     }
@@ -143,7 +145,7 @@ fn build(arguments: &[String]) -> Result<()> {
     match arguments {
         [] => page::build(Build::Release),
         [flag] if flag == "--no-opt" => page::build(Build::Quick),
-        _ => Err("build knows --no-opt and nothing else".into()),
+        _ => bail!("build knows --no-opt and nothing else"),
     }
 }
 
@@ -154,8 +156,8 @@ fn package(arguments: &[String]) -> Result<()> {
     while let Some(argument) = rest.next() {
         match argument {
             "--no-build" => rebuild = false,
-            "--address" => address = Some(rest.next().ok_or("--address expects the address of your site")?),
-            _ => return Err(format!("package knows --no-build and --address, not `{argument}`")),
+            "--address" => address = Some(rest.next().context("--address expects the address of your site")?),
+            _ => bail!("package knows --no-build and --address, not `{argument}`"),
         }
     }
     tools::ensure(&[Tool::Node, Tool::NpmPackages])?;
@@ -170,7 +172,7 @@ fn update(arguments: &[String]) -> Result<()> {
     let extra_flags: &[&str] = match arguments {
         [] => &[],
         [flag] if flag == "--slow" => &["--include-ignored"],
-        _ => return Err("update knows --slow and nothing else".into()),
+        _ => bail!("update knows --slow and nothing else"),
     };
     let tests = ["test", "--workspace", "--tests", "--no-fail-fast", "--", "is_up_to_date"];
     run(project::cargo(&tests).args(extra_flags).env("PLAYGROUND_UPDATE", "1"))?;
@@ -210,7 +212,7 @@ fn lighthouse(arguments: &[String]) -> Result<()> {
     let rebuild = match arguments {
         [] => true,
         [flag] if flag == "--no-build" => false,
-        _ => return Err("lighthouse knows --no-build and nothing else".into()),
+        _ => bail!("lighthouse knows --no-build and nothing else"),
     };
     tools::ensure(&[Tool::Node, Tool::Browser, Tool::EndToEnd, Tool::Lighthouse])?;
     if rebuild {
@@ -234,6 +236,6 @@ fn run_browser_script(name: &str) -> Result<()> {
 fn expect_no_arguments(arguments: &[String]) -> Result<()> {
     match arguments {
         [] => Ok(()),
-        [first, ..] => Err(format!("this task takes no arguments, not `{first}`")),
+        [first, ..] => bail!("this task takes no arguments, not `{first}`"),
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Nothing is uploaded. Everything is built without optimisation, in one folder for all steps.
 
-use crate::project::{self, Result, cargo, command, output, run};
+use crate::project::{self, cargo, command, output, run};
+use anyhow::{Context, Result, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -13,7 +14,7 @@ const CLI_PACKAGE: &str = "consensus-cli";
 pub fn check() -> Result<()> {
     // Work outside the checkout, so that Cargo does not pick up the workspace or its configuration.
     let temp_dir = std::env::temp_dir().join(format!("consensus-packages-{}", std::process::id()));
-    fs::create_dir(&temp_dir).map_err(|error| format!("{}: {error}", temp_dir.display()))?;
+    fs::create_dir(&temp_dir).with_context(|| temp_dir.display().to_string())?;
     let outcome = package().and_then(|()| install_from_packages(&temp_dir)).and_then(|()| install_from_git(&temp_dir));
     let _ = fs::remove_dir_all(&temp_dir);
     outcome
@@ -21,7 +22,7 @@ pub fn check() -> Result<()> {
 
 /// Returns the names of the packages in `crates/`.
 fn package_names() -> Result<Vec<String>> {
-    let folders = fs::read_dir(project::root().join("crates")).map_err(|error| format!("crates: {error}"))?;
+    let folders = fs::read_dir(project::root().join("crates")).context("crates")?;
     let folders = folders.flatten().filter(|entry| entry.path().is_dir());
     Ok(folders.map(|folder| format!("consensus-{}", folder.file_name().display())).collect())
 }
@@ -58,18 +59,18 @@ fn install_from_packages(temp_dir: &Path) -> Result<()> {
 
 /// Unpacks the package of the crate `name` into a new folder in `temp_dir`, and returns that folder.
 fn unpack(name: &str, temp_dir: &Path) -> Result<PathBuf> {
-    let files = fs::read_dir(build_folder().join("package")).map_err(|error| error.to_string())?;
+    let files = fs::read_dir(build_folder().join("package"))?;
     let is_package = |file: &str| file.starts_with(name) && file.ends_with(".crate");
     let package = files.flatten().find(|file| is_package(&file.file_name().to_string_lossy()));
-    let package = package.ok_or_else(|| format!("{name} was not packaged"))?;
+    let package = package.with_context(|| format!("{name} was not packaged"))?;
     let folder = temp_dir.join(name);
-    fs::create_dir(&folder).map_err(|error| error.to_string())?;
+    fs::create_dir(&folder)?;
     run(command("tar").args(["--strip-components=1", "-xzf"]).arg(package.path()).current_dir(&folder))?;
     Ok(folder)
 }
 
 fn install_from_git(temp_dir: &Path) -> Result<()> {
-    let commit = output(command("git").args(["rev-parse", "HEAD"])).ok_or("this is not a git checkout")?;
+    let commit = output(command("git").args(["rev-parse", "HEAD"])).context("this is not a git checkout")?;
     // CI checkouts are shallow, so create a complete repository with the files of the commit for Cargo to clone.
     let repository = temp_dir.join("repository");
     let archive = temp_dir.join("commit.tar");
@@ -93,7 +94,7 @@ fn smoke_test(root: &Path) -> Result<()> {
         let program = root.join("bin").join(name);
         let report = output(Command::new(&program).args(["run", "raft-split-brain", "--brief"]).current_dir(root));
         if !report.is_some_and(|report| report.contains("\"protocol\": \"raft\"")) {
-            return Err(format!("{} does not run the scenario raft-split-brain", program.display()));
+            bail!("{} does not run the scenario raft-split-brain", program.display());
         }
     }
     Ok(())

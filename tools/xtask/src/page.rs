@@ -1,7 +1,8 @@
 //! Builds the web app (the *page*): compiles it to WebAssembly, and bundles it with its static files.
 
-use crate::project::{self, Result, cargo, command, node_script, run};
+use crate::project::{self, cargo, command, node_script, run};
 use crate::tools::{self, Tool};
+use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -49,7 +50,7 @@ fn compile(build: Build) -> Result<()> {
             let site = build_quick()?;
             let dist = project::dist();
             let _ = fs::remove_dir_all(&dist);
-            fs::rename(&site, &dist).map_err(|error| format!("{}: {error}", dist.display()))
+            fs::rename(&site, &dist).with_context(|| dist.display().to_string())
         }
     }
 }
@@ -98,7 +99,7 @@ pub fn rebuild_on_change(build: Build) {
             built_at = changed_at;
             match compile(build) {
                 Ok(()) => println!("Built again; reload the page."),
-                Err(error) => eprintln!("xtask: {error}"),
+                Err(error) => eprintln!("xtask: {error:#}"),
             }
         }
     }

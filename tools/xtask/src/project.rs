@@ -1,12 +1,10 @@
 //! The project's paths, and helpers that find and run external programs.
 
+use anyhow::{Context, Result, bail};
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
-
-/// A failure is one sentence for the person at the terminal.
-pub type Result<T> = std::result::Result<T, String>;
 
 /// Returns the project's root folder. It is looked up at run time, because a shared target folder may hold an xtask
 /// binary that another clone has built.
@@ -104,8 +102,8 @@ pub fn run(command: &mut Command) -> Result<()> {
     let line = describe(command);
     match command.status() {
         Ok(status) if status.success() => Ok(()),
-        Ok(status) => Err(format!("`{line}` ended with {status}")),
-        Err(error) => Err(format!("`{line}` could not be started: {error}")),
+        Ok(status) => bail!("`{line}` ended with {status}"),
+        Err(error) => Err(error).with_context(|| format!("`{line}` could not be started")),
     }
 }
 

@@ -1,6 +1,7 @@
 //! Compares the public items of the libraries with those of the last release, which must be in the clone's history.
 
-use crate::project::{self, Result, cargo, command, node_script, run};
+use crate::project::{self, cargo, command, node_script, run};
+use anyhow::{Context, Result};
 use std::fs;
 use std::path::{Path, PathBuf};
 
@@ -31,13 +32,13 @@ pub fn check() -> Result<()> {
 fn check_out_release(folder: &Path) -> Result<PathBuf> {
     let root = folder.join(RELEASE_COMMIT);
     let archive = folder.join("release.tar");
-    fs::create_dir_all(&root).map_err(|error| format!("{}: {error}", root.display()))?;
+    fs::create_dir_all(&root).with_context(|| root.display().to_string())?;
     run(command("git").args(["archive", RELEASE_COMMIT, "--output"]).arg(&archive))?;
     run(command("tar").arg("-xf").arg(&archive).current_dir(&root))?;
     Ok(root)
 }
 
-/// Writes rustdoc's JSON for the libraries of a workspace and for its internal crates. Returns the folder of the files.
+/// Generates rustdoc's JSON for all libraries of a workspace, and returns the output folder.
 fn generate_rustdoc_json(workspace: &Path, target: &Path) -> Result<PathBuf> {
     let mut doc = cargo(&["doc", "--workspace", "--exclude=consensus-cli", "--lib", "--no-deps", "--all-features"]);
     // The JSON output is unstable, so a stable compiler needs this variable.

@@ -3,7 +3,7 @@
 //! It sends what a static host would send, plus `no-store`, so that a reload always shows the
 //! newest build, and `Access-Control-Allow-Origin`, so that sandboxed frames can load modules.
 
-use crate::project::Result;
+use anyhow::{Result, anyhow};
 use std::fs;
 use std::io::{BufRead, BufReader, ErrorKind, Read, Write};
 use std::net::{TcpListener, TcpStream};
@@ -18,14 +18,14 @@ const IO_TIMEOUT: Duration = Duration::from_secs(10);
 pub fn bind(port: u16) -> Result<TcpListener> {
     TcpListener::bind(("127.0.0.1", port)).map_err(|error| match error.kind() {
         ErrorKind::AddrInUse => {
-            format!("port {port} is in use: choose another one with --port")
+            anyhow!("port {port} is in use: choose another one with --port")
         }
-        _ => format!("port {port} cannot be opened: {error}"),
+        _ => anyhow!("port {port} cannot be opened: {error}"),
     })
 }
 
 pub fn announce(listener: &TcpListener) -> Result<()> {
-    let address = listener.local_addr().map_err(|error| error.to_string())?;
+    let address = listener.local_addr()?;
     println!("\n  consensus playground: http://{address}/\n\n  Ctrl-C ends it.");
     Ok(())
 }
@@ -48,7 +48,7 @@ fn handle_request(mut stream: &TcpStream, folder: &Path) -> Option<()> {
     let mut lines = BufReader::new(stream.take(MAX_REQUEST_BYTES)).lines();
     let request_line = lines.next()?.ok()?;
     // Read the remaining headers, because closing a socket with unread data resets the connection.
-    lines.by_ref().map_while(std::result::Result::ok).find(String::is_empty)?;
+    lines.by_ref().map_while(Result::ok).find(String::is_empty)?;
 
     let mut parts = request_line.split(' ');
     let method = parts.next()?;

@@ -7,10 +7,11 @@ use crate::browser;
 use crate::lints;
 use crate::packages;
 use crate::page::{self, Build};
-use crate::project::{self, Result, cargo, command, run};
+use crate::project::{self, cargo, command, run};
 use crate::semver;
 use crate::tools::{self, Tool};
 use crate::usual_commands;
+use anyhow::{Context, Result, bail};
 use std::path::{Path, PathBuf};
 use std::sync::Mutex;
 use std::time::{Duration, Instant, SystemTime};
@@ -176,7 +177,7 @@ fn validate_names(names: &[String]) -> Result<()> {
     }
     known.extend(["all", "slow"]);
     if let Some(unknown) = names.iter().find(|name| !known.contains(&name.as_str())) {
-        return Err(format!("there is no stage `{unknown}`, only {}", known.join(", ")));
+        bail!("there is no stage `{unknown}`, only {}", known.join(", "));
     }
     Ok(())
 }
@@ -189,7 +190,7 @@ fn report_outcomes(outcomes: Vec<Outcome>) -> Result<()> {
         println!("{status}  {stage:<14} {:>9}", format_seconds(*time));
     }
     for Outcome { stage, result, .. } in outcomes {
-        result.map_err(|error| format!("stage `{stage}` failed: {error}"))?;
+        result.with_context(|| format!("stage `{stage}` failed"))?;
     }
     Ok(())
 }
@@ -220,7 +221,7 @@ fn format_seconds(time: Duration) -> String {
 
 /// Returns the files of Node tests in a folder, in alphabetical order.
 fn test_files(folder: &Path) -> Result<Vec<PathBuf>> {
-    let entries = std::fs::read_dir(folder).map_err(|error| format!("{}: {error}", folder.display()))?;
+    let entries = std::fs::read_dir(folder).with_context(|| folder.display().to_string())?;
     let paths = entries.flatten().map(|entry| entry.path());
     let mut tests: Vec<PathBuf> = paths.filter(|path| path.to_string_lossy().ends_with(".test.mjs")).collect();
     tests.sort();
@@ -276,10 +277,10 @@ fn in_browser() -> Result<()> {
     let runner = "--config=target.wasm32-unknown-unknown.runner='wasm-bindgen-test-runner'";
     let outcome = run(wasm_pack.args(["test", "--headless", "--chrome", ".", runner]));
     match outcome {
-        Err(failure) if browser::driver().is_none() => Err(format!(
-            "{failure}. No chromedriver is installed, so wasm-pack has to download one. If that failed, {}",
+        Err(failure) if browser::driver().is_none() => bail!(
+            "{failure:#}. No chromedriver is installed, so wasm-pack has to download one. If that failed, {}",
             browser::DRIVER_ADVICE
-        )),
+        ),
         _ => outcome,
     }
 }

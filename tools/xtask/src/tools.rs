@@ -9,7 +9,8 @@ mod node;
 mod python;
 
 use crate::browser::{self, HEADLESS_SHELL};
-use crate::project::{self, Result, command, describe, find, output, run};
+use crate::project::{self, command, describe, find, output, run};
+use anyhow::{Result, anyhow, bail};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -245,12 +246,12 @@ fn install_all(tools: &[Tool]) -> Result<()> {
         println!("\nInstalling {}, which takes {} …", tool.label(), tool.duration());
         let outcome = tool.install();
         if outcome.is_err() || !tool.is_installed() {
-            let reason = outcome.err().unwrap_or("it is still not on the search path".into());
-            return Err(format!(
-                "{} could not be installed ({reason}); install it by hand, and run this task again: {}",
+            let reason = outcome.err().unwrap_or_else(|| anyhow!("it is still not on the search path"));
+            bail!(
+                "{} could not be installed ({reason:#}); install it by hand, and run this task again: {}",
                 tool.label(),
                 tool.install_instructions()
-            ));
+            );
         }
     }
     Ok(())
@@ -315,7 +316,7 @@ const TRUNK_OPTIONS: &[&str] = &["--locked", "--no-default-features", "--feature
 /// without the lock file, because a registry mirror may lack a locked version.
 fn install_wasm_bindgen() -> Result<()> {
     crates::install("wasm-bindgen-cli", &wasm_bindgen_version(), WASM_BINDGEN_OPTIONS).or_else(|error| {
-        println!("{error}. Trying it without its lock file …");
+        println!("{error:#}. Trying it without its lock file …");
         let unlocked: Vec<&str> = WASM_BINDGEN_OPTIONS.iter().copied().filter(|option| *option != "--locked").collect();
         run(&mut crates::from_source("wasm-bindgen-cli", &wasm_bindgen_version(), &unlocked))
     })
@@ -340,7 +341,7 @@ const INSTALLED_LOCK: &str = "node_modules/.installed-lock.json";
 /// Installs the npm packages of the lock file in `folder`.
 fn install_locked_packages(folder: &Path) -> Result<()> {
     run(command("npm").args(["ci", "--include=dev", "--no-audit", "--no-fund"]).current_dir(folder))?;
-    fs::copy(folder.join("package-lock.json"), folder.join(INSTALLED_LOCK)).map_err(|error| error.to_string())?;
+    fs::copy(folder.join("package-lock.json"), folder.join(INSTALLED_LOCK))?;
     Ok(())
 }
 

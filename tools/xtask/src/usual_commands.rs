@@ -1,11 +1,13 @@
 //! Checks that plain Cargo, Trunk and wasm-pack commands work without xtask, in a fresh clone of the last commit.
 //!
-//! The clone is made as Git for Windows makes it: with CRLF wherever `.gitattributes` allows it, and without symbolic links.
+//! The clone is made as Git for Windows makes it: with CRLF wherever `.gitattributes` allows it, and without symbolic
+//! links.
 
 use crate::browser;
 use crate::page;
-use crate::project::{self, Result, command, describe, run};
+use crate::project::{self, command, describe, run};
 use crate::tools::Tool;
+use anyhow::{Context, Result, anyhow, bail};
 use std::fs;
 use std::net::{TcpListener, TcpStream};
 use std::path::Path;
@@ -58,19 +60,19 @@ fn check_commands(clone: &Path) -> Result<()> {
 fn check_trunk_serve(mut trunk: Command, site: &Path) -> Result<()> {
     const ADDRESS: &str = "127.0.0.1:8080";
     // Check that the port is free.
-    drop(TcpListener::bind(ADDRESS).map_err(|error| format!("`trunk serve` needs {ADDRESS}: {error}"))?);
-    let mut server = trunk.spawn().map_err(|error| format!("`trunk serve` could not be started: {error}"))?;
+    drop(TcpListener::bind(ADDRESS).with_context(|| format!("`trunk serve` needs {ADDRESS}"))?);
+    let mut server = trunk.spawn().context("`trunk serve` could not be started")?;
     // Trunk listens after its first build, even if that has failed.
     while TcpStream::connect(ADDRESS).is_err() {
         if let Ok(Some(status)) = server.try_wait() {
-            return Err(format!("`trunk serve` ended with {status}"));
+            bail!("`trunk serve` ended with {status}");
         }
         sleep(Duration::from_secs(1));
     }
     let outcome = if site.join("index.html").is_file() {
         browser::tour(site)
     } else {
-        Err("`trunk serve` has built no page".into())
+        Err(anyhow!("`trunk serve` has built no page"))
     };
     let _ = server.kill().and_then(|()| server.wait());
     outcome

@@ -1,6 +1,7 @@
 //! Installs Debian packages with `apt-get`.
 
-use crate::project::{Result, command, find, output, run};
+use crate::project::{command, find, output, run};
+use anyhow::{Result, bail};
 use std::io::IsTerminal;
 use std::process::Command;
 
@@ -28,10 +29,10 @@ pub fn install(packages: &[&str]) -> Result<()> {
 fn apt_get() -> Result<Command> {
     let root = is_root();
     if find("apt-get").is_none() {
-        return Err("there is no apt-get here".into());
+        bail!("there is no apt-get here");
     }
     if !root && find("sudo").is_none() {
-        return Err("this needs root, and there is no sudo here".into());
+        bail!("this needs root, and there is no sudo here");
     }
     let mut apt = command(if root { "apt-get" } else { "sudo" });
     if !root {

@@ -1,7 +1,8 @@
 //! Installs tools that are written in Rust into the project's tools folder, as prebuilt binaries or from source.
 
 use super::version_output;
-use crate::project::{self, Result, cargo, command, find, run};
+use crate::project::{self, cargo, command, find, run};
+use anyhow::{Result, bail};
 use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
@@ -53,14 +54,14 @@ fn install_from_conda_forge(package: &str, version: &str) -> Result<()> {
     create.args(["create", "--yes", "--quiet", "--override-channels", "--channel", "conda-forge", "--prefix"]);
     run(create.arg(&environment).arg(format!("{package}={version}")))?;
     let folder = project::tools().join("bin");
-    fs::create_dir_all(&folder).map_err(|error| error.to_string())?;
+    fs::create_dir_all(&folder)?;
     let program = format!("{package}{}", std::env::consts::EXE_SUFFIX);
     let copy = folder.join(&program);
-    fs::copy(environment.join("bin").join(program), &copy).map_err(|error| error.to_string())?;
+    fs::copy(environment.join("bin").join(program), &copy)?;
     // Check that the copy runs, because it may need a shared library from its conda environment.
     if version_output(package, version).is_none() {
         let _ = fs::remove_file(copy);
-        return Err(format!("{package} from conda-forge does not run here"));
+        bail!("{package} from conda-forge does not run here");
     }
     Ok(())
 }

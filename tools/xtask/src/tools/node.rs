@@ -1,7 +1,8 @@
 //! Detects and installs sufficiently recent versions of Node.js and npm.
 
 use super::{apt, version_output};
-use crate::project::{self, Result, find_in_system, run};
+use crate::project::{self, find_in_system, run};
+use anyhow::{Context, Result, bail};
 use std::env;
 use std::process::{Command, Stdio};
 
@@ -38,7 +39,7 @@ pub fn install() -> Result<()> {
         return Ok(());
     }
     if !cfg!(target_os = "linux") {
-        return Err("the installed one is too old".into());
+        bail!("the installed one is too old");
     }
     let architecture = match env::consts::ARCH {
         "aarch64" => "arm64",
@@ -47,7 +48,7 @@ pub fn install() -> Result<()> {
     // Debian's npm finds its modules only under Debian's Node, so the newer Node needs an npm of its own.
     let packages =
         [format!("node-linux-{architecture}@{FALLBACK_NODE_VERSION}"), format!("npm@{FALLBACK_NPM_VERSION}")];
-    let mut npm = system_npm().ok_or("there is no npm on the search path")?;
+    let mut npm = system_npm().context("there is no npm on the search path")?;
     npm.args(["install", "--no-audit", "--no-fund", "--save-exact", "--prefix"]).arg(project::tools().join("npm"));
     run(npm.args(packages))
 }

@@ -1,7 +1,8 @@
 //! Installs Python packages into a virtual environment in the project's tools folder. Python itself must already be
 //! installed.
 
-use crate::project::{self, Result, command, find, run};
+use crate::project::{self, command, find, run};
+use anyhow::Result;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -32,5 +33,6 @@ pub fn install(requirements: &Path) -> Result<()> {
     run(command(python).args(["-m", "venv", "--clear"]).arg(environment()))?;
     let pip = ["-m", "pip", "install", "--quiet", "--no-compile", "--requirement"];
     run(Command::new(project::python()).args(pip).arg(requirements))?;
-    fs::copy(requirements, installed_requirements()).map(drop).map_err(|error| error.to_string())
+    fs::copy(requirements, installed_requirements())?;
+    Ok(())
 }
