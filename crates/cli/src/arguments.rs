@@ -1,7 +1,8 @@
 //! Parses the command line with clap, and rewrites clap's errors as single lines like the program's other errors.
 
 use crate::commands::Command;
-use crate::exit::{self, Error, Result};
+use crate::exit;
+use anyhow::{Result, bail};
 use clap::error::{ContextKind, ErrorKind};
 use clap::{CommandFactory, FromArgMatches, Parser};
 use consensus_engine::scenario::ENGINE;
@@ -52,7 +53,7 @@ pub fn parse(program: &'static str, args: Vec<OsString>) -> Result<Request> {
         Err(error) if !error.use_stderr() => Ok(Request::Print(error.to_string())),
         Err(error) => {
             let command = args.get(1).and_then(|name| definition.find_subcommand(name));
-            Err(Error(describe_error(&error, &definition, command)))
+            bail!(describe_error(&error, &definition, command))
         }
     }
 }

@@ -29,15 +29,3 @@ Exit codes:
   3  a promised property is violated, a history is not linearizable, a log breaks a rule, a position cannot occur, or a challenge is not met
   4  an expectation is not met
   5  with --require-complete: a search has reached a bound, or an audit has left out a rule";
-
-/// Wrong input or a failed write, explained in one sentence.
-#[derive(Debug)]
-pub struct Error(pub String);
-
-impl<Sentence: Into<String>> From<Sentence> for Error {
-    fn from(message: Sentence) -> Self {
-        Error(message.into())
-    }
-}
-
-pub type Result<T> = std::result::Result<T, Error>;

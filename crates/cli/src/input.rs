@@ -5,8 +5,9 @@
 //!
 //! Errors from reading a file already include its name, so callers need not add it.
 
-use crate::exit::{Error, Result};
+use crate::error::PrefixError;
 use crate::output::notice;
+use anyhow::{Result, bail};
 use consensus_engine::scenario::{Recording, bounds, library, link};
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
@@ -36,7 +37,7 @@ pub struct Source {
 impl Source {
     /// Reads the recording, and prints any warning about it.
     pub fn recording(&self) -> Result<Recording> {
-        let (recording, warning) = Recording::from_file(resolve_source(&self.source)?.as_bytes())?;
+        let (recording, warning) = Recording::try_from_file(resolve_source(&self.source)?.as_bytes())?;
         warning.into_iter().for_each(notice);
         Ok(recording)
     }
@@ -49,9 +50,9 @@ impl Source {
 
 /// Replays a recording up to its cursor. Fails if the simulation rejects one of its steps.
 pub fn replay(recording: Recording) -> Result<Session> {
-    let session = Session::open(recording)?;
+    let session = Session::try_open(recording)?;
     match session.world().ended() {
-        Some(EndReason::Refused(message)) => Err(Error(message.clone())),
+        Some(EndReason::Refused(message)) => bail!("{message}"),
         _ => Ok(session),
     }
 }
@@ -65,21 +66,20 @@ pub fn display_name(path: &str) -> &str {
 pub fn open(path: &str) -> Result<Box<dyn Read>> {
     static STDIN_READ: AtomicBool = AtomicBool::new(false);
     Ok(match path {
-        STDIN if STDIN_READ.swap(true, Ordering::Relaxed) => return Err("only one argument can be -".into()),
+        STDIN if STDIN_READ.swap(true, Ordering::Relaxed) => bail!("only one argument can be -"),
         STDIN => Box::new(io::stdin()),
-        _ => Box::new(File::open(path).map_err(|error| format!("{path}: {error}"))?),
+        _ => Box::new(File::open(path).prefix_error(path)?),
     })
 }
 
 /// Reads a file, or standard input, of at most `max_bytes` bytes.
 pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
-    let failed = |error: io::Error| Error(format!("{}: {error}", display_name(path)));
     let reader = open(path)?;
     let mut bytes = Vec::new();
     // One extra byte is enough to detect oversized input, even if it is endless.
-    reader.take(max_bytes as u64 + 1).read_to_end(&mut bytes).map_err(failed)?;
+    reader.take(max_bytes as u64 + 1).read_to_end(&mut bytes).prefix_error(display_name(path))?;
     if bytes.len() > max_bytes {
-        return Err(Error(format!("{}: larger than {max_bytes} bytes", display_name(path))));
+        bail!("{}: larger than {max_bytes} bytes", display_name(path));
     }
     Ok(bytes)
 }
@@ -87,12 +87,13 @@ pub fn read_bytes(path: &str, max_bytes: usize) -> Result<Vec<u8>> {
 /// Reads a text file, or standard input, of at most `max_bytes` bytes, in any encoding that the engine knows.
 pub fn read_text(path: &str, max_bytes: usize) -> Result<String> {
     let bytes = read_bytes(path, max_bytes)?;
-    let text = consensus_engine::input::text(&bytes).map_err(|message| format!("{}: {message}", display_name(path)))?;
+    let text = consensus_engine::input::try_text(&bytes).prefix_error(display_name(path))?;
     Ok(text.into_owned())
 }
 
 /// Reads a file that the collection at `path` refers to. Returns `None` if there is no file at `location`.
-pub fn read_referenced_file(path: &str, location: &Place) -> std::result::Result<Option<String>, String> {
+/// The error is a `String`, as the library's `Find` callback requires.
+pub fn read_referenced_file(path: &str, location: &Place) -> Result<Option<String>, String> {
     if location.shipped {
         return Ok(SHIPPED.iter().find(|(path, _)| *path == location.path).map(|(_, text)| (*text).to_owned()));
     }
@@ -100,14 +101,13 @@ pub fn read_referenced_file(path: &str, location: &Place) -> std::result::Result
     if !path.exists() {
         return Ok(None);
     }
-    read_text(&path.to_string_lossy(), bounds::FILE_BYTES).map(Some).map_err(|Error(message)| message)
+    read_text(&path.to_string_lossy(), bounds::FILE_BYTES).map(Some).map_err(|error| error.to_string())
 }
 
 /// Reads a lecturer's homework file, and the files that it refers to.
 pub fn read_homework(path: &str) -> Result<homework::Source> {
-    let source =
-        homework::Source::find(&read_text(path, bounds::FILE_BYTES)?, &|location| read_referenced_file(path, location));
-    source.map_err(|message| Error(format!("{}: {message}", display_name(path))))
+    let text = read_text(path, bounds::FILE_BYTES)?;
+    homework::Source::try_find(&text, &|location| read_referenced_file(path, location)).prefix_error(display_name(path))
 }
 
 /// Resolves a [`Source`] argument to the text of a scenario or a link. A file takes precedence over a shipped scenario.
@@ -119,16 +119,16 @@ pub fn resolve_source(source: &str) -> Result<String> {
         }
         if source.contains("#v") {
             // This looks like a damaged link. Decode it to get a specific error.
-            link::decode(source)?;
+            link::try_decode(source)?;
         }
         if source.contains("://") {
-            return Err("the address has no run in it".into());
+            bail!("the address has no run in it");
         }
         if let Some(shipped) = library::find(source) {
-            return Ok(shipped.scenario()?.to_json());
+            return Ok(shipped.try_scenario()?.to_json());
         }
         if source.chars().all(|character| character.is_ascii_alphanumeric() || character == '-') {
-            return Err(Error(format!("{source}: no such file or scenario; see `consensus list --scenarios`")));
+            bail!("{source}: no such file or scenario; see `consensus list --scenarios`");
         }
     }
     Ok(runs::resolve(read_text(source, bounds::FILE_BYTES)?)?)

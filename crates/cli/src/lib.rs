@@ -7,11 +7,12 @@
 //! - `arguments`, `numbers`: parse the command line.
 //! - `input`, `output`, `progress`: files and standard streams.
 //! - `png`, `pdf`: render figures in these formats.
-//! - `exit`: errors and exit codes.
+//! - `error`, `exit`: errors and exit codes.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod arguments;
 mod commands;
+mod error;
 mod exit;
 mod input;
 mod numbers;
@@ -21,7 +22,7 @@ mod png;
 mod progress;
 
 use arguments::Request;
-use exit::{Error, Exit};
+use exit::Exit;
 use std::process::ExitCode;
 
 /// Replaces the system allocator, on which the threads of a parallel search would contend.
@@ -34,8 +35,8 @@ pub fn run(program: &'static str) -> ExitCode {
         Request::Run(command) => command.run(|| arguments::definition(program)),
         Request::Print(text) => output::print(text.trim_end()).map(|()| Exit::Success),
     });
-    let exit = outcome.unwrap_or_else(|Error(message)| {
-        output::notice(message);
+    let exit = outcome.unwrap_or_else(|error| {
+        output::notice(error);
         Exit::Error
     });
     ExitCode::from(exit as u8)

@@ -1,16 +1,17 @@
 //! Parsing and defaults for numeric command-line options.
 
+use anyhow::{Context, Result};
 use std::fmt::Display;
 use std::str::FromStr;
 
 /// Returns a clap value parser that accepts the numbers in `min..=max`.
-pub fn number<T>(min: T, max: T) -> impl Fn(&str) -> std::result::Result<T, String> + Clone
+pub fn number<T>(min: T, max: T) -> impl Fn(&str) -> Result<T> + Clone
 where
     T: Copy + Display + FromStr + PartialOrd,
 {
     move |text| {
         let number = text.parse().ok().filter(|number| (min..=max).contains(number));
-        number.ok_or_else(|| format!("expected a number from {min} to {max}, found {text:?}"))
+        number.with_context(|| format!("expected a number from {min} to {max}, found {text:?}"))
     }
 }
 

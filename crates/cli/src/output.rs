@@ -1,6 +1,7 @@
 //! Writes results to standard output, and errors and warnings to standard error.
 
-use crate::exit::{Error, Result};
+use crate::error::PrefixError;
+use anyhow::Result;
 use consensus_presentation::marks::terminal::printable;
 use serde::Serialize;
 use std::fmt::Display;
@@ -11,7 +12,7 @@ use std::io::{self, BufWriter, ErrorKind, Write};
 pub fn write(write_content: impl FnOnce(&mut dyn Write) -> io::Result<()>) -> Result<()> {
     let mut output = BufWriter::new(io::stdout().lock());
     match write_content(&mut output).and_then(|()| output.flush()) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(Error(format!("standard output: {error}"))),
+        Err(error) if error.kind() != ErrorKind::BrokenPipe => Err(error).prefix_error("standard output"),
         _ => Ok(()),
     }
 }

@@ -2,10 +2,12 @@
 //!
 //! A *finding* is a violation that the log proves. A *suspicion* is a likely violation that it does not prove.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
+use anyhow::{Context, Result, bail};
 use consensus_engine::internal::audit::{
     Audit, Finding, Log, MAX_BYTES, Names, Reader, Report, Suspicion, UnknownName,
 };
@@ -53,8 +55,8 @@ fn parse_name_mappings(options: &[String]) -> Result<Names> {
     for option in options {
         let parts = option.rsplit_once('=').filter(|(name, _)| !name.trim().is_empty());
         let (name, meaning) =
-            parts.ok_or_else(|| format!("--name {option}: write NAME=MEANING, such as CandidateTerm=term"))?;
-        names.add(name, meaning).map_err(|cause| format!("--name: {cause}"))?;
+            parts.with_context(|| format!("--name {option}: write NAME=MEANING, such as CandidateTerm=term"))?;
+        names.add(name, meaning).prefix_error("--name")?;
     }
     Ok(names)
 }
@@ -63,9 +65,7 @@ fn parse_name_mappings(options: &[String]) -> Result<Names> {
 fn read_log(files: &[String], names: Names) -> Result<Log> {
     let bytes: u64 = files.iter().filter_map(|file| std::fs::metadata(file).ok()).map(|file| file.len()).sum();
     if bytes > MAX_BYTES {
-        return Err(
-            format!("the log has {bytes} bytes; at most {MAX_BYTES} are read, so audit one run at a time").into()
-        );
+        bail!("the log has {bytes} bytes; at most {MAX_BYTES} are read, so audit one run at a time");
     }
     let mut reader = Reader::with_names(names);
     for file in files {

@@ -5,12 +5,14 @@
 
 mod walks;
 
-use crate::exit::{Error, Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
-use consensus_engine::checker::answer::internal::AskError;
+use anyhow::{Context, Result, bail};
+use consensus_engine::checker::answer::AskError;
 use consensus_engine::checker::cluster::bounds::UNCOUNTED;
 use consensus_engine::checker::cluster::{self, Counterexample, EnabledReductions, Goal, Origin, Question, start};
 use consensus_engine::checker::{self, Bounds, Order, answer, request};
@@ -152,13 +154,13 @@ impl DisabledReductions {
     }
 }
 
-fn parse_property(name: &str) -> std::result::Result<Name, String> {
-    Name::of(name).ok_or_else(|| format!("there is no {name:?}"))
+fn parse_property(name: &str) -> Result<Name> {
+    Name::of(name).with_context(|| format!("there is no {name:?}"))
 }
 
-fn parse_nodes(list: &str) -> std::result::Result<NodeSet, &'static str> {
+fn parse_nodes(list: &str) -> Result<NodeSet> {
     let parse_node = |text: &str| text.parse().ok().filter(|node| usize::from(*node) < MAX_NODES).map(NodeId);
-    list.split(',').map(parse_node).collect::<Option<_>>().ok_or("expected nodes, as 0,2")
+    list.split(',').map(parse_node).collect::<Option<_>>().context("expected nodes, as 0,2")
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
@@ -170,12 +172,12 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let question = build_question(&arguments, &scenario)?;
     validate_question(&question, &scenario)?;
     let session = match arguments.at {
-        Some(event) => Some(Session::open(Recording { cursor: Some(event.into()), ..recording })?),
+        Some(event) => Some(Session::try_open(Recording { cursor: Some(event.into()), ..recording })?),
         None => None,
     };
     let origin = match (&session, arguments.at) {
         (Some(session), Some(event)) if session.world().events() < event => {
-            return Err(Error(format!("--at: the run has {} events", session.world().events())));
+            bail!("--at: the run has {} events", session.world().events());
         }
         (Some(session), _) => Origin::Run(session.world()),
         (None, _) => Origin::Start(&scenario),
@@ -191,15 +193,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let can_walk = scenario.network.model != Model::Synchronous;
     let hint = if can_walk && scenario.nodes > 3 { "; --walks is faster" } else { "" };
     let on_progress = |search: checker::Progress| progress.set_message(|| describe_progress(search, bounds) + hint);
-    let answer = answer::internal::ask(origin, &question, order, bounds, threads, &on_progress);
+    let answer = answer::try_ask_watched(origin, &question, order, bounds, threads, &on_progress);
     drop(progress);
     let answer = match answer {
-        Err(AskError::Inconclusive(message)) if arguments.require_complete => {
-            notice(message);
+        Err(error @ AskError::Inconclusive { .. }) if arguments.require_complete => {
+            notice(error);
             return Ok(Exit::Inconclusive);
         }
-        Err(AskError::Inconclusive(message) | AskError::Refused(message)) => return Err(message.into()),
-        Ok(answer) => answer,
+        result => result?,
     };
     print(if arguments.json { answer.json() } else { answer.text() })?;
     if can_walk && answer.inconclusive() && !arguments.json {
@@ -216,7 +217,7 @@ fn finish(arguments: &Arguments, counterexample: Option<&Counterexample>, inconc
         && let Some(scenario) = &run.file
     {
         let scenario = paced_for_viewing(scenario, counterexample.property)?;
-        std::fs::write(path, scenario.to_json()).map_err(|error| format!("{path}: {error}"))?;
+        std::fs::write(path, scenario.to_json()).prefix_error(path)?;
     }
     Ok(if arguments.require_complete && inconclusive {
         Exit::Inconclusive
@@ -247,27 +248,30 @@ fn build_question(arguments: &Arguments, scenario: &Scenario) -> Result<Question
     bounds.retries = arguments.retries.unwrap_or(bounds.retries);
     bounds.clients_stay |= arguments.clients_stay;
     for text in &arguments.timeouts {
-        let bounded = match text.split_once('=') {
-            Some((timer, limit)) => {
-                parse_timeout_limit(limit).and_then(|limit| request::bound_timer(bounds, timer, limit, scenario))
-            }
-            None => parse_timeout_limit(text).map(|limit| bounds.timeouts = limit),
-        };
-        bounded.map_err(|message| format!("--timeouts: {message}"))?;
+        apply_timeout_option(bounds, text, scenario).prefix_error("--timeouts")?;
     }
     for goal in &arguments.goal {
-        bounds.goals.push(Goal::parse(goal, scenario.nodes).map_err(|message| format!("--goal: {message}"))?);
+        bounds.goals.push(Goal::try_parse(goal, scenario.nodes).prefix_error("--goal")?);
     }
     Ok(question)
 }
 
+/// Applies one `--timeouts` option: `N` limits all timers, and `TIMER=N` limits one.
+fn apply_timeout_option(bounds: &mut cluster::ClusterBounds, text: &str, scenario: &Scenario) -> Result<()> {
+    match text.split_once('=') {
+        Some((timer, limit)) => request::try_bound_timer(bounds, timer, parse_timeout_limit(limit)?, scenario)?,
+        None => bounds.timeouts = parse_timeout_limit(text)?,
+    }
+    Ok(())
+}
+
 /// Parses the maximum number of timeouts. `free` means no limit.
-fn parse_timeout_limit(text: &str) -> std::result::Result<u8, String> {
+fn parse_timeout_limit(text: &str) -> Result<u8> {
     if text == "free" {
         return Ok(u8::MAX);
     }
     let limit = text.parse().ok().filter(|limit| *limit < UNCOUNTED);
-    limit.ok_or_else(|| format!("expected a number up to {}, or free, found {text:?}", UNCOUNTED - 1))
+    limit.with_context(|| format!("expected a number up to {}, or free, found {text:?}", UNCOUNTED - 1))
 }
 
 /// Prepares a counterexample for viewing in the browser. The result opens at time 0. It also has network and disk
@@ -278,7 +282,7 @@ fn paced_for_viewing(original: &Scenario, property: &str) -> Result<Scenario> {
     // Disk writes add events, so the original event limit no longer applies.
     let stop = Stop { at_us: None, events: None, quiescent: true };
     let slow = Scenario { network, disk: Disk::default(), stop, ..original.clone() };
-    let mut session = Session::new(slow.clone())?;
+    let mut session = Session::try_new(slow.clone())?;
     session.run();
     let violates = |checked: &Property| checked.name == property && matches!(checked.status, Status::Violated { .. });
     Ok(if session.properties().iter().any(violates) { slow } else { original })
@@ -289,13 +293,13 @@ fn validate_question(question: &Question, scenario: &Scenario) -> Result<()> {
     let cluster::ClusterBounds { crashes, crashes_at, lost_disks, .. } = &question.bounds;
     let last = NodeId(scenario.nodes - 1);
     if crashes_at.is_some_and(|nodes| nodes.iter().any(|node| node > last)) {
-        return Err(Error(format!("--crashes-at: the nodes are 0 to {}", last.0)));
+        bail!("--crashes-at: the nodes are 0 to {}", last.0);
     }
     if crashes_at.is_some() && *crashes == 0 {
-        return Err(Error("--crashes-at: no node crashes without --crashes".to_owned()));
+        bail!("--crashes-at: no node crashes without --crashes");
     }
     if lost_disks > crashes {
-        return Err(Error(format!("--lost-disks: only a crash loses a disk, and --crashes is {crashes}")));
+        bail!("--lost-disks: only a crash loses a disk, and --crashes is {crashes}");
     }
     validate_properties(&question.only, scenario)
 }
@@ -305,7 +309,7 @@ fn validate_properties(only: &[Name], scenario: &Scenario) -> Result<()> {
     let unsupported = only.iter().find(|name| !start::judges(scenario.protocol, **name));
     match unsupported {
         Some(name) => {
-            Err(Error(format!("--property: the search cannot check {} of {}", name.text(), scenario.protocol.title)))
+            bail!("--property: the search cannot check {} of {}", name.text(), scenario.protocol.title)
         }
         None => Ok(()),
     }

@@ -1,7 +1,8 @@
 //! `consensus completions`: prints a tab-completion script for a shell.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::output;
+use anyhow::Result;
 use clap_complete::Shell;
 
 /// Print a script that completes commands and options in a shell

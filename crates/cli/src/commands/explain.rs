@@ -1,9 +1,10 @@
 //! `consensus explain`: prints the causal past of one event of a simulated run, one event per line.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::output;
+use anyhow::{Context, Result};
 
 /// Print the events that led to an event
 #[derive(clap::Args)]
@@ -17,10 +18,10 @@ pub struct Arguments {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let event = arguments.event.ok_or("--event: expected the number of an event")?;
+    let event = arguments.event.context("--event: expected the number of an event")?;
     let session = arguments.source.session()?;
     let last_event = session.world().events().saturating_sub(1);
-    let causal_past = session.past(event).ok_or_else(|| format!("--event: the run has events 0 to {last_event}"))?;
+    let causal_past = session.past(event).with_context(|| format!("--event: the run has events 0 to {last_event}"))?;
     output::write(|output| {
         causal_past.into_iter().try_for_each(|number| {
             let time_us = session.head().trace().events[number as usize].at;

@@ -3,10 +3,12 @@
 //! There are three figures: *rows* shows each node's state at one moment, *spacetime* shows the messages of an
 //! interval, and a *storyboard* shows the key moments as panels. A *beat* is one narrated step of a run.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::{output, pdf, png};
+use anyhow::{Context, Result, bail};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::figure::{COLUMNS, Figure, Kind, Moment, Options, Request, Slides, WIDTH_MM, internal};
 use std::io::{IsTerminal, stdout};
@@ -97,7 +99,7 @@ impl Format {
             Some("png") => Ok(Format::Png),
             Some("pdf") => Ok(Format::Pdf),
             Some("mmd" | "mermaid") => Ok(Format::Mermaid),
-            _ => Err("--output: expected a name that ends in .svg, .png, .pdf or .mmd, or else --format".into()),
+            _ => bail!("--output: expected a name that ends in .svg, .png, .pdf or .mmd, or else --format"),
         }
     }
 
@@ -105,7 +107,7 @@ impl Format {
     pub(super) fn check_output(self, path: Option<&Path>) -> Result<()> {
         if matches!(self, Format::Png | Format::Pdf) && path.is_none() && stdout().is_terminal() {
             let name = if self == Format::Png { "PNG" } else { "PDF" };
-            return Err(format!("a terminal cannot show a {name}; name a file with --output").into());
+            bail!("a terminal cannot show a {name}; name a file with --output");
         }
         Ok(())
     }
@@ -126,7 +128,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     };
     format.check_output(arguments.output.as_deref())?;
     if format == Format::Mermaid && (arguments.slide || arguments.each_beat) {
-        return Err("a slide is an SVG, a PNG or a PDF; Mermaid lays out its diagrams itself".into());
+        bail!("a slide is an SVG, a PNG or a PDF; Mermaid lays out its diagrams itself");
     }
     let request = figure_request(&arguments);
     let recording = arguments.source.recording()?;
@@ -138,9 +140,9 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let path = arguments.output.as_deref();
     if arguments.each_beat {
         let title = request.title.as_ref().unwrap_or(&session.scenario().title);
-        save_slides(&Slides::of(&session, shown_us, &request, &options)?, title, format, path)?;
+        save_slides(&Slides::try_of(&session, shown_us, &request, &options)?, title, format, path)?;
     } else {
-        save_figure(&Figure::with(&session, shown_us, &request, &options)?, format, path)?;
+        save_figure(&Figure::try_with(&session, shown_us, &request, &options)?, format, path)?;
     }
     Ok(Exit::Success)
 }
@@ -198,7 +200,7 @@ fn save_figure(figure: &Figure<'_>, format: Format, path: Option<&Path>) -> Resu
             let document = internal::document(figure);
             save_pdf(std::slice::from_ref(document), &document.title, path)?;
         }
-        Format::Mermaid => return save(figure.mermaid()?.as_bytes(), path),
+        Format::Mermaid => return save(figure.try_mermaid()?.as_bytes(), path),
     }
     figure.advice().iter().for_each(output::notice);
     Ok(())
@@ -209,7 +211,8 @@ fn save_slides(slides: &Slides, title: &str, format: Format, path: Option<&Path>
     if format == Format::Pdf {
         save_pdf(internal::documents(slides), title, path)?;
     } else {
-        let path = path.ok_or("--each-beat: expected --output with a name for the numbered files, or --format pdf")?;
+        let path =
+            path.context("--each-beat: expected --output with a name for the numbered files, or --format pdf")?;
         let svgs = slides.svgs();
         for (svg, number) in svgs.iter().zip(1..) {
             let bytes = if format == Format::Png { png::render(svg)? } else { svg.as_bytes().to_vec() };
@@ -239,7 +242,7 @@ pub(super) fn save_pdf(documents: &[internal::Document], title: &str, path: Opti
 /// Writes `bytes` to the file at `path`, or to standard output if `path` is `None`.
 pub(super) fn save(bytes: &[u8], path: Option<&Path>) -> Result<()> {
     match path {
-        Some(path) => Ok(std::fs::write(path, bytes).map_err(|error| format!("{}: {error}", path.display()))?),
+        Some(path) => std::fs::write(path, bytes).prefix_error(path.display()),
         None => output::write(|output| output.write_all(bytes)),
     }
 }

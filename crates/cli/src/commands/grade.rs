@@ -4,11 +4,13 @@
 //! run, or claims that the goal is impossible, which the model checker then examines. A *practice set* is a generated
 //! quiz, and a *collection* is a course file that can hold several assignments.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input;
 use crate::numbers::default_threads;
 use crate::output::{self, notice, print, print_json};
 use crate::progress::StatusLine;
+use anyhow::{Result, bail};
 use consensus_engine::learning::class::{self, CLAIM};
 use consensus_presentation::homework::{self, Assignment, Student};
 use consensus_presentation::marks::worksheet::{Points, Policy, Worksheet};
@@ -72,7 +74,7 @@ pub struct Arguments {
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let homework = input::read_homework(&arguments.file)?;
-    let student = arguments.student.as_deref().map(Student::new).transpose()?;
+    let student = arguments.student.as_deref().map(Student::try_new).transpose()?;
     match (&arguments.source, &arguments.submissions, arguments.solution) {
         (Some(source), None, false) => grade_submission(&arguments, &homework, source, student.as_ref()),
         (None, Some(table_path), false) => grade_class(&arguments, &homework, table_path),
@@ -81,15 +83,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
             print(report::solution(&assignment, student)?)?;
             Ok(Exit::Success)
         }
-        _ => Err("expected one of: a link or a file, --submissions FILE, --solution".into()),
+        _ => bail!("expected one of: a link or a file, --submissions FILE, --solution"),
     }
 }
 
 /// Returns the assignment named by `--challenge`, or the only one in the file.
 fn select_assignment(arguments: &Arguments, homework: &homework::Source) -> Result<Assignment> {
     let file_name = input::display_name(&arguments.file);
-    Ok(report::choose(homework, arguments.challenge.as_deref(), None)
-        .map_err(|error| format!("{file_name}: {error}"))?)
+    report::try_choose(homework, arguments.challenge.as_deref(), None).prefix_error(file_name)
 }
 
 /// Grades one submission, and prints the grade as JSON.
@@ -103,7 +104,7 @@ fn grade_submission(
     // Only the claim that the goal is impossible takes long to grade.
     let progress = class::claims(&text).then(|| StatusLine::spinner("searching for a solution"));
     let assignment = select_assignment(arguments, homework)?;
-    let grade = report::grade_one(&assignment, &text, student, default_threads())?;
+    let grade = report::try_grade_one(&assignment, &text, student, default_threads())?;
     drop(progress);
     if let Some(notes) = grade["notes"].as_array() {
         notes.iter().filter_map(|note| note.as_str()).for_each(notice);
@@ -125,20 +126,19 @@ fn grade_class(arguments: &Arguments, homework: &homework::Source, table_path: &
     let bytes = input::read_bytes(table_path, class::bounds::BYTES)?;
     let chosen_columns =
         [Vec::from_iter(arguments.id_column.clone()), arguments.name_column.clone(), arguments.answer_column.clone()];
-    let mut table = columns::read(&bytes, &chosen_columns).map_err(|error| format!("{table_name}: {error}"))?;
+    let mut table = columns::read(&bytes, &chosen_columns).prefix_error(table_name)?;
     // Select the assignment, and detect the columns that the options have not specified.
-    let assignment = report::settle(homework, arguments.challenge.as_deref(), &mut table)
-        .map_err(|error| format!("{file_name}: {error}"))?;
+    let assignment = report::settle(homework, arguments.challenge.as_deref(), &mut table).prefix_error(file_name)?;
     if let Some((role, ambiguity)) = columns::question(&table) {
-        return Err(format!("{table_name}: {ambiguity}; choose with --{}-column", role.word().to_lowercase()).into());
+        bail!("{table_name}: {ambiguity}; choose with --{}-column", role.word().to_lowercase());
     }
 
     // Validate the remaining options before grading, which can be slow.
-    let worksheet = read_worksheet(arguments, &bytes, &table).map_err(|error| format!("{table_name}: {error}"))?;
+    let worksheet = read_worksheet(arguments, &bytes, &table).prefix_error(table_name)?;
     let policy = Policy::read(&arguments.accept, arguments.regrade)?;
     let submissions = Submissions::of(&table);
     let deadline = match &arguments.deadline {
-        Some(text) => Some(submissions.deadline(text).map_err(|error| format!("{table_name}: {error}"))?),
+        Some(text) => Some(submissions.deadline(text).prefix_error(table_name)?),
         None => None,
     };
     print_notices(&table.notices);
@@ -150,7 +150,7 @@ fn grade_class(arguments: &Arguments, homework: &homework::Source, table_path: &
     print_notices(&submissions.notices(&marks, deadline));
 
     if let Some((worksheet, points)) = worksheet {
-        let filled = worksheet.fill_by(&marks, points, &policy).map_err(|error| format!("{table_name}: {error}"))?;
+        let filled = worksheet.fill_by(&marks, points, &policy).prefix_error(table_name)?;
         print_notices(&filled.notices);
         output::print_raw(&filled.text)?;
     } else if arguments.csv {
@@ -164,11 +164,7 @@ fn grade_class(arguments: &Arguments, homework: &homework::Source, table_path: &
 }
 
 /// Reads the table as a Moodle worksheet if `--worksheet` is given. Also returns the points for a correct answer.
-fn read_worksheet(
-    arguments: &Arguments,
-    bytes: &[u8],
-    table: &class::Table,
-) -> std::result::Result<Option<(Worksheet, Points)>, String> {
+fn read_worksheet(arguments: &Arguments, bytes: &[u8], table: &class::Table) -> Result<Option<(Worksheet, Points)>> {
     if !arguments.worksheet {
         return Ok(None);
     }

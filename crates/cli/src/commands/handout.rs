@@ -2,11 +2,13 @@
 //!
 //! For a personalised assignment, it first generates the *instances*: the variations that different students get.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input;
 use crate::numbers::default_threads;
 use crate::output::{self, notice, print};
 use crate::progress::StatusLine;
+use anyhow::Result;
 use consensus_engine::learning::class;
 use consensus_presentation::homework::{ClassList, Handout};
 
@@ -34,14 +36,13 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let source = input::read_homework(&arguments.file)?;
     let file_name = input::display_name(&arguments.file);
     if arguments.link {
-        print(source.link().map_err(|error| format!("{file_name}: {error}"))?)?;
+        print(source.link().prefix_error(file_name)?)?;
         return Ok(Exit::Success);
     }
-    let mut handout = Handout::begin(&source).map_err(|error| format!("{file_name}: {error}"))?;
+    let mut handout = Handout::try_begin(&source).prefix_error(file_name)?;
     if let Some(path) = &arguments.class {
         let bytes = input::read_bytes(path, class::bounds::BYTES)?;
-        let list = ClassList::read(&bytes, arguments.id_column.as_deref())
-            .map_err(|error| format!("{}: {error}", input::display_name(path)))?;
+        let list = ClassList::read(&bytes, arguments.id_column.as_deref()).prefix_error(input::display_name(path))?;
         notice(list.notice());
         handout.set_class(list.students());
     }

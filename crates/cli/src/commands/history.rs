@@ -1,8 +1,9 @@
 //! `consensus history`: prints the client operations of a simulated run, as input for a linearizability checker.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::output::print;
+use anyhow::Result;
 use consensus_engine::report;
 
 /// Print the operations of the clients as JSON lines

@@ -1,10 +1,12 @@
 //! `consensus linearize`: checks a history of client operations for linearizability, and prints the verdict as JSON.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input;
 use crate::numbers::number;
 use crate::output::{notice, print, write};
 use crate::progress::StatusLine;
+use anyhow::Result;
 use consensus_engine::properties::linearizable::{self, DEFAULT_STEPS, History, Judge, MAX_BYTES, Options, Order};
 use indicatif::HumanCount;
 use serde_json::json;
@@ -37,7 +39,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let name = input::display_name(&arguments.file);
     let bytes = input::read_bytes(&arguments.file, MAX_BYTES)?;
     let progress = StatusLine::spinner("reading the history");
-    let history = parse_history(bytes, &arguments).map_err(|message| format!("{name}: {message}"))?;
+    let history = parse_history(bytes, &arguments).prefix_error(name)?;
     let mut checker = Judge::new(history, arguments.max_steps);
     while checker.run(STEPS_PER_UPDATE) {
         progress.set_message(|| describe_progress(checker.progress()));
@@ -62,14 +64,14 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     Ok(Exit::verdict(!linearizable))
 }
 
-fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> std::result::Result<History, String> {
+fn parse_history(bytes: Vec<u8>, arguments: &Arguments) -> Result<History> {
     let mut options = Options::default();
     options.order = arguments.order;
     if let Some(initial) = &arguments.initial {
         options.set_initial(initial);
     }
-    let bytes = consensus_engine::input::unpacked(bytes, MAX_BYTES)?;
-    Ok(linearizable::parse_with(&consensus_engine::input::text(&bytes)?, &options)?)
+    let bytes = consensus_engine::input::try_unpacked(bytes, MAX_BYTES)?;
+    Ok(linearizable::try_parse_with(&consensus_engine::input::try_text(&bytes)?, &options)?)
 }
 
 fn describe_progress(search: linearizable::Progress) -> String {

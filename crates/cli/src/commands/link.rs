@@ -1,9 +1,10 @@
 //! `consensus link`: encodes a scenario as a link that opens its run in the browser.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::output::print;
+use anyhow::Result;
 use consensus_engine::scenario::{bounds, link};
 use consensus_presentation::internal::position::runs::opened_at;
 
@@ -24,6 +25,6 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     if let Some(at_us) = arguments.at_ms.map(|ms| ms * 1000).or(opens_at_us) {
         recording = opened_at(recording, at_us)?;
     }
-    print(link::encode(&recording)?)?;
+    print(link::try_encode(&recording)?)?;
     Ok(Exit::Success)
 }

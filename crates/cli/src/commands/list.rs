@@ -1,7 +1,8 @@
 //! `consensus list`: lists the built-in protocols, or the example scenarios that ship with the program.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::output::print;
+use anyhow::Result;
 use consensus_engine::catalogue;
 use consensus_engine::scenario::library;
 
@@ -21,7 +22,7 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let scenarios = || library::all().chain(library::BUGS);
     let width = scenarios().map(|shipped| shipped.stem.len()).max().unwrap_or(0);
     for shipped in scenarios() {
-        print(format!("{:width$}  {}", shipped.stem, shipped.scenario()?.title))?;
+        print(format!("{:width$}  {}", shipped.stem, shipped.try_scenario()?.title))?;
     }
     Ok(Exit::Success)
 }

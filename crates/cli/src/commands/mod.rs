@@ -19,7 +19,8 @@ mod storm;
 mod swarm;
 mod trace;
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
+use anyhow::Result;
 
 #[derive(clap::Subcommand)]
 pub enum Command {

@@ -2,8 +2,9 @@
 //! typed, such as the Raft logs in an exam question. The answer is printed as text or JSON, or drawn as a figure.
 
 use super::export::{self, Format};
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::{input, output, png};
+use anyhow::{Result, bail};
 use consensus_engine::scenario::bounds;
 use consensus_presentation::internal::position::figure::{Sheet, Shows, sheet};
 use consensus_presentation::internal::position::{address, report::Report};
@@ -91,7 +92,7 @@ fn read_source(source: &str) -> Result<(&str, String)> {
             return Ok(("the link", source.to_owned()));
         }
         if source.contains("://") || source.starts_with('#') {
-            return Err("the address has no position in it".into());
+            bail!("the address has no position in it");
         }
     }
     Ok((input::display_name(source), input::read_text(source, bounds::FILE_BYTES)?))
@@ -113,7 +114,7 @@ fn save_figure(sheet: &Sheet, arguments: &Arguments) -> Result<()> {
         Some(Format::Png) => export::save(&png::render(&sheet.svg())?, path)?,
         Some(Format::Pdf) => export::save_pdf(std::slice::from_ref(sheet.document()), &sheet.document().title, path)?,
         Some(Format::Mermaid) | None => {
-            return Err("--output: expected a name that ends in .svg, .png or .pdf, or else --format".into());
+            bail!("--output: expected a name that ends in .svg, .png or .pdf, or else --format");
         }
     }
     sheet.advice().iter().for_each(output::notice);

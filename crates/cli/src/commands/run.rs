@@ -1,10 +1,12 @@
 //! `consensus run`: simulates a scenario (a cluster with a script of commands and faults), and prints a JSON report.
 //! The exit code says whether a property was violated.
 
-use crate::exit::{Error, Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::numbers::number;
 use crate::output::{notice, print, print_json};
+use anyhow::{Result, bail};
 use consensus_engine::evaluation;
 use consensus_engine::report::StreamedReport;
 use consensus_engine::scenario::{Condition, bounds};
@@ -37,16 +39,14 @@ pub struct Arguments {
 pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     let max_events = recording.cursor;
-    let mut world = Session::start(recording)?;
+    let mut world = Session::initial_world(recording)?;
     let until = match &arguments.until {
-        Some(text) => {
-            Some(Condition::from_json(text, world.scenario().nodes).map_err(|error| format!("--until: {error}"))?)
-        }
+        Some(text) => Some(Condition::try_from_json(text, world.scenario().nodes).prefix_error("--until")?),
         None => None,
     };
     let mut unmet_expectation = simulate(&mut world, arguments.at, until, max_events);
     match world.ended() {
-        Some(EndReason::Refused(message)) => return Err(Error(message.clone())),
+        Some(EndReason::Refused(message)) => bail!("{message}"),
         Some(EndReason::Unmet(message)) => unmet_expectation = Some(message.clone()),
         _ => {}
     }

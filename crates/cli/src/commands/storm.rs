@@ -1,9 +1,11 @@
 //! `consensus storm`: runs the commands and faults of one scenario on several log replication protocols, and prints a
 //! table that compares the results.
 
-use crate::exit::{Error, Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::input::{self, Source};
 use crate::output::{notice, print};
+use anyhow::{Context, Result, bail};
 use consensus_engine::comparison::{self, ProtocolResult};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::Problem;
@@ -11,7 +13,7 @@ use consensus_engine::protocols::registry;
 use consensus_engine::report::INCONCLUSIVE;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::simulation::EndReason;
-use consensus_presentation::compare::with_same_faults;
+use consensus_presentation::compare::try_with_same_faults;
 
 /// Run one scenario on several protocols and print a table
 #[derive(clap::Args)]
@@ -33,14 +35,15 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let mut rows = Vec::new();
     let mut is_violated = false;
     for protocol in protocols {
-        let session = with_same_faults(&scenario, protocol).and_then(|adapted| comparison::run(&adapted, protocol));
-        let session = session.map_err(|message| format!("{source}: {}: {message}", protocol.id))?;
+        let location = format!("{source}: {}", protocol.id);
+        let adapted = try_with_same_faults(&scenario, protocol).prefix_error(&location)?;
+        let session = comparison::try_run(&adapted, protocol).prefix_error(&location)?;
         // Warn if there are more Byzantine nodes than the protocol tolerates.
         if let Some(excess) = session.world().too_many_liars() {
             notice(format!("{} is outside its model: {} ({}).", protocol.title, excess.breach, excess.by));
         }
         if let Some(EndReason::Refused(message)) = session.world().ended() {
-            return Err(Error(format!("{source}: {}: {message}", protocol.id)));
+            bail!("{location}: {message}");
         }
         let row = ProtocolResult::of(session.world());
         is_violated |= row.violated.is_some();
@@ -69,9 +72,9 @@ fn find_protocol(id: &str, scenario: &Scenario) -> Result<&'static AnyProtocol> 
         protocol.problem == Problem::Replication && (protocol.allows_liars() || !has_byzantine_nodes)
     };
     let eligible = || registry::ALL.iter().copied().filter(is_eligible);
-    eligible().find(|protocol| protocol.id == id).ok_or_else(|| {
+    eligible().find(|protocol| protocol.id == id).with_context(|| {
         let requirement = if has_byzantine_nodes { " and whose nodes can be Byzantine" } else { "" };
         let known = eligible().map(|protocol| protocol.id).collect::<Vec<_>>().join(", ");
-        Error(format!("--protocols: {id:?} is not a protocol that replicates a log{requirement}; choose from {known}"))
+        format!("--protocols: {id:?} is not a protocol that replicates a log{requirement}; choose from {known}")
     })
 }

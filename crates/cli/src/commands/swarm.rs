@@ -1,10 +1,12 @@
 //! `consensus swarm`: tests a protocol on randomly generated scenarios with faults, and prints a minimised scenario for
 //! each failure. A *variant* is a version of the protocol with a deliberate bug.
 
-use crate::exit::{Exit, Result};
+use crate::error::PrefixError;
+use crate::exit::Exit;
 use crate::numbers::number;
 use crate::output::{notice, print};
 use crate::progress::StatusLine;
+use anyhow::{Context, Result};
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::properties::Name;
 use consensus_engine::protocol::Problem;
@@ -58,14 +60,14 @@ struct SeedOutcome {
 }
 
 pub fn run(arguments: Arguments) -> Result<Exit> {
-    let protocol = arguments.protocol.and_then(|id| registry::find(&id)).ok_or_else(|| {
+    let protocol = arguments.protocol.and_then(|id| registry::find(&id)).with_context(|| {
         let known: Vec<_> = registry::ALL.iter().map(|protocol| protocol.id).collect();
         format!("--protocol: expected one of {}", known.join(", "))
     })?;
     let variant_ids = || std::iter::once("correct").chain(protocol.variants.iter().map(|variant| variant.id));
     let variant = variant_ids()
         .find(|id| *id == arguments.variant)
-        .ok_or_else(|| format!("--variant: expected one of {}", variant_ids().collect::<Vec<_>>().join(", ")))?;
+        .with_context(|| format!("--variant: expected one of {}", variant_ids().collect::<Vec<_>>().join(", ")))?;
     let progress = StatusLine::bar(arguments.runs, "runs");
     let mut totals = Totals::default();
     for seed in (0..arguments.runs).map(|run| arguments.seed.wrapping_add(run)) {
@@ -104,7 +106,7 @@ fn run_seed(protocol: &'static AnyProtocol, variant: &'static str, seed: u64, pl
     let mut outcome = SeedOutcome::default();
     for generate in generators {
         let scenario = generate(protocol, variant, seed);
-        let examined = swarm::examine(&scenario).map_err(|error| format!("seed {seed}: {error}"))?;
+        let examined = swarm::examine(&scenario).prefix_error(format_args!("seed {seed}"))?;
         outcome.events += u64::from(examined.result.events);
         outcome.inconclusive_property = outcome.inconclusive_property.or(examined.inconclusive);
         if let Some(failure) = examined.result.failure {

@@ -1,8 +1,9 @@
 //! `consensus trace`: simulates a run, and prints each event as one line of JSON.
 
-use crate::exit::{Error, Exit, Result};
+use crate::exit::Exit;
 use crate::input::Source;
 use crate::output;
+use anyhow::{Result, bail};
 use consensus_engine::internal::trace::JsonLines;
 use consensus_engine::session::Session;
 use consensus_engine::simulation::EndReason;
@@ -18,10 +19,10 @@ pub fn run(arguments: Arguments) -> Result<Exit> {
     let recording = arguments.source.recording()?;
     // A shared link has a cursor, which is the number of events to replay. Without one, trace the whole run.
     let max_events = recording.cursor.and_then(|event| event.try_into().ok()).unwrap_or(u32::MAX);
-    let mut lines = JsonLines::new(Session::start(recording)?, max_events);
+    let mut lines = JsonLines::new(Session::initial_world(recording)?, max_events);
     output::write(|output| lines.try_for_each(|line| writeln!(output, "{line}")))?;
     match lines.world().ended() {
-        Some(EndReason::Refused(message)) => Err(Error(message.clone())),
+        Some(EndReason::Refused(message)) => bail!("{message}"),
         _ => Ok(Exit::Success),
     }
 }

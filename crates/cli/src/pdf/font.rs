@@ -4,7 +4,8 @@
 
 use super::File;
 use super::truetype::{MISSING_GLYPH, TrueType};
-use crate::exit::Result;
+use crate::error::PrefixError;
+use anyhow::Result;
 use pdf_writer::types::{CidFontType, FontFlags, SystemInfo, UnicodeCmap};
 use pdf_writer::{Name, Rect, Ref, Str};
 use std::collections::BTreeMap;
@@ -75,8 +76,7 @@ impl Font {
         let mut remapper = GlyphRemapper::new();
         let glyphs = [MISSING_GLYPH].into_iter().chain(characters.iter().map(|encoded| remapper.remap(encoded.glyph)));
         let glyphs: Vec<u8> = glyphs.flat_map(u16::to_be_bytes).collect();
-        let subset =
-            subsetter::subset(self.file.0, 0, &remapper).map_err(|error| format!("the PDF's font: {error}"))?;
+        let subset = subsetter::subset(self.file.0, 0, &remapper).prefix_error("the PDF's font")?;
         let mut unicode = UnicodeCmap::new(Name(b"Custom"), IDENTITY);
         self.used.iter().for_each(|(character, encoded)| unicode.pair(encoded.code, *character));
 

@@ -8,7 +8,7 @@ mod font;
 mod page;
 mod truetype;
 
-use crate::exit::Result;
+use anyhow::Result;
 use consensus_presentation::figure::internal::{Document, Size, printable};
 use font::Font;
 use pdf_writer::{Filter, Name, Pdf, Rect, Ref, Stream, TextStr};

@@ -1,6 +1,7 @@
 //! Renders an SVG figure as a PNG by running the external program `rsvg-convert`.
 
-use crate::exit::{Error, Result};
+use crate::error::PrefixError;
+use anyhow::{Result, bail};
 use consensus_presentation::figure::png_scale;
 use std::io::{self, ErrorKind, Write};
 use std::process::{Command, Output, Stdio};
@@ -12,11 +13,11 @@ const MM_PER_INCH: f64 = 25.4;
 pub fn render(svg: &str) -> Result<Vec<u8>> {
     match convert(svg) {
         Ok(output) if output.status.success() => Ok(output.stdout),
-        Ok(output) => Err(Error(format!("rsvg-convert: {}", String::from_utf8_lossy(&output.stderr).trim()))),
+        Ok(output) => bail!("rsvg-convert: {}", String::from_utf8_lossy(&output.stderr).trim()),
         Err(error) if error.kind() == ErrorKind::NotFound => {
-            Err("a PNG needs the program rsvg-convert; install it, or build consensus with --features png".into())
+            bail!("a PNG needs the program rsvg-convert; install it, or build consensus with --features png")
         }
-        Err(error) => Err(Error(format!("rsvg-convert: {error}"))),
+        Err(error) => Err(error).prefix_error("rsvg-convert"),
     }
 }
 

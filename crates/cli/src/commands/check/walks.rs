@@ -1,10 +1,11 @@
 //! `consensus check --walks`: looks for a violation by taking random walks through the state space. Walks reach longer
 //! runs than an exhaustive search, but cannot prove that there is no violation.
 
-use crate::exit::{Exit, Result};
+use crate::exit::Exit;
 use crate::numbers::number;
 use crate::output::print;
 use crate::progress::StatusLine;
+use anyhow::{Result, bail};
 use consensus_engine::checker::walks::{Plan, Walks};
 use consensus_engine::protocol::MAX_NODES;
 use consensus_engine::scenario::Scenario;
@@ -57,12 +58,12 @@ pub struct Arguments {
     local_rules: bool,
 }
 
-fn parse_cluster_sizes(text: &str) -> std::result::Result<RangeInclusive<u8>, String> {
+fn parse_cluster_sizes(text: &str) -> Result<RangeInclusive<u8>> {
     let (min, max) = text.split_once('-').unwrap_or((text, text));
     let parse_size = |text: &str| text.parse().ok().filter(|size| (1..=MAX_NODES as u8).contains(size));
     match (parse_size(min), parse_size(max)) {
         (Some(min), Some(max)) if min <= max => Ok(min..=max),
-        _ => Err(format!("expected 1 to {MAX_NODES} nodes, as 4 or 3-5")),
+        _ => bail!("expected 1 to {MAX_NODES} nodes, as 4 or 3-5"),
     }
 }
 
@@ -99,7 +100,7 @@ fn build_plan(arguments: &super::Arguments, scenario: &Scenario, count: u64) -> 
     plan.restarts = arguments.restarts;
     plan.lost_disks = arguments.lost_disks.unwrap_or(0);
     if plan.lost_disks > 0 && !plan.restarts && !scenario.protocol.restarts {
-        return Err(format!("--lost-disks: no node of {} restarts without --restarts", scenario.protocol.title).into());
+        bail!("--lost-disks: no node of {} restarts without --restarts", scenario.protocol.title);
     }
     if walk_options.local_rules {
         plan.add_local_rules(scenario);
