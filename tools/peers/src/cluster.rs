@@ -47,8 +47,8 @@ impl<M> Queue<M> {
     }
 }
 
-/// Runs a cluster and returns how many messages were delivered and how many commands were committed. Links keep the order
-/// of messages, because OmniPaxos needs that.
+/// Runs a cluster, and returns the numbers of delivered messages and committed commands. Links are FIFO, which
+/// OmniPaxos requires.
 pub fn run<N: Node>() -> [u64; 2] {
     let ids: Vec<u64> = (1..=NODES as u64).collect();
     let mut nodes: Vec<N> = ids.iter().map(|id| N::new(*id, ids.clone())).collect();

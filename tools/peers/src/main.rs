@@ -1,8 +1,8 @@
 //! Compares the playground's Raft with raft-rs and OmniPaxos, and its exhaustive search with Stateright's.
 //!
-//! The clusters have five nodes and run for 120 virtual seconds. A message takes 10 to 15 ms, a clock ticks every 10 ms, a
-//! follower waits for its leader for 10 ticks, and the leader gets one proposal in each millisecond. Links keep the order
-//! of messages. Everything runs in memory, and on one thread unless a row says otherwise.
+//! The clusters have five nodes and run for 120 virtual seconds. A message takes 10 to 15 ms, a clock ticks every 10
+//! ms, the election timeout is 10 ticks, and the leader gets one proposal per millisecond. Links are FIFO. Everything
+//! runs in memory, and on one thread unless a row of the output says otherwise.
 //!
 //! The benchmarks of one table are interleaved, so that other load on the machine slows them equally. Compare the
 //! ratios within a table, not the absolute numbers.
