@@ -1,4 +1,5 @@
-//! Logs in the shape of students' real ones, each of which stands for a kind.
+//! Audits sample logs that imitate those of students' Raft programs. A *finding* is a proven violation, and a
+//! *suspicion* is one that depends on a guess.
 
 use super::*;
 use consensus_audit::{Names, Report};
@@ -9,7 +10,7 @@ macro_rules! log {
     };
 }
 
-const INNOCENT: [&str; 7] = [
+const CORRECT_LOGS: [&str; 7] = [
     log!("straggler-vote-term.jsonl"),
     log!("straggler-zero-term.jsonl"),
     log!("damaged-late-reply.jsonl"),
@@ -19,8 +20,8 @@ const INNOCENT: [&str; 7] = [
     log!("envelope.log"),
 ];
 
-/// Each log with the rule that it breaks, and the line.
-const GUILTY: [(&str, &str, u32); 6] = [
+/// Each faulty log, with the rule that it violates and the line of the violation.
+const FAULTY_LOGS: [(&str, &str, u32); 6] = [
     (log!("rejects-acknowledged.jsonl"), "Acknowledged entries stay", 20),
     (log!("invented-entries.jsonl"), "Entries come from leaders", 17),
     (log!("snapshot-drops-tail.log"), "Acknowledged entries stay", 21),
@@ -46,8 +47,8 @@ fn unknown_names(report: &Report) -> Vec<&str> {
 }
 
 #[test]
-fn a_correct_program_is_neither_accused_nor_suspected() {
-    for text in INNOCENT {
+fn a_correct_log_has_no_finding_or_suspicion() {
+    for text in CORRECT_LOGS {
         let report = report(text);
         assert!(report.audit.is_raft && report.audit.finding.is_none() && report.suspicions.is_empty(), "{report:?}");
     }
@@ -56,7 +57,7 @@ fn a_correct_program_is_neither_accused_nor_suspected() {
 
 #[test]
 fn no_part_of_a_correct_log_has_a_finding() {
-    for text in INNOCENT {
+    for text in CORRECT_LOGS {
         let lines = Vec::from_iter(text.split_inclusive('\n'));
         for (first, end) in (0..lines.len()).flat_map(|first| (first..=lines.len()).map(move |end| (first, end))) {
             let finding = read(&[&lines[first..end].concat()]).ok().and_then(|log| log.audit().finding);
@@ -67,7 +68,7 @@ fn no_part_of_a_correct_log_has_a_finding() {
 
 #[test]
 fn each_mistake_is_proven_at_its_line() {
-    for (text, rule, line) in GUILTY {
+    for (text, rule, line) in FAULTY_LOGS {
         let log = read(&[text]).unwrap();
         let Audit { finding, checked, .. } = log.audit();
         let finding = finding.expect(rule);
@@ -79,7 +80,7 @@ fn each_mistake_is_proven_at_its_line() {
 }
 
 #[test]
-fn a_node_may_refuse_what_its_snapshot_can_cover() {
+fn a_node_may_reject_entries_that_its_snapshot_could_cover() {
     let text = log!("rejects-acknowledged.jsonl")
         .replace(r#""Command": 7}], "LeaderCommit": 0"#, r#""Command": 7}], "LeaderCommit": 3"#);
     assert_ne!(report(&text).audit.finding.map(|finding| finding.rule), Some("Acknowledged entries stay"));
@@ -125,7 +126,7 @@ fn a_type_an_error_and_a_nested_field_can_be_mapped() {
 }
 
 #[test]
-fn with_identities_a_line_of_an_old_life_is_a_straggler_even_if_it_reads_like_a_vote() {
+fn a_vote_logged_by_an_earlier_incarnation_is_not_a_double_vote() {
     let line = |node: u8, life: u8, rest: Value| {
         let mut line = json!({"node": node, "life": life, "cluster": 1});
         line.as_object_mut().unwrap().extend(rest.as_object().unwrap().clone());
@@ -133,16 +134,16 @@ fn with_identities_a_line_of_an_old_life_is_a_straggler_even_if_it_reads_like_a_
     };
     let call = |candidate: u8, voter_life: u8| {
         let message = |kind, from, to, (name, fields): Message| json!({"kind": kind, "from": from, "to": to, "type": name, "fields": fields, "call": candidate});
-        line(candidate, candidate, message("send", candidate, 1, ask(1, (0, 0))))
-            + &line(1, voter_life, message("receive", candidate, 1, ask(1, (0, 0))))
-            + &line(1, voter_life, message("send", 1, candidate, vote(1, true)))
+        line(candidate, candidate, message("send", candidate, 1, request_vote(1, (0, 0))))
+            + &line(1, voter_life, message("receive", candidate, 1, request_vote(1, (0, 0))))
+            + &line(1, voter_life, message("send", 1, candidate, vote_reply(1, true)))
     };
     let begun = String::from_iter((0..3).map(|node| line(node, node, json!({"kind": "start"}))));
     let restarted = begun + "=== RUN   TestOther\n" + &line(1, 3, json!({"kind": "restart"})) + &call(0, 3);
     assert_eq!(report(&(restarted.clone() + &call(2, 1))).audit.finding, None);
     let twice = restarted.clone() + &call(2, 3);
     assert_eq!(report(&twice).audit.finding.unwrap().rule, "One vote per term");
-    // Another process uses the same numbers.
+    // A second process reuses the `cluster` and `life` (incarnation) ids of the first.
     assert_eq!(
         report(
             &(restarted.clone() + &restarted.replace(r#""from":0"#, r#""from":2"#).replace(r#""to":0"#, r#""to":2"#))
@@ -156,14 +157,16 @@ fn with_identities_a_line_of_an_old_life_is_a_straggler_even_if_it_reads_like_a_
 #[test]
 fn a_commit_line_may_count_from_1_in_a_log_that_counts_from_0() {
     let started = (0..3).fold(Script { nodes: 3, ..Script::default() }, |script, node| script.local("start", node));
-    let stored = started.elect(0, 1, (-1, -1), &[1]).call(0, 1, append(1, (-1, -1), &[1, 1], -1), appended(1, true));
-    assert_eq!(broken(&[&stored.clone().commit(0, 1).commit(0, 2).text()]), None);
-    assert_eq!(broken(&[&stored.commit(0, 0).commit(0, 2).text()]), Some("Commits have a majority"));
+    let stored =
+        started.elect(0, 1, (-1, -1), &[1]).call(0, 1, append(1, (-1, -1), &[1, 1], -1), append_reply(1, true));
+    assert_eq!(violated_rule(&[&stored.clone().commit(0, 1).commit(0, 2).text()]), None);
+    assert_eq!(violated_rule(&[&stored.commit(0, 0).commit(0, 2).text()]), Some("Commits have a majority"));
 }
 
 #[test]
-fn a_run_whose_commits_stop_gets_the_last_commit_and_what_repeats() {
-    let committed = || Script::led(3).call(0, 1, append(1, (0, 0), &[1], 0), appended(1, true)).commit(0, 1);
+fn a_stall_report_names_the_last_commit_and_the_repeating_pattern() {
+    let committed =
+        || Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1], 0), append_reply(1, true)).commit(0, 1);
     let facts = |text: String| Vec::from_iter(report(&text).stall.into_iter().map(|fact| fact.sentence));
     assert_eq!(facts(committed().text()), [""; 0]);
 
@@ -173,17 +176,19 @@ fn a_run_whose_commits_stop_gets_the_last_commit_and_what_repeats() {
     assert_eq!(facts(split + "--- PASS: TestPartition\n"), [""; 0]);
 
     let stuck =
-        (0..200).fold(committed(), |script, _| script.call(0, 2, append(1, (1, 1), &[], 1), appended(1, false)));
-    let refusals = "Since its own last commit, node 2 refuses an AppendEntries of node 0 200 times, always with the previous index 1.";
-    assert_eq!(facts(stuck.text() + "--- FAIL: TestAgree\n" + &committed().text())[1], refusals);
+        (0..200).fold(committed(), |script, _| script.call(0, 2, append(1, (1, 1), &[], 1), append_reply(1, false)));
+    let rejections = "Since its own last commit, node 2 refuses an AppendEntries of node 0 200 times, always with the previous index 1.";
+    assert_eq!(facts(stuck.text() + "--- FAIL: TestAgree\n" + &committed().text())[1], rejections);
 
-    let probe = |script: Script, index| script.call(0, 2, append(1, (1, index), &[], 1), appended(1, false));
+    let probe = |script: Script, index| script.call(0, 2, append(1, (1, index), &[], 1), append_reply(1, false));
     let slow = (10..30).rev().fold(committed(), probe).text();
     assert!(facts(slow)[1].ends_with("20 times, with 20 previous indices from 10 to 29, mostly one entry apart."));
 
-    let beat = |script: Script, _| script.call(0, 1, append(1, (1, 1), &[1], 1), appended(1, true));
-    assert!(facts((0..20).fold(committed(), beat).text())[1].ends_with("The acceptances come from node 1."));
+    let replicate = |script: Script, _| script.call(0, 1, append(1, (1, 1), &[1], 1), append_reply(1, true));
+    assert!(facts((0..20).fold(committed(), replicate).text())[1].ends_with("The acceptances come from node 1."));
 
-    let unheard = (0..20).fold(committed(), |script, _| script.send(0, 1, append(1, (1, 1), &[1], 1))).text();
-    assert!(facts(unheard)[1].contains("20 AppendEntries for a log that reaches index 2, and receives 0 acceptances"));
+    let unanswered = (0..20).fold(committed(), |script, _| script.send(0, 1, append(1, (1, 1), &[1], 1))).text();
+    assert!(
+        facts(unanswered)[1].contains("20 AppendEntries for a log that reaches index 2, and receives 0 acceptances")
+    );
 }

@@ -1,4 +1,4 @@
-//! Programs that name, count and log in their own ways.
+//! Audits logs with unusual conventions, such as other field names, or terms and indices that start at 0.
 
 use super::*;
 use consensus_audit::{Names, Report};
@@ -15,14 +15,14 @@ fn started() -> Script {
     (0..3).fold(Script { nodes: 3, ..Script::default() }, |script, node| script.local("start", node))
 }
 
-/// n1 stores two entries, and then votes for an empty log.
+/// Returns a log in which n1 stores two entries, and then votes for a candidate with an empty log.
 fn outdated_vote() -> Script {
-    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), appended(1, true));
-    stored.call(2, 1, ask(2, (0, 0)), vote(2, true))
+    let stored = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), append_reply(1, true));
+    stored.call(2, 1, request_vote(2, (0, 0)), vote_reply(2, true))
 }
 
 #[test]
-fn names_are_read_by_their_words() {
+fn field_names_are_recognised_by_their_component_words() {
     let names = [
         ("LastLogIndex", "CandidateLastLogIdx"),
         ("PrevLogIndex", "LeaderPreLogIndex"),
@@ -35,7 +35,7 @@ fn names_are_read_by_their_words() {
     let log = read(&[&text]).unwrap();
     assert_eq!(log.audit().finding.unwrap().rule, "Votes go to up-to-date logs");
     assert!(log.notices()[0].contains("Logs=entries") && log.notices()[0].contains("CommandTerm=term"));
-    assert_eq!(broken(&[include_str!("logs/unrecognised.jsonl")]), Some("One vote per term"));
+    assert_eq!(violated_rule(&[include_str!("logs/unrecognised.jsonl")]), Some("One vote per term"));
 }
 
 #[test]
@@ -62,70 +62,73 @@ fn two_names_for_one_meaning_stay_unknown() {
 
 #[test]
 fn a_list_that_may_be_the_whole_log_proves_nothing() {
-    let first = Script::led(3).call(0, 1, append(1, (0, 0), &[1], 0), appended(1, true));
-    let whole = first.call(0, 1, append(1, (1, 1), &[1, 1], 0), appended(1, true)).elect(1, 2, (1, 2), &[2]);
+    let first = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1], 0), append_reply(1, true));
+    let whole = first.call(0, 1, append(1, (1, 1), &[1, 1], 0), append_reply(1, true)).elect(1, 2, (1, 2), &[2]);
     let report = report(&renamed(&whole, &[("Entries", "Log")]));
     assert_eq!((report.audit.finding, report.suspicions.len()), (None, 1));
 }
 
 #[test]
 fn the_first_election_can_be_in_term_0() {
-    let led = started().elect(0, 0, (-1, -1), &[1, 2]).call(0, 1, append(0, (-1, -1), &[], -1), appended(0, true));
-    let next = led.elect(2, 1, (-1, -1), &[1]).call(2, 1, append(1, (-1, -1), &[], -1), appended(1, true));
-    next.is_innocent();
+    let led = started().elect(0, 0, (-1, -1), &[1, 2]).call(0, 1, append(0, (-1, -1), &[], -1), append_reply(0, true));
+    let next = led.elect(2, 1, (-1, -1), &[1]).call(2, 1, append(1, (-1, -1), &[], -1), append_reply(1, true));
+    next.assert_no_finding();
     let sentence = "Node 1 accepts a message of term 0, although it has already been in term 1.";
-    let obeys = next.pass(0, 1, append(0, (-1, -1), &[0], -1)).send(1, 0, appended(1, true));
-    obeys.breaks("Terms never go back", sentence);
+    let obeys = next.pass(0, 1, append(0, (-1, -1), &[0], -1)).send(1, 0, append_reply(1, true));
+    obeys.assert_violates("Terms never go back", sentence);
 }
 
 #[test]
 fn a_cut_log_does_not_show_whether_commits_count_from_1() {
-    let led = started().elect(0, 1, (-1, -1), &[1]).call(0, 1, append(1, (-1, -1), &[1], -1), appended(1, true));
+    let led = started().elect(0, 1, (-1, -1), &[1]).call(0, 1, append(1, (-1, -1), &[1], -1), append_reply(1, true));
     let next = led.commit(0, 1).local("restart", 0).elect(0, 2, (1, 0), &[1]).elect(0, 4, (1, 0), &[1]).elect(
         0,
         6,
         (1, 0),
         &[1],
     );
-    next.call(0, 1, append(6, (1, 0), &[6], 0), appended(6, true)).commit(0, 2).is_innocent();
+    next.call(0, 1, append(6, (1, 0), &[6], 0), append_reply(6, true)).commit(0, 2).assert_no_finding();
 }
 
 #[test]
 fn a_snapshot_can_carry_the_entries_that_follow_it() {
-    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), appended(1, true));
+    let stored = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), append_reply(1, true));
     let snapshot = ("InstallSnapshot", json!({"Term": 1, "LastIncludedIndex": 1, "Entries": [{"Term": 1}]}));
     let installed = stored.call(0, 2, snapshot, ("InstallSnapshotReply", json!({"Term": 1})));
-    installed.call(0, 2, append(1, (1, 2), &[], 2), appended(1, true)).is_innocent();
+    installed.call(0, 2, append(1, (1, 2), &[], 2), append_reply(1, true)).assert_no_finding();
 }
 
 #[test]
 fn a_caller_prints_other_fields_of_a_reply_than_its_handler() {
-    let moved_on = Script::led(3).elect(2, 3, (0, 0), &[1]).pass(0, 1, append(1, (0, 0), &[], 0));
+    let moved_on = Script::with_leader(3).elect(2, 3, (0, 0), &[1]).pass(0, 1, append(1, (0, 0), &[], 0));
     let filled = ("AppendEntriesReply", json!({"Term": 3, "Success": true, "Hint": -1}));
-    let twice = moved_on.send(1, 0, appended(3, true)).receive(1, 0, filled.clone());
-    let twice = twice.pass(0, 1, append(1, (0, 0), &[], 0)).send(1, 0, appended(3, true)).receive(1, 0, filled);
+    let twice = moved_on.send(1, 0, append_reply(3, true)).receive(1, 0, filled.clone());
+    let twice = twice.pass(0, 1, append(1, (0, 0), &[], 0)).send(1, 0, append_reply(3, true)).receive(1, 0, filled);
     let without_starts: String = twice.text().split_inclusive('\n').skip(3).collect();
-    assert_eq!(broken(&[&without_starts]), Some("Terms never go back"));
+    assert_eq!(violated_rule(&[&without_starts]), Some("Terms never go back"));
 }
 
 #[test]
-fn a_serial_number_can_make_a_node_refuse_an_overtaken_request() {
+fn a_node_may_reject_a_request_with_an_old_serial_number() {
     let numbered = |serial: u8| {
         let mut request = append(1, (1, 2), &[], 1);
         request.1["Serial"] = serial.into();
         request
     };
-    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), appended(1, true));
-    stored.call(0, 1, numbered(3), appended(1, true)).call(0, 1, numbered(2), appended(1, false)).is_innocent();
+    let stored = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1, 1], 0), append_reply(1, true));
+    stored
+        .call(0, 1, numbered(3), append_reply(1, true))
+        .call(0, 1, numbered(2), append_reply(1, false))
+        .assert_no_finding();
 }
 
 #[test]
-fn the_cluster_of_an_earlier_test_lives_on() {
-    let beat = |script: Script, leader| script.call(leader, 1, append(2, (0, 0), &[], 0), appended(2, true));
+fn a_cluster_left_running_by_an_earlier_test_causes_no_finding() {
+    let heartbeat = |script: Script, leader| script.call(leader, 1, append(2, (0, 0), &[], 0), append_reply(2, true));
     let empty = || Script { nodes: 3, ..Script::default() };
-    let first = beat(empty().elect(0, 1, (0, 0), &[1]).elect(0, 2, (0, 0), &[1]), 0);
-    let begun = beat(empty(), 0).elect(0, 1, (0, 0), &[1]);
-    let second = (0..4).fold(beat(begun.elect(2, 2, (0, 0), &[1]), 2), |script, _| beat(script, 0));
+    let first = heartbeat(empty().elect(0, 1, (0, 0), &[1]).elect(0, 2, (0, 0), &[1]), 0);
+    let begun = heartbeat(empty(), 0).elect(0, 1, (0, 0), &[1]);
+    let second = (0..4).fold(heartbeat(begun.elect(2, 2, (0, 0), &[1]), 2), |script, _| heartbeat(script, 0));
     let report = report(&format!("Test: one ...\n{}Test: two ...\n{}", first.text(), second.text()));
     assert_eq!((report.audit.finding, report.suspicions), (None, Vec::new()));
     assert!(report.audit.unchecked.iter().any(|sentence| sentence.contains("Another cluster")));
@@ -133,10 +136,13 @@ fn the_cluster_of_an_earlier_test_lives_on() {
 
 #[test]
 fn a_lone_start_in_the_courses_test_is_a_restart() {
-    let beat = |script: Script, _| script.call(0, 1, append(1, (0, 0), &[], 0), appended(1, true));
-    let stored = Script::led(3).call(0, 1, append(1, (0, 0), &[1], 0), appended(1, true));
-    let forgotten = (0..12).fold(stored.local("start", 1), beat).elect(1, 2, (0, 0), &[2]).text();
-    assert_eq!(broken(&[&format!("Test (2C): persistence ...\n{forgotten}")]), Some("Acknowledged entries stay"));
-    // Another tester may have taken the disk away.
-    assert_eq!(broken(&[&forgotten]), None);
+    let heartbeat = |script: Script, _| script.call(0, 1, append(1, (0, 0), &[], 0), append_reply(1, true));
+    let stored = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1], 0), append_reply(1, true));
+    let forgotten = (0..12).fold(stored.local("start", 1), heartbeat).elect(1, 2, (0, 0), &[2]).text();
+    assert_eq!(
+        violated_rule(&[&format!("Test (2C): persistence ...\n{forgotten}")]),
+        Some("Acknowledged entries stay")
+    );
+    // Without the heading of MIT's tester, the node may have been started with an empty disk.
+    assert_eq!(violated_rule(&[&forgotten]), None);
 }

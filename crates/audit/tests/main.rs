@@ -1,4 +1,6 @@
-//! The audit of message logs: what it reads, what it finds, and above all what it does not take for a mistake.
+//! Tests the audit, which checks another program's message log against the rules of Raft. A *finding* is a proven
+//! violation, and a *suspicion* is one that depends on a guess. A correct program must never get a finding. This file
+//! has the helpers that build logs.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod cases;
@@ -29,7 +31,7 @@ fn read(files: &[&str]) -> Result<Log, String> {
 }
 
 /// Returns the rule that the log in these files breaks.
-fn broken(files: &[&str]) -> Option<&'static str> {
+fn violated_rule(files: &[&str]) -> Option<&'static str> {
     read(files).unwrap().audit().finding.map(|finding| finding.rule)
 }
 
@@ -43,26 +45,26 @@ fn unread_lines(log: &Log, total: usize) -> usize {
     groups.iter().filter(|group| group["may_hide_events"] == true).map(count).sum()
 }
 
-fn ask(term: i64, (last_term, last): EntryId) -> Message {
+fn request_vote(term: i64, (last_term, last): EntryId) -> Message {
     ("RequestVoteArgs", json!({"Term": term, "LastLogIndex": last, "LastLogTerm": last_term}))
 }
 
-fn vote(term: i64, granted: bool) -> Message {
+fn vote_reply(term: i64, granted: bool) -> Message {
     ("RequestVoteReply", json!({"Term": term, "VoteGranted": granted}))
 }
 
-/// `entries` are the terms of the entries.
+/// Returns an AppendEntries request. `entries` holds the term of each entry.
 fn append(term: i64, (previous_term, previous): EntryId, entries: &[i64], commit: i64) -> Message {
     let entries: Vec<Value> = entries.iter().map(|term| json!({"Term": term})).collect();
     let fields = json!({"Term": term, "PrevLogIndex": previous, "PrevLogTerm": previous_term, "Entries": entries, "LeaderCommit": commit});
     ("AppendEntriesArgs", fields)
 }
 
-fn appended(term: i64, success: bool) -> Message {
+fn append_reply(term: i64, success: bool) -> Message {
     ("AppendEntriesReply", json!({"Term": term, "Success": success}))
 }
 
-/// A log that is being written.
+/// A builder for a message log.
 #[derive(Clone, Default)]
 struct Script {
     nodes: u8,
@@ -72,7 +74,7 @@ struct Script {
 
 impl Script {
     /// Begins a log in which n0 has won term 1 with the votes of all nodes.
-    fn led(nodes: u8) -> Script {
+    fn with_leader(nodes: u8) -> Script {
         let started = (0..nodes).fold(Script { nodes, lines: Vec::new() }, |script, node| script.local("start", node));
         started.elect(0, 1, (0, 0), &Vec::from_iter(1..nodes))
     }
@@ -82,6 +84,7 @@ impl Script {
         self
     }
 
+    /// Logs an event without a message, such as a start or a restart.
     fn local(self, kind: &str, node: u8) -> Script {
         self.line(node, json!({"kind": kind, "node": node}))
     }
@@ -98,20 +101,22 @@ impl Script {
         self.line(to, json!({"kind": "receive", "from": from, "to": to, "type": name, "fields": fields}))
     }
 
+    /// Logs both the send and the receipt of a message.
     fn pass(self, from: u8, to: u8, message: Message) -> Script {
         self.send(from, to, message.clone()).receive(from, to, message)
     }
 
+    /// Logs a complete RPC: the request and its reply are both sent and received.
     fn call(self, from: u8, to: u8, request: Message, reply: Message) -> Script {
         self.pass(from, to, request).pass(to, from, reply)
     }
 
-    /// Lets `candidate` ask all nodes, of which `voters` grant their votes.
+    /// Logs a RequestVote from `candidate` to every other node, and a granted vote from each of `voters`.
     fn elect(self, candidate: u8, term: i64, last: EntryId, voters: &[u8]) -> Script {
         let others = (0..self.nodes).filter(|node| *node != candidate);
-        let asked = others.fold(self, |script, node| script.send(candidate, node, ask(term, last)));
+        let asked = others.fold(self, |script, node| script.send(candidate, node, request_vote(term, last)));
         voters.iter().fold(asked, |script, &voter| {
-            script.receive(candidate, voter, ask(term, last)).pass(voter, candidate, vote(term, true))
+            script.receive(candidate, voter, request_vote(term, last)).pass(voter, candidate, vote_reply(term, true))
         })
     }
 
@@ -121,14 +126,14 @@ impl Script {
 
     /// Returns one file for each node, with the last node first.
     fn files(&self) -> Vec<String> {
-        let own = |node| self.lines.iter().filter(move |line| line.0 == node).map(|(_, line)| format!("{line}\n"));
-        (0..self.nodes).rev().map(|node| own(node).collect()).collect()
+        let lines_of = |node| self.lines.iter().filter(move |line| line.0 == node).map(|(_, line)| format!("{line}\n"));
+        (0..self.nodes).rev().map(|node| lines_of(node).collect()).collect()
     }
 
     /// Asserts that the log breaks no rule, whatever its layout and wherever it begins.
     #[track_caller]
-    fn is_innocent(&self) {
-        assert_eq!(broken(&Vec::from_iter(self.files().iter().map(String::as_str))), None);
+    fn assert_no_finding(&self) {
+        assert_eq!(violated_rule(&Vec::from_iter(self.files().iter().map(String::as_str))), None);
         let last = self.lines.iter().rposition(|(_, line)| line.contains("fields")).unwrap();
         for first in 0..=last {
             let rest = Script { nodes: self.nodes, lines: self.lines[first..].to_vec() };
@@ -138,7 +143,7 @@ impl Script {
 
     /// Asserts that the last line is the first one to break a rule, also with one file for each node.
     #[track_caller]
-    fn breaks(&self, rule: &str, sentence: &str) {
+    fn assert_violates(&self, rule: &str, sentence: &str) {
         let log = read(&[&self.text()]).unwrap();
         let finding = log.audit().finding.expect("a finding");
         // A hint may follow the first sentence.
@@ -146,6 +151,6 @@ impl Script {
         assert_eq!(log.location(finding.event), format!("0.log, line {}", self.lines.len()));
         assert!(!finding.evidence.is_empty() && finding.evidence.iter().all(|event| *event < finding.event));
         assert!(consensus_simulation::scenario::library::find(finding.scenario).is_some(), "{}", finding.scenario);
-        assert_eq!(broken(&Vec::from_iter(self.files().iter().map(String::as_str))), Some(finding.rule));
+        assert_eq!(violated_rule(&Vec::from_iter(self.files().iter().map(String::as_str))), Some(finding.rule));
     }
 }

@@ -1,4 +1,4 @@
-//! Logs as they really are.
+//! Tests the log reader on different encodings and JSON layouts, and on truncated or invalid input.
 
 use super::*;
 use consensus_audit::{Kind, MAX_NODES};
@@ -6,7 +6,7 @@ use std::io::Write;
 
 const EXAMPLE: &str = include_str!("../../figures/logs/raft-two-votes.log");
 
-/// Returns the line of the finding, as both ways of reading give it.
+/// Returns the line of the violation, and asserts that reading from memory and from a stream agree on it.
 fn line_of_finding(bytes: &[u8]) -> u32 {
     let (mut whole, mut streamed) = (Reader::default(), Reader::default());
     whole.read("a.log", bytes).unwrap();
@@ -85,7 +85,7 @@ fn envelopes_enums_and_arrays_are_read() {
         let log = read(&[form]).unwrap();
         assert_eq!(unread_lines(&log, form.lines().count()), 0, "{form}");
         assert_eq!(
-            (log.len(), log.audit().finding.map(|own| own.rule)),
+            (log.len(), log.audit().finding.map(|finding| finding.rule)),
             (events.len(), Some("One vote per term")),
             "{form}"
         );
@@ -98,7 +98,7 @@ fn envelopes_enums_and_arrays_are_read() {
 fn a_log_that_is_cut_anywhere_is_read_up_to_there() {
     let first = EXAMPLE.find("}}").unwrap() + 2;
     for end in first..EXAMPLE.len() {
-        assert!(matches!(broken(&[&EXAMPLE[..end]]), None | Some("One vote per term")));
+        assert!(matches!(violated_rule(&[&EXAMPLE[..end]]), None | Some("One vote per term")));
     }
     let notices = read(&[&EXAMPLE[..EXAMPLE.rfind("index").unwrap()]]).unwrap().notices();
     assert_eq!(notices[0], "Used 28 of 35 lines.");
@@ -108,7 +108,7 @@ fn a_log_that_is_cut_anywhere_is_read_up_to_there() {
 
 #[test]
 fn messages_order_the_files_of_nodes_whose_clocks_disagree() {
-    let mut script = Script::led(3).call(0, 1, append(1, (0, 0), &[1, 1, 1], 0), appended(1, true));
+    let mut script = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1, 1, 1], 0), append_reply(1, true));
     for (number, (node, line)) in script.lines.iter_mut().enumerate() {
         line.insert_str(1, &format!(r#""time":{},"#, 9000 - 1000 * usize::from(*node) + number));
     }
@@ -133,8 +133,8 @@ fn equal_messages_are_matched_although_some_are_lost_or_duplicated() {
     let ping = || ("Ping", json!({}));
     assert_eq!(partners(Script::default().send(0, 1, ping()).pass(0, 1, ping())), [None, Some(2), Some(1)]);
     assert_eq!(partners(Script::default().pass(0, 1, ping()).receive(0, 1, ping())), [Some(1), Some(0), Some(0)]);
-    let circle = Script::default().receive(1, 0, ping()).pass(0, 1, ping()).send(1, 0, ping());
-    assert_eq!(partners(circle), [None, Some(2), Some(1), None]);
+    let cycle = Script::default().receive(1, 0, ping()).pass(0, 1, ping()).send(1, 0, ping());
+    assert_eq!(partners(cycle), [None, Some(2), Some(1), None]);
 }
 
 #[test]
@@ -158,29 +158,30 @@ fn the_trace_of_etcd_is_read_as_it_is() {
         + &line("BecomeLeader", 1, 3, Value::Null)
         + &pass("AppendEntriesRequest", "MsgApp", 1, 2, 2, 3)
         + &pass("AppendEntriesResponse", "MsgAppResp", 2, 1, 0, 4);
-    assert_eq!(broken(&[&(elected.clone() + &line("Commit", 1, 4, Value::Null))]), None);
-    assert_eq!(broken(&[&(elected + &line("Commit", 1, 5, Value::Null))]), Some("Commits have a majority"));
+    assert_eq!(violated_rule(&[&(elected.clone() + &line("Commit", 1, 4, Value::Null))]), None);
+    assert_eq!(violated_rule(&[&(elected + &line("Commit", 1, 5, Value::Null))]), Some("Commits have a majority"));
 }
 
 #[test]
-fn what_is_no_log_gets_one_sentence() {
-    let refusal = |text: &str| read(&[text]).unwrap_err();
-    assert!(refusal("").starts_with("0.log has no message; print each one as"));
-    assert!(refusal("{\"kind\":\"send\"}\n{{{").starts_with("0.log has no message"));
-    assert!(refusal("%PDF-1.7").starts_with("0.log: the file is a PDF document"));
-    let crowd: String = (0..=MAX_NODES).map(|node| json!({"kind": "crash", "node": node}).to_string()).collect();
-    assert!(refusal(&crowd).starts_with("0.log: the log has more than 1000 nodes"));
+fn invalid_input_is_rejected_with_an_explanation() {
+    let error_of = |text: &str| read(&[text]).unwrap_err();
+    assert!(error_of("").starts_with("0.log has no message; print each one as"));
+    assert!(error_of("{\"kind\":\"send\"}\n{{{").starts_with("0.log has no message"));
+    assert!(error_of("%PDF-1.7").starts_with("0.log: the file is a PDF document"));
+    let too_many_nodes: String =
+        (0..=MAX_NODES).map(|node| json!({"kind": "crash", "node": node}).to_string()).collect();
+    assert!(error_of(&too_many_nodes).starts_with("0.log: the log has more than 1000 nodes"));
 }
 
 #[test]
 fn absurd_values_cause_no_panic() {
-    let text = Script::led(3).call(0, 1, append(1, (0, 0), &[1], 0), appended(1, true)).commit(0, 1).text();
+    let text = Script::with_leader(3).call(0, 1, append(1, (0, 0), &[1], 0), append_reply(1, true)).commit(0, 1).text();
     let limit = (1_i64 << 60) - 1;
     let values =
         [json!(-1), json!(limit), json!(-limit), json!(u64::MAX), json!(0.5), json!("é"), json!([[]]), Value::Null];
-    for (at, _) in text.match_indices(['0', '1']) {
+    for (offset, _) in text.match_indices(['0', '1']) {
         for value in &values {
-            let changed = format!("{}{value}{}", &text[..at], &text[at + 1..]);
+            let changed = format!("{}{value}{}", &text[..offset], &text[offset + 1..]);
             assert!(read(&[&changed]).unwrap().audit().is_raft);
         }
     }

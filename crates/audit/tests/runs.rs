@@ -1,4 +1,4 @@
-//! The traces of the playground's own Raft.
+//! Audits traces of the playground's own Raft, both the correct protocol and its broken variants.
 
 use super::*;
 use consensus_audit::Report;
@@ -8,15 +8,15 @@ use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::library;
 
 /// A run is audited up to this event.
-const EVENTS: u32 = 4000;
+const MAX_EVENTS: u32 = 4000;
 
 fn trace(scenario: Scenario) -> Vec<String> {
     let world = Session::start(Recording::from_file(scenario.to_json().as_bytes()).unwrap().0).unwrap();
-    JsonLines::new(world, EVENTS).map(|line| line + "\n").collect()
+    JsonLines::new(world, MAX_EVENTS).map(|line| line + "\n").collect()
 }
 
 /// Audits random runs of the correct Raft: whole, from some line on, and without the fields that Figure 2 lacks.
-fn no_alarm(seeds: impl IntoIterator<Item = u64>) {
+fn assert_no_false_positives(seeds: impl IntoIterator<Item = u64>) {
     let (mut runs, mut complete) = (0, 0);
     for seed in seeds {
         runs += 1;
@@ -47,13 +47,13 @@ fn no_alarm(seeds: impl IntoIterator<Item = u64>) {
 #[test]
 fn some_random_runs_raise_no_alarm() {
     // In run 753, the network duplicates a vote while the next request is pending. In 6770, a leader removes a node.
-    no_alarm((0..40).chain([753, 6770, 6979]));
+    assert_no_false_positives((0..40).chain([753, 6770, 6979]));
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn ten_thousand_random_runs_raise_no_alarm() {
-    no_alarm(0..10_000);
+    assert_no_false_positives(0..10_000);
 }
 
 #[test]
@@ -67,7 +67,7 @@ fn each_variant_breaks_its_own_rule() {
             "vote-ignores-log" => Some("Votes go to up-to-date logs"),
             "count-old-answers" => Some("Commits have a majority"),
             "entries-before-term" => Some("Terms never go back"),
-            // These keep all rules of Figure 2.
+            // These variants obey all rules of Figure 2.
             "change-before-commit" | "lease-ignores-drift" | "no-pre-vote" => None,
             other => panic!("{other} has no expected rule"),
         };
@@ -80,7 +80,7 @@ fn each_variant_breaks_its_own_rule() {
 
 #[test]
 fn the_advice_to_log_restarts_appears_only_if_a_start_splits_the_runs() {
-    let run = Script::led(3).text();
+    let run = Script::with_leader(3).text();
     let notices = |text: String| read(&[&text]).unwrap().notices().concat();
     assert!(notices(run.repeat(2)).contains("must log restart"));
 

@@ -1,15 +1,16 @@
-//! Healthy logs of which the audit understands only a part.
+//! Audits logs that the reader understands only in part. An *unread* line may hide an event, so the audit must count it
+//! and report an incomplete check instead of a false violation.
 
 use super::*;
 use consensus_audit::Names;
 
 /// Returns a log in which node 0 commits twelve entries.
 fn healthy() -> Script {
-    (0..12).fold(Script::led(3), |script, index| {
+    (0..12).fold(Script::with_leader(3), |script, index| {
         let request = append(1, (index.min(1), index), &[1], index);
         script
-            .call(0, 1, request.clone(), appended(1, true))
-            .call(0, 2, request, appended(1, true))
+            .call(0, 1, request.clone(), append_reply(1, true))
+            .call(0, 2, request, append_reply(1, true))
             .commit(0, index + 1)
     })
 }
@@ -64,7 +65,7 @@ fn any_range_of_lines_can_be_unread_in_any_layout() {
     let mut script = healthy();
     script.lines.truncate(20);
     let script =
-        script.elect(1, 2, (1, 1), &[2]).call(1, 2, append(2, (1, 1), &[2], 0), appended(2, true)).commit(1, 2);
+        script.elect(1, 2, (1, 1), &[2]).call(1, 2, append(2, (1, 1), &[2], 0), append_reply(2, true)).commit(1, 2);
     let total = script.lines.len();
     for (first, end) in (0..total).flat_map(|first| (first + 1..=total).map(move |end| (first, end))) {
         let mut script = script.clone();
@@ -81,9 +82,9 @@ fn any_range_of_lines_can_be_unread_in_any_layout() {
 
 #[test]
 fn an_unknown_local_event_does_not_hide_a_missing_majority() {
-    let script = Script::led(3).local("timeout", 2).pass(0, 1, append(1, (0, 0), &[1], 0));
-    let script = script.pass(1, 0, appended(1, false)).commit(0, 1);
-    assert_eq!(broken(&[&script.text()]), Some("Commits have a majority"));
+    let script = Script::with_leader(3).local("timeout", 2).pass(0, 1, append(1, (0, 0), &[1], 0));
+    let script = script.pass(1, 0, append_reply(1, false)).commit(0, 1);
+    assert_eq!(violated_rule(&[&script.text()]), Some("Commits have a majority"));
 }
 
 #[test]
@@ -142,16 +143,16 @@ fn the_advice_for_a_cut_off_line_allows_for_a_killed_process() {
 
 #[test]
 fn a_cut_off_last_line_does_not_hide_a_finding() {
-    let text = Script::led(3).elect(1, 1, (0, 0), &[2]).text();
+    let text = Script::with_leader(3).elect(1, 1, (0, 0), &[2]).text();
     let last = Script::default().send(0, 1, append(1, (0, 0), &[1], 0)).text();
     for length in 0..last.len() {
-        assert_eq!(broken(&[&format!("{text}{}", &last[..length])]), Some("One vote per term"));
+        assert_eq!(violated_rule(&[&format!("{text}{}", &last[..length])]), Some("One vote per term"));
     }
 }
 
 #[test]
 fn a_log_of_votes_alone_says_that_it_may_hide_the_winners() {
-    let script = (2..5).fold(Script::led(3), |script, term| script.elect(0, term, (0, 0), &[1, 2]));
+    let script = (2..5).fold(Script::with_leader(3), |script, term| script.elect(0, term, (0, 0), &[1, 2]));
     let stall = read(&[&script.text()]).unwrap().report().stall;
     assert!(stall[1].sentence.contains("cannot show a winner"), "{stall:?}");
 }

@@ -1,6 +1,6 @@
-//! The tests of positions, in one program.
+//! Tests the parser and the solvers for *positions*: cluster states that a user types, such as the logs from an exam.
 
-// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty program.
+// `wasm-pack test` builds the tests of every package. These are native ones, so it gets an empty binary.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod broadcast;

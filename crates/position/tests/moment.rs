@@ -1,4 +1,4 @@
-//! The position of a run under way.
+//! Tests capturing the state of a run as a *position*, a cluster state that a user could also type.
 
 use consensus_engine::{Scenario, Session};
 use consensus_position::internal::*;
@@ -66,21 +66,21 @@ fn a_capture_error_carries_the_limit_and_the_actual_size() {
 }
 
 #[test]
-fn a_run_beyond_the_limits_gets_one_sentence() {
-    let refusal = |nodes, settings, script| position("raft", nodes, settings, script).unwrap_err();
+fn a_run_beyond_the_limits_is_rejected_with_the_cause() {
+    let capture_error = |nodes, settings, script| position("raft", nodes, settings, script).unwrap_err();
     let entries = |count| [vec![time_out(0)], vec![propose(0, "x"); count]].concat();
     let terms = |count| vec![[time_out(0), step("crash", 0), step("restart", 0)]; count].concat();
-    for (sentence, cause) in [
+    for (error, cause) in [
         (position("zab", 3, json!({}), vec![]).unwrap_err(), "Only the state of Raft or of single-decree Paxos"),
-        (refusal(8, json!({}), vec![]), "up to 7 nodes, and this run has 8"),
-        (refusal(1, json!({}), entries(16)), "up to 16 entries in a log, and n0 has 17"),
-        (refusal(1, json!({}), terms(11)), "up to 10 terms, and these logs have 11"),
-        (refusal(1, json!({ "no_op": false }), terms(100)), "n0 has reached term 100"),
-        (refusal(1, json!({ "snapshot_every": 2 }), entries(3)), "snapshot"),
-        (refusal(3, json!({ "initial_members": 2 }), vec![]), "fixed members"),
-        (refusal(3, json!({ "liars": 1 }), vec![]), "Byzantine"),
+        (capture_error(8, json!({}), vec![]), "up to 7 nodes, and this run has 8"),
+        (capture_error(1, json!({}), entries(16)), "up to 16 entries in a log, and n0 has 17"),
+        (capture_error(1, json!({}), terms(11)), "up to 10 terms, and these logs have 11"),
+        (capture_error(1, json!({ "no_op": false }), terms(100)), "n0 has reached term 100"),
+        (capture_error(1, json!({ "snapshot_every": 2 }), entries(3)), "snapshot"),
+        (capture_error(3, json!({ "initial_members": 2 }), vec![]), "fixed members"),
+        (capture_error(3, json!({ "liars": 1 }), vec![]), "Byzantine"),
     ] {
-        assert!(sentence.to_string().contains(cause), "{sentence}");
+        assert!(error.to_string().contains(cause), "{error}");
     }
     assert_eq!(["raft", "paxos", "multi-paxos"].map(Position::suits), [true, true, false]);
 }

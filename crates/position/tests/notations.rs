@@ -1,4 +1,5 @@
-//! Random positions in many notations and with noise are read as the same position or rejected, but never misread.
+//! Fuzzes the parser with random *positions* (typed cluster states) in many notations, mixed with unrelated text. Each
+//! input must be parsed as the original position or rejected.
 
 use consensus_position::internal::Position;
 use proptest::collection::vec;

@@ -1,4 +1,5 @@
-//! Histories of Raft as runs of the engine. Each run is replayed from its scenario file alone.
+//! Tests `Script`, which turns a history of Raft terms into a run that reaches a *position* (typed logs). Each run is
+//! replayed from its scenario file alone.
 
 use consensus_engine::protocol::NodeId;
 use consensus_engine::simulation::{EndReason, EventKind, Random, World};
@@ -65,9 +66,10 @@ fn captions(run: &Run) -> Vec<String> {
     run.panels.iter().map(|panel| format!("{}: {}", panel.title, panel.caption)).collect()
 }
 
-struct Dice(Random);
+/// Generates random histories that obey the rules of Raft.
+struct Generator(Random);
 
-impl Dice {
+impl Generator {
     fn below(&mut self, bound: usize) -> usize {
         self.0.below(bound as u64) as usize
     }
@@ -84,11 +86,11 @@ impl Dice {
         term
     }
 
-    /// Draws up to `most` terms above `latest` by the rules of Raft.
-    fn terms(&mut self, mut logs: Vec<Log>, mut latest: Term, most: usize) -> Vec<Leadership> {
+    /// Draws up to `max_terms` terms above `latest` by the rules of Raft.
+    fn terms(&mut self, mut logs: Vec<Log>, mut latest: Term, max_terms: usize) -> Vec<Leadership> {
         let nodes: Vec<usize> = (0..logs.len()).collect();
         let mut terms = Vec::new();
-        for _ in 0..self.below(most + 1) {
+        for _ in 0..self.below(max_terms + 1) {
             let leader = self.below(logs.len());
             let end = |node: usize| (logs[node].last().copied(), logs[node].len());
             let mut voters: Vec<usize> =
@@ -121,8 +123,8 @@ impl Dice {
         let leader = leaders.get(self.below(leaders.len() + 1)).copied();
         logs.leader = leader.map(|node| Leader { node, term: last(node).map(|term| term.term) });
         for (node, server) in logs.nodes.iter_mut().enumerate() {
-            let lead = if leader == Some(node) { 0 } else { [0, 0, 1, 6][self.below(4)] };
-            server.term = (self.below(2) == 0).then(|| last(node).map_or(0, |term| term.term) + lead);
+            let terms_ahead = if leader == Some(node) { 0 } else { [0, 0, 1, 6][self.below(4)] };
+            server.term = (self.below(2) == 0).then(|| last(node).map_or(0, |term| term.term) + terms_ahead);
             server.down = self.below(5) == 0;
         }
         if self.below(3) == 0 && (0..nodes).any(|node| logs.nodes[node].term.is_none() && leader != Some(node)) {
@@ -151,14 +153,15 @@ fn check_panels(session: &Session, panels: &[Panel], mut logs: Vec<Log>, terms: 
         let before = logs.clone();
         term.apply(&mut logs);
         assert_eq!((terms_of(&raft(panel.state.clone())), panel.leader), (logs.clone(), Some(term.leader)));
-        let sentence = |words: &str| panel.caption.split(". ").find(|sentence| sentence.contains(words)).unwrap_or("");
-        let named = |words: &str| {
+        let sentence =
+            |phrase: &str| panel.caption.split(". ").find(|sentence| sentence.contains(phrase)).unwrap_or("");
+        let named = |phrase: &str| {
             let is_named =
-                |node: usize| sentence(words).contains(&format!("n{node}")) || sentence(words).contains("ll nodes");
+                |node: usize| sentence(phrase).contains(&format!("n{node}")) || sentence(phrase).contains("ll nodes");
             Vec::from_iter((0..logs.len()).filter(|&node| node != term.leader && is_named(node)))
         };
-        let others = |is_meant: &dyn Fn(usize) -> bool| {
-            Vec::from_iter((0..logs.len()).filter(|&node| node != term.leader && is_meant(node)))
+        let others = |predicate: &dyn Fn(usize) -> bool| {
+            Vec::from_iter((0..logs.len()).filter(|&node| node != term.leader && predicate(node)))
         };
         if !panel.title.contains("still") {
             let has_voted = |node| votes.contains(&(term.term.into(), term.leader, NodeId(node as u8)));
@@ -174,7 +177,7 @@ fn check_panels(session: &Session, panels: &[Panel], mut logs: Vec<Log>, terms: 
 #[test]
 fn a_random_history_replays_to_exactly_its_position() {
     for seed in 0..300 {
-        let (typed, history) = Dice(Random::stream(seed, 0)).position();
+        let (typed, history) = Generator(Random::stream(seed, 0)).position();
         let script = Script::reach(&typed, &history).unwrap_or_else(|why| panic!("{seed}: {why} {history:?}"));
         let run = script.run();
         let (session, opening) = replay(&run);
@@ -198,16 +201,18 @@ fn a_random_history_replays_to_exactly_its_position() {
 #[test]
 fn a_random_future_opens_at_the_position_and_goes_on() {
     for seed in 0..300 {
-        let mut dice = Dice(Random::stream(seed, 1));
-        let (typed, history) = dice.position();
+        let mut generator = Generator(Random::stream(seed, 1));
+        let (typed, history) = generator.position();
         let script = Script::reach(&typed, &history).unwrap();
         let (logs, terms) = (terms_of(&typed), script.terms());
         let mut future = Vec::new();
-        if let Some(Leader { node, term: Some(own) }) = typed.leader.filter(|leader| !typed.nodes[leader.node].down) {
-            let followers: Vec<usize> = (0..logs.len()).filter(|&node| terms[node] <= own).collect();
-            future.push(dice.entries(&logs, term(own, node, &[], 0, &[]), &followers));
+        if let Some(Leader { node, term: Some(leader_term) }) =
+            typed.leader.filter(|leader| !typed.nodes[leader.node].down)
+        {
+            let followers: Vec<usize> = (0..logs.len()).filter(|&node| terms[node] <= leader_term).collect();
+            future.push(generator.entries(&logs, term(leader_term, node, &[], 0, &[]), &followers));
         }
-        future.extend(dice.terms(after(logs.clone(), &future), *terms.iter().max().unwrap(), 2));
+        future.extend(generator.terms(after(logs.clone(), &future), *terms.iter().max().unwrap(), 2));
         let run = script.then(&future, "What can happen").unwrap_or_else(|why| panic!("{seed}: {why} {future:?}"));
         let (session, opening) = replay(&run);
         assert_eq!(state(&opening), state(&replay(&script.run()).1), "{seed}");
@@ -241,7 +246,7 @@ fn figure_7_takes_no_more_steps_than_a_teacher_needs() {
 }
 
 #[test]
-fn the_captions_tell_each_term() {
+fn the_captions_describe_each_term() {
     let history = [
         term(1, 0, &[1, 2], 2, &[(1, 2), (2, 2), (3, 2), (4, 1)]),
         term(2, 3, &[0, 1], 3, &[(0, 3)]),
@@ -295,7 +300,7 @@ fn high_terms_take_one_timeout_each_and_not_one_for_each_node() {
 }
 
 #[test]
-fn the_position_waits_for_the_visitor_who_can_play_on_for_long() {
+fn a_run_is_idle_at_the_position_and_accepts_many_more_commands() {
     let (typed, history) = figure_7();
     let (mut session, mut opening) = replay(&Script::reach(&typed, &history).unwrap().run());
     assert_eq!(opening.next_at(), None, "no client of the history has a timeout left");
@@ -311,10 +316,10 @@ fn the_position_waits_for_the_visitor_who_can_play_on_for_long() {
 }
 
 #[test]
-fn a_history_that_breaks_the_rules_is_refused() {
+fn a_history_that_breaks_the_rules_is_rejected() {
     let history = [term(1, 0, &[1], 1, &[(1, 1)]), term(2, 2, &[0], 0, &[])];
-    let refusal = Script::reach(&position(3, &history), &history).err();
-    assert_eq!(refusal, Some(ScriptError::ElectionFailed { term: 2 }));
-    let refusal = refusal.map(|error| error.to_string());
-    assert_eq!(refusal.as_deref(), Some("The run cannot elect the leader of term 2."));
+    let failure = Script::reach(&position(3, &history), &history).err();
+    assert_eq!(failure, Some(ScriptError::ElectionFailed { term: 2 }));
+    let failure = failure.map(|error| error.to_string());
+    assert_eq!(failure.as_deref(), Some("The run cannot elect the leader of term 2."));
 }

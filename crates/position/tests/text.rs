@@ -1,14 +1,13 @@
-//! Texts as people type and paste them.
+//! Tests the parser for *positions* (cluster states) on the kinds of text that users type and paste.
 
 use consensus_position::internal::*;
 
-/// Returns the plain notation of a text with ` / ` between its lines, or its mistake.
-fn plain(text: &str) -> String {
-    Position::read(text)
-        .map_or_else(|mistake| mistake.to_string(), |position| position.to_string().replace('\n', " / "))
+/// Parses `text`, and returns its standard notation with ` / ` between the lines, or the error message.
+fn normalise(text: &str) -> String {
+    Position::read(text).map_or_else(|error| error.to_string(), |position| position.to_string().replace('\n', " / "))
 }
 
-/// Texts, and the position that each of them is.
+/// Positions in the standard notation, each with other texts that must parse to it.
 const READINGS: &[(&str, &[&str])] = &[
     (
         "raft / A: 1:P 2:Q / B: 1:P",
@@ -235,8 +234,8 @@ const READINGS: &[(&str, &[&str])] = &[
     ),
 ];
 
-/// Texts, and the beginning of what is said about each.
-const MISTAKES: &[(&str, &str)] = &[
+/// Invalid texts, each with the start of its error message.
+const ERRORS: &[(&str, &str)] = &[
     ("S1: x(1) y(1)\nS2: x(1) (term 3)", "line 2, column 5: Give this command one term"),
     ("S1 1\nS2 1\nThanks", "line 3, column 1: This line looks like neither"),
     ("S1: 1\nAnswer:", "line 2, column 1: This line looks like neither"),
@@ -302,17 +301,17 @@ fn every_spelling_is_read_as_its_position() {
     let mut wrong = Vec::new();
     for (expected, texts) in READINGS {
         let written = expected.replace(" / ", "\n");
-        for text in texts.iter().chain([&written.as_str()]).filter(|text| plain(text) != *expected) {
-            wrong.push(format!("{text:?} is read as {}", plain(text)));
+        for text in texts.iter().chain([&written.as_str()]).filter(|text| normalise(text) != *expected) {
+            wrong.push(format!("{text:?} is read as {}", normalise(text)));
         }
     }
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
 #[test]
-fn a_mistake_gets_a_sentence_at_its_place() {
-    let wrong = MISTAKES.iter().filter(|(text, beginning)| !plain(text).starts_with(beginning));
-    let wrong: Vec<String> = wrong.map(|(text, _)| format!("{text:?}: {}", plain(text))).collect();
+fn an_error_has_a_message_and_a_location() {
+    let wrong = ERRORS.iter().filter(|(text, prefix)| !normalise(text).starts_with(prefix));
+    let wrong: Vec<String> = wrong.map(|(text, _)| format!("{text:?}: {}", normalise(text))).collect();
     assert!(wrong.is_empty(), "{}", wrong.join("\n"));
 }
 
@@ -341,7 +340,7 @@ fn an_ambiguous_text_offers_readings_that_read_back() {
     ];
     for (text, expected) in cases {
         let readings = Position::read(text).expect_err(text).readings;
-        let read_back: Vec<String> = readings.iter().map(|reading| plain(&reading.position.to_string())).collect();
+        let read_back: Vec<String> = readings.iter().map(|reading| normalise(&reading.position.to_string())).collect();
         assert_eq!(read_back, *expected, "{text}");
     }
 }
@@ -379,8 +378,8 @@ fn a_rejection_shows_the_standard_notation() {
         ("S1: p1 a1??", "\nS1: p1 a1X p2\n"),
     ];
     for (text, expected) in cases {
-        let mistake = Position::read(text).expect_err(text);
-        assert!(mistake.readings.is_empty() && mistake.to_string().contains(expected), "{text}: {mistake}");
+        let error = Position::read(text).expect_err(text);
+        assert!(error.readings.is_empty() && error.to_string().contains(expected), "{text}: {error}");
     }
 }
 
@@ -390,9 +389,9 @@ fn the_expected_kind_counts_only_where_the_text_has_none() {
     assert_eq!(["A: 5\nB: ?", "raft\nA: 5", "A: send a"].map(kind), [Kind::Paxos, Kind::Raft, Kind::Broadcast]);
 }
 
-/// Whatever a damaged text is read as, it is within the limits and its plain notation reads back.
+/// If a mutated text parses, the position is within the limits and round-trips through the standard notation.
 #[test]
-fn mutated_texts_get_a_sentence_or_a_position_that_reads_back() {
+fn mutated_texts_are_rejected_or_round_trip() {
     let texts: Vec<Vec<char>> =
         READINGS.iter().flat_map(|(_, texts)| *texts).map(|text| text.chars().collect()).collect();
     let mut state = 1_u64;
@@ -402,21 +401,21 @@ fn mutated_texts_get_a_sentence_or_a_position_that_reads_back() {
     };
     let (mut positions, mut wrong) = (0, Vec::new());
     for _ in 0..4000 {
-        let mut letters = texts[below(texts.len())].clone();
+        let mut characters = texts[below(texts.len())].clone();
         for _ in 0..=below(3) {
-            let (other, at) = (&texts[below(texts.len())], below(letters.len() + 1));
+            let (other, offset) = (&texts[below(texts.len())], below(characters.len() + 1));
             let piece: Vec<char> = other.iter().copied().skip(below(other.len())).take(below(8)).collect();
-            letters.splice(at..letters.len().min(at + below(6)), piece);
+            characters.splice(offset..characters.len().min(offset + below(6)), piece);
         }
-        let text: String = letters.into_iter().collect();
+        let text: String = characters.into_iter().collect();
         match Position::read(&text) {
-            Err(mistake) => assert!(mistake.message.ends_with('.') && mistake.column > 0, "{text:?}: {mistake}"),
+            Err(error) => assert!(error.message.ends_with('.') && error.column > 0, "{text:?}: {error}"),
             Ok(position) => {
                 positions += 1;
                 assert!((1..=MAX_NODES).contains(&position.names().len()), "{text:?}");
                 let written = position.to_string();
                 if Position::read(&written) != Ok(position) {
-                    wrong.push(format!("{written:?} is read as {}", plain(&written)));
+                    wrong.push(format!("{written:?} is read as {}", normalise(&written)));
                 }
             }
         }
@@ -428,7 +427,7 @@ fn mutated_texts_get_a_sentence_or_a_position_that_reads_back() {
 fn the_examples_of_a_rejection_are_read_without_a_question() {
     let rejections =
         ["raft\nA: 1e3", "S1: p1 a1??", "broadcast\nP1: send"].map(|text| Position::read(text).expect_err(text));
-    let examples: Vec<_> = rejections.iter().flat_map(|mistake| mistake.examples).collect();
+    let examples: Vec<_> = rejections.iter().flat_map(|error| error.examples).collect();
     assert_eq!(examples.len(), 4);
     for example in examples {
         assert_eq!(Position::read(example.text).err(), None, "{}", example.text);

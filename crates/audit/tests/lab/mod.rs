@@ -1,4 +1,5 @@
-//! The audit's promise as a property: no disturbance of a correct Raft's log yields a finding, and mistakes are still found.
+//! Property tests of the audit on logs from a simulation of MIT's Raft lab. Truncating or corrupting a correct log
+//! never yields a finding (a proven violation), and injected bugs are still found.
 
 mod dialect;
 mod excerpts;
@@ -16,10 +17,10 @@ use tester::Style;
 const FIELDS: [&str; 8] =
     ["LastLogIndex", "LastLogTerm", "VoteGranted", "PrevLogIndex", "PrevLogTerm", "Entries", "LeaderCommit", "Success"];
 
-/// Cuts a log at either end, damages some of its lines, and hides a field, each by chance.
+/// Applies each of these changes at random: truncates the log at either end, corrupts lines, and renames a field.
 fn disturb(mut lines: Vec<String>, random: &mut Random) -> Vec<String> {
     let is_boundary = |line: &String| line.starts_with(['=', 'T']) || line.contains(r#""start","node":0"#);
-    let boundaries = Vec::from_iter((0..lines.len()).filter(|place| is_boundary(&lines[*place])));
+    let boundaries = Vec::from_iter((0..lines.len()).filter(|index| is_boundary(&lines[*index])));
     let first = match random.below(4) {
         0 => random.below(lines.len() as u64) as usize,
         1 if !boundaries.is_empty() => boundaries[random.below(boundaries.len() as u64) as usize],
@@ -30,12 +31,12 @@ fn disturb(mut lines: Vec<String>, random: &mut Random) -> Vec<String> {
         lines.truncate(random.within(1, lines.len() as u64) as usize);
     }
     for _ in 0..[0, 0, 1, 3, 30][random.below(5) as usize] {
-        let place = random.below(lines.len() as u64) as usize;
-        let line = &lines[place];
-        // A line that has lost all but a few letters cannot be told from other output.
+        let index = random.below(lines.len() as u64) as usize;
+        let line = &lines[index];
+        // Keep at least three characters, because a shorter fragment is indistinguishable from other output.
         if line.starts_with('{') && line.ends_with('}') && !line.contains("debug") {
             let (head, tail) = line.split_at(random.within(3, line.len() as u64 - 1) as usize);
-            lines[place] = if random.below(3) == 0 { head.to_owned() } else { format!("{head}12:00 debug\n{tail}") };
+            lines[index] = if random.below(3) == 0 { head.to_owned() } else { format!("{head}12:00 debug\n{tail}") };
         }
     }
     if random.below(6) == 0 {
@@ -58,7 +59,7 @@ fn report(text: &str) -> Report {
     read(&[text]).map(|log| log.report()).unwrap_or_default()
 }
 
-fn no_finding(seeds: std::ops::Range<u64>) {
+fn assert_no_findings(seeds: std::ops::Range<u64>) {
     let (runs, mut suspected) = (seeds.end - seeds.start, 0);
     for seed in seeds {
         let (style, text) = log(seed, |style| style);
@@ -73,13 +74,13 @@ fn no_finding(seeds: std::ops::Range<u64>) {
 
 #[test]
 fn no_disturbed_log_of_a_correct_raft_has_a_finding() {
-    no_finding(0..300);
+    assert_no_findings(0..300);
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn none_of_twenty_thousand_disturbed_logs_has_a_finding() {
-    no_finding(0..20_000);
+    assert_no_findings(0..20_000);
 }
 
 #[test]
@@ -103,7 +104,7 @@ fn each_mistake_is_proven_in_disturbed_logs_with_and_without_identities() {
     for (mistake, rule) in mistakes {
         let is_proven = |seed: u64, has_identities: bool| {
             let change =
-                |style| Style { mistake: Some(mistake), has_identities, logs_starts: true, lingers: 60, ..style };
+                |style| Style { mistake: Some(mistake), has_identities, logs_starts: true, linger_ticks: 60, ..style };
             report(&log(seed, change).1).audit.finding.is_some_and(|finding| finding.rule == rule)
         };
         let seed = (0..3000).find(|seed| is_proven(*seed, true) && is_proven(*seed, false));

@@ -1,4 +1,4 @@
-//! A Raft as students write it for MIT's lab, with the mistakes that can be planted in it.
+//! A Raft node as students write it for MIT's lab, with bugs that a test can inject.
 
 use serde_json::{Value, json};
 
@@ -26,7 +26,7 @@ pub enum ReplyTerm {
     Current,
     /// The term from before the request.
     Old,
-    /// It sets the term only when it refuses.
+    /// The term is set only in a rejection, and is 0 otherwise.
     Unset,
 }
 
@@ -54,7 +54,7 @@ pub enum Request {
 
 /// A request with its term.
 pub type Args = (i64, Request);
-/// A reply's term, and whether it agrees.
+/// A reply's term, and its `success` or `voteGranted` flag.
 pub type Reply = (i64, bool);
 
 /// The persistent state. The log keeps the entries of the snapshot, but the node does not look at them.
@@ -95,7 +95,7 @@ impl Node {
     }
 
     /// Returns the term and the index of an entry.
-    fn id(&self, index: i64) -> (i64, i64) {
+    fn entry_id(&self, index: i64) -> (i64, i64) {
         (self.disk.log.get((index - 1) as usize).map_or(0, |entry| entry.term), index)
     }
 
@@ -109,10 +109,10 @@ impl Node {
         }
     }
 
-    pub fn stand(&mut self) -> Args {
+    pub fn campaign(&mut self) -> Args {
         self.observe(self.disk.term + 1);
         (self.disk.vote, self.votes) = (Some(self.me), Some(1));
-        (self.disk.term, Request::Vote { last: self.id(self.last()) })
+        (self.disk.term, Request::Vote { last: self.entry_id(self.last()) })
     }
 
     pub fn propose(&mut self, command: u64) {
@@ -130,29 +130,29 @@ impl Node {
             return (self.disk.term, Request::Snapshot { log: log[..self.disk.snapshot as usize].to_vec() });
         }
         let entries = log[previous as usize..].iter().take(batch).copied().collect();
-        (self.disk.term, Request::Append { previous: self.id(previous), entries, commit: self.commit })
+        (self.disk.term, Request::Append { previous: self.entry_id(previous), entries, commit: self.commit })
     }
 
     pub fn handle(&mut self, from: usize, (term, request): &Args) -> Reply {
         let old = self.disk.term;
         self.observe(*term);
         let is_current = *term == self.disk.term;
-        let agrees = match request {
+        let success = match request {
             Request::Vote { last } => is_current && self.grant(from, *last),
             _ if !is_current && !self.has(Mistake::ObeysOldLeaders) => false,
             Request::Append { previous, entries, commit } => self.append(*previous, entries, *commit),
             Request::Snapshot { log } => self.install(log),
         };
         match self.reply_term {
-            ReplyTerm::Old => (old, agrees),
-            ReplyTerm::Unset if agrees => (0, agrees),
-            _ => (self.disk.term, agrees),
+            ReplyTerm::Old => (old, success),
+            ReplyTerm::Unset if success => (0, success),
+            _ => (self.disk.term, success),
         }
     }
 
     fn grant(&mut self, candidate: usize, last: (i64, i64)) -> bool {
         let is_free = self.disk.vote.is_none_or(|vote| vote == candidate) || self.has(Mistake::VotesTwice);
-        let grants = is_free && (last >= self.id(self.last()) || self.has(Mistake::IgnoresLogInVotes));
+        let grants = is_free && (last >= self.entry_id(self.last()) || self.has(Mistake::IgnoresLogInVotes));
         if grants {
             self.disk.vote = Some(candidate);
         }
@@ -161,13 +161,13 @@ impl Node {
 
     fn append(&mut self, previous: (i64, i64), entries: &[Entry], commit: i64) -> bool {
         (self.votes, self.leads) = (None, false);
-        let matches = self.id(previous.1) == previous || self.has(Mistake::SkipsPreviousTerm);
+        let matches = self.entry_id(previous.1) == previous || self.has(Mistake::SkipsPreviousTerm);
         if previous.1 > self.last() || previous.1 < self.disk.snapshot || !matches {
             return false;
         }
-        let own = &self.disk.log[previous.1 as usize..];
-        let shared = own.iter().zip(entries).take_while(|(own, new)| own.term == new.term).count();
-        if self.has(Mistake::AppendsTwice) && shared == own.len().min(entries.len()) {
+        let existing = &self.disk.log[previous.1 as usize..];
+        let shared = existing.iter().zip(entries).take_while(|(existing, new)| existing.term == new.term).count();
+        if self.has(Mistake::AppendsTwice) && shared == existing.len().min(entries.len()) {
             self.disk.log.extend(entries);
         } else if shared < entries.len() || self.has(Mistake::Truncates) {
             self.disk.log.truncate(previous.1 as usize);
@@ -190,12 +190,12 @@ impl Node {
         true
     }
 
-    pub fn hear(&mut self, peer: usize, (term, request): &Args, (reply_term, agrees): Reply) {
+    pub fn handle_reply(&mut self, peer: usize, (term, request): &Args, (reply_term, success): Reply) {
         self.observe(reply_term);
         let (size, is_current) = (self.next.len(), *term == self.disk.term);
         let end = match request {
             Request::Vote { .. } => {
-                if let Some(votes) = self.votes.filter(|_| agrees && (is_current || self.has(Mistake::CountsOldVotes)))
+                if let Some(votes) = self.votes.filter(|_| success && (is_current || self.has(Mistake::CountsOldVotes)))
                 {
                     (self.leads, self.votes) = (2 * (votes + 1) > size, Some(votes + 1).filter(|all| 2 * all <= size));
                     (self.next, self.matched) = (vec![self.last() + 1; size], vec![0; size]);
@@ -203,7 +203,7 @@ impl Node {
                 return;
             }
             _ if !is_current || !self.leads => return,
-            Request::Append { previous, .. } if !agrees => {
+            Request::Append { previous, .. } if !success => {
                 self.next[peer] = (previous.1 - 2).max(self.matched[peer] + 1);
                 return;
             }
@@ -212,9 +212,9 @@ impl Node {
         };
         self.matched[peer] = self.matched[peer].max(end);
         self.next[peer] = self.matched[peer] + 1;
-        let holders = 1 + self.matched.iter().filter(|matched| **matched >= end).count();
-        let is_safe = self.id(end).0 == self.disk.term || self.has(Mistake::CommitsOldTerm);
-        if 2 * (holders + usize::from(self.has(Mistake::CommitsWithMinority))) > size && is_safe {
+        let replicas = 1 + self.matched.iter().filter(|matched| **matched >= end).count();
+        let is_safe = self.entry_id(end).0 == self.disk.term || self.has(Mistake::CommitsOldTerm);
+        if 2 * (replicas + usize::from(self.has(Mistake::CommitsWithMinority))) > size && is_safe {
             self.commit = self.commit.max(end);
         }
     }
@@ -226,8 +226,8 @@ pub fn describe((term, request): &Args, reply: Option<Reply>) -> (&'static str, 
         (Request::Vote { last }, None) => {
             ("RequestVoteArgs", json!({"Term": term, "LastLogIndex": last.1, "LastLogTerm": last.0}))
         }
-        (Request::Vote { .. }, Some((term, agrees))) => {
-            ("RequestVoteReply", json!({"Term": term, "VoteGranted": agrees}))
+        (Request::Vote { .. }, Some((term, success))) => {
+            ("RequestVoteReply", json!({"Term": term, "VoteGranted": success}))
         }
         (Request::Append { previous, entries, commit }, None) => {
             let entries =
@@ -235,8 +235,8 @@ pub fn describe((term, request): &Args, reply: Option<Reply>) -> (&'static str, 
             let fields = json!({"Term": term, "PrevLogIndex": previous.1, "PrevLogTerm": previous.0, "Entries": entries, "LeaderCommit": commit});
             ("AppendEntriesArgs", fields)
         }
-        (Request::Append { .. }, Some((term, agrees))) => {
-            ("AppendEntriesReply", json!({"Term": term, "Success": agrees}))
+        (Request::Append { .. }, Some((term, success))) => {
+            ("AppendEntriesReply", json!({"Term": term, "Success": success}))
         }
         (Request::Snapshot { log }, None) => {
             ("InstallSnapshotArgs", json!({"Term": term, "LastIncludedIndex": log.len()}))

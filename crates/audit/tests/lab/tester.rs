@@ -1,7 +1,7 @@
 //! Runs several tests in one process as MIT's tester does, and returns what the process prints.
 //!
-//! A killed node runs on with its own copy of the disk. Its new requests and its replies reach no node, but it still gets
-//! the requests that were on their way, and the replies to its own. Every line can be printed late.
+//! A killed node keeps running with its own copy of the disk. Its outgoing messages are dropped, but it still receives
+//! requests that were in flight, and replies to its earlier requests. Any line can be printed late.
 
 use super::node::{self, Args, Disk, Mistake, Node, Reply, ReplyTerm};
 use consensus_simulation::simulation::Random;
@@ -16,7 +16,7 @@ const TIMEOUT: u64 = 30;
 pub struct Style {
     pub mistake: Option<Mistake>,
     pub reply_term: ReplyTerm,
-    /// Whether lines have a call, a life and a cluster.
+    /// Whether lines carry the ids `call`, `life` (the node's incarnation) and `cluster`.
     pub has_identities: bool,
     pub logs_starts: bool,
     pub logs_crashes: bool,
@@ -24,10 +24,10 @@ pub struct Style {
     pub is_verbose: bool,
     pub has_headings: bool,
     /// For how many ticks a killed node keeps its timers.
-    pub lingers: u64,
-    /// The longest delay of a thread, and how many of a hundred steps suffer one.
-    pub longest_delay: u64,
-    pub delays: u64,
+    pub linger_ticks: u64,
+    /// The maximum delay of a thread in ticks, and the percentage of steps that are delayed.
+    pub max_delay: u64,
+    pub delay_percent: u64,
     pub batch: usize,
     /// Whether nodes make a snapshot of each entry that they apply.
     pub compacts: bool,
@@ -44,16 +44,17 @@ impl Style {
             logs_crashes: pick(2) == 0,
             is_verbose: pick(2) == 0,
             has_headings: pick(3) > 0,
-            lingers: [0, 60, 2000][pick(3)],
-            longest_delay: [3, TIMEOUT, 3 * TIMEOUT][pick(3)],
-            delays: [1, 5, 20][pick(3)],
+            linger_ticks: [0, 60, 2000][pick(3)],
+            max_delay: [3, TIMEOUT, 3 * TIMEOUT][pick(3)],
+            delay_percent: [1, 5, 20][pick(3)],
             batch: [1, 3, 100][pick(3)],
             compacts: pick(3) == 0,
         }
     }
 }
 
-struct Life {
+/// One incarnation of a node. Each restart creates a new one.
+struct Instance {
     node: Node,
     name: usize,
     cluster: usize,
@@ -72,14 +73,14 @@ struct Call {
     args: Args,
 }
 
-/// What a thread does next. The numbers are lives.
+/// The next step of a thread. Each `usize` is an index into `Tester::instances`.
 enum Step {
     Send(Call),
     Receive(Call, usize),
     Handle(Call, usize),
-    Answer(Call, usize, Reply),
-    Return(Call, Reply),
-    Hear(Call, Reply),
+    SendReply(Call, usize, Reply),
+    ReceiveReply(Call, Reply),
+    HandleReply(Call, Reply),
     Apply(usize, i64),
 }
 
@@ -87,24 +88,35 @@ struct Tester {
     style: Style,
     random: Random,
     now: u64,
-    lives: Vec<Life>,
-    /// The living life of each node of the present test, and whether the node is connected.
-    living: Vec<Option<usize>>,
+    instances: Vec<Instance>,
+    /// For each node of the current test: its running instance, and whether it is connected.
+    running: Vec<Option<usize>>,
     is_connected: Vec<bool>,
     /// The size of each cluster so far.
     sizes: Vec<usize>,
-    /// How many of a hundred messages are lost.
-    losses: u64,
+    /// The percentage of messages that are lost.
+    loss_percent: u64,
     steps: BTreeMap<(u64, usize), Step>,
     serial: usize,
     lines: Vec<String>,
 }
 
 pub fn run(style: Style, tests: usize, random: Random) -> Vec<String> {
-    let (lives, living, is_connected, sizes, lines) = Default::default();
+    let (instances, running, is_connected, sizes, lines) = Default::default();
     let steps = BTreeMap::new();
-    let mut tester =
-        Tester { style, random, now: 0, lives, living, is_connected, sizes, losses: 0, steps, serial: 0, lines };
+    let mut tester = Tester {
+        style,
+        random,
+        now: 0,
+        instances,
+        running,
+        is_connected,
+        sizes,
+        loss_percent: 0,
+        steps,
+        serial: 0,
+        lines,
+    };
     (0..tests).for_each(|_| tester.test());
     tester.lines
 }
@@ -114,8 +126,8 @@ impl Tester {
         let size = [3, 3, 5][self.random.below(3) as usize];
         self.sizes.push(size);
         self.lines.extend(self.style.is_verbose.then(|| "=== RUN   TestSomething".to_owned()));
-        (self.living, self.is_connected) = (vec![None; size], vec![true; size]);
-        self.losses = [0, 10][self.random.below(2) as usize];
+        (self.running, self.is_connected) = (vec![None; size], vec![true; size]);
+        self.loss_percent = [0, 10][self.random.below(2) as usize];
         for name in 0..size {
             self.start(name, Disk::default(), "start");
             if self.random.below(8) == 0 {
@@ -127,47 +139,59 @@ impl Tester {
             self.lines
                 .extend((tick == heading && self.style.has_headings).then(|| "Test (2B): something ...".to_owned()));
             if tick > 5 * TIMEOUT && self.random.below(60) < faults {
-                self.disturb();
+                self.inject_fault();
             }
             self.tick();
         }
         (0..size).for_each(|name| self.kill(name));
     }
 
-    fn disturb(&mut self) {
-        let leader = self.living.iter().position(|life| life.is_some_and(|life| self.lives[life].node.leads));
-        let any = self.random.below(self.living.len() as u64) as usize;
+    fn inject_fault(&mut self) {
+        let leader = self
+            .running
+            .iter()
+            .position(|instance| instance.is_some_and(|instance| self.instances[instance].node.leads));
+        let any = self.random.below(self.running.len() as u64) as usize;
         let name = leader.filter(|_| self.random.below(2) == 0).unwrap_or(any);
         match self.random.below(6) {
             0 => self.is_connected[name] = false,
             1 => self.is_connected.fill(true),
             2 => self.kill(name),
-            3 => self.living[name].into_iter().for_each(|life| self.lives[life].node.compact()),
+            3 => self.running[name].into_iter().for_each(|instance| self.instances[instance].node.compact()),
             _ => {
-                let name = self.living.iter().position(Option::is_none).unwrap_or(name);
+                let name = self.running.iter().position(Option::is_none).unwrap_or(name);
                 self.kill(name);
-                let is_its_own = |life: &&Life| life.name == name;
-                let disk = self.lives.iter().rfind(is_its_own).map(|life| life.saved.clone());
+                let is_same_node = |instance: &&Instance| instance.name == name;
+                let disk = self.instances.iter().rfind(is_same_node).map(|instance| instance.saved.clone());
                 self.start(name, disk.unwrap_or_default(), "restart");
             }
         }
     }
 
     fn start(&mut self, name: usize, disk: Disk, kind: &str) {
-        let node = Node::new(name, self.living.len(), disk, self.style.mistake, self.style.reply_term);
+        let node = Node::new(name, self.running.len(), disk, self.style.mistake, self.style.reply_term);
         let (cluster, deadline, applied) = (self.sizes.len() - 1, self.deadline(), node.commit);
-        self.living[name] = Some(self.lives.len());
-        self.lives.push(Life { node, name, cluster, killed_at: None, saved: Disk::default(), deadline, applied });
+        self.running[name] = Some(self.instances.len());
+        self.instances.push(Instance {
+            node,
+            name,
+            cluster,
+            killed_at: None,
+            saved: Disk::default(),
+            deadline,
+            applied,
+        });
         if self.style.logs_starts || self.style.has_identities {
-            self.print(self.lives.len() - 1, json!({"kind": kind, "node": name}));
+            self.print(self.instances.len() - 1, json!({"kind": kind, "node": name}));
         }
     }
 
     fn kill(&mut self, name: usize) {
-        let Some(life) = self.living[name].take() else { return };
-        (self.lives[life].killed_at, self.lives[life].saved) = (Some(self.now), self.lives[life].node.disk.clone());
+        let Some(instance) = self.running[name].take() else { return };
+        (self.instances[instance].killed_at, self.instances[instance].saved) =
+            (Some(self.now), self.instances[instance].node.disk.clone());
         if self.style.logs_crashes && self.style.logs_starts {
-            self.print(life, json!({"kind": "crash", "node": name}));
+            self.print(instance, json!({"kind": "crash", "node": name}));
         }
     }
 
@@ -177,26 +201,26 @@ impl Tester {
 
     fn tick(&mut self) {
         self.now += 1;
-        for life in 0..self.lives.len() {
-            let Life { name, cluster, killed_at, deadline, .. } = self.lives[life];
+        for instance in 0..self.instances.len() {
+            let Instance { name, cluster, killed_at, deadline, .. } = self.instances[instance];
             let peers = (0..self.sizes[cluster]).filter(|peer| *peer != name);
-            if killed_at.is_some_and(|time| self.now > time + self.style.lingers) {
+            if killed_at.is_some_and(|time| self.now > time + self.style.linger_ticks) {
                 continue;
             }
-            if self.lives[life].node.leads {
+            if self.instances[instance].node.leads {
                 let proposes = killed_at.is_none() && self.random.below(12) == 0;
                 if proposes {
-                    self.lives[life].node.propose(self.random.below(1000));
+                    self.instances[instance].node.propose(self.random.below(1000));
                 }
                 let is_due = proposes || deadline <= self.now;
                 for peer in peers.filter(|_| is_due) {
-                    self.call(life, peer, self.lives[life].node.replicate(peer, self.style.batch));
-                    self.lives[life].deadline = self.now + TIMEOUT / 3;
+                    self.call(instance, peer, self.instances[instance].node.replicate(peer, self.style.batch));
+                    self.instances[instance].deadline = self.now + TIMEOUT / 3;
                 }
             } else if deadline <= self.now {
-                let args = self.lives[life].node.stand();
-                peers.for_each(|peer| self.call(life, peer, args.clone()));
-                self.lives[life].deadline = self.deadline();
+                let args = self.instances[instance].node.campaign();
+                peers.for_each(|peer| self.call(instance, peer, args.clone()));
+                self.instances[instance].deadline = self.deadline();
             }
         }
         while let Some(step) = self.steps.first_entry().filter(|step| step.key().0 <= self.now) {
@@ -206,23 +230,23 @@ impl Tester {
     }
 
     fn call(&mut self, caller: usize, to: usize, args: Args) {
-        self.later(0, Step::Send(Call { number: self.serial + 1, caller, to, args }));
+        self.schedule(0, Step::Send(Call { number: self.serial + 1, caller, to, args }));
     }
 
-    fn later(&mut self, latency: u64, step: Step) {
-        let is_delayed = self.random.below(100) < self.style.delays;
-        let delay = if is_delayed { self.random.below(self.style.longest_delay) } else { 0 };
+    fn schedule(&mut self, latency: u64, step: Step) {
+        let is_delayed = self.random.below(100) < self.style.delay_percent;
+        let delay = if is_delayed { self.random.below(self.style.max_delay) } else { 0 };
         self.serial += 1;
         self.steps.insert((self.now + latency + delay, self.serial), step);
     }
 
-    /// Returns whether the network carries a message between a life and a node.
-    fn carries(&mut self, life: usize, peer: usize) -> bool {
-        let Life { name, killed_at, .. } = self.lives[life];
+    /// Returns whether the network carries a message between an instance and a node.
+    fn carries(&mut self, instance: usize, peer: usize) -> bool {
+        let Instance { name, killed_at, .. } = self.instances[instance];
         killed_at.is_none()
             && self.is_connected[name]
             && self.is_connected[peer]
-            && self.random.below(100) >= self.losses
+            && self.random.below(100) >= self.loss_percent
     }
 
     fn take(&mut self, step: Step) {
@@ -231,77 +255,77 @@ impl Tester {
             Step::Send(call) => {
                 self.print_message(call.caller, "send", &call, None);
                 if self.carries(call.caller, call.to)
-                    && let Some(callee) = self.living[call.to]
+                    && let Some(callee) = self.running[call.to]
                 {
-                    self.later(latency, Step::Receive(call, callee));
+                    self.schedule(latency, Step::Receive(call, callee));
                 }
             }
             Step::Receive(call, callee) => {
                 self.print_message(callee, "receive", &call, None);
-                self.later(0, Step::Handle(call, callee));
+                self.schedule(0, Step::Handle(call, callee));
             }
             Step::Handle(call, callee) => {
-                let from = self.lives[call.caller].name;
-                let reply = self.lives[callee].node.handle(from, &call.args);
+                let from = self.instances[call.caller].name;
+                let reply = self.instances[callee].node.handle(from, &call.args);
                 if reply.1 {
-                    self.lives[callee].deadline = self.deadline();
+                    self.instances[callee].deadline = self.deadline();
                 }
                 self.apply(callee);
-                self.later(0, Step::Answer(call, callee, reply));
+                self.schedule(0, Step::SendReply(call, callee, reply));
             }
-            Step::Answer(call, callee, reply) => {
+            Step::SendReply(call, callee, reply) => {
                 self.print_message(callee, "send", &call, Some(reply));
-                if self.carries(callee, self.lives[call.caller].name) {
-                    let is_reordered = self.losses > 0 && self.random.below(10) == 0;
+                if self.carries(callee, self.instances[call.caller].name) {
+                    let is_reordered = self.loss_percent > 0 && self.random.below(10) == 0;
                     let latency = if is_reordered { self.random.below(4 * TIMEOUT) } else { latency };
-                    self.later(latency, Step::Return(call, reply));
+                    self.schedule(latency, Step::ReceiveReply(call, reply));
                 }
             }
-            Step::Return(call, reply) => {
+            Step::ReceiveReply(call, reply) => {
                 self.print_message(call.caller, "receive", &call, Some(reply));
-                self.later(0, Step::Hear(call, reply));
+                self.schedule(0, Step::HandleReply(call, reply));
             }
-            Step::Hear(call, reply) => {
-                let life = &mut self.lives[call.caller];
-                let has_led = life.node.leads;
-                life.node.hear(call.to, &call.args, reply);
-                if life.node.leads != has_led {
-                    life.deadline = self.now + u64::from(has_led) * TIMEOUT;
+            Step::HandleReply(call, reply) => {
+                let instance = &mut self.instances[call.caller];
+                let was_leader = instance.node.leads;
+                instance.node.handle_reply(call.to, &call.args, reply);
+                if instance.node.leads != was_leader {
+                    instance.deadline = self.now + u64::from(was_leader) * TIMEOUT;
                 }
                 self.apply(call.caller);
             }
-            Step::Apply(life, commit) => {
-                while self.lives[life].applied < commit {
-                    self.lives[life].applied += 1;
-                    let Life { name, applied, .. } = self.lives[life];
-                    self.print(life, json!({"kind": "commit", "node": name, "index": applied}));
+            Step::Apply(instance, commit) => {
+                while self.instances[instance].applied < commit {
+                    self.instances[instance].applied += 1;
+                    let Instance { name, applied, .. } = self.instances[instance];
+                    self.print(instance, json!({"kind": "commit", "node": name, "index": applied}));
                 }
                 if self.style.compacts {
-                    self.lives[life].node.compact();
+                    self.instances[instance].node.compact();
                 }
             }
         }
     }
 
-    fn apply(&mut self, life: usize) {
-        if self.lives[life].node.commit > self.lives[life].applied {
-            self.later(0, Step::Apply(life, self.lives[life].node.commit));
+    fn apply(&mut self, instance: usize) {
+        if self.instances[instance].node.commit > self.instances[instance].applied {
+            self.schedule(0, Step::Apply(instance, self.instances[instance].node.commit));
         }
     }
 
-    fn print_message(&mut self, life: usize, kind: &str, call: &Call, reply: Option<Reply>) {
-        let (caller, (name, fields)) = (self.lives[call.caller].name, node::describe(&call.args, reply));
+    fn print_message(&mut self, instance: usize, kind: &str, call: &Call, reply: Option<Reply>) {
+        let (caller, (name, fields)) = (self.instances[call.caller].name, node::describe(&call.args, reply));
         let (from, to) = if reply.is_some() { (call.to, caller) } else { (caller, call.to) };
         let mut line = json!({"kind": kind, "from": from, "to": to, "type": name, "fields": fields});
         if self.style.has_identities {
             line["call"] = call.number.into();
         }
-        self.print(life, line);
+        self.print(instance, line);
     }
 
-    fn print(&mut self, life: usize, mut line: Value) {
+    fn print(&mut self, instance: usize, mut line: Value) {
         if self.style.has_identities {
-            (line["life"], line["cluster"]) = (life.into(), self.lives[life].cluster.into());
+            (line["life"], line["cluster"]) = (instance.into(), self.instances[instance].cluster.into());
         }
         self.lines.push(line.to_string());
     }

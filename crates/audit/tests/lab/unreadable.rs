@@ -1,4 +1,5 @@
-//! Whichever lines of a correct Raft's log are unreadable, the report counts them and concludes nothing from their absence.
+//! Makes random lines of a correct Raft's log unreadable. The audit must count those lines, and must not report a
+//! violation or a stall because their events are missing.
 
 use super::super::{read, unread_lines};
 use super::tester::{self, Style};

@@ -1,4 +1,4 @@
-//! The scheduler that keeps a run undecided (M. Fischer, N. Lynch, M. Paterson 1985), on every protocol that decides.
+//! Tests the adversary, a scheduler that tries to keep a run undecided (M. Fischer, N. Lynch, M. Paterson 1985).
 
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
@@ -64,9 +64,9 @@ fn paxos_is_kept_undecided_for_ten_thousand_deliveries() {
     }
 }
 
-/// "The coin against the adversary": it cannot foresee the result of a coin.
+/// Ben-Or terminates, because the adversary cannot predict a coin toss.
 #[test]
-fn ben_or_escapes_by_its_coin() {
+fn ben_or_decides_despite_the_adversary() {
     let mut rounds = Vec::new();
     for seed in 1..=40 {
         let session = run("ben-or", 3, seed, &["0", "1", "1"], 20_000);
@@ -98,13 +98,13 @@ fn replicated_protocols_are_driven_into_endless_elections() {
 fn a_seek_finds_the_same_run() {
     for (protocol, nodes, events) in [("paxos", 3, 1500), ("paxos", 5, 1500), ("vr", 3, 300)] {
         let straight = run(protocol, nodes, 7, &["red", "blue"], events);
-        let mut winding = Session::new(scenario(protocol, nodes, 7, &["red", "blue"], events)).expect("a session");
+        let mut with_seeks = Session::new(scenario(protocol, nodes, 7, &["red", "blue"], events)).expect("a session");
         for event in [events * 3 / 5, 20, events - 100, events / 2 + 1, events / 2] {
-            winding.seek(event);
-            assert_eq!(winding.world().events(), event);
+            with_seeks.seek(event);
+            assert_eq!(with_seeks.world().events(), event);
         }
-        winding.run();
-        assert_eq!(winding.report().json(), straight.report().json(), "{protocol} with {nodes} nodes");
+        with_seeks.run();
+        assert_eq!(with_seeks.report().json(), straight.report().json(), "{protocol} with {nodes} nodes");
     }
 }
 
@@ -130,15 +130,16 @@ fn every_way_into_a_session_plays_the_same_run() {
     while stepped.step() {}
     assert_eq!(stepped.report().json(), opened.report().json());
 
-    let mut bare = Session::with(shipped, Vec::new(), Options { trace: false, properties: false }).expect("a session");
-    bare.run();
-    assert_eq!(bare.world().now(), opened.world().now());
-    assert_eq!(bare.world().events(), opened.world().events());
+    let mut untraced =
+        Session::with(shipped, Vec::new(), Options { trace: false, properties: false }).expect("a session");
+    untraced.run();
+    assert_eq!(untraced.world().now(), opened.world().now());
+    assert_eq!(untraced.world().events(), opened.world().events());
     let counts = |session: &Session| session.world().message_counts().to_vec();
-    assert_eq!(counts(&bare), counts(&opened));
+    assert_eq!(counts(&untraced), counts(&opened));
 }
 
-/// A recording holds what a person did and nothing that the adversary picked, so its link is short.
+/// A recording stores the user's actions but not the adversary's choices, so its link is short.
 #[test]
 fn a_link_holds_interventions_and_no_picks() {
     let mut session = Session::new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");
@@ -162,7 +163,7 @@ fn a_link_holds_interventions_and_no_picks() {
     assert_eq!(again.report().json(), session.report().json());
 }
 
-/// What the run waits for is the adversary's choice, not a person's.
+/// The explanation of a stall says that the run waits for the adversary, and not for the user.
 #[test]
 fn the_diagnosis_names_the_adversary() {
     let mut session = Session::new(scenario("paxos", 3, 7, &["red", "blue"], 1500)).expect("a session");

@@ -1,5 +1,5 @@
-//! The checker's answers are right: a search that begins in a run respects its past, also that of crashed nodes; bounds
-//! are reported; a valence considers everything that can still be decided.
+//! Tests edge cases of the model checker. A search that starts mid-run must respect the run's history, including that
+//! of crashed nodes. Bounds must be reported, and a valence must cover every value that can still be decided.
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::{ClusterModel, ClusterStep, Goal, NodeEvent, Origin, Question, State};
@@ -26,11 +26,11 @@ fn scenario(protocol: &str, variant: &str, network: &str, settings: &str, nodes:
 }
 
 /// Runs the script of `scenario` to its end.
-fn ran(scenario: Scenario) -> Session {
+fn run_script(scenario: Scenario) -> Session {
     let steps = scenario.script.len();
     let mut session = Session::open(Recording { cursor: Some(0), ..Recording::new(scenario) }).expect("a session");
     while session.world().next_step() < steps && session.step() {}
-    // Then everything that follows without an intervention. Retries of clients come later.
+    // Also run the events of the next 100 ms, which is too short for clients to retry.
     let soon = session.world().now() + 100_000;
     while session.next_at().is_some_and(|at| at < soon) && session.step() {}
     assert_eq!(session.world().next_step(), steps, "every step is taken: {:?}", session.world().ended());
@@ -41,8 +41,8 @@ fn question(scenario: &Scenario, only: &[&str], crashes: u8, timeouts: &[(&str, 
     let only = only.iter().map(|name| Name::of(name).expect("a property")).collect();
     let mut question = Question { only, ..Question::default() };
     (question.bounds.crashes, question.bounds.timeouts, question.bounds.epochs) = (crashes, 0, epochs);
-    for (name, most) in timeouts {
-        request::bound_timer(&mut question.bounds, name, *most, scenario).expect("a timer");
+    for (name, max) in timeouts {
+        request::bound_timer(&mut question.bounds, name, *max, scenario).expect("a timer");
     }
     question
 }
@@ -51,14 +51,15 @@ fn ask(origin: Origin<'_>, question: &Question, threads: usize) -> Answer {
     answer::ask_from(origin, question, Order::Breadth, Bounds::NONE, threads).expect("an answer")
 }
 
-const TWO: &str = r#"{"do": "propose", "node": 0, "value": "red"}, {"do": "propose", "node": 1, "value": "blue"}"#;
+const TWO_PROPOSALS: &str =
+    r#"{"do": "propose", "node": 0, "value": "red"}, {"do": "propose", "node": 1, "value": "blue"}"#;
 
-/// Nodes can take a round together only if the number of their rounds is known.
+/// The search must count timeouts to keep the nodes' rounds in lockstep.
 #[test]
 fn timeouts_are_always_counted_in_the_synchronous_model() {
-    let scenario = scenario("floodset", "correct", SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO);
-    for most in [15, 255] {
-        let question = question(&scenario, &[], 1, &[("Round", most)], None);
+    let scenario = scenario("floodset", "correct", SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO_PROPOSALS);
+    for max in [15, 255] {
+        let question = question(&scenario, &[], 1, &[("Round", max)], None);
         let answer = ask(Origin::Start(&scenario), &question, 1);
         assert_eq!(
             (answer.progress.ended, answer.violated()),
@@ -74,7 +75,7 @@ fn timeouts_are_always_counted_in_the_synchronous_model() {
 #[test]
 fn depth_first_counterexamples_of_rounds_run() {
     for variant in ["one-round-less", "own-only"] {
-        let scenario = scenario("floodset", variant, SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO);
+        let scenario = scenario("floodset", variant, SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO_PROPOSALS);
         let question = question(&scenario, &["Agreement"], 1, &[("Round", 3)], None);
         let answer = answer::ask(&scenario, &question, Order::Depth, Bounds::NONE, 1).expect("an answer");
         assert!(answer.counterexample.as_ref().is_some_and(|found| found.run.is_ok()), "{}", answer.text());
@@ -86,7 +87,8 @@ fn depth_first_counterexamples_of_rounds_run() {
 fn rounds_continue_without_crashed_nodes() {
     let at = |ms: u32| {
         let crash = format!(r#"{{"at_ms": {ms}, "do": "crash", "node": 2}}"#);
-        let scenario = scenario("floodset", "correct", SYNCHRONOUS, r#"{"f": 1}"#, 3, &format!("{TWO}, {crash}"));
+        let scenario =
+            scenario("floodset", "correct", SYNCHRONOUS, r#"{"f": 1}"#, 3, &format!("{TWO_PROPOSALS}, {crash}"));
         let recording = Recording { cursor: Some(5), ..Recording::new(scenario) };
         let mut session = Session::open(recording).expect("a session");
         while session.world().up().len() == 3 && session.step() {}
@@ -102,7 +104,7 @@ fn rounds_continue_without_crashed_nodes() {
 /// A restarted node that takes no part does not delay a round either.
 #[test]
 fn rounds_continue_without_restarted_nodes() {
-    let scenario = scenario("floodset", "own-only", SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO);
+    let scenario = scenario("floodset", "own-only", SYNCHRONOUS, r#"{"f": 1}"#, 3, TWO_PROPOSALS);
     let mut question = question(&scenario, &["Agreement"], 1, &[("Round", 3)], None);
     question.bounds.restarts = true;
     let recording = Recording { cursor: Some(4), ..Recording::new(scenario) };
@@ -120,7 +122,7 @@ fn crashed_nodes_may_restart() {
     let script =
         r#"{"do": "crash", "node": 1}, {"do": "crash", "node": 2}, {"do": "propose", "node": 0, "value": "red"}"#;
     let scenario = scenario("paxos", "correct", MANUAL, "{}", 3, script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     assert_eq!(session.world().up().len(), 1);
     let question = question(&scenario, &[], 0, &[], None);
     let answer = ask(Origin::Run(session.world()), &question, 1);
@@ -141,7 +143,7 @@ fn acceptances_of_crashed_nodes_count() {
         {"do": "deliver", "match": {"kind": "Accept", "from": 1, "to": 4}, "count": 1},
         {"do": "crash", "node": 4}"#;
     let scenario = scenario("paxos", "correct", MANUAL, "{}", 5, script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     let mut question = question(&scenario, &[], 0, &[], None);
     question.bounds.commands = 0;
     let model = ClusterModel::of(Origin::Run(session.world()), &question).expect("a space");
@@ -160,7 +162,7 @@ const REJECTED: &str = r#"{"do": "propose", "node": 1, "value": "blue"},
 #[test]
 fn a_rejection_reveals_a_ballot_whose_messages_were_lost() {
     let scenario = scenario("paxos", "correct", MANUAL, "{}", 3, REJECTED);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     let question = question(&scenario, &[], 0, &[("Retry@0", 1)], None);
     let model = ClusterModel::of(Origin::Run(session.world()), &question).expect("a space");
     assert!(decides_without(&model, NodeId(1)), "n2's rejection brings n0 beyond ballot 7");
@@ -187,7 +189,7 @@ fn commits_of_crashed_nodes_count() {
         {"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"},
         {"do": "propose", "node": 0, "value": "x"}, {"do": "settle"}, {"do": "crash", "node": 0}, {"do": "heal"}"#;
     let scenario = scenario("raft", "vote-ignores-log", MANUAL, PLAIN_RAFT, 3, script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     assert!(session.world().frontier() > 0);
     let question = question(&scenario, &["Leader Completeness"], 0, &[("Election@2", 2)], Some(2));
     let answer = ask(Origin::Run(session.world()), &question, 1);
@@ -212,7 +214,7 @@ fn the_log_of_a_crashed_leader_counts() {
         {"do": "drop", "match": {"from": 1, "to": 0, "kind": "RequestVote"}, "count": "all"},
         {"do": "crash", "node": 1}"#;
     let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 3, script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     assert_eq!(session.world().leaderships().len(), 2);
     let answer = ask(Origin::Run(session.world()), &question(&scenario, &[], 0, &[], Some(0)), 1);
     assert!(answer.seen[0].1 > 0, "n0 commits x: {}", answer.text());
@@ -225,7 +227,7 @@ fn a_changed_membership_distinguishes_nodes() {
     let script = r#"{"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"},
         {"do": "propose", "node": 0, "value": "remove n3"}, {"do": "settle"}"#;
     let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 4, script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     assert!(session.world().frontier() > 0);
     let model =
         ClusterModel::of(Origin::Run(session.world()), &question(&scenario, &[], 0, &[], None)).expect("a space");
@@ -274,10 +276,10 @@ fn a_pending_coin_has_both_results() {
             let model = ClusterModel::of(Origin::Run(session.world()), &question).expect("a space");
             let start = &model.starts()[0];
             let steps = model.steps(start);
-            let own = |step: &ClusterStep| matches!(step.event, NodeEvent::Deliver(envelope) if model.cache().is_own(envelope));
-            if steps.iter().any(|(step, ..)| own(step)) {
+            let is_self_delivery = |step: &ClusterStep| matches!(step.event, NodeEvent::Deliver(envelope) if model.cache().is_own(envelope));
+            if steps.iter().any(|(step, ..)| is_self_delivery(step)) {
                 coins += 1;
-                both += usize::from(steps.len() == 2 && steps.iter().all(|(step, ..)| own(step)));
+                both += usize::from(steps.len() == 2 && steps.iter().all(|(step, ..)| is_self_delivery(step)));
             }
         }
     }
@@ -292,7 +294,7 @@ fn only_values_that_can_still_be_decided_count() {
     let lead = r#"{"do": "fire", "node": 0, "timer": "Election"}, {"do": "settle"}"#;
     let script = format!(r#"{lead}, {}, {{"do": "propose", "node": 0, "value": "late"}}"#, all.join(", "));
     let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 3, &script);
-    let session = ran(scenario.clone());
+    let session = run_script(scenario.clone());
     assert_eq!(session.world().frontier(), 10);
     let model =
         ClusterModel::of(Origin::Run(session.world()), &question(&scenario, &[], 0, &[], Some(0))).expect("a space");
@@ -355,7 +357,7 @@ fn a_heuristic_is_reported() {
     assert!(answer.heuristics.is_empty() && !answer.text().contains("note"), "{}", answer.text());
 }
 
-/// The number of threads does not change the number of states that show something.
+/// The report and its state counts are the same for any number of threads.
 #[test]
 fn threads_do_not_change_the_report() {
     let propose = r#"{"do": "propose", "node": 0, "value": "x"}, {"do": "propose", "node": 1, "value": "y"}"#;
@@ -366,15 +368,15 @@ fn threads_do_not_change_the_report() {
     for threads in [2, 3] {
         assert_eq!(ask(Origin::Start(&scenario), &question, threads).json(), one.json());
     }
-    let few = Bounds { states: 2_000, ..Bounds::NONE };
-    let ask = |threads| answer::ask_from(Origin::Start(&scenario), &question, Order::Breadth, few, threads);
+    let small_bounds = Bounds { states: 2_000, ..Bounds::NONE };
+    let ask = |threads| answer::ask_from(Origin::Start(&scenario), &question, Order::Breadth, small_bounds, threads);
     assert_eq!(ask(2).expect("an answer").json(), ask(1).expect("an answer").json());
 }
 
 /// Bounds also apply before a goal is reached, and a goal beyond them is not reported as unreachable.
 #[test]
 fn a_bound_before_a_goal_is_reported() {
-    let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 3, TWO);
+    let scenario = scenario("raft", "correct", MANUAL, PLAIN_RAFT, 3, TWO_PROPOSALS);
     let mut question = question(&scenario, &[], 0, &[("Election", 15)], Some(2));
     question.bounds.goals = vec![Goal::parse("committed=2", 3).expect("a goal")];
     for bounds in [

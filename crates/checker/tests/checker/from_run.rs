@@ -1,4 +1,4 @@
-//! Searches that begin in a run: their counterexamples continue the run.
+//! Tests searches that start in the middle of a simulated run. A counterexample must extend that run.
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::manual_run::CounterexampleRun;
@@ -120,13 +120,13 @@ fn question(case: &Case, scenario: &Scenario) -> Question {
     question.bounds.crashes = case.crashes;
     question.bounds.timeouts = 0;
     question.bounds.epochs = case.epochs;
-    for (name, most) in case.timeouts {
-        request::bound_timer(&mut question.bounds, name, *most, scenario).expect("a timer");
+    for (name, max) in case.timeouts {
+        request::bound_timer(&mut question.bounds, name, *max, scenario).expect("a timer");
     }
     question
 }
 
-fn at(scenario: &Scenario, event: u32) -> Session {
+fn session_at(scenario: &Scenario, event: u32) -> Session {
     let session = Session::open(Recording { cursor: Some(event.into()), ..Recording::new(scenario.clone()) });
     let session = session.expect("a session");
     assert_eq!(session.world().events(), event);
@@ -138,7 +138,7 @@ fn ask(session: &Session, question: &Question, bounds: Bounds) -> Answer {
 }
 
 /// Returns whether the last event of the run violates `property`.
-fn breaks_last(session: &Session, property: &str) -> bool {
+fn last_event_violates(session: &Session, property: &str) -> bool {
     let last = session.world().events() - 1;
     let violated = |judged: Property| {
         judged.name == property && matches!(judged.status, Status::Violated { event, .. } if event == last)
@@ -148,7 +148,7 @@ fn breaks_last(session: &Session, property: &str) -> bool {
 
 /// Returns the run of the counterexample. It continues the run of `session`, can be opened from its link, and ends with
 /// the violation.
-fn goes_on(session: &Session, case: &Case, scenario: &Scenario) -> CounterexampleRun {
+fn counterexample_run(session: &Session, case: &Case, scenario: &Scenario) -> CounterexampleRun {
     let answer = ask(session, &question(case, scenario), Bounds::NONE);
     let found = answer.counterexample.as_ref().unwrap_or_else(|| panic!("{}", answer.text()));
     let run = found.run.as_ref().unwrap_or_else(|error| panic!("{error}: {}", answer.text()));
@@ -158,7 +158,7 @@ fn goes_on(session: &Session, case: &Case, scenario: &Scenario) -> Counterexampl
     let opened = Session::open(recording).expect("a session");
     let (before, after) = (&session.world().trace().events, &opened.world().trace().events);
     assert!(before.iter().eq(after.iter().take(before.len())), "{}: the run up to there is kept", case.variant);
-    assert!(after.len() > before.len() && breaks_last(&opened, case.property), "{}", answer.text());
+    assert!(after.len() > before.len() && last_event_violates(&opened, case.property), "{}", answer.text());
     assert!(found.trace.len() < run.interventions.len(), "each step is an intervention: {}", answer.text());
     run.clone()
 }
@@ -168,11 +168,11 @@ fn a_counterexample_continues_the_run() {
     let mut files = 0;
     for case in CASES {
         let scenario = scenario(case, case.variant);
-        let Some(file) = goes_on(&at(&scenario, case.at), case, &scenario).file else { continue };
+        let Some(file) = counterexample_run(&session_at(&scenario, case.at), case, &scenario).file else { continue };
         files += 1;
         let mut session = Session::new(Scenario::from_json(file.to_json()).expect("a file")).expect("a session");
         session.run();
-        assert!(breaks_last(&session, case.property), "{}: the file ends as the link does", case.variant);
+        assert!(last_event_violates(&session, case.property), "{}: the file ends as the link does", case.variant);
     }
     assert!(files >= 6, "{files} can be expressed as a script");
 }
@@ -183,12 +183,12 @@ fn a_counterexample_continues_the_run() {
 fn interventions_are_kept_and_faults_are_ended() {
     let case = &CASES[0];
     let scenario = scenario(case, case.variant);
-    let mut session = at(&scenario, case.at);
+    let mut session = session_at(&scenario, case.at);
     let held = session.world().in_flight().map(|(_, flight)| flight.id).next().expect("a message");
     assert!(session.act(Action::HoldMessage { id: held }));
     assert!(session.perform(Verb::Pause { node: NodeId(2) }));
     assert!(session.perform(Verb::Partition { groups: vec![[NodeId(0)].into_iter().collect()] }));
-    let run = goes_on(&session, case, &scenario);
+    let run = counterexample_run(&session, case, &scenario);
     let done: Vec<&Action> = run.interventions.iter().map(|done| &done.action).collect();
     assert_eq!(*done[0], Action::HoldMessage { id: held });
     assert_eq!(*done[3], Action::Step(Verb::Resume { node: NodeId(2) }));
@@ -196,12 +196,12 @@ fn interventions_are_kept_and_faults_are_ended() {
     assert!(matches!(done[5], Action::TakeOver { .. }));
 }
 
-/// The correct protocols, from the same events on and within the same bounds.
+/// The correct protocols have no violation from the same starting events and within the same bounds.
 #[test]
 fn correct_protocols_hold_from_the_same_events_on() {
     for case in CASES {
         let scenario = scenario(case, "correct");
-        let session = at(&scenario, case.at);
+        let session = session_at(&scenario, case.at);
         let answer = ask(&session, &question(case, &scenario), Bounds { states: 300_000, ..Bounds::NONE });
         assert!(!answer.violated() && answer.progress.unique > 3, "{}", answer.text());
     }

@@ -1,4 +1,4 @@
-//! Searches by stages, with goals on the way.
+//! Tests staged searches, which first reach intermediate goals such as `committed=1` and continue from there.
 
 use consensus_checker::checker::answer::{self, Answer, AskError};
 use consensus_checker::checker::cluster::{Goal, Question};

@@ -1,4 +1,5 @@
-//! The valence of a moment, the effect of each next step, and the steps that an adversary avoids.
+//! Tests the lookahead report: which values a run can still decide (its valence), how each next step changes that, and
+//! which steps the adversarial scheduler avoids.
 
 use consensus_checker::checker::cluster::Question;
 use consensus_checker::checker::decision_rounds::DecisionRounds;
@@ -11,13 +12,13 @@ fn shipped(name: &str) -> Scenario {
     Scenario::from_json(library::shipped(name).expect("a shipped scenario").json).expect("a scenario")
 }
 
-fn scenario(protocol: &str, network: Value, proposals: &[(u8, &str)], more: Value) -> Scenario {
+fn scenario(protocol: &str, network: Value, proposals: &[(u8, &str)], overrides: Value) -> Scenario {
     let script = proposals.iter().map(|(node, value)| json!({ "do": "propose", "node": node, "value": value }));
     let mut file = json!({
         "version": 1, "title": "", "protocol": protocol, "nodes": 3, "seed": 1, "network": network,
         "script": script.collect::<Vec<_>>(), "stop": { "at_ms": 60_000, "events": 3000 }
     });
-    for (name, value) in more.as_object().expect("an object") {
+    for (name, value) in overrides.as_object().expect("an object") {
         file[name] = value.clone();
     }
     Scenario::from_json(file.to_string()).expect("a scenario")
@@ -37,7 +38,7 @@ fn flp() -> Recording {
     Recording::new(shipped("paxos-adversary"))
 }
 
-fn makes<'a>(report: &'a Value, step: &str) -> &'a str {
+fn effect_of<'a>(report: &'a Value, step: &str) -> &'a str {
     let steps = report["steps"].as_array().expect("steps").iter();
     let found = steps.filter(|line| line["step"] == step).map(|line| line["makes"].as_str().expect("a sentence"));
     found.collect::<Vec<_>>().first().unwrap_or_else(|| panic!("no {step}: {report:#}"))
@@ -48,12 +49,15 @@ fn the_effect_of_each_next_step_is_reported() {
     let report = report(&flp(), 200);
     assert_eq!((report["word"].as_str(), report["kind"].as_str()), (Some("bivalent"), Some("bivalent")));
     assert_eq!(report["says"], "red and blue can both still be decided");
-    assert_eq!(makes(&report, "n0 receives Promise from n1 (bal 18, maxVBal 16, maxVal blue)"), "makes it blue-valent");
-    assert_eq!(makes(&report, "n0 receives Promise from n2 (bal 18, maxVBal none)"), "keeps it bivalent");
+    assert_eq!(
+        effect_of(&report, "n0 receives Promise from n1 (bal 18, maxVBal 16, maxVal blue)"),
+        "makes it blue-valent"
+    );
+    assert_eq!(effect_of(&report, "n0 receives Promise from n2 (bal 18, maxVBal none)"), "keeps it bivalent");
     assert_eq!(report["steps"][0]["messages"], json!([137]), "the message that it is about");
 }
 
-/// Lemma 3: the adversary never takes a step that would settle the decision.
+/// Lemma 3 of the FLP paper: the adversary never takes a step that would settle the decision.
 #[test]
 fn the_steps_that_an_adversary_avoids_are_reported() {
     let recording = flp();
@@ -61,10 +65,10 @@ fn the_steps_that_an_adversary_avoids_are_reported() {
     for event in (4..400).step_by(3) {
         let report = report(&recording, event);
         assert_eq!(report["word"], "bivalent", "event {event}");
-        let of = &report["adversary"];
-        let pick = of["picks"].as_str();
+        let adversary_report = &report["adversary"];
+        let pick = adversary_report["picks"].as_str();
         picks += u32::from(pick.is_some());
-        for line in of["avoids"].as_array().expect("what it avoids") {
+        for line in adversary_report["avoids"].as_array().expect("what it avoids") {
             let line = line.as_str().expect("a sentence");
             assert!(line.contains(": decides ") || line.contains(": makes it "), "{line}");
             assert!(pick.is_none_or(|pick| !line.starts_with(pick)), "event {event}: it picks {line}");
@@ -77,9 +81,9 @@ fn the_steps_that_an_adversary_avoids_are_reported() {
     assert_eq!(report["adversary"]["avoids"][0], "n0 receives Accept from n1 (bal 4, val blue): decides blue");
 }
 
-/// In a log, it also keeps leaders from committing a no-op.
+/// With a replicated log, the adversary also keeps leaders from committing a no-op.
 #[test]
-fn the_same_is_reported_for_a_log() {
+fn avoided_steps_are_reported_for_a_replicated_log() {
     let network = json!({ "model": "asynchronous", "min_ms": 1, "scheduler": "adversary" });
     let raft = scenario("raft", network, &[(0, "red"), (1, "blue")], json!({}));
     let recording = Recording::new(raft);
@@ -93,7 +97,7 @@ fn the_same_is_reported_for_a_log() {
 }
 
 #[test]
-fn a_moment_with_one_decision_left_is_called_by_its_value() {
+fn a_univalent_state_is_labelled_with_its_value() {
     let asynchronous = || json!({ "model": "asynchronous", "min_ms": 1 });
     let same = scenario("ben-or", asynchronous(), &[(0, "1"), (1, "1"), (2, "1")], json!({}));
     assert_eq!(report(&Recording::new(same), 9)["word"], "1-valent");
@@ -113,14 +117,14 @@ fn a_moment_with_one_decision_left_is_called_by_its_value() {
 
 /// In the synchronous model, crashes determine the decision: here that of the node with the lowest value.
 #[test]
-fn rounds_are_looked_at_in_their_order() {
+fn lookahead_respects_synchronous_rounds() {
     let network = json!({ "model": "synchronous", "min_ms": 5, "delta_ms": 50 });
     let flood =
         scenario("floodset", network, &[(0, "red"), (1, "blue"), (2, "blue")], json!({ "settings": { "f": 1 } }));
     let report = report(&Recording::new(flood), 6);
     assert_eq!(report["word"], "bivalent", "{report:#}");
-    assert_eq!(makes(&report, "n0 crashes"), "makes it blue-valent");
-    assert_eq!(makes(&report, "n1 crashes"), "makes it red-valent");
+    assert_eq!(effect_of(&report, "n0 crashes"), "makes it blue-valent");
+    assert_eq!(effect_of(&report, "n1 crashes"), "makes it red-valent");
 }
 
 /// In a log, the valence is that of the first free slot.
@@ -144,7 +148,7 @@ fn a_broadcast_has_no_valence() {
 
 /// All seeds decide, and the adversary makes them take longer.
 #[test]
-fn the_coin_wins_in_some_round() {
+fn the_adversary_only_delays_ben_or() {
     let scenario = scenario("ben-or", json!({ "model": "asynchronous" }), &[(0, "0"), (1, "1"), (2, "1")], json!({}));
     let sum = |scheduler| {
         let mut coins = DecisionRounds::new(&scenario, scheduler, 60);

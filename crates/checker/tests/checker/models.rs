@@ -1,4 +1,5 @@
-//! The search against published counts of Stateright and TLC; see the headers of the models.
+//! Tests the generic search on models of two-phase commit and Paxos. The expected state counts are those published for
+//! Stateright and TLC; see the header of each model.
 
 use crate::checker::paxos_tla::{self, Paxos, Rule};
 use consensus_checker::checker::answer;
@@ -41,15 +42,15 @@ fn paxos() {
     }
 }
 
-/// All results of a search, with its paths as actions.
+/// Returns all results of a search, with its paths as actions.
 fn outcome<M: Model>(search: &Search<M>) -> (Counts, Option<StopReason>, u64, Vec<Option<Vec<u32>>>) {
     let progress = search.progress();
     let trails = (0..search.model().properties().len()).map(|property| search.trail(property).map(<[u32]>::to_vec));
     (counts(progress), progress.ended, progress.waiting, trails.collect())
 }
 
-/// Asserts that one thread, one thread in slices, and several threads have the same results.
-fn is_the_same_on_threads<M: Model<Action: Send> + Copy + Send + Sync>(model: M, bounds: Bounds)
+/// Asserts that a search has the same result in one call, in many short calls, and on several threads.
+fn assert_deterministic<M: Model<Action: Send> + Copy + Send + Sync>(model: M, bounds: Bounds)
 where
     M::State: Send,
 {
@@ -73,13 +74,13 @@ where
 fn threads_and_slices_change_nothing() {
     for states in [1, 2, 1_000, 66_666, u64::MAX] {
         let bounds = Bounds { states, ..Bounds::NONE };
-        is_the_same_on_threads(TwoPhase::new(6), bounds);
-        is_the_same_on_threads(Paxos::new(3, Rule::Highest), bounds);
-        is_the_same_on_threads(Paxos::new(3, Rule::Any), bounds);
-        is_the_same_on_threads(Paxos::new(3, Rule::AnyReported), bounds);
+        assert_deterministic(TwoPhase::new(6), bounds);
+        assert_deterministic(Paxos::new(3, Rule::Highest), bounds);
+        assert_deterministic(Paxos::new(3, Rule::Any), bounds);
+        assert_deterministic(Paxos::new(3, Rule::AnyReported), bounds);
     }
     for depth in [1, 2, 10, 16] {
-        is_the_same_on_threads(Paxos::new(3, Rule::Any), Bounds { depth, ..Bounds::NONE });
+        assert_deterministic(Paxos::new(3, Rule::Any), Bounds { depth, ..Bounds::NONE });
     }
 }
 
@@ -96,10 +97,10 @@ fn a_cluster_is_searched_alike_on_threads() {
             let words = trace.map(|trace| trace.iter().map(|trace_step| answer.words(trace_step)).collect::<Vec<_>>());
             (counts(answer.progress), answer.progress.ended, words)
         };
-        let alone = found(1);
-        assert_eq!(alone.2.is_some(), violated, "{name}");
-        assert_eq!(found(2), alone, "{name}");
-        assert_eq!(found(3), alone, "{name}");
+        let single_threaded = found(1);
+        assert_eq!(single_threaded.2.is_some(), violated, "{name}");
+        assert_eq!(found(2), single_threaded, "{name}");
+        assert_eq!(found(3), single_threaded, "{name}");
     }
 }
 
@@ -135,7 +136,8 @@ fn a_search_can_go_on_until_it_has_seen_enough() {
         (ended, depth(two_phase::ALL_ABORT), depth(two_phase::ALL_COMMIT))
     };
     let both = 1 << two_phase::ALL_ABORT | 1 << two_phase::ALL_COMMIT;
-    // Four managers abort on their own; to commit, each prepares, is received and is told, and the TM commits.
+    // Aborting takes one step for each of the four resource managers. Committing takes three for each (prepare, be
+    // recorded as prepared, receive the commit), plus the transaction manager's commit.
     assert_eq!(seen(StopWhen { any: both, all: 0 }), (Some(StopReason::Found), Some(5), None));
     assert_eq!(seen(StopWhen { any: 0, all: both }), (Some(StopReason::Found), Some(5), Some(14)));
     assert_eq!(
@@ -144,7 +146,7 @@ fn a_search_can_go_on_until_it_has_seen_enough() {
     );
 }
 
-/// The shortest counterexample to property `property`, by its actions.
+/// Returns the actions of the shortest counterexample to `property`.
 fn shortest<M: Model>(model: M, property: usize) -> Vec<String> {
     let mut search = Search::new(model, Order::Breadth, Bounds::NONE);
     assert_eq!(search.run(u64::MAX).ended, Some(StopReason::Found));
@@ -160,7 +162,7 @@ fn shortest<M: Model>(model: M, property: usize) -> Vec<String> {
 
 #[test]
 fn a_hasty_transaction_manager_is_caught_in_three_steps() {
-    // One manager must commit on its word, and another abort on its own: no two steps do.
+    // After the premature commit, one resource manager must commit and another must abort.
     let steps = shortest(TwoPhase::hasty(3), two_phase::CONSISTENT);
     assert_eq!(steps, ["TmCommit", "RmChooseToAbort(0)", "RmRcvCommitMsg(1)"]);
 }
@@ -174,8 +176,8 @@ fn a_ballot_that_takes_any_value_is_caught_in_twelve_steps() {
 
 #[test]
 fn a_ballot_that_takes_any_reported_value_is_caught_in_seventeen_steps() {
-    // Two ballots that choose, six steps each; and one that has one vote only, which the last ballot takes for the
-    // highest: its 1a, two promises, its 2a, a vote.
+    // Two ballots choose a value, in six steps each. Another takes five steps (1a, two promises, 2a, one vote), and the
+    // last ballot mistakes its vote for the highest.
     assert_eq!(shortest(Paxos::new(3, Rule::AnyReported), paxos_tla::CONSISTENCY).len(), 17);
     let mut search = Search::new(Paxos::new(3, Rule::AnyReported), Order::Breadth, Bounds::NONE);
     assert_eq!(counts(search.run(u64::MAX)), (811_909, 130_067, 18));

@@ -14,7 +14,7 @@ use consensus_engine::fingerprint::scramble;
 pub const ACCEPTORS: u8 = 3;
 /// The number of values in a search.
 pub const VALUES: u16 = 2;
-/// The most ballots that a [`State`] has room for.
+/// The maximum number of ballots that a [`State`] can store.
 pub const MAX_BALLOTS: u16 = 3;
 const QUORUMS: [u8; 3] = [0b110, 0b101, 0b011];
 
@@ -50,11 +50,11 @@ pub enum Action {
 /// Which value a ballot may propose.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Rule {
-    /// That of the vote with the highest ballot that the quorum reports; any, if it reports none.
+    /// The value of the highest-ballot vote that the quorum reports, or any value if it reports none.
     Highest,
-    /// That of any vote that the quorum reports; any, if it reports none: wrong.
+    /// Unsafe: the value of any vote that the quorum reports, or any value if it reports none.
     AnyReported,
-    /// Any: wrong.
+    /// Unsafe: any value.
     Any,
 }
 
@@ -88,8 +88,8 @@ pub trait Variables: Clone {
             Action::Phase2a { vote, .. } if self.has_proposed(vote.ballot) => 0,
             Action::Phase2a { vote, quorum } => {
                 let members = (0..self.acceptors()).filter(|acceptor| quorum >> acceptor & 1 == 1);
-                let is_heard = members.clone().all(|member| self.reports(member, vote.ballot).next().is_some());
-                if !is_heard || !self.is_majority(members.clone().count()) {
+                let all_promised = members.clone().all(|member| self.reports(member, vote.ballot).next().is_some());
+                if !all_promised || !self.is_majority(members.clone().count()) {
                     return 0;
                 }
                 let reports = || members.clone().flat_map(|member| self.reports(member, vote.ballot));
@@ -135,7 +135,7 @@ pub trait Variables: Clone {
     }
 }
 
-/// All variables of a search, in two words.
+/// All variables of a search, packed into two 64-bit words.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Hash)]
 pub struct State {
     /// A bit for each 1a message, by ballot; 2a, by vote; 2b, by acceptor and vote.
@@ -258,7 +258,7 @@ impl Paxos {
         }
     }
 
-    /// Returns the marks of `state`; see [`Model::judge`].
+    /// Returns a bit for each property that `state` violates (consistency) or witnesses (chosen); see [`Model::judge`].
     pub fn marks(self, state: &impl Variables) -> u64 {
         let chosen = |value| (1..=self.ballots).any(|ballot| state.is_chosen(Vote { ballot, value }));
         let (first, second) = (chosen(0), chosen(1));

@@ -1,4 +1,5 @@
-//! The valence of configurations (M. Fischer, N. Lynch, M. Paterson 1985) by exhaustive search.
+//! Tests the search for a state's valence: the values that can still be decided from it (M. Fischer, N. Lynch, M.
+//! Paterson 1985).
 
 use consensus_checker::checker::cluster::{ClusterBounds, ClusterModel, NodeEvent, Question, State};
 use consensus_checker::checker::valence::{self, ReachableDecisions, Valence};
@@ -23,7 +24,7 @@ fn valence(model: &ClusterModel, state: &State) -> ReachableDecisions {
     valence::of(model, state, 2_000_000)
 }
 
-/// Takes the first step from `state` with such an event.
+/// Takes the first step from `state` that satisfies `wanted`, and returns the new state.
 fn take(model: &ClusterModel, state: &State, wanted: impl Fn(&ClusterModel, u8, NodeEvent) -> bool) -> State {
     let steps = model.steps(state);
     let found = steps.into_iter().find(|(step, ..)| wanted(model, step.node.0, step.event));
@@ -46,7 +47,7 @@ fn one_proposal_is_univalent() {
     assert!(found.settled && found.states > 5, "{found:?}");
 }
 
-/// A proposer whose value a majority has accepted leaves nothing to decide; before that step both were possible.
+/// Both values stay possible until the step in which a majority accepts one of them.
 #[test]
 fn the_step_that_decides_makes_it_univalent() {
     let model = model("paxos", 3, &["red", "blue"], 0);
@@ -68,9 +69,9 @@ fn the_step_that_decides_makes_it_univalent() {
     assert_eq!(valence(&model, &state).valence(), Valence::Bivalent);
     let red = model.cache().checked.commands[0].value;
     let steps = model.steps(&state).into_iter();
-    let settles: Vec<Valence> = steps.map(|(_, after, _)| valence(&model, &after).valence()).collect();
-    assert!(settles.contains(&Valence::Univalent(red)), "{settles:?}");
-    assert!(settles.contains(&Valence::Bivalent), "{settles:?}");
+    let next_valences: Vec<Valence> = steps.map(|(_, after, _)| valence(&model, &after).valence()).collect();
+    assert!(next_valences.contains(&Valence::Univalent(red)), "{next_valences:?}");
+    assert!(next_valences.contains(&Valence::Bivalent), "{next_valences:?}");
 }
 
 /// With few states allowed, one reachable decision says nothing about the other.
@@ -81,7 +82,7 @@ fn an_unsettled_valence_is_reported() {
     assert_eq!(found.valence(), Valence::NotSettled);
 }
 
-/// Ben-Or: equal inputs decide their value, unequal ones either.
+/// Ben-Or can only decide the common value if all inputs are equal, and can decide either value otherwise.
 #[test]
 fn ben_or_is_bivalent_where_the_inputs_differ() {
     let same = model("ben-or", 3, &["1", "1", "1"], 0);

@@ -1,13 +1,13 @@
 //! Maps a run of Multi-Paxos to one instance of `Paxos.tla` for each slot.
 //!
-//! A node has one promise for all slots, so whatever raises it is `Phase1b` in every instance. The leader's own promise
-//! and votes are messages to itself. `Nack`, `Heartbeat`, `Alive` and `Decision` are no steps, but what they say must be
-//! true of the instances.
+//! A node has one promise for all slots, so raising it is `Phase1b` in every instance. The leader's own promise and
+//! votes are messages to itself. `Nack`, `Heartbeat`, `Alive` and `Decision` map to no action, but their fields must
+//! agree with the instances. A *widening* is an action that `paxos_widened` adds to the specification.
 
 use crate::checker::paxos_tla::{Action, Message, Variables, Vote};
 use crate::conformance::paxos::{Promises, check_nack, read_vote};
 use crate::conformance::paxos_widened::{Instance, Step};
-use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, require_equal};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -76,7 +76,7 @@ impl MultiPaxosMapping {
             return Ok(());
         }
         match handler.received {
-            Some(message) => same("the promised ballot", &json!(ballot), message.fields["bal"].clone())?,
+            Some(message) => require_equal("the promised ballot", &json!(ballot), message.fields["bal"].clone())?,
             None => {
                 self.require_owner(acceptor, ballot)?;
                 self.take_in_all(Action::Phase1a { ballot })?;
@@ -215,7 +215,7 @@ impl Mapping for MultiPaxosMapping {
             self.promises.note(handler)?;
         }
         self.raise_promise(handler)?;
-        same("maxBal", &state["epoch"], json!(self.promised(node)))?;
+        require_equal("maxBal", &state["epoch"], json!(self.promised(node)))?;
         self.accept(handler, values)?;
         // A handler writes its promise, then what it has learned, and then each of its proposals.
         let Some(proposals) = handler.facts("proposes").count().checked_sub(handler.lost_writes) else {
@@ -235,7 +235,11 @@ impl Mapping for MultiPaxosMapping {
         if handler.lost_writes > 0 {
             return Ok(());
         }
-        same("the last slot with a vote", &state["last"], json!(self.votes(node).last().map_or(0, |(slot, _)| slot)))
+        require_equal(
+            "the last slot with a vote",
+            &state["last"],
+            json!(self.votes(node).last().map_or(0, |(slot, _)| slot)),
+        )
     }
 
     fn deliver(&mut self, _node: u8, position: u16, value: u16) -> Checked {

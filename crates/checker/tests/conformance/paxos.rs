@@ -1,11 +1,11 @@
-//! Maps a run of Paxos to `Paxos.tla`, without a widening.
+//! Maps a run of Paxos to the actions of the unmodified `Paxos.tla`.
 //!
-//! `Prepare`, `Promise`, `Accept` and `Accepted` are 1a, 1b, 2a and 2b. `Nack` and `Decided` are no steps, but what
-//! they say must be true of the specification's state.
+//! `Prepare`, `Promise`, `Accept` and `Accepted` are 1a, 1b, 2a and 2b. `Nack` and `Decided` map to no action, but
+//! their fields must agree with the specification's state.
 
 use crate::checker::paxos_tla::{Action, Message, Variables, Vote};
 use crate::conformance::paxos_widened::{Instance, Step};
-use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, require_equal};
 use consensus_engine::Scenario;
 use consensus_engine::internal::BallotOwners;
 use consensus_protocols::protocols::ballot::Ballot;
@@ -58,7 +58,7 @@ impl PaxosMapping {
         PaxosMapping { instance: Instance::new(scenario.nodes), owners, promises: Promises::default(), decided: 0 }
     }
 
-    /// Takes `action`, unless its `message` is only sent again.
+    /// Takes `action`, unless its `message` is a retransmission.
     fn take_once(&mut self, action: Action, message: Message) -> Checked {
         if self.instance.has(message) { Ok(()) } else { self.instance.take(Step::Specified(action)) }
     }
@@ -69,7 +69,7 @@ impl PaxosMapping {
 
     fn send(&mut self, handler: &Handler<'_>, message: &Sent<'_>, values: &Values) -> Checked {
         let (acceptor, ballot) = (handler.node, message.number("bal")?);
-        let exactly = |vote: Vote| json!({"bal": vote.ballot, "val": values.command(vote.value)});
+        let fields_of = |vote: Vote| json!({"bal": vote.ballot, "val": values.command(vote.value)});
         match message.kind {
             "Prepare" => {
                 let owner = self.owners.owner(Ballot(ballot.into())).0;
@@ -89,13 +89,13 @@ impl PaxosMapping {
             "Accept" => {
                 let (vote, quorum) = (read_vote(message.fields, values)?, self.promises.of(handler.node, ballot));
                 self.take_once(Action::Phase2a { vote, quorum }, Message::TwoA { vote })?;
-                message.has(exactly(vote))
+                message.has(fields_of(vote))
             }
             "Accepted" => {
                 let request = handler.received.filter(|request| request.kind == "Accept");
                 let vote = read_vote(request.ok_or("Accepted answers no request")?.fields, values)?;
                 self.instance.take(Step::Specified(Action::Phase2b { acceptor, vote }))?;
-                message.has(exactly(vote))
+                message.has(fields_of(vote))
             }
             "Nack" => {
                 check_nack(message, handler.request(message, &["Prepare", "Accept"])?, self.instance.promised(acceptor))
@@ -123,7 +123,7 @@ impl Mapping for PaxosMapping {
         for message in &handler.sent {
             self.send(handler, message, values)?;
         }
-        same("maxBal", &state["epoch"], json!(self.instance.promised(handler.node)))
+        require_equal("maxBal", &state["epoch"], json!(self.instance.promised(handler.node)))
     }
 
     fn deliver(&mut self, _node: u8, position: u16, value: u16) -> Checked {

@@ -1,4 +1,5 @@
-//! The variables of `Paxos.tla` for any number of ballots, and the two widenings that Multi-Paxos needs.
+//! The variables of `Paxos.tla` for any number of ballots, and two *widenings*: actions that the specification lacks
+//! but Multi-Paxos needs.
 
 use crate::checker::paxos_tla::{ACCEPTORS, Action, Message, Paxos, Rule, VALUES, Variables, Vote};
 use crate::conformance::trace::{Checked, require};
@@ -49,7 +50,11 @@ impl Variables for Instance {
     fn reports(&self, acceptor: u8, ballot: u16) -> impl Iterator<Item = Vote> {
         let first = Message::OneB { acceptor, ballot, vote: Vote::default() };
         self.messages_from(first).map_while(move |message| match message {
-            Message::OneB { acceptor: sender, ballot: own, vote } if (sender, own) == (acceptor, ballot) => Some(vote),
+            Message::OneB { acceptor: sender, ballot: promised_ballot, vote }
+                if (sender, promised_ballot) == (acceptor, ballot) =>
+            {
+                Some(vote)
+            }
             _ => None,
         })
     }
@@ -169,9 +174,9 @@ impl Model for Widened {
 
     /// With widenings, leaves out the 1b messages of ballots that have proposed. No later step reads them.
     fn fingerprint(&self, state: &Instance) -> u64 {
-        let is_spent =
+        let is_obsolete =
             |message: &Message| matches!(*message, Message::OneB { ballot, .. } if state.has_proposed(ballot));
-        let messages = state.messages.iter().filter(|message| !(self.has_widenings && is_spent(message)));
+        let messages = state.messages.iter().filter(|message| !(self.has_widenings && is_obsolete(message)));
         fingerprint::of(&(&state.acceptors, Vec::from_iter(messages)))
     }
 }

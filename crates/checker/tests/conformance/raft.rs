@@ -1,10 +1,10 @@
-//! Maps a run of Raft to `raft.tla`.
+//! Maps a run of Raft to the actions of `raft.tla` and to the *widenings*, the actions that `raft_tla` adds to it.
 //!
 //! A candidate's own vote is a message to itself, and an `AppendEntries` with several entries is several messages. A
-//! pre-vote is no step, but what its messages say must be true of the specification's state.
+//! pre-vote maps to no action, but its messages must agree with the specification's state.
 
 use crate::conformance::raft_tla::{Action, Body, Message, Role, Server, State};
-use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, same};
+use crate::conformance::trace::{Checked, Handler, Mapping, Sent, Values, items, number, require, require_equal};
 use serde_json::{Value as Json, json};
 use std::collections::BTreeMap;
 
@@ -31,7 +31,7 @@ fn rejection(server: &Server, request: &Sent<'_>) -> Checked<Json> {
     let (term, index) = match server.entry(prev_index) {
         _ if request.number("term")? < server.term => (None, None),
         None => (None, Some(server.last_index() + 1)),
-        Some(own) => (Some(own.term), (1..=prev_index).find(|index| server.term_at(*index) == own.term)),
+        Some(stored) => (Some(stored.term), (1..=prev_index).find(|index| server.term_at(*index) == stored.term)),
     };
     Ok(json!({
         "term": server.term, "success": false, "prevLogIndex": prev_index, "conflictTerm": term, "conflictIndex": index,
@@ -58,9 +58,9 @@ impl RaftMapping {
         let size = self.state.messages.len();
         loop {
             let server = self.state.server(message.to);
-            let falls = matches!(message.body, Body::AppendRequest { commit, .. } if commit < server.commit);
+            let lowers_commit = matches!(message.body, Body::AppendRequest { commit, .. } if commit < server.commit);
             let response =
-                self.take(if falls { Action::KeepCommitIndex(message) } else { Action::Receive(message) })?;
+                self.take(if lowers_commit { Action::KeepCommitIndex(message) } else { Action::Receive(message) })?;
             if response.is_some() || self.state.messages.len() < size {
                 return Ok(response);
             }
@@ -68,13 +68,13 @@ impl RaftMapping {
     }
 
     /// Takes the steps for the received message. Returns the specification's response.
-    fn take_in(&mut self, handler: &Handler<'_>, received: Sent<'_>) -> Checked<Option<Message>> {
+    fn handle_received(&mut self, handler: &Handler<'_>, received: Sent<'_>) -> Checked<Option<Message>> {
         let (node, term) = (handler.node, received.number("term")?);
         if term > self.state.server(node).term {
             if received.kind == "PreVoteResponse" && received.fields["voteGranted"] == false {
                 return self.take(Action::LearnTerm(node, term));
             }
-            // A node that hears a leader ignores a later candidate. For the specification, the request is lost.
+            // A node with a live leader ignores a candidate of a later term. The specification sees a lost request.
             if received.kind == "RequestVote" && number(&handler.event["state"]["epoch"])? < term {
                 return Ok(None);
             }
@@ -101,7 +101,7 @@ impl RaftMapping {
     }
 
     /// Takes the steps that a node begins by itself, as its facts show them.
-    fn act(&mut self, handler: &Handler<'_>, values: &Values) -> Checked {
+    fn take_local_steps(&mut self, handler: &Handler<'_>, values: &Values) -> Checked {
         let node = handler.node;
         if handler.facts("votes").any(|vote| vote["candidate"] == node) {
             self.take(Action::Timeout(node))?;
@@ -207,14 +207,14 @@ impl RaftMapping {
             Role::Candidate => "candidate",
             Role::Follower => "follower",
         };
-        same("currentTerm", &state["epoch"], json!(server.term))?;
-        same("the role", &state["role"], json!(role))?;
-        same("the length of the log", &state["last"], json!(server.last_index()))?;
-        same("commitIndex", &state["committed"], json!(server.commit))?;
+        require_equal("currentTerm", &state["epoch"], json!(server.term))?;
+        require_equal("the role", &state["role"], json!(role))?;
+        require_equal("the length of the log", &state["last"], json!(server.last_index()))?;
+        require_equal("commitIndex", &state["committed"], json!(server.commit))?;
         for fact in handler.facts("appends") {
             let entry = server.entry(number(&fact["position"])?);
             let expected = entry.map(|entry| json!([entry.term, values.command(entry.value)]));
-            same("the entry", &json!([fact["epoch"], fact["command"]]), json!(expected))?;
+            require_equal("the entry", &json!([fact["epoch"], fact["command"]]), json!(expected))?;
         }
         Ok(())
     }
@@ -225,9 +225,9 @@ impl Mapping for RaftMapping {
         if handler.event["kind"] == "restart" {
             self.take(Action::Restart(handler.node))?;
         }
-        let response = handler.received.map_or(Ok(None), |received| self.take_in(handler, received))?;
-        self.act(handler, values)?;
-        // After a lost write, the restart shows the state.
+        let response = handler.received.map_or(Ok(None), |received| self.handle_received(handler, received))?;
+        self.take_local_steps(handler, values)?;
+        // If a write was lost, the state is compared at the restart instead.
         if handler.lost_writes == 0 {
             self.compare(handler, values)?;
         }
@@ -240,7 +240,8 @@ impl Mapping for RaftMapping {
 
     fn deliver(&mut self, node: u8, position: u16, value: u16) -> Checked {
         let server = self.state.server(node);
-        let is_committed = position <= server.commit && server.entry(position).is_some_and(|own| own.value == value);
+        let is_committed =
+            position <= server.commit && server.entry(position).is_some_and(|stored| stored.value == value);
         require(is_committed, || format!("the command at index {position} is not committed"))
     }
 

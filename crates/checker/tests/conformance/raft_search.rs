@@ -1,4 +1,5 @@
-//! `raft.tla` within bounds, with the safety properties of the paper's Figure 3.
+//! A bounded model of `raft.tla` with the safety properties of the paper's Figure 3. It can include the *widenings*,
+//! the actions that `raft_tla` adds to the specification.
 
 use crate::conformance::raft_tla::{Action, Entry, Role, Server, State};
 use consensus_checker::checker::{Model, ModelProperty, Steps};
@@ -12,9 +13,9 @@ pub struct Raft {
     pub servers: u8,
     /// The number of terms after the initial one.
     pub terms: u16,
-    /// The most entries in a log.
+    /// The maximum number of entries in a log.
     pub entries: u16,
-    /// The most messages in the bag.
+    /// The maximum number of messages in the bag.
     pub messages: usize,
     pub has_widenings: bool,
 }
@@ -48,7 +49,7 @@ impl History {
     }
 
     /// Returns whether the log of `server` begins with the first `count` committed entries.
-    fn is_held(&self, server: &Server, count: usize) -> bool {
+    fn has_committed_prefix(&self, server: &Server, count: usize) -> bool {
         (0..count).all(|index| server.log.get(index).is_some_and(|entry| *entry == self.committed[index].0))
     }
 
@@ -157,14 +158,14 @@ impl Model for Raft {
         };
         let is_complete = |leader: &Server| {
             let last = history.committed.iter().rposition(|(_, term)| *term <= leader.term);
-            history.is_held(leader, last.map_or(0, |index| index + 1))
+            history.has_committed_prefix(leader, last.map_or(0, |index| index + 1))
         };
         let leaders = || servers.iter().filter(|server| server.role == Role::Leader);
         let marks = [
             history.elections.iter().any(|count| *count > 1),
             !servers.iter().all(|one| servers.iter().all(|other| logs_match(one, other))),
             !leaders().all(is_complete),
-            !servers.iter().all(|server| history.is_held(server, server.commit.into())),
+            !servers.iter().all(|server| history.has_committed_prefix(server, server.commit.into())),
             leaders().any(|leader| leader.term == self.terms)
                 && servers.iter().any(|server| server.role == Role::Follower && server.commit > 0),
         ];

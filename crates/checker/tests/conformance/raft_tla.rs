@@ -1,11 +1,11 @@
-//! Ongaro's `raft.tla`, action by action, and five widenings.
+//! A port of Ongaro's `raft.tla`, with five *widenings*: actions that the specification lacks but our Raft needs.
 //!
 //! Terms are counted from 0 here, as in our runs; the specification counts them from 1. Its history variables and the
 //! field `mlog` serve only its proof, and are left out.
 
 use smallvec::{SmallVec, smallvec};
 
-/// The most servers that a state has room for.
+/// The maximum number of servers that a state can store.
 pub const MAX_SERVERS: usize = 7;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash)]
@@ -79,7 +79,7 @@ impl Server {
     }
 }
 
-/// The actions, with the server that acts first.
+/// An action of the specification, or a widening. The first `u8` is the server that acts.
 #[derive(Clone, Copy, Debug)]
 pub enum Action {
     Restart(u8),
@@ -277,14 +277,15 @@ impl State {
                 return None;
             }
             Body::AppendRequest { prev_index, prev_term, entry, commit } => {
-                let fits = prev_index == 0 || server.entry(prev_index).is_some_and(|own| own.term == prev_term);
+                let log_matches =
+                    prev_index == 0 || server.entry(prev_index).is_some_and(|stored| stored.term == prev_term);
                 match (entry, server.entry(prev_index + 1)) {
-                    _ if !is_current || !fits => Some(Body::AppendResponse { success: false, match_index: 0 }),
+                    _ if !is_current || !log_matches => Some(Body::AppendResponse { success: false, match_index: 0 }),
                     (Some(new), None) => {
                         server.log.push(new);
                         return None;
                     }
-                    (Some(new), Some(own)) if own.term != new.term => {
+                    (Some(new), Some(stored)) if stored.term != new.term => {
                         server.log.pop();
                         return None;
                     }

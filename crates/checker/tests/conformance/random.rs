@@ -6,12 +6,13 @@ use consensus_protocols::protocol::Effect;
 use consensus_simulation::scenario::{Disk, Step};
 use consensus_simulation::simulation::{Random, World};
 
-/// The most events of a run.
-const EVENTS: u64 = 4_000;
-/// The number of crashes that are added to those of the swarm.
+/// The maximum number of events in a run.
+const MAX_EVENTS: u64 = 4_000;
+/// The number of crashes that are added to each scenario from `swarm`, the random scenario generator.
 const CRASHES: usize = 4;
 
-/// Returns whether `scenario` does without snapshots, leases, membership changes and liars. No specification has them.
+/// Returns whether `scenario` avoids what the specifications lack: snapshots, leases, membership changes and Byzantine
+/// nodes.
 pub fn is_within_scope(scenario: &Scenario) -> bool {
     let is_outside = |name: &str| matches!(name, "snapshot_every" | "lease_reads" | "initial_members" | "liars");
     let changes_members = |step: &Step| match &step.verb {
@@ -32,10 +33,11 @@ pub fn scenarios(protocol: &str) -> impl Iterator<Item = Scenario> {
     (0..).map(move |seed| swarm::generate(protocol, "correct", seed)).filter(is_within_scope).map(with_crashes)
 }
 
-/// Adds crashes shortly after handlers that write. Each one changes the rest of the run, so the next is aimed afterwards.
+/// Adds crashes shortly after handlers that write to disk. Each crash changes the rest of the run, so the run is
+/// replayed before the next target is chosen.
 fn with_crashes(mut scenario: Scenario) -> Scenario {
     let mut random = Random::stream(scenario.seed, 0);
-    scenario.stop.events = Some(EVENTS);
+    scenario.stop.events = Some(MAX_EVENTS);
     if scenario.disk.max_us == 0 {
         scenario.disk = Disk::default();
     }
@@ -43,9 +45,9 @@ fn with_crashes(mut scenario: Scenario) -> Scenario {
     for _ in 0..CRASHES {
         let writes = Tracer::new(start(&scenario)).filter(|event| event.event.at > after_us);
         let writes = writes.filter(|event| event.effects.iter().any(|effect| matches!(effect, Effect::Persist)));
-        let Some(aim) = writes.take(random.within(1, 25) as usize).last() else { break };
-        let node = aim.event.node;
-        after_us = aim.event.at + random.within(1, scenario.disk.max_us);
+        let Some(target) = writes.take(random.within(1, 25) as usize).last() else { break };
+        let node = target.event.node;
+        after_us = target.event.at + random.within(1, scenario.disk.max_us);
         let restart = (after_us + random.within(1, 300_000), Verb::Restart { node, disk_lost: false });
         for (at_us, verb) in [(after_us, Verb::Crash { node }), restart] {
             scenario.script.push(Step { at_us: Some(at_us), verb, optional: true });

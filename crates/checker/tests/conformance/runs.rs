@@ -1,4 +1,5 @@
-//! Correct runs conform; unsafe variants and falsified traces do not.
+//! Checks that correct runs conform to the TLA+ specifications, and that unsafe variants and falsified traces do not. A
+//! *widening* is an action that is added to a specification.
 
 use crate::conformance::multi_paxos::MultiPaxosMapping;
 use crate::conformance::paxos::PaxosMapping;
@@ -119,12 +120,12 @@ fn the_scenarios_of_unsafe_variants_are_rejected() {
                     continue;
                 }
                 Expected::Conforms => assert_eq!(verdict(&scenario), Ok(()), "{name}"),
-                Expected::Rejected(words) => {
+                Expected::Rejected(reason) => {
                     let why = verdict(&scenario).expect_err(&name);
-                    assert!(why.contains(words), "{name}: {why}");
+                    assert!(why.contains(reason), "{name}: {why}");
                 }
             }
-            // The missing rule is to blame, and not the script.
+            // The correct protocol conforms under the same script, so the script is not the cause.
             assert_eq!(verdict(&Scenario { variant: "correct", ..scenario }), Ok(()), "{name}");
         }
     }
@@ -157,7 +158,8 @@ fn with_false_field(events: &[Json], id: &Json, field: &str) -> Vec<Json> {
     events
 }
 
-/// A loose mapping accepts everything. So each field of each type of message is falsified in the first message that has it.
+/// Guards against a mapping that accepts everything. Each field of each message type is falsified in the first message
+/// that has it.
 #[test]
 fn one_false_field_is_rejected() {
     for (protocol, fields) in PROTOCOLS.into_iter().zip([13, 21, 24]) {

@@ -1,4 +1,5 @@
-//! The models reach as many states as TLC finds in the specifications, and their widenings violate no safety property.
+//! Checks that the models reach as many states as TLC finds in the specifications, and that their *widenings* (added
+//! actions) violate no safety property.
 
 use crate::conformance::paxos_widened::Widened;
 use crate::conformance::raft_search::Raft;

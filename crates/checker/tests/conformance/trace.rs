@@ -1,4 +1,5 @@
-//! Reads the JSON lines of `docs/file-formats.md`, and passes each handler with all its messages to a mapping.
+//! Reads a trace in the JSON lines format of `docs/file-formats.md`, and passes each handler execution with its
+//! messages to a [`Mapping`], which checks it against a TLA+ specification.
 //!
 //! A handler changes memory at once, but its messages leave when its writes are durable. The specifications have no
 //! disk. So a handler takes its steps when it runs, and the wait for the disk counts as a delay of its messages.
@@ -10,7 +11,7 @@ use std::collections::BTreeMap;
 pub type Checked<T = ()> = Result<T, String>;
 
 /// Returns an error unless the trace has the value that the specification gives.
-pub fn same(what: &str, found: &Json, expected: Json) -> Checked {
+pub fn require_equal(what: &str, found: &Json, expected: Json) -> Checked {
     require(*found == expected, || format!("{what} is {found}, but the specification gives {expected}"))
 }
 
@@ -19,7 +20,7 @@ pub fn require(condition: bool, why: impl FnOnce() -> String) -> Checked {
     if condition { Ok(()) } else { Err(why()) }
 }
 
-/// Reads a term, a ballot or a position.
+/// Reads a term, a ballot or a log index.
 pub fn number(json: &Json) -> Checked<u16> {
     json.as_u64().and_then(|number| number.try_into().ok()).ok_or_else(|| format!("{json} is not a small number"))
 }
@@ -64,7 +65,7 @@ impl Sent<'_> {
 
     /// Returns an error unless the message has exactly these fields.
     pub fn has(&self, fields: Json) -> Checked {
-        same(self.kind, self.fields, fields)
+        require_equal(self.kind, self.fields, fields)
     }
 }
 
@@ -107,14 +108,14 @@ pub trait Mapping {
     fn widenings(&self) -> BTreeMap<&'static str, u64>;
 }
 
-/// What conforming runs have contained.
+/// Statistics about the runs that have passed the check.
 #[derive(Debug, Default)]
 pub struct Tally {
     pub events: u64,
     pub messages: u64,
     /// The handlers that a crash has undone.
     pub undone: u64,
-    /// The handlers of which a crash has left a part.
+    /// The handlers that took effect only in part because of a crash.
     pub cut: u64,
     pub widenings: BTreeMap<&'static str, u64>,
 }
@@ -168,8 +169,8 @@ fn undo(handlers: &mut Handlers<'_>, nodes: u8) {
     });
 }
 
-/// Checks the `events` of a run of `nodes` nodes, and adds them to `tally`. An error names the first event that is no
-/// sequence of steps.
+/// Checks the `events` of a run of `nodes` nodes, and adds them to `tally`. An error names the first event that the
+/// specification does not allow.
 pub fn check(events: &[Json], nodes: u8, mapping: &mut dyn Mapping, tally: &mut Tally) -> Checked {
     let mut values = Values(vec![json!({"noop": true})]);
     for command in events.iter().filter_map(|event| event.get("request")) {
@@ -201,7 +202,7 @@ pub fn check(events: &[Json], nodes: u8, mapping: &mut dyn Mapping, tally: &mut 
             let node = node_of(&event["node"]);
             let position = &mut delivered[usize::from(node)];
             *position += 1;
-            same("the position of the delivery", &delivery["position"], json!(position))?;
+            require_equal("the position of the delivery", &delivery["position"], json!(position))?;
             mapping.deliver(node, *position, values.number(&delivery["command"])?)?;
         }
         Ok(())

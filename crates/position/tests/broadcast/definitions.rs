@@ -1,4 +1,5 @@
-//! The verdicts on random diagrams, against the textbook's definitions. These use neither vector clocks nor the engine.
+//! Compares the solver's verdicts on random broadcast diagrams with the textbook definitions of FIFO, causal and total
+//! order. The reference code uses neither vector clocks nor the engine.
 
 use super::{answer, generated, orders};
 use consensus_position::internal::{Diagram, Event};
@@ -6,7 +7,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 type Relation<T> = BTreeSet<(T, T)>;
 
-fn closure<T: Ord + Copy>(mut relation: Relation<T>) -> Relation<T> {
+fn transitive_closure<T: Ord + Copy>(mut relation: Relation<T>) -> Relation<T> {
     for via in BTreeSet::from_iter(relation.iter().map(|pair| pair.0)) {
         let from = Vec::from_iter(relation.iter().filter(|pair| pair.1 == via).map(|pair| pair.0));
         let to = Vec::from_iter(relation.iter().filter(|pair| pair.0 == via).map(|pair| pair.1));
@@ -16,18 +17,20 @@ fn closure<T: Ord + Copy>(mut relation: Relation<T>) -> Relation<T> {
 }
 
 /// Returns all pairs of an event and a later one of the same process.
-fn successions(diagram: &Diagram) -> impl Iterator<Item = (&Event, &Event)> {
+fn process_order_pairs(diagram: &Diagram) -> impl Iterator<Item = (&Event, &Event)> {
     diagram.nodes.iter().flat_map(|node| {
         node.events
             .iter()
             .enumerate()
-            .flat_map(|(at, first)| node.events[at + 1..].iter().map(move |then| (first, then)))
+            .flat_map(|(at, first)| node.events[at + 1..].iter().map(move |second| (first, second)))
     })
 }
 
 fn can_occur(diagram: &Diagram) -> bool {
-    let before = successions(diagram).filter_map(|pair| match pair {
-        (Event::Send(first) | Event::Receive(first) | Event::Deliver(first), Event::Send(then)) => Some((first, then)),
+    let before = process_order_pairs(diagram).filter_map(|pair| match pair {
+        (Event::Send(first) | Event::Receive(first) | Event::Deliver(first), Event::Send(second)) => {
+            Some((first, second))
+        }
         _ => None,
     });
     let delivers_first = diagram.nodes.iter().any(|node| {
@@ -38,8 +41,8 @@ fn can_occur(diagram: &Diagram) -> bool {
         })
     });
     !delivers_first
-        && successions(diagram).all(|(first, _)| *first != Event::Crash)
-        && closure(before.collect()).iter().all(|(first, then)| first != then)
+        && process_order_pairs(diagram).all(|(first, _)| *first != Event::Crash)
+        && transitive_closure(before.collect()).iter().all(|(first, second)| first != second)
 }
 
 /// Returns the messages that each process delivers, in the order of their first deliveries.
@@ -56,32 +59,38 @@ fn logs(diagram: &Diagram) -> Vec<Vec<&String>> {
     logs
 }
 
+/// Returns whether the diagram has FIFO, causal and total order.
 fn by_definition(diagram: &Diagram) -> [bool; 3] {
     let logs = logs(diagram);
-    let keeps = |relation: &Relation<&String>| {
+    let respects = |relation: &Relation<&String>| {
         let mut cases = logs.iter().flat_map(|log| relation.iter().map(move |pair| (log, pair)));
-        cases.all(|(log, (first, then))| {
-            log.iter().position(|name| name == then).is_none_or(|at| log[..at].contains(first))
+        cases.all(|(log, (first, second))| {
+            log.iter().position(|name| name == second).is_none_or(|at| log[..at].contains(first))
         })
     };
     let (mut fifo, mut causal) = (Relation::new(), Relation::new());
-    for pair in successions(diagram) {
-        if let (Event::Send(first), Event::Send(then)) = pair {
-            fifo.insert((first, then));
+    for pair in process_order_pairs(diagram) {
+        if let (Event::Send(first), Event::Send(second)) = pair {
+            fifo.insert((first, second));
         }
-        if let (Event::Send(first) | Event::Deliver(first), Event::Send(then)) = pair {
-            causal.insert((first, then));
+        if let (Event::Send(first) | Event::Deliver(first), Event::Send(second)) = pair {
+            causal.insert((first, second));
         }
     }
-    let pairs =
-        logs.iter().flat_map(|log| (0..log.len()).flat_map(move |then| (0..then).map(move |at| (log[at], log[then]))));
+    let pairs = logs
+        .iter()
+        .flat_map(|log| (0..log.len()).flat_map(move |second| (0..second).map(move |at| (log[at], log[second]))));
     let pairs = Relation::from_iter(pairs);
-    [keeps(&fifo), keeps(&closure(causal)), pairs.iter().all(|&(first, then)| !pairs.contains(&(then, first)))]
+    [
+        respects(&fifo),
+        respects(&transitive_closure(causal)),
+        pairs.iter().all(|&(first, second)| !pairs.contains(&(second, first))),
+    ]
 }
 
 /// Returns whether some sender delivers its own message. The definitions then apply without any convention.
 fn is_explicit(diagram: &Diagram) -> bool {
-    successions(diagram).any(|pair| matches!(pair, (Event::Send(sent), Event::Deliver(name)) if sent == name))
+    process_order_pairs(diagram).any(|pair| matches!(pair, (Event::Send(sent), Event::Deliver(name)) if sent == name))
 }
 
 #[test]
@@ -110,7 +119,7 @@ fn a_missing_send_never_leads_to_a_wrong_verdict() {
     for mut diagram in (0..300).map(generated::possible).filter(is_explicit) {
         let truth = by_definition(&diagram);
         diagram.nodes.iter_mut().for_each(|node| node.events.retain(|event| *event != Event::Send("a".to_owned())));
-        // A message that leaves no trace at all cannot be missed.
+        // The solver can notice the missing send only if some process delivers the message.
         if is_explicit(&diagram) && logs(&diagram).concat().iter().any(|name| *name == "a") {
             let found = orders(&answer(&diagram));
             assert!(

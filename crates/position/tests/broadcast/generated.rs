@@ -7,7 +7,7 @@ use consensus_position::internal::{Diagram, Event, Process};
 pub fn possible(seed: u64) -> Diagram {
     let mut random = Random::stream(seed, 0);
     let mut below = |bound: usize| random.below(bound as u64) as usize;
-    let (rows, most) = (2 + below(3), 2 + below(4));
+    let (rows, max_messages) = (2 + below(3), 2 + below(4));
     // Most courses draw only some kinds of event.
     let (delivers_at_once, shows_receives, is_lossy) = (below(2) == 0, below(2) == 0, below(3) == 0);
     let mut nodes = Vec::from_iter((0..rows).map(|row| Process { name: format!("n{row}"), events: Vec::new() }));
@@ -20,7 +20,7 @@ pub fn possible(seed: u64) -> Diagram {
         }
         if is_lossy && below(25) == 0 {
             events.push(Event::Crash);
-        } else if sent < most && below(3) == 0 {
+        } else if sent < max_messages && below(3) == 0 {
             let name = char::from(b'a' + sent as u8).to_string();
             sent += 1;
             events.push(Event::Send(name.clone()));
@@ -32,8 +32,8 @@ pub fn possible(seed: u64) -> Diagram {
                 }
             }
         } else if !pending[row].is_empty() {
-            let at = below(pending[row].len()) * below(2);
-            let event = pending[row].remove(at);
+            let index = below(pending[row].len()) * below(2);
+            let event = pending[row].remove(index);
             match &event {
                 _ if is_lossy && below(8) == 0 => continue,
                 Event::Receive(name) => pending[row].insert(0, Event::Deliver(name.clone())),
@@ -46,7 +46,7 @@ pub fn possible(seed: u64) -> Diagram {
     Diagram { nodes }
 }
 
-/// Returns a diagram in which two events of a row have changed places. It is often impossible.
+/// Returns a diagram with two random events swapped in each row, which often makes it impossible.
 pub fn shuffled(seed: u64) -> Diagram {
     let (mut diagram, mut random) = (possible(seed), Random::stream(seed, 1));
     for node in diagram.nodes.iter_mut().filter(|node| !node.events.is_empty()) {

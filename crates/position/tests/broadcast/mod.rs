@@ -1,4 +1,4 @@
-//! Diagrams of broadcasts: the verdicts against their definitions, the witnesses, and the words.
+//! Tests the solver for broadcast diagrams: its verdicts, its explanations, and the runs that reproduce a diagram.
 
 mod definitions;
 mod generated;

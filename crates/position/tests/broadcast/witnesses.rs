@@ -1,4 +1,4 @@
-//! Each witness replays to its diagram.
+//! Checks that a *witness*, the run that the solver builds for a broadcast diagram, reproduces that diagram.
 
 use super::{answer, diagram, generated, orders};
 use consensus_engine::protocol::NodeId;
@@ -35,7 +35,7 @@ fn a_witness_delivers_what_the_diagram_does() {
 }
 
 #[test]
-fn the_simplest_protocol_that_delivers_alike_plays_it() {
+fn a_witness_uses_the_simplest_protocol_that_fits() {
     let protocol = |rows: &str| replay(&diagram(rows), &diagram(rows));
     let sender = "send a, deliver a, send b, deliver b";
     assert_eq!(protocol(&format!("{sender} | deliver b, deliver a, crash")), Some("best-effort"));

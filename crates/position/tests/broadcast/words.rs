@@ -1,4 +1,4 @@
-//! The arguments, on the kinds of diagram that courses draw.
+//! Tests the solver's explanations of typical broadcast diagrams from courses. A `|` separates the processes.
 
 use super::{answer, diagram, orders};
 use consensus_position::internal::Cell;
@@ -6,7 +6,7 @@ use consensus_position::internal::Cell;
 const YES: Option<bool> = Some(true);
 const NO: Option<bool> = Some(false);
 
-/// Checks the three verdicts, and that the answer says each of the sentences.
+/// Asserts the verdicts on FIFO, causal and total order, and that the explanation contains all `sentences`.
 #[track_caller]
 fn check(rows: &str, expected: [Option<bool>; 3], sentences: &[&str]) {
     let answer = answer(&diagram(rows));
@@ -23,7 +23,7 @@ fn at_fault(rows: &str) -> Vec<(usize, usize)> {
 }
 
 #[test]
-fn a_no_spells_out_the_chain_and_marks_the_deliveries() {
+fn a_violation_lists_the_causal_chain_and_marks_the_deliveries() {
     let reply = "send a, deliver a | deliver a, send b | deliver b, deliver a";
     let argument = "It is not causal: n1 delivered a before it sent b, so a → b. But n2 delivers b before a.";
     check(reply, [YES, NO, YES], &["It is FIFO and totally ordered, but not causal.", argument]);
@@ -49,7 +49,7 @@ fn every_early_delivery_is_marked() {
 }
 
 #[test]
-fn a_yes_names_what_is_constrained() {
+fn an_order_that_holds_lists_its_constraints() {
     check(
         "send a, deliver a, send b, deliver b, deliver c | deliver a, send c, deliver c, deliver b",
         [YES, YES, NO],

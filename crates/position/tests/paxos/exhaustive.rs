@@ -1,4 +1,5 @@
-//! The solver agrees with a forward enumeration of Paxos Made Simple, §2.2.
+//! Compares the solver's verdicts on *positions* (typed acceptor states) with an enumeration of all states that Paxos
+//! Made Simple, §2.2, can reach.
 
 use super::chosen;
 use consensus_position::internal::*;
@@ -12,7 +13,7 @@ type Disk = (u8, (u8, u8));
 /// A row as it is typed: `None` is unknown.
 type Row = (Option<u8>, Option<(u8, u8)>);
 
-/// What the runs that lead to a position do.
+/// The expected verdict on a position, combined over all runs that reach it.
 #[derive(Clone, Copy, Default)]
 struct Truth {
     chosen_in_some: bool,
@@ -21,7 +22,8 @@ struct Truth {
     open: u8,
 }
 
-/// Returns the ways of typing some disks, with the rows in order. `mixed` lets the rows differ in how much they show.
+/// Returns the positions that describe `disks`, each with sorted rows. `mixed` lets the rows differ in which fields are
+/// unknown.
 fn views(disks: &[Disk], mixed: bool) -> Vec<Vec<Row>> {
     let nodes = disks.len() as u32;
     let choices: Vec<u32> = if mixed { (0..3_u32.pow(nodes)).collect() } else { vec![0, 3_u32.pow(nodes) / 2] };
@@ -214,13 +216,13 @@ fn three_acceptors_agree_with_every_order_of_messages() {
         if rows.iter().any(|row| row.1.is_none()) {
             continue;
         }
-        let said = answer.findings.iter().map(|finding| finding.text.as_str());
-        let said: String =
-            said.filter(|text| text.contains("can still be chosen") || text.contains("can be chosen")).collect();
-        let is_any = said.contains("ny value") || said.contains("A new value");
-        let is_said = |value: &str| is_any || said.split([' ', ',']).any(|word| word == value);
+        let explanation = answer.findings.iter().map(|finding| finding.text.as_str());
+        let explanation: String =
+            explanation.filter(|text| text.contains("can still be chosen") || text.contains("can be chosen")).collect();
+        let is_any = explanation.contains("ny value") || explanation.contains("A new value");
+        let is_mentioned = |value: &str| is_any || explanation.split([' ', ',']).any(|word| word == value);
         let open = [0, 1, 2].map(|value| truths[&rows].open >> value & 1 == 1);
-        assert_eq!(VALUES.map(is_said), open, "{}{}", position(&rows), answer.why());
+        assert_eq!(VALUES.map(is_mentioned), open, "{}{}", position(&rows), answer.why());
     }
 }
 

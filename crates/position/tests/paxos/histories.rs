@@ -1,10 +1,11 @@
-//! An answer uses all that was typed about an acceptor, and nothing else.
+//! Tests the solver on acceptors that are typed as message histories: `p1` is Prepare(1), and `a1x` is Accept(1, x). A
+//! verdict must use the whole history and assume nothing more.
 
 use super::witnesses::replay;
 use super::{chosen, position};
 use consensus_position::internal::*;
 
-/// Rows, whether they can occur, the chosen value, and words of the answer.
+/// Rows, whether they can occur, the chosen value, and an excerpt of the explanation.
 const CASES: &[(&str, bool, Option<&str>, &str)] = &[
     ("(4, x) | none | (6, y) | (4, x) | (2, x)", true, None, "no value is chosen"),
     ("promised 1, accepted 1 x | | ", false, None, "depends on S2 and S3 having promised nothing"),
@@ -20,18 +21,19 @@ const CASES: &[(&str, bool, Option<&str>, &str)] = &[
 
 #[test]
 fn a_verdict_agrees_with_the_histories() {
-    for (rows, possible, value, words) in CASES {
+    for (rows, possible, value, excerpt) in CASES {
         let typed = position(rows);
         let answer = answer(&typed, Effort::Full);
         assert_eq!((answer.possible, chosen(&answer)), (Some(*possible), *value), "{rows}: {}", answer.why());
-        assert!(answer.why().contains(words), "{rows}: {}", answer.why());
+        assert!(answer.why().contains(excerpt), "{rows}: {}", answer.why());
         if *possible {
             replay(&typed, &answer);
         }
     }
 }
 
-/// Whole histories leave nothing open, so the rules of Paxos decide them directly. A row that shows only its last state says less.
+/// With complete histories, the rules of Paxos give the verdict directly. Replacing one history by its final state may
+/// weaken the verdict, but must not contradict it.
 #[test]
 fn random_histories_get_the_verdict_of_the_rules() {
     let mut state = 1_u64;
@@ -48,7 +50,8 @@ fn random_histories_get_the_verdict_of_the_rules() {
             let value = ["x", "y"][below(2) as usize];
             let promisers: Vec<usize> = (0..3).filter(|_| below(5) > 0).collect();
             let acceptors: Vec<usize> = (0..3).filter(|_| below(3) == 0).collect();
-            let allows = |one: usize, other: usize| last[one].max(last[other]).is_none_or(|(_, own)| own == value);
+            let allows =
+                |one: usize, other: usize| last[one].max(last[other]).is_none_or(|(_, reported)| reported == value);
             let has_quorum = promisers.iter().any(|a| promisers.iter().any(|b| a < b && allows(*a, *b)));
             is_legal &= acceptors.is_empty() || has_quorum;
             decided = decided.or((acceptors.len() > 1).then_some(value));
@@ -77,6 +80,6 @@ fn random_histories_get_the_verdict_of_the_rules() {
 }
 
 #[test]
-fn replaced_values_do_not_count_towards_the_most_that_acceptors_can_hold() {
+fn overwritten_values_do_not_count_towards_the_limit_on_distinct_values() {
     assert_eq!(answer(&position("a1x a2y a3z | none | none"), Effort::Full).possible, Some(true));
 }

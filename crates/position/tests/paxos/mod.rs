@@ -1,4 +1,4 @@
-//! The acceptors of Paxos.
+//! Tests the solver for Paxos *positions*: acceptor states that a user types.
 
 mod exhaustive;
 mod histories;

@@ -1,4 +1,4 @@
-//! Every state of the engine's Paxos can occur.
+//! Checks that the solver accepts every acceptor state that random simulated runs of Paxos reach.
 
 use super::chosen;
 use consensus_engine::{Scenario, Session};

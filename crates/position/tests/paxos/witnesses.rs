@@ -1,4 +1,5 @@
-//! Each run of an answer replays from its file, and does what the answer says.
+//! Replays the runs that the solver gives as evidence. The *witness* must reach the typed acceptor states (the
+//! *position*), and each other run must show the outcome that the answer claims.
 
 use super::{chosen, position};
 use consensus_engine::simulation::World;
@@ -17,20 +18,20 @@ fn rows(position: &Position) -> &[Acceptor] {
     &acceptors.nodes
 }
 
-/// Asserts that the nodes have all that was typed. A run writes 5.1 as 51.
+/// Asserts that the nodes match every typed field. A run represents ballot 5.1 as 51.
 fn assert_reached(world: &World, typed: &Position) {
     let number = |ballot: Ballot| ballot.to_string().replace('.', "").parse::<u32>().unwrap();
-    let proposal = |state: &AcceptorState| state.accepted.clone().map(|own| (number(own.ballot), own.value));
+    let proposal = |state: &AcceptorState| state.accepted.clone().map(|vote| (number(vote.ballot), vote.value));
     let reached = Position::of_run(world).unwrap();
-    for (row, real) in rows(typed).iter().zip(rows(&reached)) {
-        assert_eq!(row.down, real.down, "{typed}{reached}");
-        let (Some(row), Some(real)) = (&row.state, &real.state) else { continue };
-        assert_eq!(proposal(row), proposal(real), "{typed}{reached}");
-        match (row.promised, real.promised) {
-            (Promised::Ballot(row), Promised::Ballot(real)) => {
-                assert_eq!(number(row), number(real), "{typed}{reached}")
+    for (row, actual) in rows(typed).iter().zip(rows(&reached)) {
+        assert_eq!(row.down, actual.down, "{typed}{reached}");
+        let (Some(row), Some(actual)) = (&row.state, &actual.state) else { continue };
+        assert_eq!(proposal(row), proposal(actual), "{typed}{reached}");
+        match (row.promised, actual.promised) {
+            (Promised::Ballot(row), Promised::Ballot(actual)) => {
+                assert_eq!(number(row), number(actual), "{typed}{reached}")
             }
-            (row, real) => assert!(row == Promised::Unknown || row == real, "{typed}{reached}"),
+            (row, actual) => assert!(row == Promised::Unknown || row == actual, "{typed}{reached}"),
         }
     }
 }

@@ -1,4 +1,5 @@
-//! Forward searches through all that Figure 2 allows, one entry at a time and in any order of terms.
+//! Compares the solver's verdicts on *positions* (typed Raft logs) with exhaustive searches of the states that Figure 2
+//! of the Raft paper allows. The searches replicate one entry at a time, and interleave terms freely.
 
 use super::{Log, answer, branching_logs, logs, safe};
 use consensus_engine::simulation::Random;
@@ -19,8 +20,8 @@ fn would_vote(voter: &Log, candidate: &Log) -> bool {
 
 /// Returns a follower's log after the leader's first entry that it lacks has arrived.
 fn after_append(follower: &Log, leader: &Log) -> Option<Log> {
-    let at = (0..leader.len()).find(|&at| follower.get(at) != Some(&leader[at]))?;
-    Some(leader[..=at].to_vec())
+    let offset = (0..leader.len()).find(|&offset| follower.get(offset) != Some(&leader[offset]))?;
+    Some(leader[..=offset].to_vec())
 }
 
 /// Returns all states that follow from `start`. The nodes of a state are sorted.
@@ -63,10 +64,10 @@ fn reachable(terms: Term, entries: usize) -> BTreeSet<Vec<Node>> {
     })
 }
 
-/// Returns all logs with up to three entries of four terms, also those whose terms fall.
+/// Returns all logs with up to three entries of four terms, including those whose terms decrease.
 fn small_logs() -> Vec<Log> {
     let of_length = |length: u32| {
-        (0..4_u8.pow(length)).map(move |code| (0..length).map(|at| code / 4_u8.pow(at) % 4 + 1).collect())
+        (0..4_u8.pow(length)).map(move |code| (0..length).map(|offset| code / 4_u8.pow(offset) % 4 + 1).collect())
     };
     let mut all: Vec<Log> = (0..=3).flat_map(of_length).collect();
     all.sort();
@@ -75,9 +76,9 @@ fn small_logs() -> Vec<Log> {
 
 /// Returns all sorted triples.
 fn triples<T: Clone>(all: &[T]) -> impl Iterator<Item = Vec<T>> {
-    let places =
+    let indices =
         (0..all.len()).flat_map(move |a| (a..all.len()).flat_map(move |b| (b..all.len()).map(move |c| [a, b, c])));
-    places.map(|places| places.map(|place| all[place].clone()).to_vec())
+    indices.map(|indices| indices.map(|index| all[index].clone()).to_vec())
 }
 
 fn logs_of(nodes: &[Node]) -> Vec<Log> {
@@ -86,7 +87,7 @@ fn logs_of(nodes: &[Node]) -> Vec<Log> {
 
 #[test]
 fn all_small_positions_get_the_verdict_of_an_exhaustive_search() {
-    // On the way, a log may be longer than in the end.
+    // An intermediate log may be longer than the final one, so allow a fourth entry.
     let states = reachable(4, 4);
     let reached: BTreeSet<Vec<Log>> = states.iter().map(|nodes| logs_of(nodes)).collect();
     let mut possible = 0;
@@ -98,18 +99,21 @@ fn all_small_positions_get_the_verdict_of_an_exhaustive_search() {
     }
     assert!(possible > 1000, "{possible}");
 
-    let rising = || small_logs().into_iter().filter(|log| log.is_sorted());
-    let pairs: BTreeSet<[&Log; 2]> =
-        reached.iter().flat_map(|three| [[0, 1], [0, 2], [1, 2]].map(|pair| pair.map(|at| &three[at]))).collect();
-    for (one, other) in
-        rising().flat_map(|one| rising().map(move |other| (one.clone(), other))).filter(|(one, other)| one <= other)
+    let monotonic = || small_logs().into_iter().filter(|log| log.is_sorted());
+    let pairs: BTreeSet<[&Log; 2]> = reached
+        .iter()
+        .flat_map(|three| [[0, 1], [0, 2], [1, 2]].map(|pair| pair.map(|offset| &three[offset])))
+        .collect();
+    for (one, other) in monotonic()
+        .flat_map(|one| monotonic().map(move |other| (one.clone(), other)))
+        .filter(|(one, other)| one <= other)
     {
         let mut typed = logs(&[one.clone(), other.clone(), Log::new()]);
         (typed.nodes[2].log, typed.latest_term) = (None, Some(4));
         assert_eq!(can_occur(&typed, Effort::Full), Some(pairs.contains(&[&one, &other])), "{one:?} {other:?} ?");
     }
 
-    // With every current term, and with each node as the leader.
+    // Repeat the comparison with every current term, and with each node as the leader.
     let led: BTreeSet<(Vec<Node>, Option<Node>)> = states
         .iter()
         .filter(|nodes| nodes.iter().all(|node| node.log.len() <= 3))
@@ -122,7 +126,7 @@ fn all_small_positions_get_the_verdict_of_an_exhaustive_search() {
     let with_terms = |log: Log| {
         (log.last().copied().unwrap_or(0)..=4).map(move |term| Node { log: log.clone(), term, leads: false })
     };
-    for nodes in triples(&rising().flat_map(with_terms).collect::<Vec<_>>()) {
+    for nodes in triples(&monotonic().flat_map(with_terms).collect::<Vec<_>>()) {
         let mut typed = logs(&logs_of(&nodes));
         typed.nodes.iter_mut().zip(&nodes).for_each(|(server, node)| server.term = Some(node.term));
         for leader in [None, Some(0), Some(1), Some(2)] {
@@ -139,7 +143,7 @@ fn leaders(logs: &[Log]) -> Vec<usize> {
     (0..logs.len()).filter(|&node| 2 * votes(node) > logs.len()).collect()
 }
 
-fn shared(one: &Log, other: &Log) -> usize {
+fn common_prefix_len(one: &Log, other: &Log) -> usize {
     one.iter().zip(other).take_while(|(one, other)| one == other).count()
 }
 
@@ -160,28 +164,29 @@ fn safe_by_search(start: &[Log]) -> usize {
     });
     let all: BTreeSet<&Log> =
         states.iter().flat_map(|logs| leaders(logs).into_iter().map(|leader| &logs[leader])).collect();
-    shared(all.first().unwrap(), all.last().unwrap())
+    common_prefix_len(all.first().unwrap(), all.last().unwrap())
 }
 
-/// Returns whether a node that cannot be elected now lacks an entry that all who can have, and is more up to date than that entry.
+/// Returns whether some log lacks the common prefix of all electable nodes, yet is at least as up to date as that
+/// prefix.
 fn has_outsider(logs: &[Log]) -> bool {
     let electable = || leaders(logs).into_iter().map(|node| &logs[node]);
     let first = electable().min().unwrap();
-    let common = first[..electable().map(|log| shared(first, log)).min().unwrap()].to_vec();
+    let common = first[..electable().map(|log| common_prefix_len(first, log)).min().unwrap()].to_vec();
     logs.iter().any(|log| !log.starts_with(&common) && would_vote(&common, log))
 }
 
 #[test]
 fn the_safe_entries_are_those_of_an_exhaustive_search() {
-    let rising: Vec<Log> = small_logs().into_iter().filter(|log| log.is_sorted()).collect();
-    let is_possible = |some: &Vec<Log>| can_occur(&logs(some), Effort::Full) == Some(true);
+    let monotonic: Vec<Log> = small_logs().into_iter().filter(|log| log.is_sorted()).collect();
+    let is_possible = |cluster: &Vec<Log>| can_occur(&logs(cluster), Effort::Full) == Some(true);
     let mut random = Random::stream(1, 0);
     let fives = std::iter::repeat_with(|| branching_logs(&mut random, 5));
     let fives = fives.filter(|five| has_outsider(five) && is_possible(five)).take(150);
     let mut indirect = 0;
-    for some in triples(&rising).filter(is_possible).step_by(3).chain(fives) {
-        let answer = answer(&logs(&some));
-        assert_eq!(safe(&answer), Some(safe_by_search(&some)), "{some:?}");
+    for cluster in triples(&monotonic).filter(is_possible).step_by(3).chain(fives) {
+        let answer = answer(&logs(&cluster));
+        assert_eq!(safe(&answer), Some(safe_by_search(&cluster)), "{cluster:?}");
         indirect += usize::from(answer.why().contains("cut back"));
     }
     assert!(indirect > 5, "{indirect}");

@@ -1,4 +1,4 @@
-//! The answers to Raft's logs, against searches that share no code with the solver, and against the engine.
+//! Tests the solver for Raft *positions* (logs that a user types) against independent searches and against the engine.
 
 mod exhaustive;
 mod runs;
@@ -27,7 +27,8 @@ fn safe(answer: &Answer) -> Option<usize> {
     safe
 }
 
-/// Returns logs of up to six terms that branch often, and break no rule at a glance.
+/// Returns `size` random logs of up to six terms that often diverge, but satisfy Log Matching and have no decreasing
+/// terms.
 fn branching_logs(random: &mut Random, size: usize) -> Vec<Log> {
     let mut below = |bound: usize| random.below(bound as u64) as usize;
     let mut tree = vec![Log::new()];

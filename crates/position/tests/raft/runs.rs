@@ -1,4 +1,5 @@
-//! The solver and the engine: each state of a run is possible, and each run of an answer does what the answer says.
+//! Checks the solver for typed Raft logs against the engine. The solver must accept every state of a simulated run, and
+//! each run that it gives as evidence must show what it claims.
 
 use super::{Log, answer, branching_logs, logs};
 use consensus_engine::simulation::{Random, World};
@@ -68,7 +69,7 @@ fn play(run: &Run) -> Logs {
     state(session.world()).unwrap()
 }
 
-/// Returns some logs with further facts.
+/// Returns random logs, sometimes with unknown logs, crashed nodes, current terms or a leader.
 fn random_position(random: &mut Random) -> Logs {
     let size = 1 + random.below(7) as usize;
     let mut typed = logs(&branching_logs(random, size));

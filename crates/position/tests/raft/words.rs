@@ -1,4 +1,5 @@
-//! The argument for each kind of position, and the cells that it marks.
+//! Tests the solver's explanations of *positions* (typed Raft logs), and the entries that it highlights. A log is
+//! written as the terms of its entries, and a `|` separates the nodes.
 
 use consensus_position::internal::{Answer, Effort, Facts, Position, answer};
 
@@ -6,8 +7,8 @@ fn ask(text: &str) -> Answer {
     answer(&Position::read(text).unwrap(), Effort::Full)
 }
 
-fn assert_says(answer: &Answer, words: &str) {
-    assert!(answer.why().contains(words), "{words:?} is not in {:?}", answer.why());
+fn assert_says(answer: &Answer, excerpt: &str) {
+    assert!(answer.why().contains(excerpt), "{excerpt:?} is not in {:?}", answer.why());
 }
 
 #[test]
@@ -24,16 +25,16 @@ fn an_impossible_position_gets_its_argument_and_its_cells() {
         ("1 2 | 1 2 | 1 3\nleader n2 in term 3", "n0 and n1 refused", &[(0, 1), (1, 1), (2, 1)]),
         ("1 3 6 | 5 | 5 | 1 3 4 | 1 1", "later led term 6 refused", &[(0, 2), (1, 0), (2, 0), (3, 2), (4, 1)]),
     ];
-    for (text, words, cells) in cases {
+    for (text, excerpt, cells) in cases {
         let answer = ask(text);
         assert_eq!(answer.possible, Some(false), "{text}");
-        assert_says(&answer, words);
+        assert_says(&answer, excerpt);
         assert_eq!(answer.at_fault.iter().map(|cell| (cell.row, cell.column)).collect::<Vec<_>>(), cells, "{text}");
     }
 }
 
 #[test]
-fn a_verdict_names_the_assumption_that_it_hangs_on() {
+fn a_verdict_names_the_assumption_that_it_depends_on() {
     let open = ask("1 | 1 | 2");
     assert_eq!(open.possible, Some(true));
     assert_says(&open, "can occur, but only after term 2.");

@@ -1,4 +1,5 @@
-//! Programs that do valid things at random. Whatever they do, neither the engine nor the views of the page panic.
+//! Fuzzes the engine and the page's views with user programs whose handlers return random valid effects. Nothing may
+//! panic.
 
 use crate::fake;
 use consensus_engine::checker::answer::ask_from;
@@ -14,14 +15,14 @@ use consensus_presentation::view::{View, ViewCache, ViewOptions};
 use consensus_workbench::{Scope, Trial, TrialOptions, load};
 use serde_json::{Value, json};
 
-/// Answers with effects and a view that are a function of the request.
+/// Returns pseudo-random effects and a view, determined by the request and the program's seed.
 pub fn answer(program: &Value, request: &Value) -> Value {
     let mut random = Random::stream(fingerprint::of(&request.to_string()), program["seed"].as_u64().unwrap());
     if request["handler"] == "onTimer" && request["choices"] == json!([]) {
         return json!({ "choose": 2 });
     }
-    let heard = request.get("command").or(request["message"].get("command")).or(request["state"].get("heard"));
-    let heard = heard.cloned().unwrap_or(json!("noop"));
+    let known_command = request.get("command").or(request["message"].get("command")).or(request["state"].get("heard"));
+    let known_command = known_command.cloned().unwrap_or(json!("noop"));
     let command = |random: &mut Random| match random.below(12) {
         0 => json!("noop"),
         1 => json!(format!(
@@ -30,7 +31,7 @@ pub fn answer(program: &Value, request: &Value) -> Value {
             random.within(1, 3),
             random.below(9)
         )),
-        _ => heard.clone(),
+        _ => known_command.clone(),
     };
     let (nodes, mut effects) = (request["nodes"].as_u64().unwrap(), Vec::new());
     for _ in 0..random.below(5) {
@@ -55,7 +56,7 @@ pub fn answer(program: &Value, request: &Value) -> Value {
         "role": role, "epoch": if random.below(30) == 0 { 1_000_000_000 } else { random.below(4) },
         "leader": random.below(nodes), "log": log, "committed": random.below(4)
     });
-    json!({ "state": { "heard": heard, "n": random.below(3) }, "effects": effects, "show": if random.below(4) > 0 { show } else { Value::Null } })
+    json!({ "state": { "heard": known_command, "n": random.below(3) }, "effects": effects, "show": if random.below(4) > 0 { show } else { Value::Null } })
 }
 
 fn program(seed: u64) -> Value {
@@ -84,7 +85,7 @@ fn program(seed: u64) -> Value {
     })
 }
 
-/// `PROGRAMS=2000` tries more.
+/// Tries 30 programs. Set the environment variable `PROGRAMS`, for example to 2000, to try more.
 #[test]
 fn random_programs_never_panic() {
     fake::set_up();

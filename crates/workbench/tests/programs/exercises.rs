@@ -1,4 +1,4 @@
-//! The file of an exercise: its reader, its schema and its document say the same.
+//! Tests the parser for exercise files, and checks that it agrees with the JSON schema and the documentation.
 
 use crate::fake::{self, answering, verdict};
 use consensus_engine::learning::{Challenge, Document};
@@ -7,21 +7,21 @@ use serde_json::{Value, json};
 
 const DOCUMENT: &str = include_str!("../../../../docs/file-formats.md");
 
-/// Returns the example of the document.
+/// Returns the example exercise from `docs/file-formats.md`.
 pub fn exercise() -> Value {
     let (_, section) = DOCUMENT.split_once("\n## Exercise\n").expect("a section");
     let (_, rest) = section.split_once("```json\n").expect("an example");
     serde_json::from_str(rest.split_once("```").expect("its end").0).expect("JSON")
 }
 
-fn refusal(change: impl FnOnce(&mut Value)) -> String {
+fn error_after(change: impl FnOnce(&mut Value)) -> String {
     let mut file = exercise();
     change(&mut file);
     Exercise::from_json(file.to_string()).err().expect("a refusal")
 }
 
 #[test]
-fn a_mistake_is_named_with_its_path() {
+fn an_error_names_the_path_of_the_invalid_field() {
     for (pointer, value, start) in [
         ("/version", json!(2), "version: expected 1"),
         ("/id", json!("A B"), "id: expected a name"),
@@ -43,7 +43,7 @@ fn a_mistake_is_named_with_its_path() {
             "searches[0].bounds: timeouts: the timers are Ask",
         ),
     ] {
-        let sentence = refusal(|file| *file.pointer_mut(pointer).expect(pointer) = value);
+        let sentence = error_after(|file| *file.pointer_mut(pointer).expect(pointer) = value);
         assert!(sentence.starts_with(start), "{sentence}");
     }
 }
@@ -51,7 +51,7 @@ fn a_mistake_is_named_with_its_path() {
 #[test]
 fn an_exercise_must_demand_progress() {
     let safety_only = |file: &mut Value| file["contract"]["promises"] = json!(["Agreement"]);
-    assert!(refusal(safety_only).starts_with("a program that does nothing would pass"));
+    assert!(error_after(safety_only).starts_with("a program that does nothing would pass"));
 
     let mut file = exercise();
     safety_only(&mut file);
@@ -87,7 +87,7 @@ fn every_field_is_documented_and_in_the_schema() {
         ("/walks", &file["properties"]["walks"]),
         ("/searches/0", &file["properties"]["searches"]["items"]),
     ] {
-        let sentence = refusal(|file| file.pointer_mut(pointer).unwrap()["unknown"] = json!(1));
+        let sentence = error_after(|file| file.pointer_mut(pointer).unwrap()["unknown"] = json!(1));
         let known: Vec<&str> = sentence.split_once(" has ").expect("the known fields").1.split(", ").collect();
         assert_eq!(part["properties"].as_object().unwrap().keys().collect::<Vec<_>>(), known);
         for field in known {

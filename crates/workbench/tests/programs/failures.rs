@@ -1,4 +1,5 @@
-//! Each kind of bad answer ends a run with a sentence, and is a counterexample for the swarm and the checker.
+//! Checks that each invalid reply from a user's program ends the run with an error message, and that random testing
+//! (`swarm`) and the model checker both report it.
 
 use crate::fake::{self, answering, played, scenario};
 use consensus_engine::checker::answer::ask;
@@ -63,11 +64,12 @@ fn bad_answers() -> Vec<(Value, &'static str)> {
     ]
 }
 
-/// Asserts that the run, the swarm's judge and the checker all find a failure whose sentence has `part`.
-fn assert_fails(program: &Value, part: &str) {
+/// Asserts that a run fails with a message that contains `excerpt`, and that `swarm` and the checker find the failure
+/// too.
+fn assert_fails(program: &Value, excerpt: &str) {
     let mut session = played(program);
-    let failure = session.world().failure().unwrap_or_else(|| panic!("no failure: {part}"));
-    assert!(failure.sentence.contains(part), "{}", failure.sentence);
+    let failure = session.world().failure().unwrap_or_else(|| panic!("no failure: {excerpt}"));
+    assert!(failure.sentence.contains(excerpt), "{}", failure.sentence);
     assert_eq!(session.world().ended(), Some(&EndReason::Refused(failure.sentence.clone())));
     assert!(activity(session.world()).is_some(), "the failing handler is the last event");
     assert!(!session.perform(Verb::Crash { node: NodeId(0) }), "the run is over");
@@ -78,7 +80,7 @@ fn assert_fails(program: &Value, part: &str) {
     assert_eq!((judged.property.as_str(), judged.why), (NO_FAILURE, failure.sentence));
 
     let answer = ask(&scenario(program), &Question::default(), Order::Breadth, Bounds::NONE, 2).expect("an answer");
-    assert_eq!(answer.verdict(), "the program fails", "{part}");
+    assert_eq!(answer.verdict(), "the program fails", "{excerpt}");
     let run = answer.counterexample.unwrap().run.expect("a run");
     let replayed = Session::open(run.recording()).unwrap().world().failure().expect("the same failure");
     assert_eq!(replayed.line, failure.line);
@@ -87,8 +89,8 @@ fn assert_fails(program: &Value, part: &str) {
 #[test]
 fn a_bad_answer_is_a_failure_everywhere() {
     fake::set_up();
-    for (answer, part) in bad_answers() {
-        assert_fails(&answering(json!({ "onRequest": answer })), part);
+    for (answer, excerpt) in bad_answers() {
+        assert_fails(&answering(json!({ "onRequest": answer })), excerpt);
     }
 }
 
@@ -100,7 +102,7 @@ fn a_failure_at_the_start_is_found() {
 }
 
 #[test]
-fn messages_of_a_node_to_itself_end() {
+fn endless_messages_to_self_fail_the_run() {
     fake::set_up();
     for copies in [1, 2] {
         let again = repeated(json!(["send", 0, { "type": "Ping" }]), copies);
@@ -109,13 +111,13 @@ fn messages_of_a_node_to_itself_end() {
 }
 
 #[test]
-fn a_flood_of_messages_ends() {
+fn a_flood_of_messages_fails_the_run() {
     fake::set_up();
     let flood = repeated(json!(["send", 0, { "type": "Ping" }]), 9_000);
     let tick = effects(json!([["setTimer", "Tick", 1, null]]));
     let mut scenario = scenario(&answering(json!({ "start": tick, "onTimer": flood })));
     scenario.nodes = 5;
-    // Node 0 would send them to itself.
+    // Crash node 0, which would otherwise send the messages to itself.
     scenario.script[0].verb = Verb::Crash { node: NodeId(0) };
     scenario.script[0].at_us = Some(0);
     let failure = swarm::judge(&scenario).unwrap().failure.expect("a failure");
@@ -132,9 +134,9 @@ fn a_run_has_a_limited_amount_of_fuel() {
 }
 
 #[test]
-fn a_bad_description_is_refused() {
+fn an_invalid_description_is_rejected() {
     fake::set_up();
-    for (description, part) in [
+    for (description, excerpt) in [
         (json!({}), "problem: missing"),
         (
             json!({ "problem": "consensus", "promises": ["FIFO order"] }),
@@ -148,7 +150,7 @@ fn a_bad_description_is_refused() {
         (json!({ "problem": "consensus", "messages": { "A": "chat" } }), "messages.A.purpose: expected one of store"),
         (json!({ "problem": "consensus", "title": "x".repeat(100_000) }), "and the limit is 100000"),
     ] {
-        let failure = load(&Source::new(description.to_string(), None)).err().expect(part);
-        assert!(failure.sentence.contains(part), "{}", failure.sentence);
+        let failure = load(&Source::new(description.to_string(), None)).err().expect(excerpt);
+        assert!(failure.sentence.contains(excerpt), "{}", failure.sentence);
     }
 }

@@ -1,4 +1,5 @@
-//! The fake interpreter. Its "code" is the JSON of a description, whose field `behaviour` names the function that answers.
+//! A fake JavaScript interpreter. Its "code" is a protocol description in JSON, whose field `behaviour` selects the
+//! Rust function that handles calls.
 
 use consensus_engine::erased::program::Source;
 use consensus_engine::scenario::Scenario;
@@ -43,11 +44,11 @@ pub fn set_up() {
     install(Box::new(Fake(Value::Null)));
 }
 
-/// Node 0 chooses the first value that it hears of. The others ask it until they know the value.
+/// Implements a toy consensus protocol: node 0 decides the first value that it receives, and the others poll it.
 fn dictator(flaw: &str, request: &Value) -> Value {
     let mut state = request.get("state").cloned().unwrap_or(json!({ "value": request["disk"]["value"], "wish": null }));
     let (me, mut effects) = (request["me"].as_u64().unwrap(), Vec::new());
-    let heard = request.get("command").unwrap_or(&request["message"]["command"]).clone();
+    let received = request.get("command").unwrap_or(&request["message"]["command"]).clone();
     let decide = |to: u64, value: &Value| json!(["send", to, { "command": value, "type": "Decide" }]);
     match request["handler"].as_str().unwrap() {
         "start" if state["value"].is_null() => effects.push(json!(["setTimer", "Ask", 200, null])),
@@ -57,33 +58,33 @@ fn dictator(flaw: &str, request: &Value) -> Value {
             json!(["send", 0, { "command": state["wish"], "type": "Wish" }]),
             json!(["setTimer", "Ask", 200, null]),
         ]),
-        "onMessage" if flaw == "throws" && state["value"] == heard && request["message"]["type"] == "Decide" => {
-            return json!({ "error": { "sentence": format!("Error: {} again", heard.as_str().unwrap()), "line": 7 } });
+        "onMessage" if flaw == "throws" && state["value"] == received && request["message"]["type"] == "Decide" => {
+            return json!({ "error": { "sentence": format!("Error: {} again", received.as_str().unwrap()), "line": 7 } });
         }
         _ if !state["value"].is_null() => {
             let asks = request["message"]["type"] == "Wish" && request["from"] != me;
             effects.extend(asks.then(|| decide(request["from"].as_u64().unwrap(), &state["value"])));
         }
-        _ if heard.is_null() => {}
+        _ if received.is_null() => {}
         "onRequest" if flaw == "silent" && !state["wish"].is_null() => {}
         _ if me == 0 || request["message"]["type"] == "Decide" => {
-            state["value"] = heard.clone();
+            state["value"] = received.clone();
             if me == 0 {
-                effects.extend((1..3).map(|to| decide(to, &heard)));
+                effects.extend((1..3).map(|to| decide(to, &received)));
             }
-            effects.insert(if flaw == "late" { effects.len() } else { 0 }, json!(["persist", { "value": heard }]));
-            effects.push(json!(["deliver", null, heard]));
+            effects.insert(if flaw == "late" { effects.len() } else { 0 }, json!(["persist", { "value": received }]));
+            effects.push(json!(["deliver", null, received]));
         }
         _ => {
-            state["wish"] = heard.clone();
-            effects.push(json!(["send", 0, { "command": heard, "type": "Wish" }]));
+            state["wish"] = received.clone();
+            effects.push(json!(["send", 0, { "command": received, "type": "Wish" }]));
         }
     }
     json!({ "state": state, "effects": effects, "logs": [format!("I have {}", state["value"].as_str().unwrap_or("nothing"))] })
 }
 
-/// Returns the description of the protocol above. `flaw` is "none"; "late": node 0 sends before it writes; "silent": nothing
-/// is sent again; or "throws": a repeated decision is an exception.
+/// Returns the description of the [`dictator`] protocol. `flaw` is "none", "late" (node 0 sends before it persists),
+/// "silent" (nothing is retransmitted) or "throws" (a repeated decision throws an exception).
 pub fn dictator_with(flaw: &str) -> Value {
     json!({
         "behaviour": flaw, "problem": "consensus", "needs": "all", "deadline_ms": 2000, "timers": ["Ask"],

@@ -1,4 +1,5 @@
-//! Code in scenarios and links: it runs only once it is allowed, and then always in the same way.
+//! Tests user code that is embedded in scenarios and links. It must run only after it is allowed, and
+//! deterministically.
 
 use crate::fake::{self, USES, answering, dictator_with, played};
 use consensus_engine::properties::Status;
@@ -8,7 +9,7 @@ use consensus_workbench::{activity, allow, submission};
 use serde_json::json;
 use std::thread;
 
-/// Returns the link and the hash of a run that was made on another thread, so that this one knows nothing of it.
+/// Returns the link and the trace hash of a run. The run uses another thread, so its code is not loaded on this one.
 fn foreign_link(flaw: &'static str) -> (String, u64) {
     let make = move || {
         fake::set_up();
@@ -44,8 +45,8 @@ fn a_given_loader_replaces_that_of_the_thread_and_writing_needs_none() {
     };
     let recording = Recording::with_loader(&link, &load).unwrap();
     assert_eq!(Session::open(recording.clone()).unwrap().world().trace().hash(), hash);
-    let refused = Recording::with_loader(&link, &|_| Err("not today".to_owned())).unwrap_err();
-    assert_eq!(refused.to_string(), "code: not today");
+    let rejected = Recording::with_loader(&link, &|_| Err("not today".to_owned())).unwrap_err();
+    assert_eq!(rejected.to_string(), "code: not today");
     let write = move || (link::encode(&recording), recording.scenario.checked().is_ok());
     assert_eq!(thread::spawn(write).join().unwrap(), (Ok(link), true));
 }
@@ -60,7 +61,7 @@ fn only_a_program_has_code() {
 }
 
 #[test]
-fn programs_with_one_description_differ() {
+fn programs_with_the_same_description_stay_distinct() {
     fake::set_up();
     let (mut first, second) = (played(&dictator_with("none")), played(&dictator_with("late")));
     assert_ne!(first.scenario().protocol, second.scenario().protocol);
@@ -73,7 +74,7 @@ fn programs_with_one_description_differ() {
 }
 
 #[test]
-fn people_see_values_in_place_of_commands() {
+fn reports_show_values_instead_of_command_ids() {
     fake::set_up();
     let mut session = played(&dictator_with("none"));
     let report: serde_json::Value = serde_json::from_str(&session.report().json()).unwrap();

@@ -1,4 +1,4 @@
-//! Programs without JavaScript: a fake interpreter answers with Rust functions.
+//! Tests how the workbench runs users' protocols. A fake interpreter, written in Rust, replaces JavaScript.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod chaos;

@@ -1,4 +1,5 @@
-//! Trials: what they find, the links that replay it, and that slices and caches change nothing.
+//! Tests *trials*, which grade a user's protocol with runs, random walks and searches. A failure must replay from its
+//! link, and neither caching nor running in short slices may change a verdict.
 
 use crate::exercises::exercise;
 use crate::fake::{self, answering, dictator_with, verdict};
@@ -178,7 +179,7 @@ fn the_last_failure_is_tried_first() {
 }
 
 #[test]
-fn effort_is_counted() {
+fn the_limits_on_events_and_work_are_enforced() {
     fake::set_up();
     let tick = json!({ "state": {}, "effects": [["setTimer", "Ask", 1, null]] });
     let mut program = answering(json!({ "start": tick, "onTimer": tick }));

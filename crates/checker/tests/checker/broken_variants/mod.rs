@@ -1,8 +1,8 @@
-//! All broken variants by search: the smallest known configuration and bounds in which the search finds the violation,
-//! with the counts of the search; and the correct protocol, searched exhaustively within the same bounds.
+//! Model-checks the deliberately broken protocol variants, each within the smallest known bounds that expose its
+//! violation. The correct protocol is then searched within the same bounds.
 //!
-//! The table is `tests/testdata/check.txt`; `cargo xtask update` rewrites it. Counts do not depend on
-//! the machine nor on the number of threads; `tests/web.rs` holds some of them in a browser.
+//! The state counts are in `tests/testdata/check.txt`, which `cargo xtask update` rewrites. They depend neither on the
+//! machine nor on the number of threads. `tests/web.rs` checks some of them in a browser.
 
 use consensus_checker::checker::answer::{self, Answer};
 use consensus_checker::checker::cluster::{Goal, Question};
@@ -23,12 +23,12 @@ struct Case {
     /// The violated property.
     property: &'static str,
     nodes: u8,
-    /// What clients may ask for, each after the node that they ask.
+    /// The client requests, as `(node, value)`.
     proposals: &'static [(u8, &'static str)],
     /// Settings as JSON.
     settings: &'static str,
     crashes: u8,
-    /// The nodes that may crash; all if there are none.
+    /// The nodes that may crash. An empty list allows all nodes.
     crashes_at: &'static [u8],
     /// Crashes in which the disk is lost.
     lost_disks: u8,
@@ -38,7 +38,7 @@ struct Case {
     timeouts: &'static [(&'static str, u8)],
     epochs: Option<u64>,
     /// Whether clients ask only the node that the proposal names.
-    stay: bool,
+    clients_stay: bool,
     /// The number of retries.
     retries: u8,
     /// The goals to reach first, in their order.
@@ -58,12 +58,12 @@ const CASE: Case = Case {
     restarts: false,
     timeouts: &[],
     epochs: None,
-    stay: false,
+    clients_stay: false,
     retries: 0,
     goals: &[],
 };
 const ONE: &[(u8, &str)] = &[(0, "x")];
-const SAME: &[(u8, &str)] = &[(0, "x"), (0, "y")];
+const TWO_AT_N0: &[(u8, &str)] = &[(0, "x"), (0, "y")];
 const TWO: &[(u8, &str)] = &[(0, "x"), (1, "y")];
 const THREE: &[(u8, &str)] = &[(0, "x"), (1, "y"), (2, "z")];
 const PLAIN_RAFT: &str = r#"{"pre_vote": false, "check_quorum": false, "no_op": false}"#;
@@ -71,15 +71,15 @@ const PAXOS: Case = Case { protocol: "paxos", property: "Agreement", proposals: 
 const RAFT: Case =
     Case { protocol: "raft", settings: PLAIN_RAFT, timeouts: &[("Election", 15)], epochs: Some(2), ..CASE };
 
-const LOST: &str = "Leader Completeness";
+const LEADER_COMPLETENESS: &str = "Leader Completeness";
 const TWO_CHANGES: Case = Case {
     variant: "change-before-commit",
-    property: LOST,
+    property: LEADER_COMPLETENESS,
     nodes: 4,
     proposals: &[(0, "remove n3"), (1, "remove n0")],
     timeouts: &[("Election@0", 3), ("Election@1", 1)],
     epochs: Some(3),
-    stay: true,
+    clients_stay: true,
     ..RAFT
 };
 const VR: Case = Case {
@@ -87,7 +87,7 @@ const VR: Case = Case {
     property: "Acknowledged write not lost",
     proposals: ONE,
     epochs: Some(1),
-    stay: true,
+    clients_stay: true,
     ..CASE
 };
 const BEN_OR: Case =
@@ -105,16 +105,16 @@ const PBFT: Case = Case {
     protocol: "pbft",
     property: "State Machine Safety",
     nodes: 4,
-    proposals: SAME,
+    proposals: TWO_AT_N0,
     settings: r#"{"liars": 1}"#,
-    stay: true,
+    clients_stay: true,
     ..CASE
 };
-const ZAB: Case = Case { protocol: "zab", proposals: ONE, epochs: Some(1), stay: true, ..CASE };
-const LOCAL: &str = "Local primary order";
+const ZAB: Case = Case { protocol: "zab", proposals: ONE, epochs: Some(1), clients_stay: true, ..CASE };
+const LOCAL_PRIMARY_ORDER: &str = "Local primary order";
 const JOINING: &[(u8, &str)] = &[(2, "x"), (2, "y")];
 const CHANGING: &[(u8, &str)] = &[(2, "x"), (1, "y")];
-const Z3: Case = Case {
+const ACK_LD_BEFORE_FSYNC: Case = Case {
     variant: "ack-ld-before-fsync",
     property: "Prefix consistency",
     proposals: CHANGING,
@@ -124,17 +124,22 @@ const Z3: Case = Case {
     epochs: Some(2),
     ..ZAB
 };
-const TWICE: [(&str, u8); 5] =
+const TWO_ELECTIONS_EACH: [(&str, u8); 5] =
     [("Election@0", 2), ("Election@1", 2), ("Election@2", 2), ("Timeout@0", 1), ("Timeout@1", 1)];
 const MULTI_PAXOS: Case =
-    Case { protocol: "multi-paxos", property: "State Machine Safety", epochs: Some(5), stay: true, ..CASE };
+    Case { protocol: "multi-paxos", property: "State Machine Safety", epochs: Some(5), clients_stay: true, ..CASE };
 /// Leaders begin with a no-op, so that few commands are needed.
-const NO_OP_RAFT: Case =
-    Case { settings: r#"{"pre_vote": false, "check_quorum": false}"#, property: LOST, nodes: 5, stay: true, ..RAFT };
+const NO_OP_RAFT: Case = Case {
+    settings: r#"{"pre_vote": false, "check_quorum": false}"#,
+    property: LEADER_COMPLETENESS,
+    nodes: 5,
+    clients_stay: true,
+    ..RAFT
+};
 
 /// Cases that take less than a second each.
-const ZOO: &[Case] = &[
-    Case { protocol: "fifo", variant: "no-gap-check", property: "FIFO order", nodes: 2, proposals: SAME, ..CASE },
+const FAST: &[Case] = &[
+    Case { protocol: "fifo", variant: "no-gap-check", property: "FIFO order", nodes: 2, proposals: TWO_AT_N0, ..CASE },
     Case {
         protocol: "lamport",
         variant: "no-fifo",
@@ -155,7 +160,7 @@ const ZOO: &[Case] = &[
         protocol: "floodset-log",
         variant: "one-round-less",
         property: "State Machine Safety",
-        stay: true,
+        clients_stay: true,
         ..FLOODSET
     },
     Case {
@@ -163,7 +168,7 @@ const ZOO: &[Case] = &[
         variant: "order-of-arrival",
         property: "State Machine Safety",
         crashes: 0,
-        stay: true,
+        clients_stay: true,
         ..FLOODSET
     },
     Case { variant: "quorum-of-2f", ..PBFT },
@@ -173,7 +178,7 @@ const ZOO: &[Case] = &[
         property: "State Machine Safety",
         nodes: 2,
         proposals: TWO,
-        stay: true,
+        clients_stay: true,
         ..CASE
     },
     Case {
@@ -196,12 +201,12 @@ const ZOO: &[Case] = &[
     },
     Case { variant: "own-value", ..PAXOS },
     Case { variant: "promise-without-persist", crashes: 1, ..PAXOS },
-    Case { variant: "volatile-round", crashes: 1, proposals: SAME, ..PAXOS },
+    Case { variant: "volatile-round", crashes: 1, proposals: TWO_AT_N0, ..PAXOS },
     Case { variant: "count-messages", ..PAXOS },
     Case { variant: "decide-on-one", ..PAXOS },
     Case { variant: "any-value", proposals: THREE, ..PAXOS },
     Case { variant: "accept-leaves-promise", proposals: THREE, crashes: 1, crashes_at: &[0], ..PAXOS },
-    Case { variant: "gap-skipped", proposals: SAME, timeouts: &[("Election@0", 1)], ..MULTI_PAXOS },
+    Case { variant: "gap-skipped", proposals: TWO_AT_N0, timeouts: &[("Election@0", 1)], ..MULTI_PAXOS },
     Case {
         variant: "promise-omits-chosen",
         proposals: &[(0, "x"), (2, "y")],
@@ -245,16 +250,16 @@ const ZOO: &[Case] = &[
         ..MULTI_PAXOS
     },
     Case { variant: "volatile-term-and-vote", property: "Election Safety", crashes: 1, epochs: Some(1), ..RAFT },
-    Case { variant: "truncate-unconditionally", property: LOST, proposals: ONE, ..RAFT },
-    Case { variant: "vote-ignores-log", property: LOST, proposals: ONE, ..RAFT },
-    Case { variant: "acknowledge-before-fsync", property: LOST, proposals: ONE, crashes: 1, ..RAFT },
+    Case { variant: "truncate-unconditionally", property: LEADER_COMPLETENESS, proposals: ONE, ..RAFT },
+    Case { variant: "vote-ignores-log", property: LEADER_COMPLETENESS, proposals: ONE, ..RAFT },
+    Case { variant: "acknowledge-before-fsync", property: LEADER_COMPLETENESS, proposals: ONE, crashes: 1, ..RAFT },
     Case {
         variant: "commit-older-term",
-        property: LOST,
+        property: LEADER_COMPLETENESS,
         proposals: TWO,
         timeouts: &[("Election@0", 2), ("Election@1", 2)],
         epochs: Some(4),
-        stay: true,
+        clients_stay: true,
         ..RAFT
     },
     Case {
@@ -262,7 +267,7 @@ const ZOO: &[Case] = &[
         property: "State Machine Safety",
         proposals: TWO,
         timeouts: &[("Election@0", 2), ("Election@1", 2), ("Heartbeat@1", 1)],
-        stay: true,
+        clients_stay: true,
         ..RAFT
     },
     Case { goals: &["leads@0=1", "leads@1=1"], ..TWO_CHANGES },
@@ -303,8 +308,8 @@ const ZOO: &[Case] = &[
     },
     Case { variant: "decide-on-one", epochs: Some(2), ..BEN_OR },
     Case { variant: "adopt-late", epochs: Some(3), ..BEN_OR },
-    Case { variant: "propose-to-synced", property: LOCAL, proposals: JOINING, ..ZAB },
-    Case { goals: &["leads@2=1", "last@2=1"], ..Z3 },
+    Case { variant: "propose-to-synced", property: LOCAL_PRIMARY_ORDER, proposals: JOINING, ..ZAB },
+    Case { goals: &["leads@2=1", "last@2=1"], ..ACK_LD_BEFORE_FSYNC },
     Case {
         variant: "broadcast-unsynced",
         property: "Primary integrity",
@@ -357,7 +362,7 @@ const LARGE: &[Case] = &[
         epochs: Some(1),
         ..BEN_OR
     },
-    Z3,
+    ACK_LD_BEFORE_FSYNC,
     Case {
         variant: "epoch-before-history",
         property: "Prefix consistency",
@@ -375,7 +380,14 @@ const LARGE: &[Case] = &[
         proposals: CHANGING,
         crashes: 1,
         crashes_at: &[2],
-        timeouts: &[TWICE[0], TWICE[1], TWICE[2], TWICE[3], TWICE[4], ("Timeout@2", 1)],
+        timeouts: &[
+            TWO_ELECTIONS_EACH[0],
+            TWO_ELECTIONS_EACH[1],
+            TWO_ELECTIONS_EACH[2],
+            TWO_ELECTIONS_EACH[3],
+            TWO_ELECTIONS_EACH[4],
+            ("Timeout@2", 1),
+        ],
         epochs: Some(3),
         goals: &["leads@2=1", "last@2=1", "leads@1=1", "last@0=1"],
         ..ZAB
@@ -386,14 +398,14 @@ const LARGE: &[Case] = &[
         proposals: CHANGING,
         crashes: 1,
         crashes_at: &[2],
-        timeouts: &TWICE,
+        timeouts: &TWO_ELECTIONS_EACH,
         epochs: Some(3),
         goals: &["leads@2=1", "last@2=1", "leads@1=1", "last@1=1,leads@1=1"],
         ..ZAB
     },
     Case {
         variant: "hole-in-diff",
-        property: LOCAL,
+        property: LOCAL_PRIMARY_ORDER,
         proposals: JOINING,
         timeouts: &[("Election@0", 1), ("Election@1", 1), ("Timeout@0", 1), ("Timeout@1", 1)],
         epochs: Some(2),
@@ -402,8 +414,8 @@ const LARGE: &[Case] = &[
     },
 ];
 
-/// The highest number of states of a correct protocol. If there are more, the table says that the search did not end.
-const MOST: u64 = 5_000_000;
+/// The state limit for a correct protocol. A search that reaches it is listed as not exhausted.
+const MAX_STATES: u64 = 5_000_000;
 
 fn scenario(case: &Case, variant: &str) -> Scenario {
     let steps: Vec<String> = case
@@ -435,10 +447,10 @@ fn question(case: &Case, scenario: &Scenario) -> Question {
     if !case.crashes_at.is_empty() {
         question.bounds.crashes_at = Some(case.crashes_at.iter().copied().map(NodeId).collect());
     }
-    for (name, most) in case.timeouts {
-        request::bound_timer(&mut question.bounds, name, *most, scenario).expect("a timer");
+    for (name, max) in case.timeouts {
+        request::bound_timer(&mut question.bounds, name, *max, scenario).expect("a timer");
     }
-    question.bounds.clients_stay = case.stay;
+    question.bounds.clients_stay = case.clients_stay;
     (question.bounds.lost_disks, question.bounds.restarts) = (case.lost_disks, case.restarts);
     question.bounds.retries = case.retries;
     let goal = |text: &&str| Goal::parse(text, scenario.nodes).expect("a goal");
@@ -452,13 +464,13 @@ fn threads() -> usize {
 
 fn ask(case: &Case, variant: &str) -> Answer {
     let scenario = scenario(case, variant);
-    let states = if variant == "correct" { MOST } else { u64::MAX };
+    let states = if variant == "correct" { MAX_STATES } else { u64::MAX };
     let bounds = Bounds { states, ..Bounds::NONE };
     answer::ask(&scenario, &question(case, &scenario), Order::Breadth, bounds, threads()).expect("an answer")
 }
 
 /// Asserts that the run of the counterexample violates the property with its last event.
-fn runs(answer: &Answer, property: &str) {
+fn assert_replays(answer: &Answer, property: &str) {
     let found = answer.counterexample.as_ref().expect("a counterexample");
     let run = found.run.as_ref().unwrap_or_else(|error| panic!("{}: {error}", answer.text()));
     let again = Scenario::from_json(run.scenario.to_json()).expect("the scenario as a file");
@@ -475,7 +487,7 @@ fn line(case: &Case) -> String {
     let Case { protocol, variant, property, nodes, crashes, timeouts, epochs, proposals, .. } = case;
     let broken = ask(case, variant);
     assert_eq!(broken.progress.ended, Some(StopReason::Found), "{}", broken.text());
-    runs(&broken, property);
+    assert_replays(&broken, property);
     let correct = ask(case, "correct");
     assert!(!correct.violated(), "{}", correct.text());
     let mut line = format!("{protocol} {variant}: {property}\n  {nodes} nodes, {} commands", proposals.len());
@@ -489,13 +501,13 @@ fn line(case: &Case) -> String {
     if case.restarts {
         line += ", with restarts";
     }
-    for (name, most) in *timeouts {
-        let _ = if *most == 15 { write!(line, ", {name} free") } else { write!(line, ", {most} {name}") };
+    for (name, max) in *timeouts {
+        let _ = if *max == 15 { write!(line, ", {name} free") } else { write!(line, ", {max} {name}") };
     }
     if let Some(epochs) = epochs {
         let _ = write!(line, ", {epochs} epochs");
     }
-    if case.stay && !proposals.is_empty() {
+    if case.clients_stay && !proposals.is_empty() {
         let at: Vec<String> = proposals.iter().map(|(node, value)| format!("{value} @{node}")).collect();
         let _ = write!(line, ", {}", at.join(", "));
     }
@@ -513,23 +525,23 @@ fn line(case: &Case) -> String {
     let _ = writeln!(line, "\n  found after {}, {steps} steps", count(&broken));
     let _ = match correct.progress.ended {
         Some(StopReason::Exhausted) => writeln!(line, "  correct, exhausted: {}", count(&correct)),
-        _ => writeln!(line, "  correct, not exhausted: more than {MOST} distinct, without a violation"),
+        _ => writeln!(line, "  correct, not exhausted: more than {MAX_STATES} distinct, without a violation"),
     };
     line
 }
 
-fn holds(cases: &[Case], file: &str) {
+fn assert_table_matches(cases: &[Case], file: &str) {
     let table: String = cases.iter().map(line).collect();
     crate::generated::compare_or_update(format!("tests/testdata/{file}"), &table);
 }
 
 #[test]
 fn the_table_of_searches_is_up_to_date() {
-    holds(ZOO, "check.txt");
+    assert_table_matches(FAST, "check.txt");
 }
 
 #[test]
 #[ignore = "takes minutes"]
 fn the_table_of_large_searches_is_up_to_date() {
-    holds(LARGE, "check-large.txt");
+    assert_table_matches(LARGE, "check-large.txt");
 }

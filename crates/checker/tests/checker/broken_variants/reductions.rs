@@ -1,11 +1,13 @@
-//! Each reduction keeps the verdict on small instances, and leaves out states on some of them.
+//! Tests the model checker's state-space reductions on small instances. Each must preserve the verdict, and must prune
+//! states in at least one instance.
 
 use super::*;
 use consensus_checker::checker::cluster::{ClusterModel, State};
 use consensus_simulation::scenario::Model;
 use std::collections::BTreeSet;
 
-const Z1: Case = Case { variant: "propose-to-synced", property: LOCAL, proposals: JOINING, ..ZAB };
+const PROPOSE_TO_SYNCED: Case =
+    Case { variant: "propose-to-synced", property: LOCAL_PRIMARY_ORDER, proposals: JOINING, ..ZAB };
 
 const SMALL: &[(Case, &str)] = &[
     (Case { variant: "own-value", ..PAXOS }, "learners"),
@@ -18,8 +20,8 @@ const SMALL: &[(Case, &str)] = &[
         "normal",
     ),
     (Case { variant: "own-value", ..PAXOS }, "normal"),
-    (Case { variant: "gap-skipped", proposals: SAME, timeouts: &[("Election@0", 1)], ..MULTI_PAXOS }, "normal"),
-    (Case { variant: "vote-ignores-log", property: LOST, proposals: ONE, ..RAFT }, "symmetry"),
+    (Case { variant: "gap-skipped", proposals: TWO_AT_N0, timeouts: &[("Election@0", 1)], ..MULTI_PAXOS }, "normal"),
+    (Case { variant: "vote-ignores-log", property: LEADER_COMPLETENESS, proposals: ONE, ..RAFT }, "symmetry"),
     (Case { variant: "decide-on-one", epochs: Some(1), ..BEN_OR }, "symmetry"),
     (Case { variant: "own-value", nodes: 4, ..PAXOS }, "symmetry"),
     (
@@ -27,7 +29,7 @@ const SMALL: &[(Case, &str)] = &[
             protocol: "fifo",
             variant: "no-gap-check",
             property: "FIFO order",
-            proposals: SAME,
+            proposals: TWO_AT_N0,
             settings: r#"{"retransmit": false}"#,
             crashes: 1,
             ..CASE
@@ -39,28 +41,28 @@ const SMALL: &[(Case, &str)] = &[
         "learners",
     ),
     (Case { variant: "decide-on-one", epochs: Some(1), ..BEN_OR }, "normal"),
-    (Z1, "latest"),
-    (Z1, "normal"),
+    (PROPOSE_TO_SYNCED, "latest"),
+    (PROPOSE_TO_SYNCED, "normal"),
     (
         Case {
             protocol: "fifo",
             variant: "no-gap-check",
             property: "FIFO order",
             nodes: 2,
-            proposals: SAME,
+            proposals: TWO_AT_N0,
             crashes: 1,
             ..CASE
         },
         "silent-crashes",
     ),
-    (Case { timeouts: &[("Tick@2", 1), ("Timeout@2", 1)], ..Z1 }, "timer-order"),
-    (Case { timeouts: &[("Tick@1", 1), ("Timeout@1", 1)], ..Z1 }, "timer-order"),
+    (Case { timeouts: &[("Tick@2", 1), ("Timeout@2", 1)], ..PROPOSE_TO_SYNCED }, "timer-order"),
+    (Case { timeouts: &[("Tick@1", 1), ("Timeout@1", 1)], ..PROPOSE_TO_SYNCED }, "timer-order"),
 ];
 
 /// Both searches come to an end, and the one without the reduction has at least as many states.
 #[test]
 fn reductions_keep_the_verdict() {
-    let mut fewer = BTreeSet::new();
+    let mut effective = BTreeSet::new();
     for (case, reduction) in SMALL {
         for variant in [case.variant, "correct"] {
             let mut scenario = scenario(case, variant);
@@ -78,12 +80,12 @@ fn reductions_keep_the_verdict() {
             assert_eq!(with.violated(), without.violated(), "{reduction}: {}{}", with.text(), without.text());
             assert!(with.progress.unique <= without.progress.unique, "{reduction}: {}{}", with.text(), without.text());
             if with.progress.unique < without.progress.unique {
-                fewer.insert(*reduction);
+                effective.insert(*reduction);
             }
         }
     }
     let tested: BTreeSet<&str> = SMALL.iter().map(|(_, reduction)| *reduction).collect();
-    assert_eq!(fewer, tested, "each leaves something out");
+    assert_eq!(effective, tested, "each leaves something out");
 }
 
 /// An idle timeout is left out even if it is the last one that the bound allows: with nothing to retry, Paxos reaches
@@ -119,21 +121,21 @@ fn histories(case: &Case, reduction: &str, with: bool) -> BTreeSet<String> {
     question.reductions.symmetry = false;
     *request::named(&mut question.reductions, reduction).expect("a reduction") = with;
     let model = ClusterModel::of_scenario(&scenario, &question).expect("a space");
-    let states = reached(&model, |state| state.print);
+    let states = reachable_states(&model, |state| state.print);
     let cache = model.cache();
     states.iter().map(|state| format!("{:?}", cache.history(state.history))).collect()
 }
 
 /// Returns every reachable state, as far as `print` distinguishes them.
-fn reached(model: &ClusterModel, print: impl Fn(&State) -> u64) -> Vec<State> {
+fn reachable_states(model: &ClusterModel, print: impl Fn(&State) -> u64) -> Vec<State> {
     let mut states: Vec<State> = model.starts().to_vec();
     let mut seen: BTreeSet<u64> = states.iter().map(&print).collect();
-    let mut at = 0;
-    while let Some(state) = states.get(at) {
+    let mut index = 0;
+    while let Some(state) = states.get(index) {
         assert_eq!(Some(state.print), prints(model, state).into_iter().min(), "prints change with the state");
         let next = model.steps(state).into_iter().map(|(_, after, _)| after);
         states.extend(next.filter(|after| seen.insert(print(after))).collect::<Vec<_>>());
-        at += 1;
+        index += 1;
     }
     states
 }
@@ -145,36 +147,42 @@ fn prints(model: &ClusterModel, state: &State) -> Vec<u64> {
 
 /// Asserts that every permutation of a reachable state is reachable and has the expected fingerprint, and that a search
 /// that counts them as one state finds all classes and every history under some permutation.
-fn other_names(case: &Case) {
+fn assert_symmetry_is_sound(case: &Case) {
     let scenario = scenario(case, case.variant);
     let question = Question { only: Vec::new(), ..question(case, &scenario) };
     let model = ClusterModel::of_scenario(&scenario, &question).expect("a space");
-    let (all, few) = (reached(&model, |state| prints(&model, state)[0]), reached(&model, |state| state.print));
+    let (all, few) =
+        (reachable_states(&model, |state| prints(&model, state)[0]), reachable_states(&model, |state| state.print));
     let cache = model.cache();
     assert!(cache.permutations() > 1, "{}: nobody can have another name", case.protocol);
     let seen: BTreeSet<u64> = all.iter().map(|state| prints(&model, state)[0]).collect();
     for state in &all {
         assert!(prints(&model, state).iter().all(|print| seen.contains(print)), "{}: {}", case.protocol, case.variant);
     }
-    let of = |states: &[State]| states.iter().map(|state| state.print).collect::<BTreeSet<_>>();
-    assert_eq!(of(&all), of(&few));
+    let fingerprint_set = |states: &[State]| states.iter().map(|state| state.print).collect::<BTreeSet<_>>();
+    assert_eq!(fingerprint_set(&all), fingerprint_set(&few));
     assert!(few.len() < all.len(), "{}: {} of {}", case.protocol, few.len(), all.len());
-    let least = |state: &State| {
+    let canonical_history = |state: &State| {
         let history = cache.history(state.history);
-        (0..cache.permutations()).map(|at| format!("{:?}", history.renamed(cache.permutation(at)))).min()
+        (0..cache.permutations()).map(|index| format!("{:?}", history.renamed(cache.permutation(index)))).min()
     };
-    let histories = |states: &[State]| states.iter().map(least).collect::<BTreeSet<_>>();
+    let histories = |states: &[State]| states.iter().map(canonical_history).collect::<BTreeSet<_>>();
     assert_eq!(histories(&all), histories(&few));
 }
 
 #[test]
-fn other_names_leave_the_same_histories() {
-    let textbook =
-        Case { property: "No creation", proposals: SAME, settings: r#"{"retransmit": false}"#, crashes: 1, ..CASE };
+fn symmetry_preserves_the_reachable_histories() {
+    let textbook = Case {
+        property: "No creation",
+        proposals: TWO_AT_N0,
+        settings: r#"{"retransmit": false}"#,
+        crashes: 1,
+        ..CASE
+    };
     let paxos = Case { variant: "correct", nodes: 4, ..PAXOS };
     let cases = [
-        Case { property: LOST, proposals: ONE, variant: "correct", epochs: Some(1), ..RAFT },
-        Case { property: LOST, proposals: ONE, variant: "vote-ignores-log", epochs: Some(1), ..RAFT },
+        Case { property: LEADER_COMPLETENESS, proposals: ONE, variant: "correct", epochs: Some(1), ..RAFT },
+        Case { property: LEADER_COMPLETENESS, proposals: ONE, variant: "vote-ignores-log", epochs: Some(1), ..RAFT },
         Case { variant: "correct", epochs: Some(1), ..BEN_OR },
         Case { variant: "decide-on-one", epochs: Some(1), crashes: 1, ..BEN_OR },
         Case { variant: "majority-of-received", epochs: Some(1), crashes: 1, ..BEN_OR },
@@ -187,7 +195,7 @@ fn other_names_leave_the_same_histories() {
         Case { protocol: "fifo", variant: "no-gap-check", ..textbook },
         Case { protocol: "fifo", variant: "correct", proposals: ONE, settings: "{}", ..textbook },
     ];
-    cases.iter().for_each(other_names);
+    cases.iter().for_each(assert_symmetry_is_sound);
 }
 
 /// Superseded votes lead to no other histories, with a crash or with timeouts. There are four million states without
@@ -195,7 +203,7 @@ fn other_names_leave_the_same_histories() {
 #[test]
 #[ignore = "takes longer"]
 fn the_latest_votes_lead_to_the_same_histories() {
-    let zab = Case { property: LOCAL, stay: false, ..ZAB };
+    let zab = Case { property: LOCAL_PRIMARY_ORDER, clients_stay: false, ..ZAB };
     let cases = [
         Case { crashes: 1, epochs: Some(2), ..zab },
         Case { timeouts: &[("Election", 1)], ..zab },
@@ -210,8 +218,8 @@ fn the_latest_votes_lead_to_the_same_histories() {
 
 /// Without data that is never read, and without obsolete messages, every history stays reachable.
 #[test]
-fn forgetting_leaves_the_same_histories() {
-    let raft = Case { property: LOST, proposals: ONE, ..RAFT };
+fn dropping_dead_state_preserves_the_reachable_histories() {
+    let raft = Case { property: LEADER_COMPLETENESS, proposals: ONE, ..RAFT };
     let timeouts = &[("Election@0", 1), ("Heartbeat@0", 1)];
     let leads = Case { proposals: ONE, timeouts, crashes: 1, crashes_at: &[1], ..MULTI_PAXOS };
     let cases = [
@@ -223,8 +231,8 @@ fn forgetting_leaves_the_same_histories() {
         (Case { timeouts: &[("Retry@0", 1)], ..PAXOS }, "normal"),
         (Case { lost_disks: 1, ..leads }, "normal"),
         (Case { proposals: &[], timeouts: &[("Election@0", 1), ("Election@1", 1)], ..leads }, "normal"),
-        (Case { property: LOCAL, stay: false, ..ZAB }, "normal"),
-        (Case { property: LOCAL, stay: false, ..ZAB }, "latest"),
+        (Case { property: LOCAL_PRIMARY_ORDER, clients_stay: false, ..ZAB }, "normal"),
+        (Case { property: LOCAL_PRIMARY_ORDER, clients_stay: false, ..ZAB }, "latest"),
     ];
     for (case, reduction) in &cases {
         let (with, without) = (histories(case, reduction, true), histories(case, reduction, false));

@@ -7,7 +7,7 @@ use consensus_engine::scenario::Scenario;
 
 /// A scenario with bounds and the counts of its search: distinct states, generated states, depth.
 pub struct Known {
-    /// The scenario.
+    /// The scenario as JSON.
     pub file: &'static str,
     crashes: u8,
     /// Bounds on timeouts by name; 15 for no bound. Other timers do not fire.
@@ -15,7 +15,7 @@ pub struct Known {
     epochs: Option<u64>,
     /// Reductions that are switched off.
     without: &'static [&'static str],
-    /// The counts.
+    /// The expected distinct states, generated states and depth.
     pub counts: (u64, u64, u32),
 }
 
@@ -83,15 +83,15 @@ pub const LARGE: &[Known] = &[
     },
 ];
 
-/// Searches from `origin` on.
+/// Runs a breadth-first search from `origin` within the bounds of `known`.
 pub fn answer(known: &Known, origin: Origin<'_>, threads: usize) -> Answer {
     let scenario = origin.scenario();
     let mut question = Question::default();
     question.bounds.crashes = known.crashes;
     question.bounds.timeouts = 0;
     question.bounds.epochs = known.epochs;
-    for (name, most) in known.timeouts {
-        request::bound_timer(&mut question.bounds, name, *most, scenario).expect("a timer");
+    for (name, max) in known.timeouts {
+        request::bound_timer(&mut question.bounds, name, *max, scenario).expect("a timer");
     }
     for reduction in known.without {
         *request::named(&mut question.reductions, reduction).expect("a reduction") = false;

@@ -1,4 +1,5 @@
-//! Random walks: their counterexamples, slices, local rules and reports.
+//! Tests random walks through the state space: their counterexamples, incremental execution, reports, and local rules
+//! (checks of a single step).
 
 use consensus_checker::checker::walks::rules::{CommitsAreDurable, CommittedEntriesStay, DecisionsAreChosen};
 use consensus_checker::checker::walks::{Event, Finding, LocalRule, Observed, Outcome, Plan, Walks};
@@ -29,7 +30,8 @@ fn walk(scenario: &Scenario, plan: Plan) -> Outcome {
     walks.outcome()
 }
 
-/// Asserts that the link of a finding takes its steps, and violates its promise with the last event.
+/// Asserts that the link of a finding replays its steps. The last event must violate the property, unless the finding
+/// is about a local rule.
 fn assert_replays(finding: &Finding) {
     let (found, steps) = (&finding.counterexample, finding.steps());
     let context =
@@ -88,7 +90,7 @@ fn the_result_does_not_depend_on_the_slices() {
     let mut lengths = Vec::new();
     while !walks.advance(1).ended {
         if walks.progress().shortening && lengths.is_empty() {
-            // A series that is stopped now has a counterexample already.
+            // A counterexample is already available while it is being shortened.
             let finding = walks.outcome().finding.expect("the failing walk");
             assert_replays(&finding);
             lengths.push(finding.steps().len());

@@ -1,4 +1,4 @@
-//! Which broken variants the walks find, and that they find nothing in a correct protocol.
+//! Records which broken protocol variants the random walks detect, and checks that correct protocols pass.
 //!
 //! Each variant is walked with the settings of its scenario in `www/scenarios/bugs/`. The script of that scenario only says
 //! whether nodes restart, whether a disk is lost, and which changes of the members clients ask for.
@@ -24,7 +24,8 @@ fn plan(scenario: &Scenario, walks: u64) -> Plan {
     plan
 }
 
-/// Returns what `walks` walks find in each variant: by the promises alone, and with the local rules.
+/// Returns a table of what `walks` walks find in each variant: first with only the protocol's promised properties, and
+/// then also with the local rules, which check single steps.
 fn table(walks: u64) -> String {
     let (mut table, mut counts) = (String::new(), [0; 2]);
     for scenario in variants() {
