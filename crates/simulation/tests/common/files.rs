@@ -1,4 +1,4 @@
-//! Scenario files to start from, ways to change them, and how a file is refused.
+//! Sample scenario files as JSON, helpers that edit them, and assertions on the errors for invalid files.
 
 use consensus_simulation::scenario::Scenario;
 use serde_json::{Value, json};
@@ -23,23 +23,23 @@ pub const DOCUMENTED: &str = r#"{
   "stop": { "at_ms": 10000, "events": 200000, "quiescent": true }
 }"#;
 
-/// The documented file.
+/// Returns [`DOCUMENTED`] as a JSON value.
 pub fn documented() -> Value {
     serde_json::from_str(DOCUMENTED).unwrap()
 }
 
-/// The smallest file: everything that may be left out is left out.
+/// Returns a file with only the required fields.
 pub fn smallest() -> Value {
     json!({ "version": 1, "protocol": "raft", "nodes": 3, "network": { "model": "asynchronous" },
             "stop": { "quiescent": true } })
 }
 
-/// Reads the file.
+/// Parses and validates `file` as a scenario.
 pub fn read(file: &Value) -> Result<Scenario, String> {
     Scenario::from_json(file.to_string())
 }
 
-/// The file with `value` at `pointer` ("/network/loss"); an index past the end appends.
+/// Returns `file` with `value` at `pointer`, such as "/network/loss". An index past the end of an array appends.
 pub fn with(mut file: Value, pointer: &str, value: Value) -> Value {
     let (parent, name) = pointer.rsplit_once('/').unwrap();
     match file.pointer_mut(parent).unwrap_or_else(|| panic!("{parent} is not in the file")) {
@@ -54,48 +54,48 @@ pub fn with(mut file: Value, pointer: &str, value: Value) -> Value {
     file
 }
 
-/// The file without the field at `pointer`.
+/// Returns `file` without the field at `pointer`.
 pub fn without(mut file: Value, pointer: &str) -> Value {
     let (parent, name) = pointer.rsplit_once('/').unwrap();
     file.pointer_mut(parent).unwrap().as_object_mut().unwrap().remove(name).unwrap();
     file
 }
 
-/// The file with this network.
+/// Returns the smallest file with the given network.
 pub fn network(network: Value) -> Value {
     with(smallest(), "/network", network)
 }
 
-/// A file under the manual scheduler with this script.
+/// Returns a file that runs `script` under the manual scheduler.
 pub fn manual(script: Value) -> Value {
     with(network(json!({ "model": "asynchronous", "scheduler": "manual" })), "/script", script)
 }
 
-/// A file with this one step, under the manual scheduler.
+/// Returns a file that runs a single step under the manual scheduler.
 pub fn step(step: Value) -> Value {
     manual(json!([step]))
 }
 
-/// The file is refused with this sentence.
+/// Asserts that `file` is rejected with `message`.
 #[track_caller]
-pub fn refused(file: &Value, sentence: &str) {
-    assert_eq!(read(file).map(|_| "the file is accepted"), Err(sentence.to_string()));
+pub fn assert_rejected(file: &Value, message: &str) {
+    assert_eq!(read(file).map(|_| "the file is accepted"), Err(message.to_string()));
 }
 
-/// The documented file with `value` at `pointer` is refused with this sentence.
+/// Asserts that the documented file, with `value` at `pointer`, is rejected with `message`.
 #[track_caller]
-pub fn refused_with(pointer: &str, value: Value, sentence: &str) {
-    refused(&with(documented(), pointer, value), sentence);
+pub fn assert_rejected_with(pointer: &str, value: Value, message: &str) {
+    assert_rejected(&with(documented(), pointer, value), message);
 }
 
-/// A file with this one step is refused with this sentence.
+/// Asserts that a file whose only step is `value` is rejected with `message`.
 #[track_caller]
-pub fn step_refused(value: Value, sentence: &str) {
-    refused(&step(value), sentence);
+pub fn assert_step_rejected(value: Value, message: &str) {
+    assert_rejected(&step(value), message);
 }
 
-/// The text is refused with this sentence.
+/// Asserts that the raw `text` is rejected with `message`.
 #[track_caller]
-pub fn text_refused(text: impl AsRef<[u8]>, sentence: &str) {
-    assert_eq!(Scenario::from_json(text).map(|_| "the file is accepted"), Err(sentence.to_string()));
+pub fn assert_text_rejected(text: impl AsRef<[u8]>, message: &str) {
+    assert_eq!(Scenario::from_json(text).map(|_| "the file is accepted"), Err(message.to_string()));
 }

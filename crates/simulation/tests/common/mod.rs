@@ -1,4 +1,4 @@
-//! What several tests share; each of them uses its part.
+//! Helpers shared by the tests of this crate and of the engine. Each test binary uses only some of them.
 #![allow(dead_code)]
 
 pub mod files;

@@ -1,4 +1,5 @@
-//! Random scenarios and recordings, all of them valid, over everything that the formats can say.
+//! Generates random, well-formed scenarios and recordings for fuzz tests. A recording is a scenario together with the
+//! user's interventions in its run.
 
 use consensus_protocols::protocol::{NodeId, NodeSet, ProtocolInfo, SettingKind, SettingValue};
 use consensus_protocols::protocols::registry;
@@ -9,12 +10,12 @@ use consensus_simulation::scenario::{
     Recording, Scenario, Scheduler, StateMachine, Step, Stop, Verb, bounds,
 };
 
-/// SplitMix64 (Steele, Lea and Flood, 2014): one seed, one sequence.
+/// A deterministic random number generator: SplitMix64 (Steele, Lea and Flood, 2014).
 #[derive(Clone)]
 pub struct Random(pub u64);
 
 impl Random {
-    /// The next 64 bits.
+    /// Returns the next 64 random bits.
     pub fn bits(&mut self) -> u64 {
         self.0 = self.0.wrapping_add(0x9E37_79B9_7F4A_7C15);
         let mut z = self.0;
@@ -23,7 +24,7 @@ impl Random {
         z ^ (z >> 31)
     }
 
-    /// A number within `low..=high`, the ends more often than the rest.
+    /// Returns a number in `low..=high`, biased towards the two bounds.
     pub fn within(&mut self, low: u64, high: u64) -> u64 {
         match self.bits() % 8 {
             0 => low,
@@ -32,17 +33,17 @@ impl Random {
         }
     }
 
-    /// A place in a list of `len`.
+    /// Returns a random index in `0..len`.
     pub fn place(&mut self, len: usize) -> usize {
         (self.bits() % len as u64) as usize
     }
 
-    /// One of the items.
+    /// Returns a random element of `items`.
     pub fn pick<T: Copy>(&mut self, items: &[T]) -> T {
         items[self.place(items.len())]
     }
 
-    /// True once in `n` times.
+    /// Returns true with probability 1/`n`.
     pub fn once_in(&mut self, n: u64) -> bool {
         self.bits().is_multiple_of(n)
     }
@@ -56,18 +57,18 @@ impl Random {
     }
 
     fn text(&mut self, max: u64) -> String {
-        const LETTERS: &[char] = &['x', 'y', '0', ' ', '"', '\\', '\n', '\u{0}', 'é', '\u{2028}', '🗳'];
+        const CHARACTERS: &[char] = &['x', 'y', '0', ' ', '"', '\\', '\n', '\u{0}', 'é', '\u{2028}', '🗳'];
         let mut text = String::new();
         for _ in 0..self.within(0, max) {
-            let letter = self.pick(LETTERS);
-            if text.len() + letter.len_utf8() <= max as usize {
-                text.push(letter);
+            let character = self.pick(CHARACTERS);
+            if text.len() + character.len_utf8() <= max as usize {
+                text.push(character);
             }
         }
         text
     }
 
-    /// A scenario of any protocol.
+    /// Generates a scenario for a random protocol.
     pub fn scenario(&mut self) -> Scenario {
         let info = self.pick(registry::ALL);
         let mut variants = vec!["correct"];
@@ -126,7 +127,7 @@ impl Random {
         let model = self.pick(&[Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous]);
         let partially = model == Model::PartiallySynchronous;
         let delta_us = if model == Model::Asynchronous { 0 } else { self.ms(1, bounds::DELAY_MS) };
-        let most = if model == Model::Asynchronous { bounds::DELAY_MS } else { delta_us / 1000 };
+        let max_ms = if model == Model::Asynchronous { bounds::DELAY_MS } else { delta_us / 1000 };
         let mut ppm = |used: bool, max: u32| if used { self.within(0, max.into()) as u32 } else { 0 };
         let drift_ppm = ppm(partially, bounds::DRIFT_PPM);
         let loss_ppm = ppm(model != Model::Synchronous, bounds::MILLION);
@@ -134,7 +135,7 @@ impl Random {
         let manual = model != Model::Synchronous && self.once_in(2);
         Network {
             model,
-            min_us: self.ms(0, most),
+            min_us: self.ms(0, max_ms),
             delta_us,
             gst_us: if partially { self.ms(0, bounds::AT_MS) } else { 0 },
             drift_ppm,
@@ -164,7 +165,7 @@ impl Random {
         Stop { at_us, events, quiescent }
     }
 
-    /// A node, or a role.
+    /// Returns a node, or occasionally a placeholder for the leader or a follower.
     fn node_or_role(&mut self, nodes: u8) -> NodeId {
         if self.once_in(8) { self.pick(&[LEADER, FOLLOWER]) } else { self.node(nodes) }
     }
@@ -186,7 +187,7 @@ impl Random {
         if self.once_in(3) { Count::All } else { Count::Number(self.within(1, bounds::COUNT.into()) as u32) }
     }
 
-    /// A condition with at most `depth` others inside each other.
+    /// Generates a condition with at most `depth` levels of nesting.
     fn condition(&mut self, nodes: u8, depth: u64) -> Condition {
         let node = match self.bits() % 3 {
             0 => Which::Any,
@@ -231,7 +232,7 @@ impl Random {
         let mut groups = vec![NodeSet::default(); self.within(1, 4) as usize];
         let count = groups.len();
         for node in NodeId::all(nodes.into()) {
-            // One place more than there are groups: some nodes are not named.
+            // The index can be one past the last group, which leaves the node out of all groups.
             if let Some(group) = groups.get_mut(self.place(count + 1)) {
                 group.insert(node);
             }
@@ -278,7 +279,7 @@ impl Random {
         }
     }
 
-    /// A recording of any scenario.
+    /// Generates a scenario with random interventions.
     pub fn recording(&mut self) -> Recording {
         let scenario = self.scenario();
         let names = Names::of(scenario.protocol);

@@ -1,9 +1,9 @@
-//! The assumption ledger.
+//! Tests `AssumptionLedger`, which records when a run first broke each assumption of its protocol.
 
 use consensus_simulation::properties::{Assumption, AssumptionLedger};
 
 #[test]
-fn each_assumption_once_in_the_order_of_time() {
+fn each_assumption_is_recorded_once_in_chronological_order() {
     let mut ledger = AssumptionLedger::default();
     assert!(ledger.is_clean());
     ledger.broke(Assumption::ReliableLinks, 7, 3_000, || "partition".to_owned());

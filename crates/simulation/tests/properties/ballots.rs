@@ -1,4 +1,4 @@
-//! Paxos: P2c, One value per ballot, Promises never decrease.
+//! Tests the monitors of three Paxos invariants: P2c, One value per ballot, and Promises never decrease.
 
 use super::*;
 use proptest::prelude::*;
@@ -78,7 +78,7 @@ fn overwritten_and_lost_acceptances_count() {
 }
 
 #[test]
-fn positions_are_apart() {
+fn slots_are_independent() {
     let mut run = paxos(3);
     for node in 0..3 {
         run.fact(node, accepts(3, 'a'));
@@ -127,7 +127,7 @@ struct Step {
     letter: char,
 }
 
-/// P2c as the paper defines it: some majority S among all subsets.
+/// Checks P2c as "Paxos Made Simple" defines it, by trying every majority S of the `n` acceptors.
 fn p2c(n: usize, issued: &[(u64, char)], accepted: &[(u8, u64, char)]) -> bool {
     issued.iter().all(|&(number, v)| {
         (0u32..1 << n).filter(|s| s.count_ones() as usize > n / 2).any(|s| {
@@ -147,11 +147,12 @@ proptest! {
     ) {
         let steps = steps.into_iter().map(|(node, issue, ballot, letter)| Step { node: node % n as u8, issue, ballot, letter });
         let mut run = paxos(n);
-        let (mut issued, mut accepted, mut carried) = (vec![], vec![], std::collections::BTreeMap::new());
+        let (mut issued, mut accepted, mut value_by_ballot) = (vec![], vec![], std::collections::BTreeMap::new());
         let mut expected = (None, None);
         for step in steps {
-            // Under one number one value, or "the highest-numbered proposal" says nothing; that is the other property.
-            let letter = *carried.entry(step.ballot).or_insert(step.letter);
+            // Keep one value per ballot, since "the highest-numbered proposal" is ambiguous otherwise. A second value
+            // is tested below on a clone, where it must violate One value per ballot.
+            let letter = *value_by_ballot.entry(step.ballot).or_insert(step.letter);
             let event = if step.issue { run.fact(step.node, proposes(step.ballot, letter)) } else { run.fact(step.node, accepts(step.ballot, letter)) };
             if step.issue { issued.push((step.ballot, letter)) } else { accepted.push((step.node, step.ballot, letter)) }
             if !p2c(n, &issued, &accepted) {
@@ -169,7 +170,7 @@ proptest! {
     }
 }
 
-/// Positions are judged separately, and the sentence names the position.
+/// Each slot is checked separately, and the explanation of a violation names the slot.
 #[test]
 fn positions_are_judged_one_by_one_and_named() {
     let mut run = Run::new(registry::find("multi-paxos").expect("registered"), 3);

@@ -1,4 +1,4 @@
-//! Broadcast: small histories by hand.
+//! Tests the monitors of the broadcast properties on small, fixed histories.
 
 use super::*;
 
@@ -15,7 +15,7 @@ fn one_order_everywhere_satisfies_everything() {
         run.deliver(node, 1, 'b');
         run.deliver(node, 2, 'a');
     }
-    run.judge(5000, good(&[0, 1, 2]));
+    run.judge(5000, good_conditions(&[0, 1, 2]));
     for name in [Name::Validity, Name::NoDuplication, Name::NoCreation, Name::Agreement, Name::TotalOrder] {
         run.holds(name);
     }
@@ -58,7 +58,7 @@ fn fifo_order_is_per_sender() {
 
 #[test]
 fn a_reply_before_its_question_breaks_causal_order_and_fifo_does_not_promise_it() {
-    let story = |id| {
+    let run_history = |id| {
         let mut run = protocol(id, 3);
         run.request(0, 'q');
         run.deliver(1, 1, 'q');
@@ -67,15 +67,15 @@ fn a_reply_before_its_question_breaks_causal_order_and_fifo_does_not_promise_it(
         (run, event)
     };
     let why = "n2 delivered r before q, which may have caused it: q was in the causal past of n1 when it broadcast r";
-    let (run, event) = story("fifo");
+    let (run, event) = run_history("fifo");
     run.counterexample(Name::CausalOrder, event, why);
     run.holds(Name::FifoOrder);
-    let (run, event) = story("causal");
+    let (run, event) = run_history("causal");
     run.violated(Name::CausalOrder, event, why);
 }
 
 #[test]
-fn causality_reaches_over_a_third_message() {
+fn causality_is_transitive() {
     let mut run = protocol("causal", 4);
     run.request(0, 'a');
     run.deliver(1, 1, 'a');
@@ -105,7 +105,7 @@ fn concurrent_messages_have_no_causal_order() {
 }
 
 #[test]
-fn total_order_speaks_of_what_two_nodes_have_in_common() {
+fn total_order_compares_only_common_messages() {
     let mut run = protocol("sequencer", 3);
     for letter in ['a', 'b', 'c'] {
         run.request(0, letter);
@@ -121,15 +121,15 @@ fn total_order_speaks_of_what_two_nodes_have_in_common() {
 }
 
 #[test]
-fn best_effort_loses_agreement_with_its_sender() {
+fn best_effort_loses_agreement_when_the_sender_crashes() {
     let mut run = protocol("best-effort", 3);
     run.request(0, 'a');
     run.deliver(1, 1, 'a');
     run.crash(0);
-    run.judge(50, good(&[1, 2]));
+    run.judge(50, good_conditions(&[1, 2]));
     run.holds(Name::Validity);
     assert_eq!(run.status(Name::Agreement), Status::NotPromised { counterexample: None });
-    run.judge(200, good(&[1, 2]));
+    run.judge(200, good_conditions(&[1, 2]));
     run.counterexample(
         Name::Agreement,
         run.event,
@@ -143,14 +143,14 @@ fn a_message_delivered_after_its_senders_crash_must_reach_all() {
     let mut run = protocol("reliable", 3);
     run.request(0, 'a');
     run.crash(0);
-    run.judge(500, good(&[1, 2]));
+    run.judge(500, good_conditions(&[1, 2]));
     run.holds(Name::Agreement);
     run.holds(Name::Validity);
     run.deliver(2, 1, 'a');
-    run.judge(50, good(&[1, 2]));
+    run.judge(50, good_conditions(&[1, 2]));
     run.pending(Name::Agreement, "n1 has not delivered message 1 of n0 (a), which n2 delivered");
     run.deliver(1, 1, 'a');
-    run.judge(500, good(&[1, 2]));
+    run.judge(500, good_conditions(&[1, 2]));
     run.holds(Name::Agreement);
 }
 
@@ -160,20 +160,20 @@ fn a_message_that_only_a_crashed_node_delivered_need_not_arrive() {
     run.request(0, 'a');
     run.deliver(0, 1, 'a');
     run.crash(0);
-    run.judge(500, good(&[1, 2]));
+    run.judge(500, good_conditions(&[1, 2]));
     run.holds(Name::Agreement);
     run.holds(Name::Validity);
 }
 
 #[test]
-fn validity_asks_only_connected_nodes() {
+fn validity_applies_only_to_connected_nodes() {
     let mut run = protocol("reliable", 4);
     run.request(0, 'a');
     run.deliver(0, 1, 'a');
     run.deliver(1, 1, 'a');
     run.request(3, 'b');
     run.deliver(3, 1, 'b');
-    let split = Conditions { must_deliver: nodes(&[0, 1]), ..good(&[0, 1, 2, 3]) };
+    let split = Conditions { must_deliver: nodes(&[0, 1]), ..good_conditions(&[0, 1, 2, 3]) };
     run.judge(50, split);
     run.holds(Name::Validity);
     run.judge(
@@ -181,9 +181,9 @@ fn validity_asks_only_connected_nodes() {
         Conditions { must_deliver: nodes(&[0, 1, 2]), stalled_why: Some("n2 is cut off"), promised: false, ..split },
     );
     run.stalled(Name::Validity, "n2 is cut off");
-    run.judge(50, good(&[0, 1, 2, 3]));
+    run.judge(50, good_conditions(&[0, 1, 2, 3]));
     run.pending(Name::Validity, "n2 has not delivered message 1 of n0 (a)");
-    run.judge(102, good(&[0, 1, 2, 3]));
+    run.judge(102, good_conditions(&[0, 1, 2, 3]));
     run.violated(
         Name::Validity,
         run.event,
@@ -196,9 +196,9 @@ fn a_broadcast_with_nothing_left_to_happen_is_judged_in_the_asynchronous_model_t
     let mut run = protocol("causal", 2);
     run.request(0, 'a');
     run.deliver(0, 1, 'a');
-    run.judge(1, Conditions { bound_us: None, good_since: None, ..good(&[0, 1]) });
+    run.judge(1, Conditions { bound_us: None, good_since: None, ..good_conditions(&[0, 1]) });
     run.pending(Name::Validity, "n1 has not delivered message 1 of n0 (a)");
-    run.judge(1, Conditions { bound_us: None, good_since: None, quiescent: true, ..good(&[0, 1]) });
+    run.judge(1, Conditions { bound_us: None, good_since: None, quiescent: true, ..good_conditions(&[0, 1]) });
     let never = ", and never will: nothing is in flight and no timer is armed";
     run.violated(Name::Validity, run.event, &format!("n1 has not delivered message 1 of n0 (a){never}"));
     run.violated(

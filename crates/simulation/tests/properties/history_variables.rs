@@ -1,4 +1,5 @@
-//! The history variables of a search and the monitor of a run judge primary order alike and record the same.
+//! Tests that the model checker and the simulation's monitor agree on Zab's primary order properties. The checker keeps
+//! the past events that these properties need in history variables.
 
 use super::primaries::{Definition, step, zab};
 use super::*;
@@ -8,10 +9,11 @@ use consensus_engine::checker::cluster::history_variables::HistoryVariables;
 use consensus_simulation::properties::history::Entry;
 use proptest::prelude::*;
 
-const JUDGED: [Name; 4] =
+const PROPERTIES: [Name; 4] =
     [Name::PrefixConsistency, Name::LocalPrimaryOrder, Name::GlobalPrimaryOrder, Name::PrimaryIntegrity];
 
-/// History variables that record what a monitor observes, with the logs that a search would read from its nodes.
+/// Feeds a monitor's observations to the history variables. It also tracks the logs and leaders, which the model
+/// checker would read from its nodes.
 struct Recorder {
     checked: CheckedProperties,
     history: HistoryVariables,
@@ -36,7 +38,7 @@ impl Recorder {
     }
 
     fn record(&mut self, observation: &Observation) {
-        let (node, told) = match *observation {
+        let (node, event) = match *observation {
             Observation::Restarted { node, .. } => {
                 self.logs[node.index()].clear();
                 self.leads[node.index()] = None;
@@ -44,7 +46,7 @@ impl Recorder {
             }
             Observation::Fact { node, fact } => {
                 let (log, leads) = (&mut self.logs[node.index()], &mut self.leads[node.index()]);
-                let told = match fact {
+                let event = match fact {
                     Fact::Appends { position, epoch, command } => {
                         let before = log[..position as usize - 1].to_vec();
                         log.push((epoch, command));
@@ -67,41 +69,42 @@ impl Recorder {
                     }
                     _ => None,
                 };
-                let Some(told) = told else { return };
-                (node, told)
+                let Some(event) = event else { return };
+                (node, event)
             }
             _ => return,
         };
-        self.marks |= self.history.record(&self.checked, node, &told);
+        self.marks |= self.history.record(&self.checked, node, &event);
     }
 }
 
 proptest! {
     #![proptest_config(cases(2000))]
 
-    /// The same event violates a property in both, whichever other properties are judged, and both record the same.
+    /// Both detect a violation at the same step, whichever other properties are enabled. Until then, both hold the same
+    /// record of the primaries.
     #[test]
     fn history_variables_and_monitor_agree(steps in prop::collection::vec(step(), 1..60)) {
         let mut run = zab(3);
         let mut definition = Definition::default();
-        let mut all = Recorder::new(&JUDGED);
-        let mut single: Vec<Recorder> = JUDGED.iter().map(|name| Recorder::new(&[*name])).collect();
+        let mut all = Recorder::new(&PROPERTIES);
+        let mut single: Vec<Recorder> = PROPERTIES.iter().map(|name| Recorder::new(&[*name])).collect();
         for step in steps {
-            let before = run.told.len();
+            let before = run.observations.len();
             definition.step(&mut run, step);
-            for observation in &run.told[before..] {
+            for observation in &run.observations[before..] {
                 all.record(observation);
                 single.iter_mut().for_each(|recorder| recorder.record(observation));
             }
-            for (name, own) in JUDGED.iter().zip(&single) {
+            for (name, own) in PROPERTIES.iter().zip(&single) {
                 let found = run.found(*name).is_some();
                 prop_assert_eq!(found, all.marks & all.checked.mark(*name) != 0, "{:?} {}", step, name.text());
                 prop_assert_eq!(found, own.marks & own.checked.mark(*name) != 0, "{:?} {} alone", step, name.text());
             }
-            let kept = run.monitor.snapshot().primaries;
-            let open = PRIMARY_ORDER.iter().all(|name| run.found(*name).is_none());
-            if open {
-                prop_assert_eq!(&all.history.primaries, &kept, "{:?}", step);
+            let monitored = run.monitor.snapshot().primaries;
+            let none_violated = PRIMARY_ORDER.iter().all(|name| run.found(*name).is_none());
+            if none_violated {
+                prop_assert_eq!(&all.history.primaries, &monitored, "{:?}", step);
             }
         }
     }

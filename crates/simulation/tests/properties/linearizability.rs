@@ -1,4 +1,5 @@
-//! Linearizability: the log as a witness, and the search compared with all permutations.
+//! Tests the online linearizability monitor, which first tries the order of the log and otherwise searches for an
+//! order. Its verdicts on random histories are compared with a brute-force check.
 
 use super::*;
 use consensus_simulation::properties::Action;
@@ -20,18 +21,18 @@ fn write(letter: char) -> Operation {
     on_register(Action::Write(value(letter)))
 }
 
-fn saw(letter: char) -> Reply {
+fn read_reply(letter: char) -> Reply {
     Reply::Read(Some(value(letter)))
 }
 
 const DONE: Reply = Reply::Done;
 
 impl Run {
-    /// Client `client`'s `serial`th command is ordered at `position` by `node`.
+    /// Makes `node` receive the command `serial` of `client` and deliver it at `position`.
     fn order(&mut self, node: u8, position: u64, client: u32, serial: u32) {
         let command = Command { client: ClientId(client), serial, value: Value(100 * client + serial) };
-        self.tell(Observation::Request { node: NodeId(node), command });
-        self.tell(Observation::Delivered { node: NodeId(node), position, command, repeat: false });
+        self.observe(Observation::Request { node: NodeId(node), command });
+        self.observe(Observation::Delivered { node: NodeId(node), position, command, repeat: false });
     }
 }
 
@@ -46,7 +47,7 @@ fn the_order_of_the_log_is_a_witness() {
     run.result(2, 1, Reply::Read(None));
     run.invoke(2, 2, read());
     run.order(0, 3, 2, 2);
-    run.result(2, 2, saw('a'));
+    run.result(2, 2, read_reply('a'));
     run.invoke(1, 2, on_register(Action::Cas(Some(value('a')), value('b'))));
     run.order(0, 4, 1, 2);
     run.result(1, 2, Reply::Swapped(true));
@@ -79,12 +80,12 @@ fn a_lost_write_is_a_violation_when_a_client_reads() {
     run.holds(Name::Linearizability);
     run.invoke(2, 2, read());
     run.order(1, 2, 2, 2);
-    let event = run.result(2, 2, saw('a'));
+    let event = run.result(2, 2, read_reply('a'));
     run.violated(Name::Linearizability, event, "client 2 read a, which no order of the operations explains");
 }
 
 #[test]
-fn a_log_that_forked_may_still_look_whole_to_its_clients() {
+fn diverged_logs_can_still_be_linearizable() {
     let mut run = raft();
     run.invoke(1, 1, write('a'));
     run.invoke(2, 1, write('b'));
@@ -95,11 +96,11 @@ fn a_log_that_forked_may_still_look_whole_to_its_clients() {
     for client in [1, 2] {
         run.invoke(client, 2, read());
         run.order(1, u64::from(client) + 1, client, 2);
-        run.result(client, 2, saw('b'));
+        run.result(client, 2, read_reply('b'));
     }
     run.holds(Name::Linearizability);
     run.invoke(1, 3, read());
-    let event = run.result(1, 3, saw('a'));
+    let event = run.result(1, 3, read_reply('a'));
     assert_eq!(run.found(Name::Linearizability), Some(event));
 }
 
@@ -113,7 +114,7 @@ fn an_operation_without_a_reply_may_take_effect_late() {
     run.order(0, 2, 1, 1);
     run.invoke(2, 2, read());
     run.order(0, 3, 2, 2);
-    run.result(2, 2, saw('a'));
+    run.result(2, 2, read_reply('a'));
     run.holds(Name::Linearizability);
 }
 
@@ -130,12 +131,12 @@ fn keys_are_registers_of_their_own() {
     run.holds(Name::Linearizability);
     run.invoke(1, 3, key('k', Action::Read));
     run.order(0, 3, 1, 3);
-    let event = run.result(1, 3, saw('b'));
+    let event = run.result(1, 3, read_reply('b'));
     run.violated(Name::Linearizability, event, "client 1 read b (key k), which no order of the operations explains");
 }
 
 #[test]
-fn two_appends_are_not_both_the_first() {
+fn two_appends_cannot_return_the_same_length() {
     let mut run = raft();
     for client in [1, 2] {
         run.invoke(client, 1, on_register(Action::Append(value('a'))));
@@ -156,7 +157,8 @@ struct Op {
     returned: Option<(u32, Reply)>,
 }
 
-/// The definition: some order of the operations explains the replies and respects real time.
+/// Returns whether some order of the operations up to event `now` explains the replies and respects real time. `done`
+/// is the bit set of the operations ordered so far, and `state` is the register's value after them.
 fn linearizable(ops: &[Op], done: u32, now: u32, state: Option<Value>) -> bool {
     let ended = |op: &Op| op.returned.filter(|(at, _)| *at <= now);
     let left = |i: &usize| done >> i & 1 == 0;
@@ -166,9 +168,9 @@ fn linearizable(ops: &[Op], done: u32, now: u32, state: Option<Value>) -> bool {
         return true;
     }
     all.iter().copied().filter(left).any(|i| {
-        // Nothing that is still to come was over before this one began.
-        let over = |j: &usize| ended(&ops[*j]).is_some_and(|(at, _)| at < ops[i].invoked);
-        if all.iter().filter(|j| left(j) && **j != i).any(over) {
+        // An operation cannot come next if another remaining one returned before it was invoked.
+        let returned_earlier = |j: &usize| ended(&ops[*j]).is_some_and(|(at, _)| at < ops[i].invoked);
+        if all.iter().filter(|j| left(j) && **j != i).any(returned_earlier) {
             return false;
         }
         let (next, reply) = match ops[i].action {
@@ -187,7 +189,7 @@ fn letter() -> impl Strategy<Value = char> {
     prop::sample::select(vec!['a', 'b'])
 }
 
-/// An operation with its reply; `None` if it never gets one.
+/// Generates an operation and its reply, which is `None` if the operation never returns.
 fn operation() -> impl Strategy<Value = (Action, Option<Reply>)> {
     let maybe = || prop::option::of(letter().prop_map(value));
     prop_oneof![
@@ -202,7 +204,7 @@ fn operation() -> impl Strategy<Value = (Action, Option<Reply>)> {
 proptest! {
     #![proptest_config(cases(4000))]
 
-    /// Random histories; `ordered` puts each operation into the log when it begins, so that the witness is tried first.
+    /// With `ordered`, some operations enter the log when they are invoked, so the monitor tries that order first.
     #[test]
     fn a_violation_is_seen_exactly_when_no_order_explains_the_history(
         operations in prop::collection::vec((operation(), 1usize..5, any::<bool>()), 1..7),
@@ -227,10 +229,10 @@ proptest! {
             }
         };
         let replies: Vec<Option<Reply>> = operations.iter().map(|((_, reply), ..)| *reply).collect();
-        for (i, ((action, _), lasts, late)) in operations.into_iter().enumerate() {
+        for (i, ((action, _), duration, late)) in operations.into_iter().enumerate() {
             let invoked = run.invoke(i as u32, 1, on_register(action));
             ops.push(Op { action, invoked, returned: None });
-            due.push((i, lasts));
+            due.push((i, duration));
             if ordered && !late {
                 position += 1;
                 run.order(0, position, i as u32, 1);

@@ -1,4 +1,5 @@
-//! The local rules on plain data, without a run.
+//! Tests `Act::breaks_rule`, which decides whether a single action of a node is unsafe, such as committing an entry
+//! that too few nodes hold. The tests use plain data and run no simulation.
 
 use consensus_engine::checker::internal::{Acceptances, Act, Entry};
 use consensus_protocols::protocol::{Command, NodeId, NodeSet};

@@ -1,4 +1,5 @@
-//! Raft's properties of logs and leaders, by hand and against their definitions.
+//! Tests the monitors of Raft's log and leader properties (Figure 3 of the paper), on fixed histories and against a
+//! direct implementation of the definitions on random ones.
 
 use super::*;
 use proptest::prelude::*;
@@ -22,7 +23,8 @@ impl Run {
     }
 }
 
-const LOGS: [Name; 4] = [Name::ElectionSafety, Name::LeaderAppendOnly, Name::LogMatching, Name::LeaderCompleteness];
+const LOG_PROPERTIES: [Name; 4] =
+    [Name::ElectionSafety, Name::LeaderAppendOnly, Name::LogMatching, Name::LeaderCompleteness];
 
 #[test]
 fn an_ordinary_change_of_leader_holds() {
@@ -46,7 +48,7 @@ fn an_ordinary_change_of_leader_holds() {
     run.fact(1, Fact::Compacts { position: 2 });
     run.append(1, 3, 2, 'd');
     run.leads(1, 3);
-    LOGS.iter().for_each(|name| run.holds(*name));
+    LOG_PROPERTIES.iter().for_each(|name| run.holds(*name));
 }
 
 #[test]
@@ -60,7 +62,7 @@ fn two_leaders_of_a_term() {
     run.violated(Name::ElectionSafety, event, "n2 leads term 2, which n0 had led before");
 }
 
-/// What goes by other names in Viewstamped Replication, watched by the same code.
+/// Viewstamped Replication uses the same monitors under different property names.
 #[test]
 fn viewstamped_replication_has_its_own_names() {
     let vr = || Run::new(registry::find("vr").expect("registered"), 3);
@@ -96,8 +98,8 @@ fn a_leader_that_overwrites_or_deletes() {
     run.append(0, 1, 1, 'a');
     run.append(0, 2, 1, 'b');
     run.leads(0, 2);
-    run.append(0, 2, 1, 'b'); // as it was
-    run.fact(0, Fact::Truncates { from: 3 }); // nothing is there
+    run.append(0, 2, 1, 'b'); // rewrites the same entry
+    run.fact(0, Fact::Truncates { from: 3 }); // past the end of the log
     run.fact(0, Fact::Compacts { position: 1 });
     run.holds(Name::LeaderAppendOnly);
     let mut other = run.clone();
@@ -147,7 +149,7 @@ fn logs_that_do_not_match() {
 }
 
 #[test]
-fn an_entry_that_is_gone_matches_everything() {
+fn log_matching_ignores_truncated_entries() {
     let mut run = raft(3);
     run.append(0, 1, 1, 'a');
     run.fact(0, Fact::Truncates { from: 1 });
@@ -175,7 +177,7 @@ fn a_leader_without_a_committed_entry() {
 }
 
 #[test]
-fn a_commitment_that_a_later_leader_has_not_got() {
+fn committing_an_entry_that_a_later_leader_lacks() {
     let mut run = raft(3);
     run.leads(0, 1);
     run.append(0, 1, 1, 'a');
@@ -186,7 +188,7 @@ fn a_commitment_that_a_later_leader_has_not_got() {
 }
 
 #[test]
-fn a_leader_of_an_earlier_term_need_not_have_it() {
+fn a_leader_of_an_earlier_term_may_lack_a_committed_entry() {
     let mut run = raft(3);
     run.leads(1, 2);
     run.append(1, 1, 2, 'a');
@@ -215,7 +217,7 @@ fn a_snapshot_stands_for_what_it_replaced() {
     run.leads(1, 2);
     run.append(1, 4, 2, 'd');
     run.append(2, 4, 2, 'd');
-    LOGS.iter().for_each(|name| run.holds(*name));
+    LOG_PROPERTIES.iter().for_each(|name| run.holds(*name));
     let event = run.append(0, 4, 2, 'e');
     assert_eq!(run.found(Name::LogMatching), Some(event));
 }
@@ -268,7 +270,7 @@ fn step() -> impl Strategy<Value = Step> {
 
 type Log = Vec<(u64, char)>;
 
-/// Log Matching as Figure 3 has it.
+/// Checks Log Matching as Figure 3 defines it.
 fn match_each_other(logs: &[Log]) -> bool {
     logs.iter().all(|one| {
         logs.iter().all(|two| {
@@ -283,9 +285,9 @@ struct Definition {
     logs: [Log; 3],
     leads: [Option<u64>; 3],
     epochs: [u64; 3],
-    /// Logs at elections, by epoch; the first leader counts.
+    /// The first leader of each epoch, and its log when it was elected.
     leaders: std::collections::BTreeMap<u64, (u8, Log)>,
-    /// What was committed first at each position: everything up to there, and in which epoch.
+    /// For each index, the log prefix that was first committed up to it, and the epoch of that commit.
     committed: Vec<(Log, u64)>,
     matching: Option<u32>,
     append_only: Option<u32>,
@@ -379,14 +381,14 @@ proptest! {
         prop_assert_eq!(run.found(Name::LogMatching), definition.matching);
         prop_assert_eq!(run.found(Name::LeaderAppendOnly), definition.append_only);
         prop_assert_eq!(run.found(Name::ElectionSafety), definition.election);
-        // Random commitments contradict one another; then the monitor may see less, and later, but nothing that is not
-        // so.
+        // Random commits can contradict each other. The monitor may then miss a violation or report it late, but it
+        // must never report a false one.
         if let Some(event) = run.found(Name::LeaderCompleteness) {
             prop_assert!(definition.incomplete.is_some_and(|first| first <= event));
         }
-        // Where they do not, it sees exactly what is so.
-        let path = definition.committed.windows(2).all(|pair| pair[1].0.starts_with(&pair[0].0) && pair[0].1 <= pair[1].1);
-        if path {
+        // If the commits are consistent, the monitor must match the definition exactly.
+        let consistent = definition.committed.windows(2).all(|pair| pair[1].0.starts_with(&pair[0].0) && pair[0].1 <= pair[1].1);
+        if consistent {
             prop_assert_eq!(run.found(Name::LeaderCompleteness), definition.incomplete);
         }
     }

@@ -1,6 +1,6 @@
-//! The online monitors, fed with observations: every property is seen to hold, to be violated with its sentence and
-//! its event, and to be watched where it is not promised. Order and log properties are compared with their definitions
-//! over random histories.
+//! Tests the online property monitors by feeding them observations directly, without a simulation. The tests cover
+//! properties that hold, the event and explanation of each violation, and counterexamples to properties that a protocol
+//! does not promise. This file has the shared harness, in which a letter stands for a command.
 
 use consensus_protocols::protocol::{
     ClientId, Command, Fact, NodeId, NodeSet, Problem, ProtocolInfo, SnapshotRef, Value,
@@ -24,14 +24,14 @@ mod primaries;
 mod replicated;
 mod table;
 
-/// A card of this shape that promises these.
-pub fn card(problem: Problem, promises: &[Name]) -> &'static ProtocolInfo {
-    let like = registry::find("raft").expect("raft is registered");
+/// Returns a copy of Raft's `ProtocolInfo` with the given problem and promised properties.
+pub fn protocol_info(problem: Problem, promises: &[Name]) -> &'static ProtocolInfo {
+    let raft = registry::find("raft").expect("raft is registered");
     let promises: Vec<&'static str> = promises.iter().map(|name| name.text()).collect();
-    Box::leak(Box::new(ProtocolInfo { problem, promises: promises.leak(), ..**like }))
+    Box::leak(Box::new(ProtocolInfo { problem, promises: promises.leak(), ..**raft }))
 }
 
-/// The command that stands for a letter: `a` is the first of client 1.
+/// Returns the command for a letter: `a` is the first command of client 1, `b` the second, and so on.
 pub fn command(letter: char) -> Command {
     let number = letter as u32 - 'a' as u32;
     Command { client: ClientId(1), serial: number + 1, value: Value(number) }
@@ -50,29 +50,29 @@ pub fn nodes(ids: &[u8]) -> NodeSet {
 pub struct Run {
     pub monitor: Monitor,
     pub event: u32,
-    /// What the monitor was told.
-    pub told: Vec<Observation>,
+    /// Every observation passed to the monitor so far.
+    pub observations: Vec<Observation>,
 }
 
 impl Run {
-    pub fn new(card: &'static ProtocolInfo, nodes: usize) -> Self {
-        Run { monitor: Monitor::new(card, nodes), event: 0, told: Vec::new() }
+    pub fn new(info: &'static ProtocolInfo, nodes: usize) -> Self {
+        Run { monitor: Monitor::new(info, nodes), event: 0, observations: Vec::new() }
     }
 
     pub fn moment(&self) -> Moment {
         Moment { event: self.event, at: u64::from(self.event) * 1000 }
     }
 
-    /// The number of the event.
-    pub fn tell(&mut self, observation: Observation) -> u32 {
+    /// Passes `observation` to the monitor as a new event, and returns the event's number.
+    pub fn observe(&mut self, observation: Observation) -> u32 {
         self.event += 1;
         self.monitor.observe(&self.moment(), &observation);
-        self.told.push(observation);
+        self.observations.push(observation);
         self.event
     }
 
     pub fn request(&mut self, node: u8, letter: char) -> u32 {
-        self.tell(Observation::Request { node: NodeId(node), command: command(letter) })
+        self.observe(Observation::Request { node: NodeId(node), command: command(letter) })
     }
 
     pub fn deliver(&mut self, node: u8, position: u64, letter: char) -> u32 {
@@ -80,39 +80,39 @@ impl Run {
     }
 
     pub fn apply(&mut self, node: u8, position: u64, letter: char, repeat: bool) -> u32 {
-        self.tell(Observation::Delivered { node: NodeId(node), position, command: command(letter), repeat })
+        self.observe(Observation::Delivered { node: NodeId(node), position, command: command(letter), repeat })
     }
 
     pub fn noop(&mut self, node: u8, position: u64) -> u32 {
-        self.tell(Observation::Delivered { node: NodeId(node), position, command: Command::NOOP, repeat: false })
+        self.observe(Observation::Delivered { node: NodeId(node), position, command: Command::NOOP, repeat: false })
     }
 
     pub fn fact(&mut self, node: u8, fact: Fact) -> u32 {
-        self.tell(Observation::Fact { node: NodeId(node), fact })
+        self.observe(Observation::Fact { node: NodeId(node), fact })
     }
 
     pub fn crash(&mut self, node: u8) -> u32 {
-        self.tell(Observation::Crashed { node: NodeId(node) })
+        self.observe(Observation::Crashed { node: NodeId(node) })
     }
 
     pub fn restart(&mut self, node: u8, disk_lost: bool) -> u32 {
-        self.tell(Observation::Restarted { node: NodeId(node), disk_lost })
+        self.observe(Observation::Restarted { node: NodeId(node), disk_lost })
     }
 
     pub fn install(&mut self, node: u8, taken_by: u8, position: u64) -> u32 {
         let from = SnapshotRef { taken_by: NodeId(taken_by), position };
-        self.tell(Observation::SnapshotInstalled { node: NodeId(node), from })
+        self.observe(Observation::SnapshotInstalled { node: NodeId(node), from })
     }
 
     pub fn invoke(&mut self, client: u32, serial: u32, operation: Operation) -> u32 {
-        self.tell(Observation::Invoked { client: ClientId(client), serial, operation })
+        self.observe(Observation::Invoked { client: ClientId(client), serial, operation })
     }
 
     pub fn result(&mut self, client: u32, serial: u32, reply: Reply) -> u32 {
-        self.tell(Observation::Returned { client: ClientId(client), serial, reply })
+        self.observe(Observation::Returned { client: ClientId(client), serial, reply })
     }
 
-    /// Judges at `at_ms`.
+    /// Evaluates the liveness properties at time `at_ms`.
     pub fn judge(&mut self, at_ms: u64, conditions: Conditions<'_>) {
         let moment = Moment { event: self.event, at: at_ms * 1000 };
         self.monitor.judge(&moment, &conditions);
@@ -128,7 +128,7 @@ impl Run {
         property.unwrap_or_else(|| panic!("{} is not watched", name.text())).status
     }
 
-    /// The event of the first violation or counterexample.
+    /// Returns the event of the first violation of `name`, or of the first counterexample if it is not promised.
     pub fn found(&self, name: Name) -> Option<u32> {
         match self.status(name) {
             Status::Violated { event, .. } | Status::NotPromised { counterexample: Some((event, _)) } => Some(event),
@@ -164,13 +164,13 @@ impl Run {
     }
 }
 
-/// The number of random histories.
+/// Returns a proptest configuration that runs `cases` cases and writes no regression files.
 pub fn cases(cases: u32) -> proptest::test_runner::Config {
     proptest::test_runner::Config { cases, failure_persistence: None, ..Default::default() }
 }
 
-/// Good conditions since the start, for these nodes, with a bound of 100 ms.
-pub fn good(up: &[u8]) -> Conditions<'static> {
+/// Returns conditions in which the nodes `up` have been connected since the start and must progress within 100 ms.
+pub fn good_conditions(up: &[u8]) -> Conditions<'static> {
     Conditions {
         bound_us: Some(100_000),
         good_since: Some(0),

@@ -1,4 +1,5 @@
-//! Zab's properties of primaries and of what they broadcast, by hand.
+//! Tests the monitors of Zab's leadership and primary order properties, on fixed histories and against a direct
+//! implementation of the definitions on random ones.
 
 use super::*;
 use proptest::prelude::*;
@@ -7,7 +8,7 @@ pub fn zab(nodes: usize) -> Run {
     Run::new(registry::find("zab").expect("registered"), nodes)
 }
 
-const OWN: [Name; 5] = [
+const ZAB_PROPERTIES: [Name; 5] = [
     Name::Leadership,
     Name::PrefixConsistency,
     Name::LocalPrimaryOrder,
@@ -16,16 +17,16 @@ const OWN: [Name; 5] = [
 ];
 
 impl Run {
-    fn puts(&mut self, node: u8, position: u64, epoch: u64, letter: char) -> u32 {
+    fn append_txn(&mut self, node: u8, position: u64, epoch: u64, letter: char) -> u32 {
         self.fact(node, Fact::Appends { position, epoch, command: command(letter) })
     }
 
-    fn primary(&mut self, node: u8, epoch: u64) -> u32 {
+    fn become_primary(&mut self, node: u8, epoch: u64) -> u32 {
         self.fact(node, Fact::Epoch { epoch });
         self.fact(node, Fact::Leads { epoch })
     }
 
-    fn up_to(&mut self, node: u8, position: u64) -> u32 {
+    fn commit_up_to(&mut self, node: u8, position: u64) -> u32 {
         self.fact(node, Fact::Commits { position })
     }
 }
@@ -33,94 +34,94 @@ impl Run {
 #[test]
 fn an_ordinary_change_of_primary_holds() {
     let mut run = zab(3);
-    run.primary(0, 1);
+    run.become_primary(0, 1);
     for (position, letter) in [(1, 'a'), (2, 'b')] {
-        run.puts(0, position, 1, letter);
-        run.puts(1, position, 1, letter);
+        run.append_txn(0, position, 1, letter);
+        run.append_txn(1, position, 1, letter);
     }
-    run.up_to(0, 2);
-    run.up_to(1, 1);
-    run.puts(0, 3, 1, 'x'); // never delivered
+    run.commit_up_to(0, 2);
+    run.commit_up_to(1, 1);
+    run.append_txn(0, 3, 1, 'x'); // never delivered
     run.fact(0, Fact::StepsDown);
-    run.up_to(1, 2);
-    run.primary(1, 2);
-    run.puts(1, 3, 2, 'c');
+    run.commit_up_to(1, 2);
+    run.become_primary(1, 2);
+    run.append_txn(1, 3, 2, 'c');
     run.fact(0, Fact::Truncates { from: 3 });
-    run.puts(0, 3, 2, 'c');
-    run.up_to(1, 3);
-    run.up_to(0, 3);
+    run.append_txn(0, 3, 2, 'c');
+    run.commit_up_to(1, 3);
+    run.commit_up_to(0, 3);
     run.crash(0);
     run.restart(0, false);
     for (position, epoch, letter) in [(1, 1, 'a'), (2, 1, 'b'), (3, 2, 'c')] {
-        run.puts(0, position, epoch, letter);
+        run.append_txn(0, position, epoch, letter);
     }
-    run.up_to(0, 3);
-    OWN.iter().for_each(|name| run.holds(*name));
+    run.commit_up_to(0, 3);
+    ZAB_PROPERTIES.iter().for_each(|name| run.holds(*name));
 }
 
 #[test]
 fn two_leaders_of_an_epoch() {
     let mut run = zab(3);
-    run.primary(0, 2);
-    run.primary(1, 3);
+    run.become_primary(0, 2);
+    run.become_primary(1, 3);
     run.holds(Name::Leadership);
-    let event = run.primary(2, 2);
+    let event = run.become_primary(2, 2);
     run.violated(Name::Leadership, event, "n2 leads epoch 2, which n0 had led before");
 }
 
 #[test]
 fn committed_prefixes_that_differ() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.puts(0, 2, 1, 'b');
-    run.puts(1, 1, 1, 'a');
-    run.puts(1, 2, 1, 'c');
-    run.up_to(0, 2);
-    run.up_to(1, 1);
+    run.append_txn(0, 1, 1, 'a');
+    run.append_txn(0, 2, 1, 'b');
+    run.append_txn(1, 1, 1, 'a');
+    run.append_txn(1, 2, 1, 'c');
+    run.commit_up_to(0, 2);
+    run.commit_up_to(1, 1);
     run.holds(Name::PrefixConsistency);
-    let event = run.up_to(1, 2);
+    let event = run.commit_up_to(1, 2);
     run.violated(Name::PrefixConsistency, event, "n1 committed c at position 2, where b had been committed");
 }
 
-/// The same command of two epochs is two transactions.
+/// The same command in two epochs counts as two different transactions.
 #[test]
 fn committed_prefixes_differ_by_their_zxids() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.puts(1, 1, 2, 'a');
-    run.up_to(0, 1);
-    let event = run.up_to(1, 1);
+    run.append_txn(0, 1, 1, 'a');
+    run.append_txn(1, 1, 2, 'a');
+    run.commit_up_to(0, 1);
+    let event = run.commit_up_to(1, 1);
     run.violated(Name::PrefixConsistency, event, "n1 committed a at position 1, where a had been committed");
 }
 
 #[test]
 fn a_delivery_without_what_its_primary_broadcast_before() {
     let mut run = zab(2);
-    run.primary(0, 1);
-    run.puts(0, 1, 1, 'a');
-    run.puts(0, 2, 1, 'b');
-    run.puts(1, 1, 1, 'b');
-    run.up_to(0, 2);
-    let event = run.up_to(1, 1);
+    run.become_primary(0, 1);
+    run.append_txn(0, 1, 1, 'a');
+    run.append_txn(0, 2, 1, 'b');
+    run.append_txn(1, 1, 1, 'b');
+    run.commit_up_to(0, 2);
+    let event = run.commit_up_to(1, 1);
     let why = "n1 delivered b as number 1 of epoch 1, where its primary had broadcast a";
     run.violated(Name::LocalPrimaryOrder, event, why);
 }
 
-/// The order is judged within an epoch: what other primaries broadcast in between does not shift it.
+/// Local primary order counts transactions per epoch, so broadcasts of other epochs do not shift the numbering.
 #[test]
-fn each_epoch_is_counted_for_itself() {
+fn local_primary_order_is_checked_per_epoch() {
     let mut run = zab(2);
-    run.primary(0, 1);
-    run.puts(0, 1, 1, 'a');
-    run.primary(0, 2);
-    run.puts(0, 2, 2, 'b');
-    run.puts(0, 3, 2, 'c');
+    run.become_primary(0, 1);
+    run.append_txn(0, 1, 1, 'a');
+    run.become_primary(0, 2);
+    run.append_txn(0, 2, 2, 'b');
+    run.append_txn(0, 3, 2, 'c');
     for (position, epoch, letter) in [(1, 1, 'a'), (2, 2, 'c')] {
-        run.puts(1, position, epoch, letter);
+        run.append_txn(1, position, epoch, letter);
     }
-    run.up_to(1, 1);
+    run.commit_up_to(1, 1);
     run.holds(Name::LocalPrimaryOrder);
-    let event = run.up_to(1, 2);
+    let event = run.commit_up_to(1, 2);
     let why = "n1 delivered c as number 1 of epoch 2, where its primary had broadcast b";
     run.violated(Name::LocalPrimaryOrder, event, why);
 }
@@ -128,35 +129,35 @@ fn each_epoch_is_counted_for_itself() {
 #[test]
 fn an_earlier_epoch_after_a_later_one() {
     let mut run = zab(2);
-    run.puts(0, 1, 2, 'a');
-    run.puts(0, 2, 1, 'b');
-    run.up_to(0, 1);
+    run.append_txn(0, 1, 2, 'a');
+    run.append_txn(0, 2, 1, 'b');
+    run.commit_up_to(0, 1);
     run.holds(Name::GlobalPrimaryOrder);
-    let event = run.up_to(0, 2);
+    let event = run.commit_up_to(0, 2);
     run.violated(Name::GlobalPrimaryOrder, event, "n0 delivered b of epoch 1 after a of epoch 2");
 }
 
 #[test]
 fn a_primary_that_begins_without_what_was_delivered() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.up_to(0, 1);
-    run.primary(1, 2);
+    run.append_txn(0, 1, 1, 'a');
+    run.commit_up_to(0, 1);
+    run.become_primary(1, 2);
     run.holds(Name::PrimaryIntegrity);
-    let event = run.puts(1, 1, 2, 'b');
+    let event = run.append_txn(1, 1, 2, 'b');
     let why = "n1 broadcast b in epoch 2 without having delivered a of epoch 1";
     run.violated(Name::PrimaryIntegrity, event, why);
 }
 
-/// To have it in the history is not enough: it must be delivered.
+/// The primary must have delivered the earlier transaction. Having it in the log is not enough.
 #[test]
-fn a_primary_that_has_it_and_has_not_delivered_it() {
+fn a_primary_that_has_logged_but_not_delivered_a_transaction() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.puts(1, 1, 1, 'a');
-    run.up_to(0, 1);
-    run.primary(1, 2);
-    let event = run.puts(1, 2, 2, 'b');
+    run.append_txn(0, 1, 1, 'a');
+    run.append_txn(1, 1, 1, 'a');
+    run.commit_up_to(0, 1);
+    run.become_primary(1, 2);
+    let event = run.append_txn(1, 2, 2, 'b');
     let why = "n1 broadcast b in epoch 2 without having delivered a of epoch 1";
     run.violated(Name::PrimaryIntegrity, event, why);
 }
@@ -164,26 +165,26 @@ fn a_primary_that_has_it_and_has_not_delivered_it() {
 #[test]
 fn a_delivery_that_a_later_primary_had_not_got() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.primary(1, 2);
-    run.puts(1, 1, 2, 'b');
+    run.append_txn(0, 1, 1, 'a');
+    run.become_primary(1, 2);
+    run.append_txn(1, 1, 2, 'b');
     run.holds(Name::PrimaryIntegrity);
-    let event = run.up_to(0, 1);
+    let event = run.commit_up_to(0, 1);
     let why = "n0 delivered a of epoch 1, which n1 had not delivered when it broadcast in epoch 2";
     run.violated(Name::PrimaryIntegrity, event, why);
 }
 
-/// A primary that broadcasts nothing owes nothing.
+/// Primary integrity applies only to a primary that broadcasts.
 #[test]
-fn a_silent_primary_may_lack_it() {
+fn a_primary_that_never_broadcasts_may_lack_a_transaction() {
     let mut run = zab(2);
-    run.puts(0, 1, 1, 'a');
-    run.primary(1, 2);
-    run.up_to(0, 1);
+    run.append_txn(0, 1, 1, 'a');
+    run.become_primary(1, 2);
+    run.commit_up_to(0, 1);
     run.holds(Name::PrimaryIntegrity);
 }
 
-/// What a random history is made of. Logs come from broadcasts and from one another, whole or with a hole.
+/// A step of a random history. A log grows by broadcasts or by copying another log, possibly with an entry missing.
 #[derive(Clone, Copy, Debug)]
 pub enum Step {
     Lead {
@@ -195,7 +196,7 @@ pub enum Step {
     Broadcast {
         node: u8,
     },
-    /// `node` takes over the first `keep` of `from`, but for the one at `hole`.
+    /// `node` copies the first `keep` entries of the log of `from`, except for the one at index `hole`.
     Copy {
         node: u8,
         from: u8,
@@ -224,7 +225,7 @@ pub fn step() -> impl Strategy<Value = Step> {
     ]
 }
 
-/// Epoch, and the how-manieth broadcast of the run.
+/// A transaction: its epoch, and its sequence number among all broadcasts of the run.
 type Txn = (u64, u32);
 
 #[derive(Clone, Default)]
@@ -234,16 +235,16 @@ struct Node {
     leads: Option<u64>,
 }
 
-/// The definitions over the whole history, looked at after every step.
+/// A reference model that evaluates the definitions over the whole history.
 #[derive(Default)]
 pub struct Definition {
     nodes: [Node; 3],
     epoch: u64,
     serial: u32,
     broadcasts: Vec<Txn>,
-    /// Of each epoch that has broadcast: what its primary had delivered.
+    /// For each epoch with a broadcast, the transactions that its primary had delivered before the first one.
     bases: Vec<(u64, Vec<Txn>)>,
-    /// All delivered sequences, those of earlier lives too.
+    /// The sequences that nodes had delivered before they restarted.
     sequences: Vec<Vec<Txn>>,
 }
 
@@ -258,7 +259,7 @@ impl Definition {
             Step::Lead { node } => {
                 self.epoch += 1;
                 self.nodes[at(node)].leads = Some(self.epoch);
-                run.primary(node, self.epoch);
+                run.become_primary(node, self.epoch);
             }
             Step::Resign { node } => {
                 self.nodes[at(node)].leads = None;
@@ -282,11 +283,11 @@ impl Definition {
                 }
                 let same = self.nodes[at(node)].log.iter().zip(&log).take_while(|(a, b)| a == b).count();
                 if same < self.nodes[at(node)].delivered.len() {
-                    return; // What is delivered stays in the log.
+                    return; // Delivered entries are never truncated.
                 }
                 let leads = self.nodes[at(node)].leads;
                 if log[same..].iter().any(|txn| Some(txn.0) == leads) {
-                    return; // It would broadcast them again.
+                    return; // Appending entries of the node's own epoch would count as new broadcasts.
                 }
                 run.fact(node, Fact::Truncates { from: same as u64 + 1 });
                 self.nodes[at(node)].log.truncate(same);
@@ -298,9 +299,9 @@ impl Definition {
                 let state = &mut self.nodes[at(node)];
                 let position = state.log.len().saturating_sub(back);
                 if position > state.delivered.len() {
-                    let news = state.log[state.delivered.len()..position].to_vec();
-                    state.delivered.extend(news);
-                    run.up_to(node, position as u64);
+                    let newly_committed = state.log[state.delivered.len()..position].to_vec();
+                    state.delivered.extend(newly_committed);
+                    run.commit_up_to(node, position as u64);
                 }
             }
             Step::Restart { node } => {
@@ -308,9 +309,9 @@ impl Definition {
                 state.leads = None;
                 self.sequences.push(std::mem::take(&mut state.delivered));
                 run.restart(node, false);
-                for (place, (epoch, serial)) in (1..).zip(state.log.clone()) {
+                for (index, (epoch, serial)) in (1..).zip(state.log.clone()) {
                     let command = Self::command(serial);
-                    run.fact(node, Fact::Appends { position: place, epoch, command });
+                    run.fact(node, Fact::Appends { position: index, epoch, command });
                 }
             }
         }
@@ -323,15 +324,15 @@ impl Definition {
         run.fact(node, Fact::Appends { position, epoch: txn.0, command });
     }
 
-    /// The properties that do not hold.
+    /// Returns the violated properties.
     fn broken(&self) -> Vec<Name> {
         let now = self.nodes.iter().map(|node| &node.delivered);
         let all: Vec<&Vec<Txn>> = self.sequences.iter().chain(now).filter(|sequence| !sequence.is_empty()).collect();
         let prefix = all.iter().all(|a| all.iter().all(|b| a.iter().zip(b.iter()).all(|(a, b)| a == b)));
         let local = all.iter().all(|sequence| {
-            sequence.iter().enumerate().all(|(place, txn)| {
+            sequence.iter().enumerate().all(|(index, txn)| {
                 let before = self.broadcasts.iter().filter(|other| other.0 == txn.0 && other.1 < txn.1);
-                before.into_iter().all(|other| sequence[..place].contains(other))
+                before.into_iter().all(|other| sequence[..index].contains(other))
             })
         });
         let global = all.iter().all(|sequence| sequence.is_sorted_by_key(|txn| txn.0));
@@ -351,15 +352,15 @@ impl Definition {
 proptest! {
     #![proptest_config(cases(2000))]
 
-    /// The monitors find the first step that breaks a definition, and name the definitions that it breaks. (Behind
-    /// the first one, histories are no longer what the others are said of.)
+    /// The monitors report the same properties as the definitions, at the same step. The comparison stops at the first
+    /// violation, because each property assumes that the others have held so far.
     #[test]
-    fn primaries_by_their_definitions(steps in prop::collection::vec(step(), 1..60)) {
+    fn monitors_agree_with_the_definitions(steps in prop::collection::vec(step(), 1..60)) {
         let mut run = zab(3);
         let mut definition = Definition::default();
         for step in steps {
             definition.step(&mut run, step);
-            let found: Vec<Name> = OWN.into_iter().filter(|name| run.found(*name).is_some()).collect();
+            let found: Vec<Name> = ZAB_PROPERTIES.into_iter().filter(|name| run.found(*name).is_some()).collect();
             let broken = definition.broken();
             prop_assert_eq!(&found, &broken, "{:?}", step);
             if !broken.is_empty() {

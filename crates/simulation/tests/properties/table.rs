@@ -1,4 +1,4 @@
-//! The table of properties, and what every monitor shares.
+//! Tests the table of property names, and the behaviour that all monitors share.
 
 use super::*;
 
@@ -30,11 +30,11 @@ fn a_property_that_is_not_promised_is_shown_as_such() {
 }
 
 #[test]
-fn names_are_distinct_and_found_again() {
+fn property_names_round_trip() {
     for &name in Name::ALL {
         assert_eq!(Name::of(name.text()), Some(name));
-        for shape in [Problem::Consensus, Problem::Broadcast, Problem::Replication] {
-            assert!(!name.source(shape).is_empty());
+        for problem in [Problem::Consensus, Problem::Broadcast, Problem::Replication] {
+            assert!(!name.source(problem).is_empty());
         }
     }
     assert_eq!(Name::of("Agreement "), None);
@@ -53,7 +53,7 @@ fn liveness_depends_on_the_problem() {
 
 #[test]
 fn the_first_violation_stays_and_only_promises_count() {
-    let mut run = Run::new(card(Problem::Broadcast, &[Name::NoCreation]), 2);
+    let mut run = Run::new(protocol_info(Problem::Broadcast, &[Name::NoCreation]), 2);
     run.request(0, 'a');
     run.deliver(0, 1, 'a');
     run.deliver(0, 2, 'a');
@@ -68,8 +68,8 @@ fn the_first_violation_stays_and_only_promises_count() {
 }
 
 #[test]
-fn a_clone_goes_its_own_way() {
-    let mut run = Run::new(card(Problem::Replication, &[Name::StateMachineSafety]), 2);
+fn a_cloned_monitor_is_independent() {
+    let mut run = Run::new(protocol_info(Problem::Replication, &[Name::StateMachineSafety]), 2);
     for (position, letter) in (1..).zip('a'..='y') {
         run.request(0, letter);
         run.deliver(0, position, letter);
@@ -85,35 +85,35 @@ fn a_clone_goes_its_own_way() {
 }
 
 #[test]
-fn absurd_numbers_are_no_panic() {
+fn extreme_numbers_do_not_panic() {
     for info in registry::ALL {
-        for far in [0, 1, u64::from(u32::MAX), u64::MAX - 1, u64::MAX] {
+        for extreme in [0, 1, u64::from(u32::MAX), u64::MAX - 1, u64::MAX] {
             let mut run = Run::new(info, 2);
             run.request(0, 'a');
             run.deliver(0, 1, 'a');
             for node in [0, 1] {
                 let command = command('a');
-                run.deliver(node, far, 'b');
-                run.install(node, 1 - node, far);
-                run.deliver(node, far.wrapping_add(1), 'b');
+                run.deliver(node, extreme, 'b');
+                run.install(node, 1 - node, extreme);
+                run.deliver(node, extreme.wrapping_add(1), 'b');
                 for fact in [
-                    Fact::Epoch { epoch: far },
-                    Fact::Leads { epoch: far },
-                    Fact::Appends { position: far, epoch: far, command },
-                    Fact::Appends { position: far.wrapping_add(1), epoch: far, command },
-                    Fact::Commits { position: far },
-                    Fact::Truncates { from: far },
-                    Fact::Compacts { position: far },
+                    Fact::Epoch { epoch: extreme },
+                    Fact::Leads { epoch: extreme },
+                    Fact::Appends { position: extreme, epoch: extreme, command },
+                    Fact::Appends { position: extreme.wrapping_add(1), epoch: extreme, command },
+                    Fact::Commits { position: extreme },
+                    Fact::Truncates { from: extreme },
+                    Fact::Compacts { position: extreme },
                     Fact::Truncates { from: 0 },
-                    Fact::Appends { position: far, epoch: far, command },
-                    Fact::Proposes { position: far, ballot: far, command },
-                    Fact::Accepts { position: far, ballot: far, command },
-                    Fact::Learns { position: far, ballot: far, command },
+                    Fact::Appends { position: extreme, epoch: extreme, command },
+                    Fact::Proposes { position: extreme, ballot: extreme, command },
+                    Fact::Accepts { position: extreme, ballot: extreme, command },
+                    Fact::Learns { position: extreme, ballot: extreme, command },
                 ] {
                     run.fact(node, fact);
                 }
             }
-            run.judge(u64::from(u32::MAX), Conditions { good_since: Some(far), ..good(&[0, 1]) });
+            run.judge(u64::from(u32::MAX), Conditions { good_since: Some(extreme), ..good_conditions(&[0, 1]) });
             run.properties();
         }
     }

@@ -1,5 +1,4 @@
-//! The scenario file: what is read, what the defaults are, and how it is written.
-//! Reference: the documentation of `scenario::format`.
+//! Tests the parsing, defaults and serialization of scenario files, as documented in `scenario::format`.
 
 use crate::common;
 
@@ -116,7 +115,7 @@ fn a_missing_field_has_its_default() {
 }
 
 #[test]
-fn a_default_gives_way_to_the_bound_that_was_given() {
+fn a_default_is_clamped_to_an_explicit_bound() {
     let file = network(json!({ "model": "partially-synchronous", "delta_ms": 3 }));
     assert_eq!(read(&file).unwrap().network.min_us, 3_000);
     let slow = with(smallest(), "/disk", json!({ "min_us": 900 }));
@@ -257,7 +256,7 @@ fn a_written_scenario_reads_back_equal_and_is_written_the_same_again() {
 fn every_probability_reads_back_equal() {
     let mut scenario = read(&documented()).unwrap();
     for ppm in 0..=1_000_000 {
-        // The whole file for a sample; the arithmetic has its own test.
+        // Round-trip the whole file for a sample of the values only. The conversion itself has its own test.
         if ppm % 997 == 0 || !(100..=999_900).contains(&ppm) {
             scenario.network.loss_ppm = ppm;
             let file = scenario.to_json();

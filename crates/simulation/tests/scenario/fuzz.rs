@@ -1,5 +1,5 @@
-//! Files and links from anywhere: never a panic, always one sentence on one line, and what is accepted is written
-//! and read back exactly.
+//! Fuzzes the parsers of scenario files and share links. They must never panic, every error must be a single line, and
+//! every accepted input must round-trip exactly.
 //!
 //! `FUZZ_INPUTS` is the number of inputs that each test tries (20,000 without it), `FUZZ_SEED` the first seed:
 //! `FUZZ_INPUTS=1000000 cargo test --release -p consensus-simulation scenario::fuzz`.
@@ -14,14 +14,14 @@ use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-fn setting(name: &str, default: u64) -> u64 {
+fn env_number(name: &str, default: u64) -> u64 {
     std::env::var(name).ok().map_or(default, |text| text.parse().expect("a number"))
 }
 
 /// Runs `check` once per input; the seed of the one that fails is printed.
 fn for_each_input(check: impl Fn(&mut Random)) {
-    let first = setting("FUZZ_SEED", 1);
-    for seed in first..first + setting("FUZZ_INPUTS", 20_000) {
+    let first = env_number("FUZZ_SEED", 1);
+    for seed in first..first + env_number("FUZZ_INPUTS", 20_000) {
         let run = || check(&mut Random(seed.wrapping_mul(0x2545_F491_4F6C_DD1D)));
         if let Err(panic) = catch_unwind(AssertUnwindSafe(run)) {
             eprintln!("input {seed} failed: FUZZ_SEED={seed} FUZZ_INPUTS=1 repeats it");
@@ -30,24 +30,24 @@ fn for_each_input(check: impl Fn(&mut Random)) {
     }
 }
 
-/// One line, and not the input itself.
-fn assert_sentence(sentence: &str) {
-    assert!(!sentence.is_empty() && sentence.len() < 2_000, "{} bytes: {sentence:?}", sentence.len());
-    assert!(!sentence.contains(char::is_control), "more than a line: {sentence:?}");
+/// Asserts that an error message is a single line of bounded length.
+fn assert_one_line(message: &str) {
+    assert!(!message.is_empty() && message.len() < 2_000, "{} bytes: {message:?}", message.len());
+    assert!(!message.contains(char::is_control), "more than a line: {message:?}");
 }
 
 fn read_file(text: &[u8]) -> bool {
     match Scenario::from_json(text) {
         Ok(scenario) => {
             let written = scenario.to_json();
-            // Written out, a file at the bound may be longer than the bound.
+            // A file near the size limit can exceed the limit once it is formatted.
             if written.len() <= bounds::FILE_BYTES {
                 assert_eq!(Scenario::from_json(&written).as_ref(), Ok(&scenario), "{written}");
             }
             true
         }
-        Err(sentence) => {
-            assert_sentence(&sentence);
+        Err(message) => {
+            assert_one_line(&message);
             false
         }
     }
@@ -58,19 +58,19 @@ fn read_link(text: &str) -> bool {
         Ok((recording, _)) => {
             match link::encode(&recording) {
                 Ok(again) => assert_eq!(link::decode(&again).map(|(recording, _)| recording), Ok(recording)),
-                Err(sentence) => assert!(sentence.starts_with("the link has "), "{sentence}"),
+                Err(message) => assert!(message.starts_with("the link has "), "{message}"),
             }
             true
         }
-        Err(sentence) => {
-            assert_sentence(&sentence);
+        Err(message) => {
+            assert_one_line(&message);
             false
         }
     }
 }
 
-/// Words that a file may hold, and what lies just beside them.
-const WORDS: &[&str] = &[
+/// Valid and nearly valid JSON tokens to insert into a file.
+const TOKENS: &[&str] = &[
     "-1",
     "0",
     "1",
@@ -127,8 +127,8 @@ const WORDS: &[&str] = &[
     "é",
 ];
 
-/// Changes the bytes somewhere.
-fn mutate(random: &mut Random, bytes: &mut Vec<u8>, words: bool) {
+/// Applies one random mutation to `bytes`. With `use_tokens`, the mutation may insert one of [`TOKENS`].
+fn mutate(random: &mut Random, bytes: &mut Vec<u8>, use_tokens: bool) {
     let start = random.place(bytes.len() + 1);
     let end = (start + random.place(12)).min(bytes.len());
     match random.bits() % 6 {
@@ -140,46 +140,46 @@ fn mutate(random: &mut Random, bytes: &mut Vec<u8>, words: bool) {
             bytes.splice(to..to, copy);
         }
         3 => bytes.truncate(start),
-        4 if words => drop(bytes.splice(start..end, random.pick(WORDS).bytes())),
+        4 if use_tokens => drop(bytes.splice(start..end, random.pick(TOKENS).bytes())),
         _ => drop(bytes.splice(start..start, [random.bits() as u8])),
     }
 }
 
-/// Puts another value somewhere in the tree, so that the text stays JSON and the rules behind it are reached.
-fn transplant(random: &mut Random, value: &mut serde_json::Value) {
+/// Mutates a random part of the JSON tree. The result is still valid JSON, so it exercises the validation of fields.
+fn mutate_json(random: &mut Random, value: &mut serde_json::Value) {
     use serde_json::Value;
-    let inside = match value {
+    let child_count = match value {
         Value::Array(items) => items.len(),
         Value::Object(fields) => fields.len(),
         _ => 0,
     };
-    if inside == 0 || random.once_in(8) {
-        let words: Vec<Value> = WORDS.iter().filter_map(|word| serde_json::from_str(word).ok()).collect();
-        *value = words[random.place(words.len())].clone();
+    if child_count == 0 || random.once_in(8) {
+        let tokens: Vec<Value> = TOKENS.iter().filter_map(|token| serde_json::from_str(token).ok()).collect();
+        *value = tokens[random.place(tokens.len())].clone();
         return;
     }
-    let place = random.place(inside);
+    let index = random.place(child_count);
     match value {
-        Value::Array(items) if random.once_in(10) => drop(items.remove(place)),
-        Value::Array(items) if random.once_in(10) => items.push(items[place].clone()),
-        Value::Array(items) => transplant(random, &mut items[place]),
+        Value::Array(items) if random.once_in(10) => drop(items.remove(index)),
+        Value::Array(items) if random.once_in(10) => items.push(items[index].clone()),
+        Value::Array(items) => mutate_json(random, &mut items[index]),
         Value::Object(fields) => {
-            let name = fields.keys().nth(place).unwrap().clone();
+            let name = fields.keys().nth(index).unwrap().clone();
             match random.bits() % 10 {
                 0 => drop(fields.shift_remove(&name)),
-                1 => drop(fields.insert(random.pick(WORDS).to_string(), Value::Null)),
-                _ => transplant(random, fields.get_mut(&name).unwrap()),
+                1 => drop(fields.insert(random.pick(TOKENS).to_string(), Value::Null)),
+                _ => mutate_json(random, fields.get_mut(&name).unwrap()),
             }
         }
         _ => unreachable!("a scalar holds nothing"),
     }
 }
 
-/// A recording that the protocol accepts: one whose settings do not go together gets the defaults.
-fn accepted(random: &mut Random) -> Recording {
+/// Generates a valid recording. If its random settings are incompatible, they are reset to the defaults.
+fn valid_recording(random: &mut Random) -> Recording {
     let mut recording = random.recording();
-    if let Err(sentence) = Scenario::from_json(recording.scenario.to_json()) {
-        assert!(sentence.starts_with("settings: "), "{sentence}\n{}", recording.scenario.to_json());
+    if let Err(message) = Scenario::from_json(recording.scenario.to_json()) {
+        assert!(message.starts_with("settings: "), "{message}\n{}", recording.scenario.to_json());
         recording.scenario.settings.clear();
     }
     recording
@@ -188,7 +188,7 @@ fn accepted(random: &mut Random) -> Recording {
 #[test]
 fn files_and_links_read_back_equal() {
     for_each_input(|random| {
-        let recording = accepted(random);
+        let recording = valid_recording(random);
         let file = recording.scenario.to_json();
         assert_eq!(Scenario::from_json(&file).as_ref(), Ok(&recording.scenario), "{file}");
         let link = link::encode(&recording).unwrap();
@@ -197,11 +197,11 @@ fn files_and_links_read_back_equal() {
 }
 
 #[test]
-fn changed_files_are_read_or_refused() {
+fn changed_files_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
     for_each_input(|random| {
-        let mut text = accepted(random).scenario.to_json().into_bytes();
+        let mut text = valid_recording(random).scenario.to_json().into_bytes();
         for _ in 0..random.within(1, 4) {
             mutate(random, &mut text, true);
         }
@@ -213,13 +213,13 @@ fn changed_files_are_read_or_refused() {
 }
 
 #[test]
-fn changed_values_are_read_or_refused() {
+fn changed_values_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
     for_each_input(|random| {
-        let mut value = serde_json::from_str(&accepted(random).scenario.to_json()).unwrap();
+        let mut value = serde_json::from_str(&valid_recording(random).scenario.to_json()).unwrap();
         for _ in 0..random.within(1, 3) {
-            transplant(random, &mut value);
+            mutate_json(random, &mut value);
         }
         let mut counts = counts.borrow_mut();
         *counts.0 += u64::from(read_file(value.to_string().as_bytes()));
@@ -229,40 +229,40 @@ fn changed_values_are_read_or_refused() {
 }
 
 #[test]
-fn any_bytes_are_read_or_refused() {
+fn any_bytes_are_read_or_rejected() {
     for_each_input(|random| {
         let bytes: Vec<u8> = (0..random.within(0, 200)).map(|_| random.bits() as u8).collect();
         read_file(&bytes);
         read_link(&String::from_utf8_lossy(&bytes));
         read_link(&format!("{}{}", link::PREFIX, BASE64URL.encode(&bytes)));
-        let words: String = (0..random.within(0, 60)).map(|_| random.pick(WORDS)).collect();
-        read_file(words.as_bytes());
+        let tokens: String = (0..random.within(0, 60)).map(|_| random.pick(TOKENS)).collect();
+        read_file(tokens.as_bytes());
     });
 }
 
 #[test]
-fn changed_links_are_refused_or_show_the_same_run() {
+fn changed_links_are_rejected_or_show_the_same_run() {
     for_each_input(|random| {
-        let link = link::encode(&accepted(random)).unwrap();
+        let link = link::encode(&valid_recording(random)).unwrap();
         let mut changed = link.clone().into_bytes();
         for _ in 0..random.within(1, 4) {
             mutate(random, &mut changed, false);
         }
         let changed = String::from_utf8_lossy(&changed).into_owned();
-        // Text around a link and breaks within it are no part of it. No change may lead to another run.
+        // The decoder ignores surrounding text and line breaks, but no mutation may decode to a different run.
         if read_link(&changed) {
             assert_eq!(link::decode(&changed), link::decode(&link), "{changed} was misread");
         }
     });
 }
 
-/// Somebody who makes links up knows how a checksum is made.
+/// Recomputes the checksum after mutating the payload, so that the input reaches the parser.
 #[test]
-fn made_up_links_are_read_or_refused() {
+fn forged_links_are_read_or_rejected() {
     let (mut read, mut all) = (0_u64, 0_u64);
     let counts = std::cell::RefCell::new((&mut read, &mut all));
     for_each_input(|random| {
-        let link = link::encode(&accepted(random)).unwrap();
+        let link = link::encode(&valid_recording(random)).unwrap();
         let bytes = BASE64URL.decode(&link[link::PREFIX.len()..]).unwrap();
         let mut text = decompress_to_vec(&bytes[..bytes.len() - 4]).unwrap();
         for _ in 0..random.within(1, 4) {

@@ -1,4 +1,5 @@
-//! The link: what it holds, how it is refused, and that links once made keep opening.
+//! Tests share links, which encode a recording (a scenario and the user's interventions) in a URL fragment: round
+//! trips, errors, size limits and compatibility with older encodings.
 
 use crate::common;
 
@@ -30,7 +31,7 @@ const FILE: &str = r#"{
 
 fn recording() -> Recording {
     let kinds = Names::of(registry::find("raft").unwrap()).kinds;
-    let kind = kinds.iter().position(|kind| *kind == "RequestVote").map(|place| place as u8);
+    let kind = kinds.iter().position(|kind| *kind == "RequestVote").map(|index| index as u8);
     let pattern = Pattern { to: Some(NodeId(4)), kind, ..Pattern::default() };
     let verb = Verb::Delay { pattern, count: Count::Number(2), by_us: 30_000 };
     let interventions = vec![
@@ -41,8 +42,8 @@ fn recording() -> Recording {
     Recording { interventions, cursor: Some(123), ..Recording::new(Scenario::from_json(FILE).unwrap()) }
 }
 
-/// `recording` as links with each encoding. Links must open for ever: if this test fails, the encoding has changed,
-/// which needs another prefix.
+/// The result of `recording()` in every released encoding. These links must always open: a change to the encoding needs
+/// a new prefix.
 const RECORDED: &[&str] = &[
     "#v1.AQAAAB1PbGQgbGVhZGVyIGJlaGluZCBhIHBhcnRpdGlvbgRyYWZ0B2NvcnJlY3QFBwITZWxlY3Rpb25fdGltZW91dF9tcwKW\
     AawCCHByZV92b3RlAAEVcGFydGlhbGx5LXN5bmNocm9ub3VzBTLQD8gB0IYDAAZyYW5kb21k9AMBAhQIcmVnaXN0ZXJk6AcEAfQD\
@@ -60,13 +61,13 @@ const RECORDED: &[&str] = &[
 ];
 
 #[test]
-fn links_once_made_still_open() {
+fn links_of_earlier_releases_still_open() {
     for link in RECORDED {
         assert_eq!(link::decode(link), Ok((recording(), None)), "{link}");
     }
 }
 
-/// A link with the second encoding of `#v1.` that uses every verb of a script, and the file from which it was made.
+/// A link made from `testdata/every-verb.json`, in the second of the two `#v1.` encodings.
 const EVERY_VERB: &str = "#v1.AQpFdmVyeSB2ZXJiBHJhZnQRY29tbWl0LW9sZGVyLXRlcm0FCQITZWxlY3Rpb25fdGltZW91dF9tcwKWAawCCHByZV92b3RlAAEB0A_AuALg\
     3CqsAsjQB5BOAQdaAQIUAogn8KIEEgGIJwAAB3B1dCBrIHgAAQEAAgEBAAMCAAQCAAUCEQIABgAHAwQACAMEAahGCQEBAQIBCQMBAAoAAAAAAAQA\
     CwABAAAAAAHwLgAMAsA-AA0CAahGAA4Dn5wBFQAPAAABAAAAAQAQBAEAEQGA6jABhAcBAADzGZod";
@@ -111,36 +112,36 @@ fn another_engine_is_noticed_and_the_recording_opened() {
 }
 
 #[track_caller]
-fn refused(text: &str, sentence: &str) {
-    assert_eq!(link::decode(text).map(|_| "the link is accepted"), Err(sentence.to_string()));
+fn assert_rejected(text: &str, message: &str) {
+    assert_eq!(link::decode(text).map(|_| "the link is accepted"), Err(message.to_string()));
 }
 
 #[test]
-fn text_that_is_not_a_link_is_refused() {
-    let sentence = "this is not a link to a run, which begins with #v2.";
+fn text_that_is_not_a_link_is_rejected() {
+    let message = "this is not a link to a run, which begins with #v2.";
     for text in ["", "#", "#about", "https://example.org/", "v2.AAAA", "#V2.AAAA", "#v.", "#very", "#v1damaged", "#v2"]
     {
-        refused(text, sentence);
+        assert_rejected(text, message);
     }
 }
 
 #[test]
-fn a_later_layout_is_refused_as_such() {
-    let sentence = "the link is of a later version; this playground reads those that begin with #v2.";
-    refused("#v3.AAAA", sentence);
-    refused("#v10.AAAA", sentence);
+fn a_later_layout_is_rejected_as_such() {
+    let message = "the link is of a later version; this playground reads those that begin with #v2.";
+    assert_rejected("#v3.AAAA", message);
+    assert_rejected("#v10.AAAA", message);
 }
 
 #[test]
 fn every_single_change_of_a_character_is_found() {
     let link = link::encode(&recording()).unwrap();
-    for place in link::PREFIX.len()..link.len() {
+    for index in link::PREFIX.len()..link.len() {
         for other in ["A", "b", "-", "9", "%", "é"] {
             let mut changed = link.clone();
-            changed.replace_range(place..=place, other);
+            changed.replace_range(index..=index, other);
             if changed != link {
-                let sentence = link::decode(&changed).map(|_| changed).unwrap_err();
-                assert!(sentence.starts_with("the link is damaged: "), "{sentence}");
+                let message = link::decode(&changed).map(|_| changed).unwrap_err();
+                assert!(message.starts_with("the link is damaged: "), "{message}");
             }
         }
     }
@@ -150,19 +151,19 @@ fn every_single_change_of_a_character_is_found() {
 fn a_link_that_was_cut_short_is_found() {
     let link = link::encode(&recording()).unwrap();
     for len in link::PREFIX.len()..link.len() {
-        let sentence = link::decode(&link[..len]).map(|_| len).unwrap_err();
-        assert!(sentence.starts_with("the link is damaged: "), "{sentence}");
+        let message = link::decode(&link[..len]).map(|_| len).unwrap_err();
+        assert!(message.starts_with("the link is damaged: "), "{message}");
     }
 }
 
-/// A link around this text, with a checksum that agrees.
-fn made_up(text: &str) -> String {
+/// Builds a link with `text` as its payload and a valid checksum.
+fn forge_link(text: &str) -> String {
     let mut bytes = compress_to_vec(text.as_bytes(), 1);
     bytes.extend(crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(&bytes).to_le_bytes());
     format!("{}{}", link::PREFIX, BASE64URL.encode(&bytes))
 }
 
-/// The JSON in a link.
+/// Returns the JSON payload of the link to `recording`.
 fn text(recording: &Recording) -> String {
     let link = link::encode(recording).unwrap();
     let bytes = BASE64URL.decode(&link[link::PREFIX.len()..]).unwrap();
@@ -176,55 +177,55 @@ fn a_link_keeps_the_time_between_two_events() {
 }
 
 #[test]
-fn a_made_up_link_is_refused_by_the_rules_of_a_file() {
+fn a_forged_link_is_rejected_by_the_rules_of_a_file() {
     let text = text(&recording());
-    assert_eq!(link::decode(&made_up(&text)), Ok((recording(), None)));
+    assert_eq!(link::decode(&forge_link(&text)), Ok((recording(), None)));
     let replaced = |from: &str, to: &str| {
         assert!(text.contains(from), "{from} is not in {text}");
-        made_up(&text.replace(from, to))
+        forge_link(&text.replace(from, to))
     };
-    refused(&replaced("\"nodes\":5", "\"nodes\":26"), "nodes: expected a number from 1 to 25, found 26");
+    assert_rejected(&replaced("\"nodes\":5", "\"nodes\":26"), "nodes: expected a number from 1 to 25, found 26");
     let protocol = link::decode(&replaced("\"raft\"", "\"roft\"")).unwrap_err();
     assert!(protocol.starts_with("protocol: expected one of "), "{protocol}");
     let kind = link::decode(&replaced("AppendEntries", "Appendix")).unwrap_err();
     assert!(kind.starts_with("script[2].match.kind: expected one of "), "{kind}");
-    refused(
+    assert_rejected(
         &replaced("\"cursor\":", "\"curser\":"),
         "curser: unknown field; a recording has engine, scenario, interventions, cursor, left_at_us",
     );
-    refused(&replaced("\"engine\":1,", ""), "engine: missing; expected the version of the engine");
-    refused(
-        &made_up(&text.replace("\"engine\":1", "\"engine\":9").replace("\"nodes\":5", "\"nodes\":0")),
+    assert_rejected(&replaced("\"engine\":1,", ""), "engine: missing; expected the version of the engine");
+    assert_rejected(
+        &forge_link(&text.replace("\"engine\":1", "\"engine\":9").replace("\"nodes\":5", "\"nodes\":0")),
         "nodes: expected a number from 1 to 25, found 0 (the link was made by engine 9, this is engine 1)",
     );
-    refused(&made_up(""), "not JSON: the text is empty");
-    refused(&made_up("[]"), "the recording: expected an object, found an array of 0");
+    assert_rejected(&forge_link(""), "not JSON: the text is empty");
+    assert_rejected(&forge_link("[]"), "the recording: expected an object, found an array of 0");
 }
 
 #[test]
 fn interventions_are_held_to_the_rules_of_the_script() {
-    let refused = |interventions: Vec<Intervention>, sentence: &str| {
+    let assert_rejected = |interventions: Vec<Intervention>, message: &str| {
         let recording = Recording { interventions, ..recording() };
-        assert_eq!(link::encode(&recording), Err(sentence.to_string()));
+        assert_eq!(link::encode(&recording), Err(message.to_string()));
     };
     let at = |event, action| Intervention { event, action };
-    refused(
+    assert_rejected(
         vec![at(0, Action::Step(Verb::Crash { node: NodeId(5) }))],
         "interventions[0].node: expected a node from 0 to 4, found 5",
     );
-    refused(
+    assert_rejected(
         vec![at(2_000_001, Action::DropMessage { id: 0 })],
         "interventions[0].event: expected an event from 0 to 2000000 (they do not decrease), found 2000001",
     );
-    refused(
+    assert_rejected(
         vec![at(8, Action::DropMessage { id: 0 }), at(7, Action::DropMessage { id: 0 })],
         "interventions[1].event: expected an event from 8 to 2000000 (they do not decrease), found 7",
     );
-    refused(
+    assert_rejected(
         vec![at(0, Action::DelayMessage { id: 0, by_us: 0 })],
         "interventions[0].by_ms: expected a number of milliseconds from 1 to 600000, found 0",
     );
-    refused(
+    assert_rejected(
         vec![at(0, Action::Step(Verb::Settle))],
         "interventions[0].do: settle needs the scheduler \"manual\" or \"adversary\"",
     );
@@ -234,25 +235,25 @@ fn interventions_are_held_to_the_rules_of_the_script() {
 
 #[test]
 fn an_invalid_recording_gets_no_link() {
-    let mut fine = recording();
-    fine.scenario.network.min_us = 5_500;
+    let mut fractional = recording();
+    fractional.scenario.network.min_us = 5_500;
     assert_eq!(
-        link::encode(&fine),
+        link::encode(&fractional),
         Err("the recording holds a time that is not a whole number of milliseconds".to_string())
     );
     let mut adversary = recording();
     adversary.scenario.network.scheduler = Scheduler::Adversary;
     assert_ne!(adversary.scenario.network.model, consensus_simulation::scenario::Model::Asynchronous);
-    let sentence = link::encode(&adversary).unwrap_err();
-    assert!(sentence.starts_with("network.scheduler: "), "{sentence}");
+    let message = link::encode(&adversary).unwrap_err();
+    assert!(message.starts_with("network.scheduler: "), "{message}");
 }
 
-/// Proposals that do not compress.
+/// Returns proposals with random values, which compress poorly.
 fn random_proposals(count: usize) -> Vec<Step> {
     let mut random = Random(1);
-    let mut letter = || char::from(b' ' + (random.bits() % 95) as u8);
+    let mut character = || char::from(b' ' + (random.bits() % 95) as u8);
     let mut step = || {
-        let value = (0..bounds::VALUE_BYTES).map(|_| letter()).collect();
+        let value = (0..bounds::VALUE_BYTES).map(|_| character()).collect();
         Step { at_us: None, verb: Verb::Propose { node: NodeId(0), value }, optional: false }
     };
     (0..count).map(|_| step()).collect()
@@ -266,13 +267,13 @@ fn a_link_past_64_kib_is_neither_made_nor_read() {
     assert_eq!(link::decode(&link), Ok((long.clone(), None)));
     assert!(link.len() > 60_000, "{}", link.len());
     long.scenario.script = random_proposals(250);
-    let sentence = link::encode(&long).unwrap_err();
-    assert!(sentence.starts_with("the link has ") && sentence.ends_with("; at most 65536 are allowed"), "{sentence}");
+    let message = link::encode(&long).unwrap_err();
+    assert!(message.starts_with("the link has ") && message.ends_with("; at most 65536 are allowed"), "{message}");
     let text = format!("#v2.{}", "A".repeat(65_533));
-    refused(&text, "the link has 65537 characters; at most 65536 are allowed");
+    assert_rejected(&text, "the link has 65537 characters; at most 65536 are allowed");
 }
 
-/// What the page and its second program hand to each other may be as long as a file, and anything that a link may be.
+/// The page passes recordings to its worker with `carry` and `carried`, which use the link format with a higher limit.
 #[test]
 fn a_carried_recording_may_be_longer_than_a_link() {
     let mut long = recording();
@@ -283,35 +284,35 @@ fn a_carried_recording_may_be_longer_than_a_link() {
     let address = format!(" https://example.org/playground/?view=embed{}", link::encode(&recording()).unwrap());
     assert_eq!(link::carried(&address), Ok((recording(), None)));
     let endless = format!("#v2.{}", "A".repeat(bounds::CARRIED_BYTES));
-    let sentence = link::carried(&endless).unwrap_err();
-    assert!(sentence.ends_with("; at most 4194304 are allowed"), "{sentence}");
+    let message = link::carried(&endless).unwrap_err();
+    assert!(message.ends_with("; at most 4194304 are allowed"), "{message}");
 }
 
-/// Compression makes a thousand bytes of one.
+/// DEFLATE can expand its input a thousandfold, so the decompressed size needs its own limit.
 #[test]
 fn a_short_link_cannot_fill_the_memory() {
-    let bomb = made_up(&" ".repeat(bounds::RECORDING_BYTES + 1));
+    let bomb = forge_link(&" ".repeat(bounds::RECORDING_BYTES + 1));
     assert!(bomb.len() < bounds::LINK_BYTES, "{}", bomb.len());
-    refused(&bomb, "the link holds more than 8388608 bytes, which is the limit");
+    assert_rejected(&bomb, "the link holds more than 8388608 bytes, which is the limit");
 }
 
-/// A `#v1.` link around these bytes, with a checksum that agrees.
+/// Builds a `#v1.` link with `bytes` as its payload and a valid checksum.
 fn v1_link(bytes: &[u8]) -> String {
     let checksum = crc::Crc::<u32>::new(&crc::CRC_32_ISO_HDLC).checksum(bytes).to_le_bytes();
     format!("#v1.{}", BASE64URL.encode([bytes, &checksum].concat()))
 }
 
 #[test]
-fn made_up_v1_links_are_refused() {
-    // A title of 2^60 bytes, and settings of that number, reserve no memory.
-    let claim = [0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10];
-    let settings = [b"\x01\x00\x04raft\x07correct\x05\x07".as_slice(), &claim].concat();
+fn forged_v1_links_are_rejected() {
+    // A length prefix of 2^60, for the title or for the settings, must not cause an allocation of that size.
+    let huge_length = [0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x80, 0x10];
+    let settings = [b"\x01\x00\x04raft\x07correct\x05\x07".as_slice(), &huge_length].concat();
     let recorded = BASE64URL.decode(&RECORDED[1]["#v1.".len()..]).unwrap();
     let recorded = &recorded[..recorded.len() - 4];
     assert_eq!(link::decode(&v1_link(recorded)), Ok((recording(), None)));
     let longer = [recorded, &[0]].concat();
-    for bytes in [[&[1], claim.as_slice()].concat(), settings, longer, recorded[..90].to_vec()] {
-        refused(&v1_link(&bytes), "the link does not hold a recording");
+    for bytes in [[&[1], huge_length.as_slice()].concat(), settings, longer, recorded[..90].to_vec()] {
+        assert_rejected(&v1_link(&bytes), "the link does not hold a recording");
     }
 }
 
@@ -322,7 +323,7 @@ fn any_recording_reads_back_equal() {
         let recording = random.recording();
         match link::encode(&recording) {
             Ok(link) => assert_eq!(link::decode(&link), Ok((recording, None))),
-            Err(sentence) => assert!(sentence.starts_with("settings: "), "{sentence}"),
+            Err(message) => assert!(message.starts_with("settings: "), "{message}"),
         }
     }
 }

@@ -1,7 +1,7 @@
-//! Clients: they are sent elsewhere, lose patience, ask again, and are served once.
+//! Tests the simulated clients: redirects, timeouts, retries, and exactly-once execution of their operations.
 
 use super::*;
-use consensus_protocols::protocol::{NodeId, Value as Word};
+use consensus_protocols::protocol::{NodeId, Value as ValueId};
 use consensus_simulation::properties::{Action, Reply};
 use consensus_simulation::scenario::StateMachine;
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,22 +21,22 @@ fn a_follower_sends_a_client_to_the_leader() {
     let script = json!([{ "at_ms": 2000, "do": "propose", "node": 0, "value": "x" }]);
     let mut redirected = 0;
     for seed in 1..=6 {
-        let session = run("raft", partially(), script.clone(), json!({ "seed": seed }));
+        let session = run("raft", partially_synchronous(), script.clone(), json!({ "seed": seed }));
         let report = session.report();
         let leader = report.nodes.iter().position(|node| node.role == "leader").unwrap();
-        let asks = of(&session, EventKind::Ask);
+        let asks = events_of(&session, EventKind::Ask);
         assert_eq!(usize::from(asks.last().unwrap().node.0), leader);
         if leader != 0 {
             redirected += 1;
             assert_eq!((asks.len(), asks[1].at - asks[0].at, asks[1].aux), (2, 1_000, 0));
         }
-        assert!(everywhere(&report, &["x"]));
+        assert!(all_delivered(&report, &["x"]));
     }
     assert!(redirected > 1);
 }
 
 #[test]
-fn a_client_that_waits_too_long_asks_elsewhere_under_the_same_name() {
+fn a_client_that_times_out_retries_with_the_same_serial() {
     let session = raft(
         json!([
             { "at_ms": 6000, "do": "partition", "groups": [[0]] }, { "at_ms": 9000, "do": "heal" },
@@ -45,8 +45,8 @@ fn a_client_that_waits_too_long_asks_elsewhere_under_the_same_name() {
         workload("log", 200),
         3,
     );
-    let again: Vec<_> = of(&session, EventKind::Ask).into_iter().filter(|event| event.aux == 1).collect();
-    assert!(!again.is_empty());
+    let retries: Vec<_> = events_of(&session, EventKind::Ask).into_iter().filter(|event| event.aux == 1).collect();
+    assert!(!retries.is_empty());
     let history = session.world().clients().history();
     assert!(history.iter().all(|operation| operation.answered.is_some()));
     let names: BTreeSet<_> =
@@ -61,8 +61,8 @@ fn a_client_that_asks_all_nodes_finds_the_next_leader() {
     let network = json!({ "model": "partially-synchronous", "min_ms": 12, "delta_ms": 36 });
     for protocol in ["raft", "multi-paxos", "zab", "vr"] {
         for seed in 1..=20 {
-            let more = json!({ "clients": clients, "seed": seed, "stop": { "at_ms": 6000 } });
-            let session = run(protocol, network.clone(), script.clone(), more);
+            let overrides = json!({ "clients": clients, "seed": seed, "stop": { "at_ms": 6000 } });
+            let session = run(protocol, network.clone(), script.clone(), overrides);
             let answered = session.world().clients().history().iter().filter_map(|operation| operation.answered);
             let last = answered.map(|(at, ..)| at).max().unwrap();
             assert!(last > 5_500_000, "{protocol}, seed {seed}: no answer after {last} µs");
@@ -88,7 +88,7 @@ fn whatever_is_acknowledged_is_applied_once() {
     }
 }
 
-/// Every acknowledged operation was answered as a reference register answers, in the order of the log.
+/// Every reply matches that of a reference state machine that applies the log in order.
 #[test]
 fn all_three_state_machines_answer_as_their_reference() {
     let machines = [("log", StateMachine::Log), ("register", StateMachine::Register), ("kv", StateMachine::Kv)];
@@ -97,7 +97,7 @@ fn all_three_state_machines_answer_as_their_reference() {
             json!([{ "at_ms": 5000, "do": "crash", "node": 1 }, { "at_ms": 6000, "do": "restart", "node": 1 }]);
         let session = raft(script, workload(name, 80), 5);
         let world = session.world();
-        let mut cells: BTreeMap<Option<Word>, Word> = BTreeMap::new();
+        let mut cells: BTreeMap<Option<ValueId>, ValueId> = BTreeMap::new();
         let mut expected = BTreeMap::new();
         for delivery in world.application(NodeId(0)).delivered.iter().filter(|delivery| delivery.applied) {
             let operation = world.values().operation(delivery.command.value, machine);
@@ -131,7 +131,7 @@ fn all_three_state_machines_answer_as_their_reference() {
         let shown = match machine {
             StateMachine::Log => "240 values".to_owned(),
             _ => {
-                let cell = |(key, value): (&Option<Word>, &Word)| match key {
+                let cell = |(key, value): (&Option<ValueId>, &ValueId)| match key {
                     Some(key) => format!("{}={}", world.values().show(*key), world.values().show(*value)),
                     None => world.values().show(*value),
                 };
@@ -148,7 +148,7 @@ fn an_operation_that_nobody_can_serve_has_no_outcome() {
         { "at_ms": 2000, "do": "crash", "node": 0 }, { "do": "crash", "node": 1 },
         { "do": "propose", "node": 2, "value": "x" }
     ]);
-    let session = run("raft", partially(), script, json!({}));
+    let session = run("raft", partially_synchronous(), script, json!({}));
     let operation = session.world().clients().history()[0];
     assert_eq!((operation.answered, session.world().clients().outstanding()), (None, 1));
 }
@@ -160,9 +160,9 @@ fn a_broadcast_at_a_crashed_node_waits_until_it_is_back() {
         { "at_ms": 200, "do": "propose", "node": 1, "value": "x" },
         { "at_ms": 1000, "do": "restart", "node": 1 }
     ]);
-    let session = run("best-effort", partially(), script, json!({}));
-    assert!(everywhere(&session.report(), &["x"]));
-    let asks = of(&session, EventKind::Ask);
+    let session = run("best-effort", partially_synchronous(), script, json!({}));
+    assert!(all_delivered(&session.report(), &["x"]));
+    let asks = events_of(&session, EventKind::Ask);
     assert!(asks.iter().all(|ask| ask.node == NodeId(1)), "nobody else broadcasts for it");
     assert!(asks.last().unwrap().at < 1_060_000 && asks[..asks.len() - 1].iter().all(|ask| !ask.runs_handler()));
 }
@@ -174,8 +174,8 @@ fn a_decided_node_answers_every_proposal_at_once() {
         { "at_ms": 5000, "do": "propose", "node": 1, "value": "b" },
         { "at_ms": 5000, "do": "propose", "node": 1, "value": "c" }
     ]);
-    let session = run("paxos", partially(), script, json!({}));
-    assert!(everywhere(&session.report(), &["a"]));
+    let session = run("paxos", partially_synchronous(), script, json!({}));
+    assert!(all_delivered(&session.report(), &["a"]));
     let answers: Vec<_> =
         session.world().clients().history().iter().map(|o| o.answered.map(|a| a.0 / 1_000_000)).collect();
     assert_eq!(answers, [Some(0), Some(5), Some(5)]);

@@ -1,6 +1,7 @@
-//! Conditions, `expect` steps, and steps that name a node by its role.
+//! Tests conditions (predicates on a run, written in JSON), the `expect` steps that assert them, steps that name a node
+//! by its role, and the clients' retry options.
 
-use crate::simulation::{manual_network, partially, run, scenario};
+use crate::simulation::{manual_network, partially_synchronous, run, scenario};
 use consensus_engine::evaluation;
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
@@ -10,7 +11,7 @@ use consensus_simulation::simulation::{EndReason, Options};
 use serde_json::{Value, json};
 
 fn condition(json: Value) -> Condition {
-    Condition::from_json(&json.to_string(), 3).unwrap_or_else(|sentence| panic!("{sentence}"))
+    Condition::from_json(&json.to_string(), 3).unwrap_or_else(|message| panic!("{message}"))
 }
 
 #[track_caller]
@@ -18,17 +19,17 @@ fn check(session: &Session, holds: bool, json: Value) {
     assert_eq!(evaluation::holds(&condition(json.clone()), session.world()), holds, "{json}");
 }
 
-/// Three nodes; n1 restarts, so that it has no leader before 1 s has passed.
+/// Runs three Raft nodes that commit x and y. The leader crashes at 3 s, and a follower pauses at 6 s.
 fn raft() -> Session {
     let script = json!([
         { "at_ms": 1000, "do": "propose", "node": 0, "value": "x" }, { "at_ms": 2000, "do": "propose", "node": 1, "value": "y" },
         { "at_ms": 3000, "do": "crash", "node": "leader" }, { "at_ms": 6000, "do": "pause", "node": "follower" }
     ]);
-    run("raft", partially(), script, json!({}))
+    run("raft", partially_synchronous(), script, json!({}))
 }
 
 #[test]
-fn every_condition_speaks_of_the_present() {
+fn plain_conditions_evaluate_the_current_state() {
     let mut session = raft();
     let end = session.world();
     let crashed = (0..3).find(|node| !end.up().iter().any(|up| up.0 == *node)).expect("a crashed node");
@@ -103,7 +104,7 @@ fn a_condition_over_time_looks_at_its_window() {
         // A window that lies between two events sees the state that lasts through it.
         (true, json!({ "finally": { "node": "any", "delivered": "x" }, "from_ms": 2500, "to_ms": 2500 })),
         (false, json!({ "never": { "node": "any", "delivered": "x" }, "from_ms": 2500, "to_ms": 2500 })),
-        // Ten seconds have passed, not eleven.
+        // The window extends past the end of the run at 10 s.
         (false, json!({ "never": { "crashes": 9 }, "to_ms": 11_000 })),
         (true, json!({ "all": [{ "once": { "crashes": 1 } }, { "never": { "crashes": 2 } }] })),
     ] {
@@ -125,15 +126,15 @@ fn the_state_after_the_last_event_lasts_until_an_expectation() {
             { "at_ms": 100, "do": "propose", "node": 0, "value": "x" },
             { "at_ms": 3000, "do": "expect", "that": { time: { "messages_in_flight": 0 }, "from_ms": 2000 } },
         ]);
-        let session = run("best-effort", partially(), script, json!({}));
+        let session = run("best-effort", partially_synchronous(), script, json!({}));
         assert_eq!(!matches!(session.world().ended(), Some(EndReason::Unmet(_))), met, "{time}");
     }
 }
 
-/// The sentence of an `expect` step that is not met.
+/// Runs `script`, and returns the message of the `expect` step that failed, if any.
 fn unmet(script: Value) -> Option<String> {
-    match run("raft", partially(), script, json!({})).world().ended() {
-        Some(EndReason::Unmet(sentence)) => Some(sentence.clone()),
+    match run("raft", partially_synchronous(), script, json!({})).world().ended() {
+        Some(EndReason::Unmet(message)) => Some(message.clone()),
         Some(EndReason::Time) => None,
         other => panic!("{other:?}"),
     }
@@ -159,8 +160,8 @@ fn an_expectation_that_is_not_met_ends_the_run() {
         Some("script[0]: the run ended at 10000 ms, before this step".to_owned())
     );
     // The step itself changes nothing.
-    let with = run("raft", partially(), json!([expect(2000, leader)]), json!({}));
-    let without = run("raft", partially(), json!([]), json!({}));
+    let with = run("raft", partially_synchronous(), json!([expect(2000, leader)]), json!({}));
+    let without = run("raft", partially_synchronous(), json!([]), json!({}));
     assert_eq!(with.world().trace().hash(), without.world().trace().hash());
 }
 
@@ -170,7 +171,7 @@ fn a_step_can_name_a_node_by_its_role() {
         { "at_ms": 2000, "do": "cut", "from": "follower", "to": "leader" },
         { "at_ms": 2001, "do": "partition", "groups": [["leader"]] }
     ]);
-    let mut session = run("raft", partially(), script, json!({}));
+    let mut session = run("raft", partially_synchronous(), script, json!({}));
     let leader = session.world().leaderships().get(0).unwrap().node;
     let (follower, other) = (NodeId(u8::from(leader.0 == 0)), NodeId(if leader.0 == 2 { 1 } else { 2 }));
     let blocked = |session: &Session, from, to| session.world().network().blocked(from, to);
@@ -207,7 +208,7 @@ fn a_stopped_node_comes_back_by_the_role_that_it_had() {
             { "at_ms": 2000, "do": stop, "node": "follower" }, { "do": stop, "node": "leader" },
             { "at_ms": 3000, "do": start, "node": "leader" }, { "at_ms": 4000, "do": start, "node": "follower" }
         ]);
-        let session = run("raft", partially(), script, json!({}));
+        let session = run("raft", partially_synchronous(), script, json!({}));
         let faults = session.report().faults;
         let nodes: Vec<_> =
             faults.iter().map(|fault| session.world().trace().events[fault.event as usize].node).collect();
@@ -218,18 +219,18 @@ fn a_stopped_node_comes_back_by_the_role_that_it_had() {
 }
 
 #[test]
-fn a_role_that_fits_no_node_or_repeats_one_is_refused() {
+fn a_role_that_fits_no_node_or_repeats_one_is_rejected() {
     let leader = raft().world().leaderships()[0].node;
     let twice = format!("the step names {leader} twice, by its number and by its role");
-    for (mut step, sentence) in [
+    for (mut step, message) in [
         (json!({ "do": "restart", "node": "follower" }), "no follower has crashed"),
         (json!({ "do": "resume", "node": "leader" }), "no leader is paused"),
         (json!({ "do": "cut", "from": "leader", "to": leader }), &twice),
         (json!({ "do": "partition", "groups": [["leader"], [leader]] }), &twice),
     ] {
         step["at_ms"] = json!(2000);
-        let session = run("raft", partially(), json!([step]), json!({}));
-        assert_eq!(session.world().ended(), Some(&EndReason::Refused(format!("script[0]: {sentence}"))));
+        let session = run("raft", partially_synchronous(), json!([step]), json!({}));
+        assert_eq!(session.world().ended(), Some(&EndReason::Refused(format!("script[0]: {message}"))));
     }
 }
 
@@ -246,8 +247,8 @@ fn an_optional_step_may_be_impossible() {
         json!([{ "do": "crash", "node": "leader" }]),
         json!({}),
     )));
-    let sentence = session.unwrap().world().ended().cloned();
-    assert_eq!(sentence, Some(EndReason::Refused("script[0]: no node leads".to_owned())));
+    let end_reason = session.unwrap().world().ended().cloned();
+    assert_eq!(end_reason, Some(EndReason::Refused("script[0]: no node leads".to_owned())));
 }
 
 #[test]
@@ -257,7 +258,7 @@ fn a_client_can_ask_once() {
             { "at_ms": 1000, "do": "partition", "groups": [[0]] },
             { "at_ms": 4000, "do": "propose", "node": 0, "value": "x", "retry": retry }
         ]);
-        let session = run("raft", partially(), script, json!({}));
+        let session = run("raft", partially_synchronous(), script, json!({}));
         let validity = session.properties().into_iter().find(|property| property.name == "Validity").unwrap();
         assert_eq!(validity.status, Status::Holds, "nothing is owed to a client that has stopped asking");
         session.world().clients().outstanding() == 0
@@ -272,7 +273,7 @@ fn partitions_can_apply_to_clients() {
             { "at_ms": 1000, "do": "partition", "groups": [[0]] }, { "at_ms": 4000, "do": "propose", "node": 0, "value": "write x" }
         ]);
         let clients = json!({ "clients": { "state_machine": "register", "partitioned": partitioned } });
-        let mut session = run("raft", partially(), script, clients);
+        let mut session = run("raft", partially_synchronous(), script, clients);
         let before = session.world().clients().outstanding();
         session.prolong(20_000_000);
         session.perform(Verb::Heal);
@@ -289,7 +290,7 @@ fn partitions_can_apply_to_clients() {
 fn clients_can_ask_every_node_before_they_ask_one_again() {
     let confirmed = |asks_all: bool| {
         let script = json!([{ "at_ms": 2000, "do": "partition", "groups": [[2, 3], [0, 1, 4]] }]);
-        let more = json!({
+        let overrides = json!({
             "nodes": 5,
             "seed": 113,
             "settings": { "pre_vote": false, "check_quorum": false },
@@ -297,7 +298,7 @@ fn clients_can_ask_every_node_before_they_ask_one_again() {
             "stop": { "at_ms": 12_000 },
         });
         let network = json!({ "model": "partially-synchronous", "min_ms": 12, "delta_ms": 36 });
-        let session = run("raft", network, script, more);
+        let session = run("raft", network, script, overrides);
         assert_eq!(session.world().leaderships().get(0).map(|first| first.node), Some(NodeId(2)));
         session.world().application(NodeId(0)).applied
     };
@@ -310,7 +311,7 @@ fn validity_does_not_depend_on_the_node_that_was_asked_last() {
     let script = json!([
         { "at_ms": 2000, "do": "partition", "groups": [[0], [1], [2]] }, { "at_ms": 3000, "do": "propose", "node": 0, "value": "x" }
     ]);
-    let mut session = run("raft", partially(), script, json!({}));
+    let mut session = run("raft", partially_synchronous(), script, json!({}));
     for at in (3_500_000..10_000_000).step_by(100_000) {
         session.seek_time(at);
         let status = session.properties().into_iter().find(|property| property.name == "Validity").unwrap().status;
@@ -319,12 +320,12 @@ fn validity_does_not_depend_on_the_node_that_was_asked_last() {
     }
 }
 
-/// The roles in a script must mean the same, whoever watches the run.
+/// A role in a script must resolve to the same node whether or not tracing and property checks are enabled.
 #[test]
 fn a_script_finds_the_leader_without_properties_and_trace() {
     for protocol in ["raft", "multi-paxos", "zab", "vr"] {
         let script = json!([{ "at_ms": 3000, "do": "crash", "node": "leader" }]);
-        let scenario = scenario(protocol, partially(), script, json!({}));
+        let scenario = scenario(protocol, partially_synchronous(), script, json!({}));
         let end = |properties| {
             let options = Options { trace: properties, properties };
             let mut session = Session::with(scenario.clone(), Vec::new(), options).expect("a run");

@@ -1,4 +1,5 @@
-//! What messages are for and what they carry agrees with their fields, for every protocol.
+//! Tests that each message's `Contents`, the protocol-independent summary of its purpose and payload, agrees with the
+//! message's own fields.
 
 use crate::simulation::scenario;
 use consensus_engine::session::Session;
@@ -9,7 +10,7 @@ use serde_json::json;
 use std::cell::RefCell;
 use std::collections::BTreeSet;
 
-/// The protocols whose messages [`purposes`] knows. A new protocol can do without.
+/// The protocols whose message kinds [`purposes`] must cover. A new protocol need not be listed.
 const KNOWN: [&str; 12] = [
     "best-effort",
     "reliable",
@@ -25,7 +26,7 @@ const KNOWN: [&str; 12] = [
     "vr",
 ];
 
-/// The purposes that messages of a kind can have; `None` for a kind that the test does not know.
+/// Returns the purposes allowed for a message kind, or `None` if the kind is not listed.
 fn purposes(kind: &str) -> Option<&'static [Purpose]> {
     use Purpose::*;
     let purposes: &[Purpose] = match kind {
@@ -51,7 +52,7 @@ fn purposes(kind: &str) -> Option<&'static [Purpose]> {
     Some(purposes)
 }
 
-/// The purposes of PBFT's messages. VR and Zab give other meanings to `PREPARE` and `COMMIT`.
+/// Returns the purposes allowed for a PBFT message. VR and Zab give other meanings to `PREPARE` and `COMMIT`.
 fn purposes_in_pbft(kind: &str) -> &'static [Purpose] {
     match kind {
         "REQUEST" | "PRE-PREPARE" => &[Purpose::Store],
@@ -64,8 +65,8 @@ fn purposes_in_pbft(kind: &str) -> &'static [Purpose] {
     }
 }
 
-/// The names of the fields with the epoch, the stored position and the confirmed position.
-fn numbers(protocol: &str) -> [&'static [&'static str]; 3] {
+/// Returns the names of the fields that hold the epoch, the stored index and the commit index.
+fn numeric_fields(protocol: &str) -> [&'static [&'static str]; 3] {
     match protocol {
         "raft" => [&["term"], &["matchIndex", "lastIncludedIndex"], &["leaderCommit", "lastIncludedIndex"]],
         "multi-paxos" => [&["bal"], &["slot"], &["chosen"]],
@@ -79,7 +80,7 @@ fn numbers(protocol: &str) -> [&'static [&'static str]; 3] {
     }
 }
 
-/// A run in which as many kinds of messages as possible are sent.
+/// Sets up a run that sends as many kinds of messages as possible.
 fn session(protocol: &str, problem: Problem) -> Session {
     let script = match problem {
         Problem::Consensus => json!([
@@ -94,19 +95,20 @@ fn session(protocol: &str, problem: Problem) -> Session {
             { "at_ms": 5000, "do": "heal" }
         ]),
     };
-    let mut more = json!({ "nodes": 5, "seed": 3, "stop": { "at_ms": 7000 } });
+    let mut overrides = json!({ "nodes": 5, "seed": 3, "stop": { "at_ms": 7000 } });
     if problem != Problem::Consensus {
-        more["clients"] = json!({ "count": 3, "operations": 1000, "think_ms": 30, "timeout_ms": 200 });
+        overrides["clients"] = json!({ "count": 3, "operations": 1000, "think_ms": 30, "timeout_ms": 200 });
     }
     if protocol == "raft" {
-        more["settings"] = json!({ "snapshot_every": 20, "lease_reads": true });
+        overrides["settings"] = json!({ "snapshot_every": 20, "lease_reads": true });
     }
     let model = if protocol.starts_with("floodset") { "synchronous" } else { "partially-synchronous" };
     let network = json!({ "model": model, "min_ms": 2, "delta_ms": 20 });
-    Session::new(scenario(protocol, network, script, more)).expect(protocol)
+    Session::new(scenario(protocol, network, script, overrides)).expect(protocol)
 }
 
-/// Compares a message that was sent in the last event with its fields and with the log of its sender.
+/// Compares the contents of a newly sent message with its fields and its sender's log. `seen` counts the epochs, stored
+/// indexes, commit indexes and log entries encountered.
 fn check(world: &World, slot: u32, flight: &InFlight, seen: &mut [u32; 4]) {
     let protocol = world.scenario().protocol;
     let kind = protocol.message_kinds()[usize::from(flight.kind)].name;
@@ -126,7 +128,7 @@ fn check(world: &World, slot: u32, flight: &InFlight, seen: &mut [u32; 4]) {
     assert_eq!(purpose == Purpose::Refuse && kind != "Proposal", !world.cluster().positive(slot), "{message}");
     assert!(purpose != Purpose::Store || !commands.is_empty(), "{message}");
 
-    // The fields name neither no-ops nor all commands of a long log.
+    // The fields omit no-ops, and abbreviate a long list of commands.
     let carried: Vec<Value> = commands.iter().filter(|(_, c)| !c.is_noop()).map(|(_, c)| c.value).collect();
     let reports = ["VIEW-CHANGE", "NEW-VIEW"].contains(&kind);
     assert!(
@@ -135,11 +137,11 @@ fn check(world: &World, slot: u32, flight: &InFlight, seen: &mut [u32; 4]) {
     );
     assert!(values.len() >= carried.len().min(7), "{message} {values:?}");
 
-    for (i, (number, names)) in [epoch, stored, confirmed].into_iter().zip(numbers(protocol.id)).enumerate() {
-        let says = |(name, text): &(&str, String)| {
+    for (i, (number, names)) in [epoch, stored, confirmed].into_iter().zip(numeric_fields(protocol.id)).enumerate() {
+        let matches_number = |(name, text): &(&str, String)| {
             names.contains(name) && (*text == number.to_string() || text.starts_with(&format!("⟨{number},")))
         };
-        assert!(number == 0 || names.is_empty() || fields.iter().any(says), "{message}");
+        assert!(number == 0 || names.is_empty() || fields.iter().any(matches_number), "{message}");
         seen[i] += u32::from(number > 0);
     }
     if protocol.problem == Problem::Replication
@@ -147,7 +149,7 @@ fn check(world: &World, slot: u32, flight: &InFlight, seen: &mut [u32; 4]) {
     {
         assert!(stored <= sender.last && confirmed <= sender.committed, "{message} {sender:?}");
     }
-    // Without a leader, a command has no position before it is committed. Nor has a request that is passed on.
+    // Without a leader, a command has no log index until it is committed. A forwarded request has none either.
     let has_position = protocol.leader_word.is_some() && kind != "REQUEST";
     if protocol.problem == Problem::Replication && has_position && purpose == Purpose::Store {
         assert!(commands.iter().all(|(position, _)| *position > 0), "{message}");
@@ -177,7 +179,7 @@ fn contents_agree_with_fields() {
         let all = protocol.message_kinds();
         let unseen: Vec<&str> = (0..).zip(all).filter(|(i, _)| !kinds.contains(i)).map(|(_, kind)| kind.name).collect();
         assert!(unseen.is_empty(), "{}: the run has no {unseen:?}", protocol.id);
-        let compared = seen.iter().zip(numbers(protocol.id)).all(|(seen, names)| names.is_empty() || *seen > 0);
+        let compared = seen.iter().zip(numeric_fields(protocol.id)).all(|(seen, names)| names.is_empty() || *seen > 0);
         assert!(compared, "{}: {seen:?}", protocol.id);
         // A protocol without epochs has none in its messages.
         let mut needed = seen.iter().skip(usize::from(protocol.epoch_word.is_none()));

@@ -1,5 +1,5 @@
-//! What a command costs in message delays: from its request to its answer; of a broadcast, to its delivery at the nodes
-//! that a message had to reach.
+//! Tests the reported latency of a command, in tenths of a message delay. It is measured from request to reply, or, for
+//! a broadcast, to delivery at the other nodes.
 
 use super::*;
 
@@ -7,44 +7,44 @@ use consensus_protocols::erased::AnyProtocol;
 use consensus_simulation::report::Cost;
 use consensus_simulation::scenario::{Model, default_model, default_scenario};
 
-/// Message delays, in tenths.
+/// Returns the average latency, in tenths of a message delay.
 fn delays(session: &Session) -> Option<u64> {
     Cost::of(session.world(), usize::MAX).expect("something is delivered").delays
 }
 
-/// Of the only command of five nodes at peace, asked for at n3; in their native model.
-fn alone(protocol: &str) -> Option<u64> {
+/// Returns the latency of one command sent to n3, with five nodes, no faults and the protocol's default network model.
+fn single_latency(protocol: &str) -> Option<u64> {
     let network = match default_model(registry::find(protocol).expect("a protocol")) {
         Model::Synchronous => synchronous(),
-        Model::PartiallySynchronous => partially(),
+        Model::PartiallySynchronous => partially_synchronous(),
         Model::Asynchronous => json!({ "model": "asynchronous" }),
     };
     let script = json!([{ "at_ms": 2000, "do": "propose", "node": 3, "value": "x" }]);
     delays(&run(protocol, network, script, json!({ "nodes": 5 })))
 }
 
-/// Of many commands of three clients, at three of `nodes` nodes.
-fn many(info: &'static AnyProtocol, nodes: u8) -> Option<u64> {
+/// Returns the average latency in the default scenario, in which three clients send many commands.
+fn average_latency(info: &'static AnyProtocol, nodes: u8) -> Option<u64> {
     let mut session = Session::new(default_scenario(info, default_model(info), nodes, 7)).unwrap();
     session.play(20_000_000, 20_000);
     delays(&session)
 }
 
 #[test]
-fn a_broadcast_is_one_delay_from_the_others_or_more_where_a_relay_was_faster() {
-    assert_eq!(alone("best-effort"), Some(10));
-    for (ladder, most) in [("best-effort", 10), ("reliable", 15), ("fifo", 15), ("causal", 15)] {
-        let info = registry::find(ladder).unwrap();
-        assert_eq!(many(info, 2), Some(10), "{ladder}: no third node relays");
-        assert!(many(info, 5).is_some_and(|delays| (10..=most).contains(&delays)), "{ladder}");
-        assert_eq!(many(info, 1), None, "{ladder}: nobody else is there");
+fn a_broadcast_takes_one_delay_unless_a_relayed_copy_arrives_first() {
+    assert_eq!(single_latency("best-effort"), Some(10));
+    for (protocol, max_delays) in [("best-effort", 10), ("reliable", 15), ("fifo", 15), ("causal", 15)] {
+        let info = registry::find(protocol).unwrap();
+        assert_eq!(average_latency(info, 2), Some(10), "{protocol}: no third node relays");
+        assert!(average_latency(info, 5).is_some_and(|delays| (10..=max_delays).contains(&delays)), "{protocol}");
+        assert_eq!(average_latency(info, 1), None, "{protocol}: nobody else is there");
     }
 }
 
 #[test]
-fn through_a_sequencer_it_is_two_and_one_at_the_sequencer() {
-    // n0 gives the number; n1, n2, n3 and n4 wait for it.
-    assert_eq!(alone("sequencer"), Some((10 + 4 * 20) / 5));
+fn a_sequencer_delivers_after_one_delay_and_the_others_after_two() {
+    // The sequencer n0 delivers after one delay. The other four nodes wait a second delay for the sequence number.
+    assert_eq!(single_latency("sequencer"), Some((10 + 4 * 20) / 5));
 }
 
 #[test]
@@ -61,18 +61,18 @@ fn synchronous_consensus_takes_its_rounds() {
 }
 
 #[test]
-fn one_value_takes_its_phases() {
-    assert_eq!(alone("paxos"), Some(40), "Prepare, Promise, Accept, Accepted");
-    // Each of its rounds has two phases, each an exchange; the last may be heard of.
-    assert!(alone("ben-or").is_some_and(|delays| delays >= 20));
+fn consensus_latency_follows_from_its_phases() {
+    assert_eq!(single_latency("paxos"), Some(40), "Prepare, Promise, Accept, Accepted");
+    // A Ben-Or round has two phases of one delay each, and the number of rounds is random.
+    assert!(single_latency("ben-or").is_some_and(|delays| delays >= 20));
 }
 
 #[test]
-fn a_place_in_a_log_takes_a_round_trip_from_its_leader() {
+fn a_commit_takes_one_round_trip_from_the_leader() {
     for protocol in ["multi-paxos", "raft", "zab", "vr"] {
         let info = registry::find(protocol).unwrap();
-        assert_eq!(alone(protocol), Some(20), "{protocol}");
-        assert!(many(info, 5).is_some_and(|delays| (18..=25).contains(&delays)), "{protocol}");
-        assert_eq!(many(info, 1), Some(0), "{protocol}: nobody is asked");
+        assert_eq!(single_latency(protocol), Some(20), "{protocol}");
+        assert!(average_latency(info, 5).is_some_and(|delays| (18..=25).contains(&delays)), "{protocol}");
+        assert_eq!(average_latency(info, 1), Some(0), "{protocol}: nobody is asked");
     }
 }

@@ -1,4 +1,4 @@
-//! Why nothing moves: every cause, and that its smallest change ends it.
+//! Tests the individual causes that the diagnosis gives for a stalled run, and that the suggested remedies work.
 
 use consensus_engine::session::Session;
 use consensus_protocols::protocol::NodeId;
@@ -17,8 +17,8 @@ fn shipped(stem: &str) -> Session {
     run(library::shipped(stem).expect("a scenario of the library").scenario().expect("a scenario"))
 }
 
-/// The run up to where something first stands in the way.
-fn stopped(stem: &str) -> Session {
+/// Runs a shipped scenario until a stall is first diagnosed.
+fn run_until_stalled(stem: &str) -> Session {
     let scenario = library::shipped(stem).expect("a scenario of the library").scenario().expect("a scenario");
     let mut session = Session::new(scenario).expect("a run");
     while session.diagnosis().is_none() {
@@ -35,21 +35,21 @@ fn status(session: &Session, name: &str) -> Status {
     session.properties().into_iter().find(|property| property.name == name).expect("a property").status
 }
 
-/// Does what the diagnosis proposes, and sees that it is gone.
-fn mend(session: &mut Session) -> Diagnosis {
+/// Applies the suggested remedy, asserts that the cause is gone, and returns the original diagnosis.
+fn apply_remedy(session: &mut Session) -> Diagnosis {
     let diagnosis = session.diagnosis().expect("something to mend");
     assert!(!diagnosis.change.is_empty(), "{diagnosis:?}");
     for verb in &diagnosis.change {
         session.perform(verb.clone());
     }
     session.step();
-    // By hand something always waits.
+    // Under the manual scheduler some message or timer is always waiting, so a different cause may remain.
     assert!(cause(session).is_none() || session.world().network().manual() && cause(session) != Some(diagnosis.cause));
     diagnosis
 }
 
 #[test]
-fn a_run_that_goes_on_has_none() {
+fn a_run_that_makes_progress_has_no_diagnosis() {
     for stem in ["raft-first-run", "raft-quorum-back", "paxos-one-value", "paxos-duel-resolved", "sequencer-one-order"]
     {
         assert_eq!(cause(&shipped(stem)), None, "{stem}");
@@ -59,16 +59,16 @@ fn a_run_that_goes_on_has_none() {
 #[test]
 fn no_quorum_and_the_nodes_that_are_missing() {
     assert_eq!(cause(&shipped("raft-no-quorum")), Some("no quorum reachable"));
-    let mut session = stopped("raft-no-quorum");
+    let mut session = run_until_stalled("raft-no-quorum");
     let diagnosis = session.diagnosis().expect("three of five are down");
     assert_eq!(diagnosis.cause, "no quorum reachable");
     assert_eq!(diagnosis.nodes.len(), 3);
     assert!(diagnosis.stuck);
-    assert!(matches!(mend(&mut session).change[..], [Verb::Restart { disk_lost: false, .. }]));
+    assert!(matches!(apply_remedy(&mut session).change[..], [Verb::Restart { disk_lost: false, .. }]));
 }
 
 #[test]
-fn a_duel_is_pending_and_ends_when_one_steps_aside() {
+fn duelling_proposers_are_diagnosed_and_remedied() {
     let session = shipped("paxos-duel");
     let diagnosis = session.diagnosis().expect("a duel");
     assert_eq!(
@@ -89,15 +89,15 @@ fn a_duel_is_pending_and_ends_when_one_steps_aside() {
         begun.back();
     }
     assert_eq!(cause(&begun), None, "five ballots are no duel yet");
-    let mut mended = shipped("paxos-duel");
-    mend(&mut mended);
+    let mut repaired = shipped("paxos-duel");
+    apply_remedy(&mut repaired);
 }
 
 #[test]
 fn the_sequencer_is_down_paused_or_cut_off() {
     assert_eq!(cause(&shipped("sequencer-dies")), Some("sequencer down"));
-    let mut dead = stopped("sequencer-dies");
-    assert_eq!(mend(&mut dead).cause, "sequencer down");
+    let mut dead = run_until_stalled("sequencer-dies");
+    assert_eq!(apply_remedy(&mut dead).cause, "sequencer down");
     for (verb, expected) in [
         (Verb::Pause { node: NodeId(0) }, "sequencer paused"),
         (Verb::Cut { from: NodeId(2), to: NodeId(0) }, "sequencer cut off"),
@@ -107,11 +107,11 @@ fn the_sequencer_is_down_paused_or_cut_off() {
         session.perform(verb);
         session.perform(Verb::Propose { node: NodeId(1), value: "late".to_owned() });
         session.step_until(50, |world| world.clients().outstanding() > 0);
-        assert_eq!(mend(&mut session).cause, expected);
+        assert_eq!(apply_remedy(&mut session).cause, expected);
     }
 }
 
-/// Zab under the hand: everybody follows n2, n0 comes again, and then these steps.
+/// Runs Zab under the manual scheduler: n2 becomes leader, n0 restarts and begins to rejoin, and then `steps` follow.
 fn joining(variant: &str, steps: &str) -> Session {
     let deliver = |kind: &str, from: u8, to: u8| {
         format!(r#"{{"do": "deliver", "match": {{"kind": "{kind}", "from": {from}, "to": {to}}}}},"#)
@@ -133,7 +133,7 @@ fn joining(variant: &str, steps: &str) -> Session {
 fn a_commit_that_nobody_will_send_again() {
     const MEANWHILE: &str = r#"{"do": "propose", "node": 2, "value": "red"},
         {"do": "deliver", "match": {"kind": "PROPOSE", "to": 1}}, {"do": "deliver", "match": {"kind": "ACK", "from": 1}}"#;
-    // Under way, it is no cause yet.
+    // There is no stall while the messages are still in flight.
     assert_eq!(cause(&joining("correct", MEANWHILE)), None);
     let to_the_end = format!(r#"{MEANWHILE}, {{"do": "settle"}}"#);
     assert_eq!(cause(&joining("correct", &to_the_end)), None);
@@ -149,7 +149,7 @@ fn a_commit_that_nobody_will_send_again() {
     assert!(matches!(status(&session, "Agreement"), Status::Stalled { why } if why == diagnosis.why));
     assert!(matches!(diagnosis.change[..], [Verb::Crash { .. }, Verb::Restart { disk_lost: false, .. }]));
     let mut session = session;
-    mend(&mut session);
+    apply_remedy(&mut session);
 }
 
 #[test]
@@ -173,7 +173,7 @@ fn a_synchronisation_that_is_not_acknowledged() {
     assert!(!diagnosis.stuck, "what is under way may end it");
     let session = scenario(&format!(r#"{steps}, {}, {}"#, kind("NEWLEADER"), kind("ACK-LD")), manual);
     assert_eq!(cause(&session), None);
-    // Where time passes by itself it is a cause after a second: every change of leader waits for a moment.
+    // With the random scheduler, this is reported only after a second, since every leader change has a short wait.
     let lost = r#"{"at_ms": 0, "do": "drop", "match": {"kind": "ACK-LD"}, "count": 100}"#;
     let timed = r#"{"model": "partially-synchronous", "min_ms": 1, "delta_ms": 5}"#;
     assert_eq!(cause(&scenario(lost, timed)), Some("synchronisation not acknowledged"));
@@ -203,19 +203,19 @@ fn a_stopped_broadcast_says_what_it_waits_for() {
         ("waiting for a message", "n1 waits for message 1 of n0; nothing is in flight, and no timer is armed.")
     );
     assert!(matches!(status(&session, "Agreement"), Status::Stalled { why } if why == diagnosis.why));
-    // Without an order of its own nobody waits; still n1 will never have what n0 has.
+    // Reliable broadcast has no ordering, so n1 is not waiting for the lost message, but it will never deliver it.
     let session = lost("reliable");
     assert_eq!(cause(&session), Some("nothing under way"));
-    // Best effort does not promise Agreement: what n1 lacks is nobody's debt after the sender is gone.
+    // Best-effort broadcast does not promise Agreement, so the lost message is not a stall.
     assert_eq!(cause(&lost("best-effort")), None);
 }
 
 fn scenario(json: &str) -> Session {
-    Session::new(Scenario::from_json(json).unwrap_or_else(|sentence| panic!("{sentence}"))).expect("a run")
+    Session::new(Scenario::from_json(json).unwrap_or_else(|message| panic!("{message}"))).expect("a run")
 }
 
-/// The run up to where the diagnosis names `expected`.
-fn until(session: &mut Session, expected: &str) -> Diagnosis {
+/// Steps until the diagnosed cause is `expected`, and returns that diagnosis.
+fn step_until_cause(session: &mut Session, expected: &str) -> Diagnosis {
     while cause(session) != Some(expected) {
         assert!(session.next_at().is_some() && session.step(), "{expected} never comes; {:?}", cause(session));
     }
@@ -237,7 +237,7 @@ fn votes_that_are_split_and_who_voted_for_whom() {
             ],
             "stop": {"events": 100000}}"#,
     );
-    let diagnosis = until(&mut session, "votes split");
+    let diagnosis = step_until_cause(&mut session, "votes split");
     assert_eq!(
         diagnosis.why,
         "Votes are split in term 1: n0 has the votes of n0 and n2, n1 has the votes of n1 and n3; 3 of 4 are needed, \
@@ -250,19 +250,19 @@ fn votes_that_are_split_and_who_voted_for_whom() {
 }
 
 #[test]
-fn by_hand_a_message_waits_and_then_a_timer() {
+fn the_manual_scheduler_waits_for_a_timer_and_then_a_message() {
     let mut session = scenario(
         r#"{"version": 1, "title": "t", "protocol": "raft", "nodes": 3, "seed": 1,
             "network": {"model": "asynchronous", "scheduler": "manual"}, "stop": {"events": 100000}}"#,
     );
-    let timer = until(&mut session, "waiting for a timer");
+    let timer = step_until_cause(&mut session, "waiting for a timer");
     assert!(timer.why.starts_with("No message is in flight: "), "{}", timer.why);
     let [Verb::Fire { node, .. }] = timer.change[..] else { panic!("{:?}", timer.change) };
     session.perform(timer.change[0].clone());
-    let message = until(&mut session, "waiting for a message");
+    let message = step_until_cause(&mut session, "waiting for a message");
     assert!(message.why.contains(&format!("PreVote from {node} to")), "{}", message.why);
     assert!(message.why.ends_with("2 messages wait in all."), "{}", message.why);
-    // Doing what is proposed, again and again, brings a leader.
+    // Following the suggestions repeatedly elects a leader.
     for _ in 0..200 {
         while session.diagnosis().is_none() && session.next_at().is_some() && session.step() {}
         let Some(diagnosis) = session.diagnosis() else { break };
@@ -286,14 +286,14 @@ fn a_message_that_is_held_is_what_others_wait_for() {
     for id in ids {
         session.act(consensus_simulation::scenario::Action::HoldMessage { id });
     }
-    let diagnosis = until(&mut session, "waiting for a message");
+    let diagnosis = step_until_cause(&mut session, "waiting for a message");
     assert!(diagnosis.why.contains(" is held, and nothing has been delivered since."), "{}", diagnosis.why);
     let [id] = diagnosis.release[..] else { panic!("{:?}", diagnosis.release) };
     session.act(consensus_simulation::scenario::Action::ReleaseMessage { id });
     assert!(session.world().in_flight().all(|(_, flight)| flight.id != id || !flight.held));
 }
 
-fn hasty(delta: u64, script: &str) -> Session {
+fn with_short_timeouts(delta: u64, script: &str) -> Session {
     scenario(&format!(
         r#"{{"version": 1, "title": "t", "protocol": "raft", "nodes": 5, "seed": 3,
             "settings": {{"election_timeout_ms": [40, 80], "heartbeat_ms": 20}},
@@ -307,8 +307,8 @@ fn hasty(delta: u64, script: &str) -> Session {
 fn timeouts_shorter_than_the_delays_of_slow_nodes() {
     let slow: Vec<String> =
         (0..5).map(|node| format!(r#"{{"at_ms": 1, "do": "slow", "node": {node}, "by_ms": 200}}"#)).collect();
-    let mut session = hasty(5, &slow.join(","));
-    let diagnosis = until(&mut session, "timeouts shorter than the delays");
+    let mut session = with_short_timeouts(5, &slow.join(","));
+    let diagnosis = step_until_cause(&mut session, "timeouts shorter than the delays");
     assert!(diagnosis.why.starts_with("Timeouts are too short: nodes retry after 40 to 80 ms"));
     assert_eq!((diagnosis.nodes.len(), diagnosis.restart_with), (5, None));
     for verb in &diagnosis.change {
@@ -319,22 +319,22 @@ fn timeouts_shorter_than_the_delays_of_slow_nodes() {
 }
 
 #[test]
-fn timeouts_shorter_than_the_networks_own_delays_want_another_run() {
+fn timeouts_shorter_than_the_network_delay_need_new_settings() {
     let mut session = scenario(
         r#"{"version": 1, "title": "t", "protocol": "raft", "nodes": 5, "seed": 3,
             "settings": {"election_timeout_ms": [40, 80], "heartbeat_ms": 20},
             "network": {"model": "partially-synchronous", "min_ms": 150, "delta_ms": 200},
             "stop": {"at_ms": 20000}}"#,
     );
-    let diagnosis = until(&mut session, "timeouts shorter than the delays");
+    let diagnosis = step_until_cause(&mut session, "timeouts shorter than the delays");
     let Some(setting) = diagnosis.restart_with else { panic!("{diagnosis:?}") };
     assert_eq!(setting.0, "election_timeout_ms");
     let mut next = session.scenario().clone();
     next.settings.retain(|(name, _)| *name != setting.0);
     next.settings.insert(0, setting);
-    let mended = run(next);
-    assert_eq!(cause(&mended), None);
-    assert!(!mended.world().leaderships().is_empty(), "somebody leads");
+    let repaired = run(next);
+    assert_eq!(cause(&repaired), None);
+    assert!(!repaired.world().leaderships().is_empty(), "somebody leads");
 }
 
 #[test]
@@ -344,17 +344,17 @@ fn a_missing_answer_is_blamed_on_the_right_node_and_direction() {
             r#"{{"version": 1, "protocol": "paxos", "nodes": 3, "network": {{"model": "asynchronous"}},
                 "script": [{faults}, {{"at_ms": 200, "do": "propose", "node": 0, "value": "x"}}], "stop": {{"at_ms": 60000}}}}"#
         ));
-        until(&mut session, "waiting for a quorum").why
+        step_until_cause(&mut session, "waiting for a quorum").why
     };
     let slow = why(r#"{"at_ms": 100, "do": "slow", "node": 0, "by_ms": 60000}"#);
     assert!(slow.ends_with("; n0 itself is slow."), "{slow}");
-    let deaf =
+    let one_way_cuts =
         why(r#"{"at_ms": 100, "do": "cut", "from": 1, "to": 0}, {"at_ms": 100, "do": "cut", "from": 0, "to": 2}"#);
-    assert!(deaf.ends_with("; n1 cannot be heard, n2 cannot be reached."), "{deaf}");
+    assert!(one_way_cuts.ends_with("; n1 cannot be heard, n2 cannot be reached."), "{one_way_cuts}");
 }
 
 #[test]
-fn nodes_that_have_decided_lack_no_higher_ballot() {
+fn nodes_that_have_decided_are_not_stalled() {
     let mut session = scenario(
         r#"{"version": 1, "protocol": "paxos", "nodes": 3, "network": {"model": "partially-synchronous"},
             "script": [{"at_ms": 100, "do": "crash", "node": 2}, {"at_ms": 500, "do": "propose", "node": 0, "value": "a"},
@@ -366,7 +366,7 @@ fn nodes_that_have_decided_lack_no_higher_ballot() {
 }
 
 #[test]
-fn answers_that_do_not_come_and_from_whom() {
+fn a_wait_for_a_quorum_names_the_slow_nodes() {
     let mut session = scenario(
         r#"{"version": 1, "title": "t", "protocol": "paxos", "nodes": 3, "seed": 1,
             "network": {"model": "asynchronous"},
@@ -375,7 +375,7 @@ fn answers_that_do_not_come_and_from_whom() {
                        {"at_ms": 200, "do": "propose", "node": 0, "value": "x"}],
             "stop": {"at_ms": 60000}}"#,
     );
-    let diagnosis = until(&mut session, "waiting for a quorum");
+    let diagnosis = step_until_cause(&mut session, "waiting for a quorum");
     assert!(diagnosis.why.starts_with("n0 waits for promises of ballot "), "{}", diagnosis.why);
     assert!(diagnosis.why.ends_with(": it has 1 of 2; n1 is slow, n2 is slow."), "{}", diagnosis.why);
     assert_eq!(diagnosis.change, [Verb::Slow { node: NodeId(1), by_us: 0 }], "one of the two is enough");
@@ -400,7 +400,7 @@ fn a_round_lacks_the_messages_of_those_that_will_not_send_any() {
     );
     assert!(!silent.stuck && silent.change.is_empty());
 
-    let mut flood = stopped("floodset-rounds");
+    let mut flood = run_until_stalled("floodset-rounds");
     let diagnosis = flood.diagnosis().expect("a crashed node");
     let why = "Round 2 lacks the sets of n0 at n1; n0 is down. The round ends on time anyway.";
     assert_eq!((diagnosis.cause, diagnosis.why.as_str()), ("a round lacks messages", why));
@@ -417,14 +417,14 @@ fn a_round_lacks_the_messages_of_nodes_that_are_cut_off() {
     session.perform(Verb::Partition { groups: groups.into() });
     let reasons = "n2, n3 and n4 are cut off.";
     assert!(session.step_until(5000, |world| diagnose(world).is_some_and(|known| known.why.ends_with(reasons))));
-    let known = mend(&mut session);
+    let known = apply_remedy(&mut session);
     assert!(known.why.starts_with("n0 waits for reports of 3 nodes: round 1 lacks those of n2"), "{}", known.why);
     let decided = session.step_until(5000, |world| world.application(NodeId(0)).position > 0);
     assert!(decided, "that was what it waited for");
 }
 
 #[test]
-fn a_round_lacks_messages_that_a_hand_holds() {
+fn a_round_lacks_messages_that_the_manual_scheduler_holds() {
     let scenario = r#"{"version": 1, "protocol": "ben-or", "nodes": 3, "seed": 1,
         "network": {"model": "asynchronous", "scheduler": "manual"},
         "script": [{"do": "propose", "node": 1, "value": "0"}], "stop": {"at_ms": 500}}"#;
@@ -465,9 +465,9 @@ fn votes_that_are_split_round_after_round() {
     }
 }
 
-/// A ballot leaves out those of the other nodes: the first leader of five nodes may have the ninth.
+/// Each node skips the ballot numbers of the other nodes, so the first leader of five can have ballot 9.
 #[test]
-fn unrest_is_told_by_the_ballots_that_began_and_not_by_their_numbers() {
+fn leader_churn_counts_started_ballots_not_ballot_numbers() {
     let mut session = Session::new(library::shipped("storm-multi-paxos").unwrap().scenario().unwrap()).expect("a run");
     session.step_until(10_000, |world| !world.leaderships().is_empty());
     let (ballot, begun) = (session.world().leaderships()[0].epoch, session.world().epochs_without_delivery());
@@ -477,7 +477,7 @@ fn unrest_is_told_by_the_ballots_that_began_and_not_by_their_numbers() {
 }
 
 #[test]
-fn a_run_at_peace_is_never_said_to_be_stuck() {
+fn a_fault_free_run_never_has_a_diagnosis() {
     for info in registry::ALL {
         for seed in 1..6 {
             let mut session = Session::new(default_scenario(info, default_model(info), 5, seed)).unwrap();
@@ -493,16 +493,16 @@ fn a_run_at_peace_is_never_said_to_be_stuck() {
 }
 
 #[test]
-fn a_long_row_of_nodes_is_told_by_its_ends() {
-    let told = |nodes: &[u8]| names(nodes.iter().map(|node| NodeId(*node)).collect());
-    assert_eq!(told(&[0, 1, 2, 3, 4]), "n0, n1, n2, n3 and n4");
-    assert_eq!(told(&[1, 3, 4, 5, 6, 7, 8, 12]), "n1, n3 to n8 and n12");
-    assert_eq!(told(&(0..25).collect::<Vec<_>>()), "n0 to n24");
-    assert_eq!((told(&[]).as_str(), told(&[9]).as_str()), ("no node", "n9"));
+fn a_long_range_of_nodes_is_abbreviated() {
+    let describe = |nodes: &[u8]| names(nodes.iter().map(|node| NodeId(*node)).collect());
+    assert_eq!(describe(&[0, 1, 2, 3, 4]), "n0, n1, n2, n3 and n4");
+    assert_eq!(describe(&[1, 3, 4, 5, 6, 7, 8, 12]), "n1, n3 to n8 and n12");
+    assert_eq!(describe(&(0..25).collect::<Vec<_>>()), "n0 to n24");
+    assert_eq!((describe(&[]).as_str(), describe(&[9]).as_str()), ("no node", "n9"));
 }
 
 #[test]
-fn by_hand_what_is_proposed_ends_the_duel_step_by_step() {
+fn following_the_suggestions_ends_a_duel() {
     let mut session = shipped("paxos-duel");
     let mut causes = Vec::new();
     for _ in 0..90 {
@@ -511,7 +511,7 @@ fn by_hand_what_is_proposed_ends_the_duel_step_by_step() {
         }
         let Some(diagnosis) = session.diagnosis() else { break };
         causes.push(diagnosis.cause);
-        // The one that stepped aside comes back when somebody has decided.
+        // Resuming the paused proposer may be suggested only after a value is decided.
         let back = matches!(diagnosis.change[..], [Verb::Resume { .. }]);
         assert!(!back || session.world().frontier() > 0, "{diagnosis:?}");
         assert!(session.perform(diagnosis.change[0].clone()), "{diagnosis:?}");

@@ -1,6 +1,6 @@
-//! Conditions with `for_ms` and `at_ms`.
+//! Tests conditions on a run that must hold for a duration (`for_ms`) or that refer to a time (`at_ms`).
 
-use crate::simulation::{partially, run, scenario, synchronous};
+use crate::simulation::{partially_synchronous, run, scenario, synchronous};
 use consensus_engine::evaluation::{self, Evaluation, actual, holds, longest_stretch};
 use consensus_engine::session::Session;
 use consensus_simulation::scenario::{Condition, Recording, link};
@@ -8,14 +8,14 @@ use consensus_simulation::simulation::EndReason;
 use serde_json::{Value, json};
 
 fn condition(json: Value) -> Condition {
-    Condition::from_json(&json.to_string(), 3).unwrap_or_else(|sentence| panic!("{sentence}"))
+    Condition::from_json(&json.to_string(), 3).unwrap_or_else(|message| panic!("{message}"))
 }
 
 /// n2 is paused from 1 s to 2 s, from 3 s to 8.2 s, and from 9 s on. The run has no other events after its start.
-fn pauses(more: Value) -> Session {
+fn pauses(overrides: Value) -> Session {
     let step = |at_ms, verb| json!({ "at_ms": at_ms, "do": verb, "node": 2 });
     let script = [(1000, "pause"), (2000, "resume"), (3000, "pause"), (8200, "resume"), (9000, "pause")];
-    run("fifo", synchronous(), script.map(|(at_ms, verb)| step(at_ms, verb)).into_iter().collect(), more)
+    run("fifo", synchronous(), script.map(|(at_ms, verb)| step(at_ms, verb)).into_iter().collect(), overrides)
 }
 
 fn paused(mut fields: Value) -> Condition {
@@ -24,7 +24,7 @@ fn paused(mut fields: Value) -> Condition {
 }
 
 #[test]
-fn a_stretch_counts_up_to_the_event_that_ends_it_and_only_within_its_window() {
+fn an_interval_lasts_until_its_closing_event_and_is_clipped_to_the_window() {
     let session = pauses(json!({}));
     for (window, longest_ms) in [
         (json!({}), 5200),
@@ -46,8 +46,8 @@ fn a_stretch_counts_up_to_the_event_that_ends_it_and_only_within_its_window() {
         assert!(fills_window || !holds(&lasting(longest_ms + 1), session.world()), "{window}");
     }
     assert_eq!(longest_stretch(&paused(json!({ "for_ms": 1, "to_ms": 900 })), session.world()), None);
-    let sentence = "the longest time in which n2 is paused was 5.2 s, from 3 s to 8.2 s; the goal is 6 s";
-    assert_eq!(actual(&paused(json!({ "for_ms": 6000 })), session.world()), sentence);
+    let message = "the longest time in which n2 is paused was 5.2 s, from 3 s to 8.2 s; the goal is 6 s";
+    assert_eq!(actual(&paused(json!({ "for_ms": 6000 })), session.world()), message);
 }
 
 #[test]
@@ -59,7 +59,7 @@ fn the_last_state_of_a_run_at_rest_lasts_for_ever() {
     assert!(!holds(&condition(json!({ "never": { "node": 2, "is": "paused" }, "for_ms": 1001 })), session.world()));
 }
 
-/// The leaderships of the report are computed without conditions.
+/// The run records its leadership intervals independently of conditions, so they serve as the reference.
 #[test]
 fn the_longest_time_without_a_leader_agrees_with_the_leaderships() {
     let script = json!([
@@ -67,7 +67,7 @@ fn the_longest_time_without_a_leader_agrees_with_the_leaderships() {
         { "at_ms": 5000, "do": "crash", "node": "leader" }
     ]);
     for seed in 1..=5 {
-        let session = run("raft", partially(), script.clone(), json!({ "seed": seed }));
+        let session = run("raft", partially_synchronous(), script.clone(), json!({ "seed": seed }));
         let led: Vec<_> = session.world().leaderships().iter().collect();
         let gap = led.windows(2).map(|pair| pair[1].from.saturating_sub(pair[0].to.unwrap())).max().unwrap();
         let goal = condition(json!({ "never": { "leader": "any" }, "for_ms": gap / 1000 }));
@@ -79,9 +79,9 @@ fn the_longest_time_without_a_leader_agrees_with_the_leaderships() {
         }
         verdicts.dedup();
         assert_eq!(verdicts, [false, true], "seed {seed}");
-        let (_, stretches) = evaluation.stretches().next().unwrap();
-        assert_eq!((stretches.longest.unwrap().length_us(), stretches.present), (gap, None), "seed {seed}");
-        assert_eq!(longest_stretch(&condition(json!({ "leaders": 0 })), &world), stretches.longest);
+        let (_, intervals) = evaluation.stretches().next().unwrap();
+        assert_eq!((intervals.longest.unwrap().length_us(), intervals.present), (gap, None), "seed {seed}");
+        assert_eq!(longest_stretch(&condition(json!({ "leaders": 0 })), &world), intervals.longest);
     }
 }
 
@@ -95,7 +95,7 @@ fn a_run_until_a_time_shows_the_state_at_that_time() {
     let reached = [2900, 3000, 9500, 10_001].map(|ms| until(&sparse, ms).map(|world| world.now() / 1000));
     assert_eq!(reached, [Some(2000), Some(3000), Some(9000), None]);
 
-    let mut busy = run("raft", partially(), json!([]), json!({}));
+    let mut busy = run("raft", partially_synchronous(), json!([]), json!({}));
     for ms in [333, 2900, 7001] {
         let events = until(&busy, ms).unwrap().events();
         busy.seek_time(ms * 1000);
@@ -109,18 +109,18 @@ fn links_and_files_keep_durations_and_times() {
         json!({ "all": [{ "at_ms": 900 }, { "never": { "leaders": 2 }, "for_ms": 500, "from_ms": 1, "to_ms": 800 }] });
     assert_eq!(condition(that.clone()).to_value(), that);
     let script = json!([{ "at_ms": 900, "do": "expect", "that": that }]);
-    let recording = Recording::new(scenario("raft", partially(), script, json!({})));
+    let recording = Recording::new(scenario("raft", partially_synchronous(), script, json!({})));
     let (opened, _) = link::decode(&link::encode(&recording).unwrap()).unwrap();
     assert_eq!(opened, recording);
     assert_eq!(Session::open(opened).unwrap().world().ended(), Some(&EndReason::Time));
 }
 
 #[test]
-fn a_duration_that_cannot_be_met_is_refused() {
-    let refusal = |json: Value| Condition::from_json(&json.to_string(), 3).unwrap_err();
-    let sentence = refusal(json!({ "never": { "leaders": 2 }, "for_ms": 501, "from_ms": 500, "to_ms": 1000 }));
-    assert_eq!(sentence, "for_ms: from_ms and to_ms leave only 500 ms for it");
-    assert!(refusal(json!({ "once": { "leaders": 2 }, "for_ms": 5 })).starts_with("for_ms: unknown field"));
+fn a_duration_that_cannot_be_met_is_rejected() {
+    let error_of = |json: Value| Condition::from_json(&json.to_string(), 3).unwrap_err();
+    let message = error_of(json!({ "never": { "leaders": 2 }, "for_ms": 501, "from_ms": 500, "to_ms": 1000 }));
+    assert_eq!(message, "for_ms: from_ms and to_ms leave only 500 ms for it");
+    assert!(error_of(json!({ "once": { "leaders": 2 }, "for_ms": 5 })).starts_with("for_ms: unknown field"));
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Input that nobody in their right mind would give: all of it is valid, none of it may stop the engine.
+//! Stress tests with extreme but valid input, which must not make the simulation panic or hang.
 
 use super::*;
 use crate::common::scenarios::Random;
@@ -10,26 +10,26 @@ use consensus_simulation::scenario::{
 use consensus_simulation::simulation::{EndReason, Options, World};
 use std::sync::Arc;
 
-/// Random recordings over everything that the formats can say run for some thousand events.
+/// Runs random recordings for up to 4,000 events each.
 #[test]
 fn random_recordings_run() {
     let mut random = Random(3);
-    let (mut events, mut refused) = (0, 0);
+    let (mut events, mut rejected) = (0, 0);
     for round in 0..500 {
         let mut recording = random.recording();
         recording.scenario.stop.events = Some(random.within(1, 4_000));
-        for one in &mut recording.interventions {
-            // Most of them where something happens.
-            one.event %= random.pick(&[1, 5, 40, 1_000, 2_000_001]);
+        for intervention in &mut recording.interventions {
+            // Move most interventions to early events, which the run reaches.
+            intervention.event %= random.pick(&[1, 5, 40, 1_000, 2_000_001]);
             if let Action::DropMessage { id } | Action::DuplicateMessage { id } | Action::HoldMessage { id } =
-                &mut one.action
+                &mut intervention.action
             {
                 *id %= 500;
             }
         }
-        recording.interventions.sort_by_key(|one| one.event);
+        recording.interventions.sort_by_key(|intervention| intervention.event);
         let title = format!("round {round}: {:?}", recording.scenario);
-        // Settings that do not go together are refused.
+        // Skip recordings whose random settings are incompatible.
         let Ok(mut session) = Session::open(recording) else { continue };
         let report = session.report();
         assert!(report.json().len() > 100, "{title}");
@@ -37,12 +37,12 @@ fn random_recordings_run() {
         session.seek(end / 2);
         session.report();
         events += u64::from(end);
-        refused += u32::from(matches!(session.head().ended(), Some(EndReason::Refused(_))));
+        rejected += u32::from(matches!(session.head().ended(), Some(EndReason::Refused(_))));
     }
-    assert!(events > 200_000 && refused > 5, "{events} events, {refused} refused");
+    assert!(events > 200_000 && rejected > 5, "{events} events, {rejected} refused");
 }
 
-/// The same without a trace, or without properties: what happens does not depend on who looks.
+/// Disabling the trace or the property monitors does not change the run.
 #[test]
 fn recording_does_not_change_the_run() {
     let mut random = Random(4);
@@ -50,7 +50,7 @@ fn recording_does_not_change_the_run() {
         let mut recording = random.recording();
         recording.scenario.stop.events = Some(1_000);
         if consensus_simulation::scenario::Scenario::from_json(recording.scenario.to_json()).is_err() {
-            continue; // Settings that do not go together.
+            continue; // The random settings are incompatible.
         }
         let (scenario, interventions) = (Arc::new(recording.scenario), Arc::new(recording.interventions));
         let run = |trace: bool, properties: bool| {
@@ -83,8 +83,12 @@ fn interventions_before_anything_has_happened() {
                 Action::ReleaseMessage { id: u32::MAX },
                 Action::DelayMessage { id: 7, by_us: bounds::DELAY_MS * 1000 },
             ];
-            let mut recording =
-                Recording::new(scenario(info.id, partially(), json!([]), json!({ "stop": { "at_ms": 3000 } })));
+            let mut recording = Recording::new(scenario(
+                info.id,
+                partially_synchronous(),
+                json!([]),
+                json!({ "stop": { "at_ms": 3000 } }),
+            ));
             recording.interventions = actions.into_iter().map(|action| Intervention { event, action }).collect();
             let session = Session::open(recording).unwrap();
             assert_eq!(ended(&session), "time", "{}", info.id);
@@ -94,19 +98,19 @@ fn interventions_before_anything_has_happened() {
 }
 
 #[test]
-fn a_message_to_oneself_cannot_be_taken() {
+fn a_message_to_oneself_cannot_be_dropped_or_held() {
     let mut recording = Recording::new(scenario(
         "paxos",
-        partially(),
+        partially_synchronous(),
         json!([{ "at_ms": 100, "do": "propose", "node": 0, "value": "x" }]),
         json!({}),
     ));
-    let take = |event| {
+    let drop_and_hold = |event| {
         (0..20).flat_map(move |id| {
             [Action::DropMessage { id }, Action::HoldMessage { id }].map(|action| Intervention { event, action })
         })
     };
-    recording.interventions = (3..12).flat_map(take).collect();
+    recording.interventions = (3..12).flat_map(drop_and_hold).collect();
     let session = Session::open(recording).unwrap();
     let trace = session.world().trace();
     let mut own = trace
@@ -116,7 +120,7 @@ fn a_message_to_oneself_cannot_be_taken() {
     assert!(own.all(|message| message.status == consensus_simulation::simulation::MessageStatus::Arrived));
 }
 
-/// Every number at its bound: times, delays, jumps of clocks, one after the other.
+/// Uses the limits of times, delays, clock skews and sizes together in one scenario.
 #[test]
 fn numbers_at_their_bounds() {
     let day = bounds::AT_MS;
@@ -139,17 +143,17 @@ fn numbers_at_their_bounds() {
                 script.push(json!({ "do": "duplicate", "count": bounds::COUNT }));
             }
             let clients = json!({ "count": 100, "operations": 1_000_000, "state_machine": "kv", "think_ms": 0, "timeout_ms": 3_600_000 });
-            let more = json!({ "nodes": 25, "seed": u64::MAX, "clients": clients, "script": script,
+            let overrides = json!({ "nodes": 25, "seed": u64::MAX, "clients": clients, "script": script,
                                "disk": { "min_us": 1_000_000, "max_us": 1_000_000 },
                                "stop": { "at_ms": day, "events": 12_000 } });
-            let session = run(info.id, network, json!([]), more);
+            let session = run(info.id, network, json!([]), overrides);
             assert!(session.world().events() > 300, "{}: {}", info.id, ended(&session));
             session.report().json();
         }
     }
 }
 
-/// A hundred thousand delays, and as many jumps of a clock in one direction.
+/// Repeats the largest clock jump in either direction, or the longest delay, up to the limit on script steps.
 #[test]
 fn a_hundred_thousand_steps_of_the_longest_kind() {
     for verb in [
@@ -158,7 +162,7 @@ fn a_hundred_thousand_steps_of_the_longest_kind() {
         json!({ "at_ms": 101, "do": "delay", "match": { "to": 1 }, "count": "all", "by_ms": bounds::DELAY_MS }),
     ] {
         let propose = json!({ "at_ms": 100, "do": "propose", "node": 0, "value": "x" });
-        let mut scenario = scenario("best-effort", partially(), json!([propose, verb]), json!({}));
+        let mut scenario = scenario("best-effort", partially_synchronous(), json!([propose, verb]), json!({}));
         let many = std::iter::repeat_n(scenario.script[1].clone(), bounds::STEPS - 1);
         scenario.script.truncate(1);
         scenario.script.extend(many);
@@ -169,11 +173,11 @@ fn a_hundred_thousand_steps_of_the_longest_kind() {
     }
 }
 
-/// Proposals without end at one instant. Were the cost of one to grow with those before it, this would take hours.
+/// Guards against a cost that is quadratic in the number of proposals, with which this test would take hours.
 #[test]
 fn a_hundred_thousand_proposals_at_one_instant() {
     for info in registry::ALL {
-        let mut scenario = scenario(info.id, partially(), json!([]), json!({ "nodes": 3 }));
+        let mut scenario = scenario(info.id, partially_synchronous(), json!([]), json!({ "nodes": 3 }));
         let step = |number: usize| Step {
             at_us: Some(3_000_000),
             verb: Verb::Propose {
@@ -194,7 +198,7 @@ fn a_hundred_thousand_proposals_at_one_instant() {
 #[test]
 fn the_largest_workload() {
     for info in registry::ALL {
-        let mut scenario = scenario(info.id, partially(), json!([]), json!({ "nodes": 25 }));
+        let mut scenario = scenario(info.id, partially_synchronous(), json!([]), json!({ "nodes": 25 }));
         scenario.clients = Some(Clients {
             count: bounds::CLIENTS,
             operations: bounds::OPERATIONS,
@@ -212,7 +216,7 @@ fn the_largest_workload() {
     }
 }
 
-/// Fifty thousand messages held by hand and settled. Were each looked for among all, this would take minutes.
+/// Delivers about 50,000 held messages. With a linear search for each message, this would take minutes.
 #[test]
 fn settling_many_messages_is_quick() {
     let propose = json!({ "do": "propose", "node": 0, "value": "x" });

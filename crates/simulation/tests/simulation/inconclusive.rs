@@ -1,6 +1,7 @@
-//! Unknown is never yes: searches that give up, and monitors that must not stop looking.
+//! Tests that a search that exhausts its budget is reported as inconclusive, never as a success, and that the monitors
+//! still find violations in large histories.
 
-use super::{partially, run};
+use super::{partially_synchronous, run};
 use consensus_engine::evaluation::{actual, holds, is_unknown};
 use consensus_engine::learning::lesson::{Answer, Answers, Choice, Question};
 use consensus_engine::learning::{Challenge, grade};
@@ -23,31 +24,36 @@ fn propose(at_ms: u64, value: String) -> Value {
 }
 
 /// A single node takes `writes` concurrent writes and then one of x, loses its disk, and gets the `last` commands.
-fn forgetful(writes: u32, last: &[&str]) -> Session {
+fn run_with_disk_loss(writes: u32, last: &[&str]) -> Session {
     let mut script: Vec<Value> = (0..writes).map(|number| propose(1000, format!("write w{number}"))).collect();
     script.push(propose(2000, "write x".to_owned()));
     script.push(json!({ "at_ms": 3000, "do": "crash", "node": 0 }));
     script.push(json!({ "at_ms": 3100, "do": "restart", "node": 0, "disk": "lost" }));
     script.extend((5..).zip(last).map(|(second, value)| propose(second * 1000, (*value).to_owned())));
-    run("raft", partially(), json!(script), json!({ "nodes": 1, "clients": { "state_machine": "register" } }))
+    run(
+        "raft",
+        partially_synchronous(),
+        json!(script),
+        json!({ "nodes": 1, "clients": { "state_machine": "register" } }),
+    )
 }
 
 #[test]
-fn a_stale_read_is_found_behind_any_number_of_open_writes() {
+fn a_stale_read_is_found_after_any_number_of_open_writes() {
     let mut file: Value = serde_json::from_str(include_str!("../testdata/verdicts/stale-read-holds.json")).unwrap();
-    for more in [0, 60] {
+    for extra in [0, 60] {
         let script = file["script"].as_array_mut().unwrap();
         let write = |number| json!({ "at_ms": 6100, "do": "propose", "node": 0, "value": format!("write v{number}"), "retry": false });
-        script.splice(2..2, (0..more).map(write));
+        script.splice(2..2, (0..extra).map(write));
         let session = Session::open(Recording::new(Scenario::from_json(file.to_string()).unwrap())).unwrap();
-        assert_eq!(status(&session, "Linearizability"), "violated", "{more} more writes");
+        assert_eq!(status(&session, "Linearizability"), "violated", "{extra} more writes");
     }
 }
 
 #[test]
 fn a_search_that_gives_up_neither_holds_nor_is_violated() {
-    assert_eq!(status(&forgetful(5, &["cas x y"]), "Linearizability"), "violated");
-    let session = forgetful(40, &["cas x y"]);
+    assert_eq!(status(&run_with_disk_loss(5, &["cas x y"]), "Linearizability"), "violated");
+    let session = run_with_disk_loss(40, &["cas x y"]);
     let world = session.world();
     assert_eq!(status(&session, "Linearizability"), "inconclusive");
     assert!(Report::of(world).inconclusive() && world.monitor().is_inconclusive());
@@ -80,12 +86,12 @@ fn a_search_that_gives_up_neither_holds_nor_is_violated() {
 
 #[test]
 fn a_stale_read_is_still_found_after_the_search_has_given_up() {
-    assert_eq!(status(&forgetful(40, &["cas x y", "read"]), "Linearizability"), "violated");
+    assert_eq!(status(&run_with_disk_loss(40, &["cas x y", "read"]), "Linearizability"), "violated");
 }
 
-/// The logs of these runs fork, so the log is no witness.
+/// The logs of these runs diverge, so the monitor cannot use the log order as a linearization.
 #[test]
-fn the_monitor_agrees_with_the_judge_of_histories() {
+fn the_monitor_agrees_with_the_offline_checker() {
     let mut verdicts = [0; 2];
     for seed in 0..90 {
         let machine = ["log", "register", "kv"][seed as usize % 3];
@@ -94,8 +100,8 @@ fn the_monitor_agrees_with_the_judge_of_histories() {
         let at_ms = 300 + 10 * seed;
         let crashes = (0..3).map(|node| json!({ "at_ms": at_ms, "do": "crash", "node": node }));
         let restarts = (0..3).map(|node| json!({ "at_ms": at_ms + 9, "do": "restart", "node": node, "disk": "lost" }));
-        let more = json!({ "seed": seed, "clients": clients, "stop": { "at_ms": 3000 } });
-        let session = run("raft", partially(), crashes.chain(restarts).collect(), more);
+        let overrides = json!({ "seed": seed, "clients": clients, "stop": { "at_ms": 3000 } });
+        let session = run("raft", partially_synchronous(), crashes.chain(restarts).collect(), overrides);
         let history = linearizable::parse(&report::history(session.world())).unwrap();
         let is_linearizable = linearizable::check(&history).linearizable.unwrap();
         assert_eq!(
@@ -111,26 +117,30 @@ fn the_monitor_agrees_with_the_judge_of_histories() {
 #[test]
 fn lease_reads_of_many_clients_need_no_search() {
     let clients = json!({ "count": 100, "operations": 20, "state_machine": "register", "think_ms": 5 });
-    let session =
-        run("raft", partially(), json!([]), json!({ "clients": clients, "settings": { "lease_reads": true } }));
+    let session = run(
+        "raft",
+        partially_synchronous(),
+        json!([]),
+        json!({ "clients": clients, "settings": { "lease_reads": true } }),
+    );
     assert!(session.world().clients().all_answered());
     assert_eq!(status(&session, "Linearizability"), "holds");
 }
 
-/// Hundreds of messages that no node has delivered stand before the one that only n1 has.
+/// The one message that has been delivered, at n0 only, was proposed after hundreds that no node has delivered.
 #[test]
-fn a_pending_message_is_found_behind_hundreds_of_others() {
+fn a_pending_message_is_found_after_hundreds_of_others() {
     let mut script = vec![json!({ "at_ms": 0, "do": "partition", "groups": [[0], [1], [2]] })];
     script.extend(
         (0..300).map(|number| json!({ "at_ms": 10, "do": "propose", "node": 2, "value": format!("m{number}") })),
     );
     script.push(propose(20, "last".to_owned()));
-    let session = run("sequencer", partially(), json!(script), json!({ "stop": { "at_ms": 100 } }));
+    let session = run("sequencer", partially_synchronous(), json!(script), json!({ "stop": { "at_ms": 100 } }));
     assert_eq!(Report::of(session.world()).nodes[0].delivered, ["last"]);
     assert_ne!(status(&session, "Agreement"), "holds");
 }
 
-/// A majority that runs by itself must work through hundreds of old messages before it can decide.
+/// The search runs a majority in isolation, which here must process hundreds of duplicates before it can decide.
 #[test]
 fn a_value_is_not_impossible_because_the_search_ran_out_of_steps() {
     let copies = (0..400).map(|_| json!({ "do": "duplicate", "match": { "from": 0, "to": 1 } }));
@@ -144,6 +154,6 @@ fn a_value_is_not_impossible_because_the_search_ran_out_of_steps() {
 fn a_value_is_not_impossible_because_the_search_left_majorities_out() {
     let script =
         json!([{ "at_ms": 0, "do": "crash", "node": 0 }, { "at_ms": 1, "do": "propose", "node": 14, "value": "x" }]);
-    let session = run("paxos", partially(), script, json!({ "nodes": 15, "stop": { "at_ms": 2 } }));
+    let session = run("paxos", partially_synchronous(), script, json!({ "nodes": 15, "stop": { "at_ms": 2 } }));
     assert!(!holds(&condition(json!({ "not": { "possible": "x" } })), session.world()));
 }

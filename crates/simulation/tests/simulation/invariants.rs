@@ -1,4 +1,5 @@
-//! The engine checks a protocol's invariants after each handler, unless the run can rightly break them.
+//! Tests that debug builds check a protocol's invariants after each handler, except where they are allowed to fail: in
+//! a broken variant, after a disk loss, or with more Byzantine nodes than the protocol tolerates.
 #![cfg(debug_assertions)]
 
 use consensus_protocols::erased::AnyProtocol;
@@ -16,11 +17,11 @@ thread_local! {
     static CHECKED: RefCell<Vec<u8>> = const { RefCell::new(Vec::new()) };
 }
 
-/// A node that does nothing but record the checks. It has Raft's settings, which allow liars.
+/// A node that only records the checks. It uses Raft's settings, in which `liars` is the number of Byzantine nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
-struct Probe<const TOLERATES_LIARS: bool>(NodeId);
+struct Probe<const IS_BFT: bool>(NodeId);
 
-impl<const TOLERATES_LIARS: bool> Protocol for Probe<TOLERATES_LIARS> {
+impl<const IS_BFT: bool> Protocol for Probe<IS_BFT> {
     type Config = ();
     type Message = Flood;
     type Timer = Round;
@@ -28,7 +29,7 @@ impl<const TOLERATES_LIARS: bool> Protocol for Probe<TOLERATES_LIARS> {
 
     const INFO: &'static ProtocolInfo = Raft::INFO;
     const MODEL: ProtocolModel =
-        if TOLERATES_LIARS { ProtocolModel::new(FaultModel::Byzantine, LeaderModel::Rotating) } else { Raft::MODEL };
+        if IS_BFT { ProtocolModel::new(FaultModel::Byzantine, LeaderModel::Rotating) } else { Raft::MODEL };
 
     fn configure(_: &Setup<'_>) -> Result<(), String> {
         Ok(())
@@ -45,25 +46,25 @@ impl<const TOLERATES_LIARS: bool> Protocol for Probe<TOLERATES_LIARS> {
     fn on_request(&mut self, _: &(), _: Command, _: &mut Context<Self>) {}
 }
 
-impl<const TOLERATES_LIARS: bool> Inspect for Probe<TOLERATES_LIARS> {
+impl<const IS_BFT: bool> Inspect for Probe<IS_BFT> {
     fn check_invariants(&self, _: &()) {
         CHECKED.with_borrow_mut(|checked| checked.push(self.0.0));
     }
 }
 
-impl<const TOLERATES_LIARS: bool> Reductions for Probe<TOLERATES_LIARS> {}
+impl<const IS_BFT: bool> Reductions for Probe<IS_BFT> {}
 
 const NODES: usize = 4;
 
-/// Returns a cluster for a run and the handlers for a search. The liars are the first nodes.
-fn build<const TOLERATES_LIARS: bool>(variant: &str, liars: u64) -> (Box<dyn Cluster>, Box<dyn ErasedProtocol>) {
-    let protocol = AnyProtocol::of::<Probe<TOLERATES_LIARS>>();
-    let given = [("liars", SettingValue::Integer(liars))];
+/// Returns a cluster for the simulation and handlers for the model checker. The first nodes are the Byzantine ones.
+fn build<const IS_BFT: bool>(variant: &str, byzantine_nodes: u64) -> (Box<dyn Cluster>, Box<dyn ErasedProtocol>) {
+    let protocol = AnyProtocol::of::<Probe<IS_BFT>>();
+    let given = [("liars", SettingValue::Integer(byzantine_nodes))];
     let setup = Setup { nodes: NODES, variant, given: &given, declared: protocol.settings, delta: None };
     (protocol.cluster(&setup).unwrap(), protocol.handlers(&setup).unwrap())
 }
 
-/// Starts all nodes, and returns those that were checked: the same ones in the run and in the search.
+/// Starts all nodes and returns those that were checked. Asserts that the simulation and the model checker agree.
 fn checked((mut cluster, mut handlers): (Box<dyn Cluster>, Box<dyn ErasedProtocol>)) -> Vec<u8> {
     let chooser = &mut Random::stream(1, 1);
     for node in NodeId::all(NODES) {
@@ -111,7 +112,7 @@ fn a_search_from_a_run_with_a_lost_disk_is_not_checked() {
 }
 
 #[test]
-fn honest_nodes_are_checked_only_among_liars_that_their_protocol_tolerates() {
+fn honest_nodes_are_checked_only_within_the_byzantine_fault_bound() {
     assert_eq!(checked(build::<true>("correct", 1)), [1, 2, 3]);
     assert!(checked(build::<true>("correct", 2)).is_empty());
     assert!(checked(build::<false>("correct", 1)).is_empty());

@@ -1,11 +1,16 @@
-//! The assumption ledger: what a run broke, once, with its time and its cause.
+//! Tests the assumption ledger, which lists each model assumption that a run broke, once, with the time and the cause.
 
 use super::*;
 
-/// What was broken, as (first words of the sentence, ms, by).
+/// Returns each broken assumption as (first three words of its description, time in ms, cause).
 fn broken(session: &Session) -> Vec<(String, u64, String)> {
-    let first = |sentence: &str| sentence.split(' ').take(3).collect::<Vec<_>>().join(" ");
-    session.report().assumptions.iter().map(|one| (first(one.broken), one.at_ms, one.by.clone())).collect()
+    let first_words = |description: &str| description.split(' ').take(3).collect::<Vec<_>>().join(" ");
+    session
+        .report()
+        .assumptions
+        .iter()
+        .map(|assumption| (first_words(assumption.broken), assumption.at_ms, assumption.by.clone()))
+        .collect()
 }
 
 fn check(protocol: &str, network: Value, script: Value, expected: &[(&str, u64, &str)]) {
@@ -17,17 +22,22 @@ fn check(protocol: &str, network: Value, script: Value, expected: &[(&str, u64, 
 #[test]
 fn crashes() {
     let crash = |at: u64, node: u8| json!({ "at_ms": at, "do": "crash", "node": node });
-    check("raft", partially(), json!([crash(100, 0)]), &[]);
+    check("raft", partially_synchronous(), json!([crash(100, 0)]), &[]);
     check(
         "raft",
-        partially(),
+        partially_synchronous(),
         json!([crash(100, 0), crash(200, 1), crash(300, 2)]),
         &[("A majority of", 200, "crash")],
     );
-    check("sequencer", partially(), json!([crash(100, 1), crash(200, 0)]), &[("The sequencer never", 200, "crash")]);
-    check("best-effort", partially(), json!([crash(100, 0), crash(200, 1)]), &[]);
+    check(
+        "sequencer",
+        partially_synchronous(),
+        json!([crash(100, 1), crash(200, 0)]),
+        &[("The sequencer never", 200, "crash")],
+    );
+    check("best-effort", partially_synchronous(), json!([crash(100, 0), crash(200, 1)]), &[]);
     check("floodset", synchronous(), json!([crash(100, 0), crash(200, 1)]), &[("No more than", 200, "crash")]);
-    check("ben-or", partially(), json!([crash(100, 0), crash(200, 1)]), &[("No more than", 200, "crash")]);
+    check("ben-or", partially_synchronous(), json!([crash(100, 0), crash(200, 1)]), &[("No more than", 200, "crash")]);
 }
 
 #[test]
@@ -38,15 +48,15 @@ fn restarts() {
             { "at_ms": 300, "do": "crash", "node": 1 }, { "at_ms": 400, "do": "restart", "node": 1, "disk": disk }
         ])
     };
-    check("raft", partially(), script("kept"), &[]);
-    check("raft", partially(), script("lost"), &[("What a node", 200, "restart with the disk lost")]);
+    check("raft", partially_synchronous(), script("kept"), &[]);
+    check("raft", partially_synchronous(), script("lost"), &[("What a node", 200, "restart with the disk lost")]);
 }
 
 #[test]
 fn links() {
     let propose = json!({ "at_ms": 500, "do": "propose", "node": 0, "value": "x" });
     let reliable = |at, by| [("A message between", at, by)];
-    for network in [synchronous(), partially()] {
+    for network in [synchronous(), partially_synchronous()] {
         let cut = json!({ "at_ms": 300, "do": "cut", "from": 0, "to": 1 });
         check("best-effort", network.clone(), json!([cut, propose]), &reliable(300, "cut"));
         let partition = json!({ "at_ms": 300, "do": "partition", "groups": [[0]] });
@@ -66,23 +76,23 @@ fn links() {
     let session = run("best-effort", early, script, json!({}));
     let (what, at, by) = broken(&session).remove(0);
     assert!(what == "A message between" && at >= 2000 && by == "partition or cut", "it lasts beyond GST: {at}");
-    let asked = json!({ "model": "asynchronous", "loss": 0.1, "duplication": 0.1 });
+    let lossy = json!({ "model": "asynchronous", "loss": 0.1, "duplication": 0.1 });
     let expected = [("A message between", 0, "network.loss"), ("A message that", 0, "network.duplication")];
-    check("best-effort", asked, json!([]), &expected);
+    check("best-effort", lossy, json!([]), &expected);
 }
 
 #[test]
 fn delays() {
     let propose = json!({ "at_ms": 500, "do": "propose", "node": 0, "value": "x" });
-    let sentences = [(synchronous(), "Every message arrives"), (partially(), "From GST on")];
-    for (network, sentence) in sentences {
+    let cases = [(synchronous(), "Every message arrives"), (partially_synchronous(), "From GST on")];
+    for (network, description) in cases {
         for verb in [
             json!({ "at_ms": 300, "do": "slow", "node": 1, "by_ms": 100 }),
             json!({ "at_ms": 300, "do": "delay", "match": { "to": 1 }, "by_ms": 100 }),
         ] {
             let session = run("best-effort", network.clone(), json!([verb, propose]), json!({}));
             let all = broken(&session);
-            assert_eq!((all.len(), all[0].0.as_str()), (1, sentence));
+            assert_eq!((all.len(), all[0].0.as_str()), (1, description));
             assert!((605..612).contains(&all[0].1), "{all:?}");
         }
     }
@@ -104,5 +114,5 @@ fn clocks_and_steps() {
     let pause = json!([{ "at_ms": 300, "do": "pause", "node": 1 }, { "at_ms": 301, "do": "propose", "node": 0, "value": "x" },
                        { "at_ms": 900, "do": "resume", "node": 1 }]);
     check("best-effort", synchronous(), pause.clone(), &[("A node that", 300, "pause")]);
-    check("best-effort", partially(), pause, &[]);
+    check("best-effort", partially_synchronous(), pause, &[]);
 }

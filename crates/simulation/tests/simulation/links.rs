@@ -1,24 +1,24 @@
-//! Links in order: what `docs/file-formats.md` says about `"links": "in-order"`.
+//! Tests FIFO network links (`"links": "in-order"`), as specified in `docs/file-formats.md`.
 
 use super::*;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::simulation::{MessageRecord, MessageStatus};
 use std::collections::BTreeMap;
 
-/// `network` with links in order.
+/// Returns `network` with FIFO links.
 fn in_order(mut network: Value) -> Value {
     network["links"] = json!("in-order");
     network
 }
 
-/// The messages between two different nodes that are no longer in flight, in the order in which they were sent.
+/// Returns the messages between different nodes that are no longer in flight, in the order they were sent.
 fn ended_messages(session: &Session) -> Vec<MessageRecord> {
     let trace = session.world().trace();
     let ended = |m: &&MessageRecord| m.from != m.to && m.status != MessageStatus::InFlight;
     trace.messages.iter().filter(ended).copied().collect()
 }
 
-/// When an event happened, µs.
+/// Returns the time of an event, in µs.
 fn at(session: &Session, event: u32) -> u64 {
     session.world().trace().events[event as usize].at
 }
@@ -40,9 +40,9 @@ fn proposals(times: impl Iterator<Item = u64>) -> Vec<Value> {
 
 #[test]
 fn messages_arrive_in_order_in_every_model_and_none_is_lost() {
-    let partially =
+    let partially_synchronous =
         json!({ "model": "partially-synchronous", "min_ms": 1, "delta_ms": 20, "gst_ms": 5000, "loss": 0.1 });
-    for network in [synchronous(), partially, json!({ "model": "asynchronous", "loss": 0.1 })] {
+    for network in [synchronous(), partially_synchronous, json!({ "model": "asynchronous", "loss": 0.1 })] {
         for info in registry::ALL {
             let script = json!(proposals((10..3000).step_by(100)));
             let session = run(info.id, in_order(network.clone()), script, json!({}));
@@ -54,7 +54,7 @@ fn messages_arrive_in_order_in_every_model_and_none_is_lost() {
 }
 
 #[test]
-fn a_lost_packet_delays_its_message_and_those_behind_it() {
+fn a_lost_packet_delays_its_message_and_those_after_it() {
     let mut script = proposals((500..900).step_by(10));
     script.extend([
         json!({ "at_ms": 1000, "do": "drop", "match": { "from": 0 }, "count": 3 }),
@@ -67,20 +67,20 @@ fn a_lost_packet_delays_its_message_and_those_behind_it() {
     ]);
     script.extend(proposals((2000..3000).step_by(10)));
     for info in registry::ALL {
-        let session = run(info.id, in_order(partially()), json!(script), json!({}));
+        let session = run(info.id, in_order(partially_synchronous()), json!(script), json!({}));
         assert_order(&session);
         assert!(ended_messages(&session).iter().all(|message| message.status == MessageStatus::Arrived));
         assert_eq!(count(&session, |event| event.kind == EventKind::Duplicate), 0, "a second copy is ignored");
     }
-    let session = run("raft", in_order(partially()), json!(script), json!({}));
+    let session = run("raft", in_order(partially_synchronous()), json!(script), json!({}));
     let late = |message: &MessageRecord| at(&session, message.ended) - at(&session, message.sent) > 10_000;
     assert!(ended_messages(&session).into_iter().filter(late).count() > 8);
 }
 
-/// The messages sent between 1.5 s and the end of a cut that begins at 1 s: how many arrived, and how many were lost.
+/// Counts the messages sent between n0 and n1 from 1.5 s until `cut` heals at `end_ms`, as (arrived, lost).
 fn sent_in_a_cut(cut: Value, end_ms: u64) -> (usize, usize) {
     let script = json!([cut, { "at_ms": end_ms, "do": "heal" }]);
-    let session = run("raft", in_order(partially()), script, json!({}));
+    let session = run("raft", in_order(partially_synchronous()), script, json!({}));
     assert_order(&session);
     let between =
         |message: &MessageRecord| (message.from.0, message.to.0) == (0, 1) || (message.from.0, message.to.0) == (1, 0);
@@ -109,9 +109,10 @@ fn a_connection_survives_a_cut_of_less_than_a_second_in_either_direction() {
 fn the_crash_of_either_end_loses_what_is_in_flight() {
     let script = json!([{ "at_ms": 1000, "do": "crash", "node": 0 }, { "at_ms": 1000, "do": "restart", "node": 0 }]);
     for info in registry::ALL.iter().filter(|info| info.restarts) {
-        let more = json!({ "clients": { "count": 9, "operations": 1000, "think_ms": 1 }, "stop": { "at_ms": 2000 } });
-        let session = run(info.id, in_order(partially()), script.clone(), more);
-        let crash = of(&session, EventKind::Crash)[0];
+        let overrides =
+            json!({ "clients": { "count": 9, "operations": 1000, "think_ms": 1 }, "stop": { "at_ms": 2000 } });
+        let session = run(info.id, in_order(partially_synchronous()), script.clone(), overrides);
+        let crash = events_of(&session, EventKind::Crash)[0];
         let event =
             session.world().trace().events.iter().position(|event| event.kind == EventKind::Crash).unwrap() as u32;
         let messages = ended_messages(&session).into_iter().filter(|m| m.sent < event && m.ended > event);
@@ -126,24 +127,24 @@ fn the_crash_of_either_end_loses_what_is_in_flight() {
     }
 }
 
-/// The number of answers under a leader that refuse something.
-fn refusals(network: Value) -> usize {
-    let more = json!({ "clients": { "count": 5, "operations": 500, "think_ms": 5 } });
-    let mut session = Session::new(scenario("raft", network, json!([]), more)).unwrap();
-    let (mut refusals, mut last) = (0, 0);
+/// Counts the negative replies in a Raft run after the first leader is elected.
+fn rejections(network: Value) -> usize {
+    let overrides = json!({ "clients": { "count": 5, "operations": 500, "think_ms": 5 } });
+    let mut session = Session::new(scenario("raft", network, json!([]), overrides)).unwrap();
+    let (mut rejections, mut last) = (0, 0);
     while session.step() {
         let world = session.world();
         let new = world.in_flight().filter(|(_, flight)| flight.id >= last && !world.leaderships().is_empty());
-        refusals += new.filter(|(slot, _)| !world.cluster().positive(*slot)).count();
+        rejections += new.filter(|(slot, _)| !world.cluster().positive(*slot)).count();
         last = world.trace().messages.len() as u32;
     }
     assert!(session.world().frontier() > 500);
-    refusals
+    rejections
 }
 
 #[test]
-fn a_healthy_raft_run_has_no_refusals() {
+fn a_healthy_raft_run_has_no_rejections() {
     let network = json!({ "model": "partially-synchronous", "min_ms": 5, "delta_ms": 50 });
-    assert!(refusals(network.clone()) > 0, "messages overtake each other");
-    assert_eq!(refusals(in_order(network)), 0);
+    assert!(rejections(network.clone()) > 0, "messages overtake each other");
+    assert_eq!(rejections(in_order(network)), 0);
 }

@@ -1,4 +1,4 @@
-//! The condition under which a run must make progress.
+//! Tests when progress is required: which nodes must be up and connected for the liveness properties to apply.
 
 use super::scenario;
 use consensus_engine::swarm;
@@ -9,11 +9,11 @@ use consensus_simulation::simulation::{Options, Random, World};
 use serde_json::{Value as Json, json};
 use std::sync::Arc;
 
-/// Returns a world in which these cuts have happened.
+/// Returns a simulation in which the given directed links have been cut.
 fn world_with(protocol: &str, nodes: u8, settings: Json, cuts: &[(u8, u8)]) -> World {
     let steps: Vec<Json> = cuts.iter().map(|(a, b)| json!({ "at_ms": 0, "do": "cut", "from": a, "to": b })).collect();
-    let more = json!({ "nodes": nodes, "settings": settings });
-    let scenario = scenario(protocol, super::partially(), json!(steps), more);
+    let overrides = json!({ "nodes": nodes, "settings": settings });
+    let scenario = scenario(protocol, super::partially_synchronous(), json!(steps), overrides);
     let options = Options { trace: false, properties: false };
     let mut world = World::new(Arc::new(scenario), Arc::default(), options).unwrap();
     while world.next_step() < cuts.len() || world.now() == 0 {
@@ -22,13 +22,13 @@ fn world_with(protocol: &str, nodes: u8, settings: Json, cuts: &[(u8, u8)]) -> W
     world
 }
 
-/// Returns the cuts of both directions.
-fn apart(pairs: &[(u8, u8)]) -> Vec<(u8, u8)> {
+/// Returns both directed links for each pair of nodes.
+fn both_directions(pairs: &[(u8, u8)]) -> Vec<(u8, u8)> {
     pairs.iter().flat_map(|(a, b)| [(*a, *b), (*b, *a)]).collect()
 }
 
 #[test]
-fn the_largest_group_is_as_large_as_any() {
+fn the_largest_connected_group_matches_brute_force() {
     let mut random = Random::stream(1, 1);
     for _ in 0..300 {
         let nodes = random.within(2, 9) as u8;
@@ -51,16 +51,16 @@ fn the_largest_group_of_the_largest_cluster_is_found_at_once() {
     let pairs: Vec<(u8, u8)> = (0..12).map(|pair| (2 * pair, 2 * pair + 1)).collect();
     let rings: Vec<(u8, u8)> = (0..25).map(|node| (node, (node + 1) % 25)).collect();
     for (cuts, size) in [(pairs, 13), (rings, 12)] {
-        let world = world_with("raft", 25, json!({}), &apart(&cuts));
+        let world = world_with("raft", 25, json!({}), &both_directions(&cuts));
         assert_eq!(world.largest_group(world.up()).len(), size);
     }
 }
 
 #[test]
 fn a_quorum_whose_members_reach_each_other_is_enough() {
-    let star = apart(&[(0, 1), (0, 3), (0, 4), (1, 3), (1, 4), (3, 4)]);
+    let star = both_directions(&[(0, 1), (0, 3), (0, 4), (1, 3), (1, 4), (3, 4)]);
     assert!(!world_with("raft", 5, json!({}), &star).can_progress(), "only n2 reaches a majority");
-    let joined = apart(&[(0, 3), (0, 4), (1, 3), (1, 4), (3, 4)]);
+    let joined = both_directions(&[(0, 3), (0, 4), (1, 3), (1, 4), (3, 4)]);
     assert!(world_with("raft", 5, json!({}), &joined).can_progress(), "n0, n1 and n2 reach each other");
 }
 
@@ -71,7 +71,7 @@ fn without_check_quorum_the_other_nodes_must_be_cut_off_completely() {
     let partial = [(0, 2), (1, 2), (2, 0)];
     assert!(world_with("raft", 3, json!({}), &partial).can_progress());
     assert!(!world_with("raft", 3, without.clone(), &partial).can_progress());
-    assert!(world_with("raft", 3, without.clone(), &apart(&[(0, 2), (1, 2)])).can_progress());
+    assert!(world_with("raft", 3, without.clone(), &both_directions(&[(0, 2), (1, 2)])).can_progress());
     assert!(world_with("raft", 3, without, &[]).can_progress());
 }
 
@@ -83,7 +83,7 @@ fn a_node_that_does_not_reach_every_possible_leader_need_not_deliver() {
     assert!(must_deliver == [1, 2], "{must_deliver:?}");
 }
 
-/// Decides the first proposed value that it hears of, once every node has said the same: correct, but without f.
+/// A protocol that tolerates no faults. A node decides the first value that it sees, once it has heard from all nodes.
 #[derive(Clone, Debug, PartialEq, Eq, Hash)]
 struct Unanimous {
     value: Option<Command>,

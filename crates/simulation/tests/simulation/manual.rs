@@ -1,17 +1,18 @@
-//! The manual scheduler: nothing moves by itself, and a step that cannot be done ends the run with a sentence.
+//! Tests the manual scheduler, under which messages arrive and timers fire only when a step says so. A step that cannot
+//! be performed ends the run with an error.
 
 use super::*;
 use consensus_protocols::protocol::NodeId;
 use consensus_simulation::scenario::{Action, Verb, link};
 use consensus_simulation::simulation::EndReason;
 
-fn hand(protocol: &str, script: Value) -> Session {
+fn run_manual(protocol: &str, script: Value) -> Session {
     run(protocol, manual_network(), script, json!({}))
 }
 
-fn refused(protocol: &str, script: Value) -> String {
-    match hand(protocol, script).world().ended() {
-        Some(EndReason::Refused(sentence)) => sentence.clone(),
+fn step_error(protocol: &str, script: Value) -> String {
+    match run_manual(protocol, script).world().ended() {
+        Some(EndReason::Refused(error)) => error.clone(),
         other => panic!("{other:?}"),
     }
 }
@@ -19,7 +20,7 @@ fn refused(protocol: &str, script: Value) -> String {
 #[test]
 fn nothing_moves_by_itself() {
     for protocol in ["raft", "paxos", "best-effort", "sequencer"] {
-        let session = hand(protocol, json!([{ "at_ms": 100, "do": "propose", "node": 1, "value": "x" }]));
+        let session = run_manual(protocol, json!([{ "at_ms": 100, "do": "propose", "node": 1, "value": "x" }]));
         let moved = |event: &Event| {
             event.kind == EventKind::Fire
                 || event.kind == EventKind::Lose
@@ -27,7 +28,7 @@ fn nothing_moves_by_itself() {
         };
         assert_eq!(count(&session, moved), 0, "{protocol}");
     }
-    let session = hand("paxos", json!([{ "do": "propose", "node": 0, "value": "x" }]));
+    let session = run_manual("paxos", json!([{ "do": "propose", "node": 0, "value": "x" }]));
     assert_eq!(session.world().in_flight().filter(|(_, flight)| flight.held).count(), 2, "two Prepares wait");
     assert_eq!(ended(&session), "time");
 }
@@ -40,7 +41,7 @@ fn deliver_takes_the_oldest_that_match() {
         { "do": "deliver", "match": { "kind": "Data", "from": 1, "to": 2 } },
         { "do": "deliver", "match": { "kind": "Data" }, "count": 1 }
     ]);
-    let session = hand("best-effort", script);
+    let session = run_manual("best-effort", script);
     let report = session.report();
     assert_eq!((delivered(&report, 1), delivered(&report, 2)), (vec!["b", "a"], vec!["b"]));
     let all = json!([
@@ -48,7 +49,7 @@ fn deliver_takes_the_oldest_that_match() {
         { "do": "propose", "node": 1, "value": "b" },
         { "do": "deliver", "count": "all" }
     ]);
-    let session = hand("best-effort", all);
+    let session = run_manual("best-effort", all);
     assert_eq!(delivered(&session.report(), 2), ["a", "b"]);
     let left: Vec<_> = session.world().in_flight().map(|(_, flight)| flight.kind).collect();
     assert_eq!(left, [1; 4], "what was in flight at the step is delivered, the acknowledgements are not");
@@ -56,18 +57,18 @@ fn deliver_takes_the_oldest_that_match() {
 
 #[test]
 fn settle_delivers_everything_and_fires_nothing() {
-    let session = hand("paxos", json!([{ "do": "propose", "node": 0, "value": "a" }, { "do": "settle" }]));
-    assert!(everywhere(&session.report(), &["a"]));
-    assert_eq!((of(&session, EventKind::Fire).len(), session.world().in_flight().count()), (0, 0));
-    assert_eq!(of(&session, EventKind::Arrive).iter().map(|event| event.at).max(), Some(session_time(&session)));
-    let nothing = hand("paxos", json!([{ "do": "settle" }, { "do": "crash", "node": 0 }]));
-    assert_eq!(of(&nothing, EventKind::Crash).len(), 1, "nothing to settle is no error");
+    let session = run_manual("paxos", json!([{ "do": "propose", "node": 0, "value": "a" }, { "do": "settle" }]));
+    assert!(all_delivered(&session.report(), &["a"]));
+    assert_eq!((events_of(&session, EventKind::Fire).len(), session.world().in_flight().count()), (0, 0));
+    assert_eq!(events_of(&session, EventKind::Arrive).iter().map(|event| event.at).max(), Some(session_time(&session)));
+    let nothing = run_manual("paxos", json!([{ "do": "settle" }, { "do": "crash", "node": 0 }]));
+    assert_eq!(events_of(&nothing, EventKind::Crash).len(), 1, "nothing to settle is no error");
 }
 
-/// A settled run ends, and goes on with the next intervention.
+/// `settle` stops once nothing is in flight, and does not resume when a later intervention sends messages.
 #[test]
 fn settle_delivers_no_messages_of_later_interventions() {
-    let mut session = hand("best-effort", json!([]));
+    let mut session = run_manual("best-effort", json!([]));
     for verb in [propose("a"), Verb::Settle, propose("b")] {
         assert!(session.perform(verb));
         session.run();
@@ -95,15 +96,15 @@ fn fire_fires_one_timer() {
         { "do": "fire", "node": 1, "timer": "Heartbeat" },
         { "do": "settle" }
     ]);
-    let session = hand("raft", script);
+    let session = run_manual("raft", script);
     let report = session.report();
     assert_eq!(report.nodes[1].role, "leader");
-    assert!(everywhere(&report, &["a"]));
-    assert_eq!(of(&session, EventKind::Fire).len(), 2);
+    assert!(all_delivered(&report, &["a"]));
+    assert_eq!(events_of(&session, EventKind::Fire).len(), 2);
 }
 
 #[test]
-fn drop_duplicate_and_delay_take_what_waits() {
+fn drop_duplicate_and_delay_apply_to_held_messages() {
     let script = json!([
         { "do": "propose", "node": 0, "value": "a" },
         { "do": "drop", "match": { "to": 1 }, "count": 5 },
@@ -111,16 +112,16 @@ fn drop_duplicate_and_delay_take_what_waits() {
         { "do": "delay", "match": { "to": 2 }, "count": 1, "by_ms": 40 },
         { "do": "deliver", "match": { "kind": "Data" }, "count": "all" }
     ]);
-    let session = hand("best-effort", script);
-    assert_eq!((of(&session, EventKind::Drop).len(), of(&session, EventKind::Duplicate).len()), (1, 1));
-    assert_eq!(of(&session, EventKind::Rule).len(), 0, "by hand no rule waits for what comes");
+    let session = run_manual("best-effort", script);
+    assert_eq!((events_of(&session, EventKind::Drop).len(), events_of(&session, EventKind::Duplicate).len()), (1, 1));
+    assert_eq!(events_of(&session, EventKind::Rule).len(), 0, "by hand no rule waits for what comes");
     let arrivals: Vec<_> =
-        of(&session, EventKind::Arrive).iter().map(|event| (event.node.0, event.at / 1000)).collect();
+        events_of(&session, EventKind::Arrive).iter().map(|event| (event.node.0, event.at / 1000)).collect();
     assert_eq!(arrivals, [(2, 45), (2, 45)], "late, and the copy behind it");
 }
 
 #[test]
-fn a_paused_node_takes_nothing_by_hand() {
+fn settle_delivers_nothing_to_a_paused_node() {
     let script = json!([
         { "do": "propose", "node": 0, "value": "a" },
         { "do": "pause", "node": 1 },
@@ -128,39 +129,39 @@ fn a_paused_node_takes_nothing_by_hand() {
         { "at_ms": 500, "do": "resume", "node": 1 },
         { "do": "settle" }
     ]);
-    let session = hand("best-effort", script);
-    let at_1: Vec<_> = of(&session, EventKind::Arrive).into_iter().filter(|event| event.node.0 == 1).collect();
+    let session = run_manual("best-effort", script);
+    let at_1: Vec<_> = events_of(&session, EventKind::Arrive).into_iter().filter(|event| event.node.0 == 1).collect();
     assert_eq!((at_1.len(), at_1[0].at), (1, 500_000));
 }
 
 #[test]
 fn a_step_that_cannot_be_done_ends_the_run() {
     let propose = json!({ "do": "propose", "node": 0, "value": "a" });
-    let sentence = |verb: Value| refused("best-effort", json!([propose, verb]));
+    let error = |verb: Value| step_error("best-effort", json!([propose, verb]));
     assert_eq!(
-        sentence(json!({ "do": "deliver", "match": { "from": 1, "to": 2, "kind": "Ack" } })),
+        error(json!({ "do": "deliver", "match": { "from": 1, "to": 2, "kind": "Ack" } })),
         "script[1]: deliver: no message in flight of kind Ack from n1 to n2"
     );
-    assert_eq!(sentence(json!({ "do": "drop", "match": { "to": 0 } })), "script[1]: drop: no message in flight to n0");
+    assert_eq!(error(json!({ "do": "drop", "match": { "to": 0 } })), "script[1]: drop: no message in flight to n0");
     assert_eq!(
-        sentence(json!({ "do": "duplicate", "match": { "from": 2 }, "count": "all" })),
+        error(json!({ "do": "duplicate", "match": { "from": 2 }, "count": "all" })),
         "script[1]: duplicate: no message in flight from n2"
     );
     assert_eq!(
-        sentence(json!({ "do": "delay", "match": { "kind": "Ack" }, "by_ms": 1 })),
+        error(json!({ "do": "delay", "match": { "kind": "Ack" }, "by_ms": 1 })),
         "script[1]: delay: no message in flight of kind Ack"
     );
     assert_eq!(
-        sentence(json!({ "do": "fire", "node": 1, "timer": "Retransmit" })),
+        error(json!({ "do": "fire", "node": 1, "timer": "Retransmit" })),
         "script[1]: fire: the Retransmit timer of n1 is not armed"
     );
     let paused = json!([propose, { "do": "pause", "node": 0 }, { "do": "fire", "node": 0, "timer": "Retransmit" }]);
-    assert_eq!(refused("best-effort", paused), "script[2]: fire: n0 is paused");
+    assert_eq!(step_error("best-effort", paused), "script[2]: fire: n0 is paused");
     let down = json!([propose, { "do": "crash", "node": 0 }, { "do": "fire", "node": 0, "timer": "Retransmit" }]);
-    assert_eq!(refused("best-effort", down), "script[2]: fire: the Retransmit timer of n0 is not armed");
+    assert_eq!(step_error("best-effort", down), "script[2]: fire: the Retransmit timer of n0 is not armed");
 }
 
-/// A run that is taken over halfway goes on as one by hand: no message, timer, client or script moves it any more.
+/// `TakeOver` switches a run to the manual scheduler, after which no message, timer, client or script advances it.
 #[test]
 fn a_run_that_is_taken_over_waits_for_manual_steps() {
     let script = json!([
@@ -168,7 +169,7 @@ fn a_run_that_is_taken_over_waits_for_manual_steps() {
         { "at_ms": 2000, "do": "crash", "node": 1 }
     ]);
     let clients = json!({ "clients": { "count": 2, "operations": 5, "state_machine": "log", "think_ms": 10 } });
-    let mut session = Session::new(scenario("raft", partially(), script, clients)).unwrap();
+    let mut session = Session::new(scenario("raft", partially_synchronous(), script, clients)).unwrap();
     while session.world().now() < 500_000 && session.step() {}
     assert!(session.act(Action::TakeOver { seed: 1 }));
     let taken = session.world().events() as usize;

@@ -1,6 +1,6 @@
-//! What the report says about runs in which the membership changes.
+//! Tests the liveness verdicts and stall diagnoses of Raft runs with membership changes.
 
-use super::{partially, run};
+use super::{partially_synchronous, run};
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
 use consensus_protocols::protocol::NodeId;
@@ -87,7 +87,7 @@ fn a_removed_node_that_waits_is_no_stall() {
 fn a_change_that_leaves_no_quorum_violates_nothing() {
     for (down, removed) in [(0, 1), (1, 2), (2, 0)] {
         let script = json!([crash(900, down), propose(2000, &format!("remove n{removed}")), propose(3000, "a")]);
-        let session = run("raft", partially(), script, json!({ "stop": { "at_ms": 20_000 } }));
+        let session = run("raft", partially_synchronous(), script, json!({ "stop": { "at_ms": 20_000 } }));
         assert!(!session.world().can_progress());
         pending(&session);
     }

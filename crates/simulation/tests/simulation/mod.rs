@@ -1,5 +1,5 @@
-//! The engine under test: every verb, every model, every way to end; time travel, the ledger, the diagnosis, the
-//! report, and input that nobody in their right mind would give.
+//! Tests whole simulated runs: script steps, network models, stop conditions, time travel, stall diagnosis, reports and
+//! extreme input. This file has the shared helpers.
 
 mod clients;
 mod conditions;
@@ -35,28 +35,29 @@ use consensus_simulation::scenario::Scenario;
 use consensus_simulation::simulation::{Event, EventKind};
 use serde_json::{Value, json};
 
-/// The synchronous model, Δ 10 ms, at least 5 ms.
+/// Returns a synchronous network with delays of 5 to 10 ms.
 fn synchronous() -> Value {
     json!({ "model": "synchronous", "min_ms": 5, "delta_ms": 10 })
 }
 
-/// The partially synchronous model with GST at the start and perfect clocks.
-fn partially() -> Value {
+/// Returns a partially synchronous network that is stable from the start (GST is 0) and has no clock drift.
+fn partially_synchronous() -> Value {
     json!({ "model": "partially-synchronous", "min_ms": 5, "delta_ms": 10 })
 }
 
-/// The asynchronous model with the manual scheduler.
+/// Returns an asynchronous network with the manual scheduler.
 fn manual_network() -> Value {
     json!({ "model": "asynchronous", "scheduler": "manual" })
 }
 
-/// A scenario of three nodes and ten seconds, but for what `more` says.
-fn scenario(protocol: &str, network: Value, script: Value, more: Value) -> Scenario {
+/// Builds a scenario of three nodes and ten seconds, whose top-level fields `overrides` can replace. If the protocol
+/// accepts only certain values, those replace the values proposed in the script.
+fn scenario(protocol: &str, network: Value, script: Value, overrides: Value) -> Scenario {
     let mut file = json!({
         "version": 1, "protocol": protocol, "nodes": 3, "seed": 1, "network": network, "script": script,
         "stop": { "at_ms": 10_000 }
     });
-    for (name, value) in more.as_object().expect("an object") {
+    for (name, value) in overrides.as_object().expect("an object") {
         file[name] = value.clone();
     }
     let values = registry::find(protocol).expect("a protocol").values;
@@ -65,12 +66,12 @@ fn scenario(protocol: &str, network: Value, script: Value, more: Value) -> Scena
             step["value"] = json!(values[i % values.len()]);
         }
     }
-    Scenario::from_json(file.to_string()).unwrap_or_else(|sentence| panic!("{sentence}: {file}"))
+    Scenario::from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
 }
 
-/// Its run, to the end.
-fn run(protocol: &str, network: Value, script: Value, more: Value) -> Session {
-    let mut session = Session::new(scenario(protocol, network, script, more)).unwrap();
+/// Builds a [`scenario`] and runs it to the end.
+fn run(protocol: &str, network: Value, script: Value, overrides: Value) -> Session {
+    let mut session = Session::new(scenario(protocol, network, script, overrides)).unwrap();
     session.run();
     session
 }
@@ -83,12 +84,11 @@ fn count(session: &Session, wanted: impl Fn(&Event) -> bool) -> usize {
     events(session).iter().filter(|event| wanted(event)).count()
 }
 
-/// The events of one kind.
-fn of(session: &Session, what: EventKind) -> Vec<Event> {
+fn events_of(session: &Session, what: EventKind) -> Vec<Event> {
     events(session).into_iter().filter(|event| event.kind == what).collect()
 }
 
-/// The name of a message's kind.
+/// Returns the kind of the message that `event` concerns.
 fn kind(session: &Session, event: &Event) -> &'static str {
     session.world().scenario().protocol.message_kinds()[usize::from(event.aux)].name
 }
@@ -97,7 +97,7 @@ fn delivered(report: &Report, node: usize) -> Vec<&str> {
     report.nodes[node].delivered.iter().map(String::as_str).collect()
 }
 
-fn everywhere(report: &Report, values: &[&str]) -> bool {
+fn all_delivered(report: &Report, values: &[&str]) -> bool {
     let has = |node: &NodeReport| node.delivered.iter().map(String::as_str).eq(values.iter().copied());
     report.nodes.iter().all(has)
 }

@@ -1,11 +1,12 @@
-//! The three network models, by the times that a run shows.
+//! Tests message delays, loss, duplication and clock drift in the three network models: synchronous, partially
+//! synchronous and asynchronous.
 
 use super::*;
 use consensus_protocols::protocol::{NodeId, TimingModel};
 use consensus_protocols::protocols::registry;
 use consensus_simulation::simulation::MessageStatus;
 
-/// When every message between two nodes was sent and when it ended, µs, and how.
+/// Returns (send time, end time, status) for each message between two nodes that is no longer in flight, in µs.
 fn messages(session: &Session) -> Vec<(u64, u64, MessageStatus)> {
     let trace = session.world().trace();
     let between =
@@ -13,7 +14,7 @@ fn messages(session: &Session) -> Vec<(u64, u64, MessageStatus)> {
     between.map(|m| (trace.events[m.sent as usize].at, trace.events[m.ended as usize].at, m.status)).collect()
 }
 
-/// Every protocol with some proposals, over this network.
+/// Runs every protocol over `network`, with five proposals and three seeds.
 fn runs(network: &Value) -> Vec<Session> {
     let propose = |at: u64, node: u8| json!({ "at_ms": at, "do": "propose", "node": node, "value": format!("v{at}") });
     let script = json!([propose(10, 0), propose(20, 1), propose(900, 2), propose(4000, 0), propose(6000, 1)]);
@@ -23,24 +24,24 @@ fn runs(network: &Value) -> Vec<Session> {
     sessions.collect()
 }
 
-/// Whether nothing was broken that the network model allows. Who is made for another model says so in the ledger.
-fn allowed(session: &Session) -> bool {
-    let at_home = session.world().scenario().protocol.timing != TimingModel::Synchronous;
-    !at_home || session.report().assumptions.is_empty()
+/// Returns whether the run broke no assumption. Synchronous protocols are exempt, as the other models break theirs.
+fn keeps_assumptions(session: &Session) -> bool {
+    let tolerates_model = session.world().scenario().protocol.timing != TimingModel::Synchronous;
+    !tolerates_model || session.report().assumptions.is_empty()
 }
 
 #[test]
 fn synchronous_delays_are_within_their_bounds_and_nothing_is_lost() {
     let network = json!({ "model": "synchronous", "min_ms": 3, "delta_ms": 9 });
-    let (mut least, mut most, mut seen) = (u64::MAX, 0, 0);
+    let (mut min, mut max, mut seen) = (u64::MAX, 0, 0);
     for session in runs(&network) {
         for (sent, ended, status) in messages(&session) {
             assert_eq!(status, MessageStatus::Arrived);
-            (least, most, seen) = (least.min(ended - sent), most.max(ended - sent), seen + 1);
+            (min, max, seen) = (min.min(ended - sent), max.max(ended - sent), seen + 1);
         }
         assert!(session.report().assumptions.is_empty());
     }
-    assert!(seen > 1000 && (3_000..3_100).contains(&least) && (8_900..=9_000).contains(&most), "{seen} {least} {most}");
+    assert!(seen > 1000 && (3_000..3_100).contains(&min) && (8_900..=9_000).contains(&max), "{seen} {min} {max}");
 }
 
 #[test]
@@ -62,7 +63,7 @@ fn partial_synchrony_loses_and_repeats_before_gst_and_keeps_delta_after() {
         }
         let sent: u64 = session.world().message_counts().iter().map(|tally| tally.sent).sum();
         copies += session.world().trace().messages.len() as u64 - sent;
-        assert!(allowed(&session), "the model allows all of this");
+        assert!(keeps_assumptions(&session), "the model allows all of this");
     }
     assert!(late > 100 && lost > 100 && copies > 100, "{late} {lost} {copies}");
 }
@@ -83,44 +84,44 @@ fn nothing_is_lost_or_repeated_when_gst_has_been_from_the_start() {
     }
 }
 
-/// How long the first Retransmit timer of each of 25 nodes is armed for, in true time, when it asks for a second.
-fn seconds(network: Value) -> Vec<u64> {
+/// Returns how long a one-second Retransmit timer lasts at each of 25 nodes, in µs of global time.
+fn timer_durations(network: Value) -> Vec<u64> {
     let script: Vec<Value> =
         std::iter::once(json!({ "do": "partition", "groups": (0..25).map(|n| [n]).collect::<Vec<_>>() }))
             .chain((0..25).map(|node| json!({ "at_ms": 100, "do": "propose", "node": node, "value": "x" })))
             .collect();
-    let more = json!({ "nodes": 25, "settings": { "retransmit_ms": [1000, 1000] }, "stop": { "at_ms": 120 } });
-    let session = run("best-effort", network, json!(script), more);
+    let overrides = json!({ "nodes": 25, "settings": { "retransmit_ms": [1000, 1000] }, "stop": { "at_ms": 120 } });
+    let session = run("best-effort", network, json!(script), overrides);
     let timers =
         NodeId::all(25).map(|node| session.world().timers(node).map(|(_, since, at)| at - since).next().unwrap());
     timers.collect()
 }
 
 #[test]
-fn clocks_drift_within_rho_and_only_there() {
-    assert_eq!(seconds(synchronous()), [1_000_000; 25]);
-    assert_eq!(seconds(partially()), [1_000_000; 25]);
-    let drifting = seconds(json!({ "model": "partially-synchronous", "drift_ppm": 50_000 }));
-    let (least, most) = (*drifting.iter().min().unwrap(), *drifting.iter().max().unwrap());
-    assert!((952_380..970_000).contains(&least) && (1_020_000..=1_052_632).contains(&most), "{least} {most}");
+fn clocks_drift_only_within_the_configured_bound() {
+    assert_eq!(timer_durations(synchronous()), [1_000_000; 25]);
+    assert_eq!(timer_durations(partially_synchronous()), [1_000_000; 25]);
+    let drifting = timer_durations(json!({ "model": "partially-synchronous", "drift_ppm": 50_000 }));
+    let (min, max) = (*drifting.iter().min().unwrap(), *drifting.iter().max().unwrap());
+    assert!((952_380..970_000).contains(&min) && (1_020_000..=1_052_632).contains(&max), "{min} {max}");
 }
 
 #[test]
-fn asynchronous_delays_have_a_heavy_tail_and_timers_say_nothing() {
+fn asynchronous_delays_have_a_heavy_tail_and_timers_are_unreliable() {
     let network = json!({ "model": "asynchronous", "min_ms": 2 });
     let mut delays = Vec::new();
     for session in runs(&network) {
-        assert!(allowed(&session));
+        assert!(keeps_assumptions(&session));
         for (sent, ended, status) in messages(&session) {
             assert_eq!(status, MessageStatus::Arrived, "links are reliable");
             delays.push(ended - sent);
         }
     }
     delays.sort_unstable();
-    let (median, most) = (delays[delays.len() / 2], delays[delays.len() - 1]);
-    assert!(delays[0] >= 2_000 && median < 10_000 && most > 50 * median, "{median} {most}");
+    let (median, max) = (delays[delays.len() / 2], delays[delays.len() - 1]);
+    assert!(delays[0] >= 2_000 && median < 10_000 && max > 50 * median, "{median} {max}");
 
-    let timers = seconds(network);
+    let timers = timer_durations(network);
     assert!(timers.iter().any(|span| *span < 500_000) && timers.iter().any(|span| *span > 1_500_000), "{timers:?}");
 }
 

@@ -1,6 +1,6 @@
-//! What the report says about faults, events and the end of a run.
+//! Tests how a run's report describes faults, events and the final state.
 
-use crate::simulation::{events, partially, run, scenario};
+use crate::simulation::{events, partially_synchronous, run, scenario};
 use consensus_engine::{NodeId, Session, Verb};
 use consensus_protocols::protocols::registry;
 use serde_json::{Value, json};
@@ -11,7 +11,7 @@ fn partitions_and_skews_are_described_completely() {
     let script = json!([
         { "at_ms": 10, "do": "partition", "groups": [[1]] }, { "do": "skew", "node": 2, "by_ms": -30, "ppm": 500 }
     ]);
-    let faults = run("raft", partially(), script, json!({})).report().faults;
+    let faults = run("raft", partially_synchronous(), script, json!({})).report().faults;
     assert_eq!(faults[0].what, "the network is partitioned into {n1} and {n0, n2}");
     assert_eq!(faults[1].what, "n2's clock is skewed by -30 ms and 500 ppm");
 }
@@ -19,7 +19,7 @@ fn partitions_and_skews_are_described_completely() {
 #[test]
 fn all_faults_are_listed_and_counted() {
     let script = vec![json!({ "at_ms": 10, "do": "heal" }); 1200];
-    let report = run("raft", partially(), json!(script), json!({})).report();
+    let report = run("raft", partially_synchronous(), json!(script), json!({})).report();
     let [whole, brief]: [Value; 2] = [report.json(), report.brief_json()].map(|text| text.parse().unwrap());
     assert_eq!(report.faults.len(), 1200);
     assert_eq!([&whole["totals"]["faults"], &brief["faults"]], [1200, 1200]);
@@ -27,9 +27,9 @@ fn all_faults_are_listed_and_counted() {
 
 #[test]
 fn a_report_has_whole_lists_and_the_state_at_the_end() {
-    let more = json!({ "clients": { "count": 20, "operations": 200, "think_ms": 1 } });
+    let overrides = json!({ "clients": { "count": 20, "operations": 200, "think_ms": 1 } });
     let script = json!([{ "at_ms": 100, "do": "pause", "node": 2 }, { "at_ms": 200, "do": "resume", "node": 2 }]);
-    let mut session = Session::new(scenario("raft", partially(), script, more)).unwrap();
+    let mut session = Session::new(scenario("raft", partially_synchronous(), script, overrides)).unwrap();
     session.seek(30);
     session.perform(Verb::Crash { node: NodeId(2) });
     session.run();
@@ -47,7 +47,7 @@ fn a_report_has_whole_lists_and_the_state_at_the_end() {
 }
 
 #[test]
-fn every_event_has_words() {
+fn every_event_has_a_description() {
     let mut random = crate::common::scenarios::Random(5);
     let mut kinds = BTreeSet::new();
     for _ in 0..60 {

@@ -1,4 +1,5 @@
-//! Late messages: `destabilize`, `stabilize`, and the adversary that withholds messages.
+//! Tests the steps that delay messages: `destabilize`, `stabilize` (which sets GST, the global stabilization time), and
+//! the adversary that withholds messages.
 
 use super::*;
 use consensus_protocols::protocol::NodeId;
@@ -6,7 +7,7 @@ use consensus_simulation::properties::{Assumption, Status};
 use consensus_simulation::scenario::{Lateness, Recording, Verb, link};
 use consensus_simulation::simulation::{MessageStatus, Period};
 
-const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
+const LOG_PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 const LINKS: [&str; 2] = ["any-order", "in-order"];
 const LATE: Lateness = Lateness { share_ppm: 1_000_000, min_us: 800_000, max_us: 1_200_000 };
 
@@ -14,14 +15,14 @@ fn destabilize(at_ms: u64) -> Value {
     json!({ "at_ms": at_ms, "do": "destabilize", "min_ms": 800, "max_ms": 1200 })
 }
 
-/// A run of five nodes and 30 commands, before its first event.
+/// Sets up a run of five nodes and 30 commands, without starting it.
 fn with_clients(protocol: &str, network: Value, script: Value, seed: u64) -> Session {
     let clients = json!({ "count": 3, "operations": 10, "think_ms": 400, "timeout_ms": 300, "asks_all": true });
-    let more = json!({ "nodes": 5, "seed": seed, "clients": clients, "stop": { "at_ms": 30_000 } });
-    Session::new(scenario(protocol, network, script, more)).unwrap()
+    let overrides = json!({ "nodes": 5, "seed": seed, "clients": clients, "stop": { "at_ms": 30_000 } });
+    Session::new(scenario(protocol, network, script, overrides)).unwrap()
 }
 
-/// The number of commands that the furthest node has applied at the time `ms`.
+/// Advances to time `ms`, and returns the largest number of commands that any node has applied.
 fn applied(session: &mut Session, ms: u64) -> u64 {
     session.advance(ms * 1000);
     NodeId::all(5).map(|node| session.world().application(node).applied).max().unwrap()
@@ -33,7 +34,7 @@ fn lost(session: &Session) -> u64 {
 
 #[test]
 fn a_log_stalls_while_the_network_is_unstable_and_catches_up_after_gst() {
-    for (protocol, links) in LOGS.into_iter().flat_map(|protocol| LINKS.map(|links| (protocol, links))) {
+    for (protocol, links) in LOG_PROTOCOLS.into_iter().flat_map(|protocol| LINKS.map(|links| (protocol, links))) {
         let network = json!({ "model": "partially-synchronous", "delta_ms": 30, "links": links });
         let script = json!([destabilize(2000), { "at_ms": 4000, "do": "stabilize" }]);
         let mut session = with_clients(protocol, network, script, 1);
@@ -61,10 +62,11 @@ fn a_log_stalls_while_the_network_is_unstable_and_catches_up_after_gst() {
 }
 
 #[test]
-fn no_progress_is_owed_while_the_network_is_unstable() {
+fn no_progress_is_required_while_the_network_is_unstable() {
     let late = json!({ "at_ms": 1000, "do": "destabilize", "min_ms": 100_000, "max_ms": 100_000 });
     let script = json!([late, { "at_ms": 1500, "do": "propose", "node": 0, "value": "x" }]);
-    let session = run("raft", partially(), script, json!({ "stop": { "at_ms": 90_000, "quiescent": true } }));
+    let session =
+        run("raft", partially_synchronous(), script, json!({ "stop": { "at_ms": 90_000, "quiescent": true } }));
     assert_eq!((ended(&session), session.world().stabilizes_at()), ("time", None));
     assert_eq!(session.world().clients().outstanding(), 1);
     assert!(session.properties().iter().all(|property| !matches!(property.status, Status::Violated { .. })));
@@ -81,7 +83,7 @@ fn stabilize_brings_the_gst_of_the_network_forward() {
 }
 
 #[test]
-fn late_messages_leave_the_synchronous_model() {
+fn late_messages_break_the_synchrony_assumption() {
     let session = run("raft", synchronous(), json!([destabilize(1000)]), json!({}));
     assert!(session.world().ledger().is_broken(Assumption::DelayWithinDelta));
 }
@@ -97,9 +99,9 @@ fn a_late_message_that_is_lost_holds_up_no_other() {
 }
 
 #[test]
-fn what_a_person_does_overrides_the_script_and_travels_in_a_link() {
+fn an_intervention_overrides_the_script_and_is_saved_in_a_link() {
     let script = json!([destabilize(2000), { "at_ms": 3000, "do": "stabilize" }]);
-    let mut session = with_clients("raft", partially(), script, 1);
+    let mut session = with_clients("raft", partially_synchronous(), script, 1);
     session.advance(1_000_000);
     assert!(session.perform(Verb::Destabilize(Lateness { share_ppm: 900_000, ..LATE })));
     session.advance(4_000_000);
@@ -111,7 +113,7 @@ fn what_a_person_does_overrides_the_script_and_travels_in_a_link() {
     assert_eq!(Session::as_scenario(recording).unwrap().script.len(), 2);
 }
 
-/// The asynchronous model with timers that run for their given time.
+/// Returns an asynchronous network, and a step that makes its timers run for their nominal durations.
 fn asynchronous(links: &str) -> (Value, Value) {
     let steady = json!({ "at_ms": 0, "do": "destabilize", "min_ms": 1, "max_ms": 1, "share": 0 });
     (json!({ "model": "asynchronous", "links": links }), steady)
@@ -119,7 +121,7 @@ fn asynchronous(links: &str) -> (Value, Value) {
 
 #[test]
 fn the_adversary_holds_up_a_log_and_loses_no_message() {
-    for (protocol, links) in LOGS.into_iter().flat_map(|protocol| LINKS.map(|links| (protocol, links))) {
+    for (protocol, links) in LOG_PROTOCOLS.into_iter().flat_map(|protocol| LINKS.map(|links| (protocol, links))) {
         for seed in 1..=2 {
             let (network, steady) = asynchronous(links);
             let script = json!([steady, { "at_ms": 2000, "do": "start-adversary" }, { "at_ms": 15_000, "do": "stop-adversary" }]);
@@ -136,7 +138,7 @@ fn the_adversary_holds_up_a_log_and_loses_no_message() {
 }
 
 #[test]
-fn the_adversary_makes_ballots_overtake_each_other_and_only_slows_coins() {
+fn the_adversary_blocks_paxos_but_not_ben_or() {
     for (protocol, decides) in [("paxos", false), ("ben-or", true)] {
         let (network, steady) = asynchronous("in-order");
         let propose = |node, value| json!({ "do": "propose", "node": node, "value": value });
@@ -147,9 +149,12 @@ fn the_adversary_makes_ballots_overtake_each_other_and_only_slows_coins() {
 }
 
 #[test]
-fn the_steps_are_refused_where_they_have_no_meaning() {
-    let refusal = |network, step| run("raft", network, json!([step]), json!({})).world().ended().cloned();
-    let said = |network, step| format!("{:?}", refusal(network, step));
-    assert!(said(partially(), json!({ "do": "start-adversary" })).contains("only the asynchronous model"));
-    assert!(said(manual_network(), destabilize(0)).contains("for the random scheduler"));
+fn the_steps_are_rejected_where_they_have_no_meaning() {
+    let end_reason = |network, step| run("raft", network, json!([step]), json!({})).world().ended().cloned();
+    let end_message = |network, step| format!("{:?}", end_reason(network, step));
+    assert!(
+        end_message(partially_synchronous(), json!({ "do": "start-adversary" }))
+            .contains("only the asynchronous model")
+    );
+    assert!(end_message(manual_network(), destabilize(0)).contains("for the random scheduler"));
 }

@@ -1,6 +1,7 @@
-//! A violation is the protocol's fault, and a stall has a reason.
+//! Tests that adverse conditions are never reported as a violation by a correct protocol, and that every long stall
+//! gets a diagnosis. The `swarm` module generates and checks random scenarios.
 
-use super::{manual_network, partially, run};
+use super::{manual_network, partially_synchronous, run};
 use consensus_engine::session::Session;
 use consensus_engine::swarm;
 use consensus_protocols::protocol::{NodeId, Problem, TimingModel, Wait};
@@ -13,9 +14,9 @@ use consensus_simulation::simulation::{Options, Random, TimingAssumption, World}
 use serde_json::{Value, json};
 use std::sync::Arc;
 
-const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
+const LOG_PROTOCOLS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
 
-fn case(file: &str) -> Session {
+fn run_file(file: &str) -> Session {
     Session::open(Recording::new(Scenario::from_json(file).unwrap())).unwrap()
 }
 
@@ -38,7 +39,7 @@ fn propose(at_ms: u64, node: u8) -> Value {
 
 #[test]
 fn a_slow_disk_is_a_broken_assumption() {
-    let session = case(include_str!("../testdata/verdicts/slow-disk.json"));
+    let session = run_file(include_str!("../testdata/verdicts/slow-disk.json"));
     let why = "The disks are too slow for the timeouts: election_timeout_ms is 150 to 300 ms, but a message and its answer \
                can take 400 ms with writes of 150 ms.";
     assert_eq!(stall(&session), (Cause::SlowDisks, why.to_owned()));
@@ -47,13 +48,13 @@ fn a_slow_disk_is_a_broken_assumption() {
     // The setting that the diagnosis offers ends the stall.
     let mut scenario = Scenario::clone(session.scenario());
     scenario.settings.extend(session.diagnosis().unwrap().restart_with);
-    let mended = Session::open(Recording::new(scenario)).unwrap();
-    assert!(mended.world().clients().all_answered() && broken(&mended).is_empty());
+    let repaired = Session::open(Recording::new(scenario)).unwrap();
+    assert!(repaired.world().clients().all_answered() && broken(&repaired).is_empty());
 }
 
 #[test]
 fn timeouts_are_blamed_while_leaders_keep_changing() {
-    let session = case(include_str!("../testdata/verdicts/far-multi-paxos.json"));
+    let session = run_file(include_str!("../testdata/verdicts/far-multi-paxos.json"));
     assert_eq!(stall(&session).0, Cause::ShortTimeouts);
     assert_eq!(broken(&session), [TimingAssumption::LongTimeouts]);
 }
@@ -63,8 +64,8 @@ fn every_protocol_delivers_or_blames_its_disks_or_timeouts() {
     for protocol in registry::ALL.iter().filter(|protocol| protocol.timing != TimingModel::Synchronous) {
         for (delay_ms, write_us) in [(10, 150_000), (10, 1_000_000), (200, 0), (1500, 0)] {
             let network = json!({ "model": "partially-synchronous", "min_ms": delay_ms, "delta_ms": delay_ms });
-            let more = json!({ "disk": { "min_us": write_us, "max_us": write_us }, "stop": { "at_ms": 45_000 } });
-            let session = run(protocol.id, network, json!([propose(1500, 0)]), more);
+            let overrides = json!({ "disk": { "min_us": write_us, "max_us": write_us }, "stop": { "at_ms": 45_000 } });
+            let session = run(protocol.id, network, json!([propose(1500, 0)]), overrides);
             let report = Report::of(session.world());
             let cause = session.diagnosis().map(|diagnosis| diagnosis.kind);
             let is_blamed =
@@ -90,14 +91,14 @@ fn the_default_timeouts_suit_the_default_network() {
 #[test]
 fn equal_election_timeouts_are_a_broken_assumption() {
     let network = json!({ "model": "synchronous", "min_ms": 10, "delta_ms": 10 });
-    let more = json!({ "settings": { "election_timeout_ms": [150, 150] }, "disk": { "max_us": 0, "min_us": 0 }, "stop": { "at_ms": 20_000 } });
-    let session = run("raft", network, json!([propose(0, 0)]), more);
+    let overrides = json!({ "settings": { "election_timeout_ms": [150, 150] }, "disk": { "max_us": 0, "min_us": 0 }, "stop": { "at_ms": 20_000 } });
+    let session = run("raft", network, json!([propose(0, 0)]), overrides);
     assert_eq!((stall(&session).0, broken(&session)), (Cause::SplitVotes, vec![TimingAssumption::RandomTimeouts]));
 }
 
 #[test]
 fn an_idle_primary_that_only_sends_is_named_as_a_gap_of_vr() {
-    let mut session = case(include_str!("../testdata/verdicts/deaf-primary.json"));
+    let mut session = run_file(include_str!("../testdata/verdicts/deaf-primary.json"));
     let (cause, why) = stall(&session);
     assert!(cause == Cause::DeafLeader && why.contains("known gap of VR"), "{why}");
     session.seek(session.world().events() / 2);
@@ -109,14 +110,15 @@ fn an_idle_primary_that_only_sends_is_named_as_a_gap_of_vr() {
 }
 
 #[test]
-fn no_protocol_owes_an_answer_to_a_client_that_does_not_reach_the_leader() {
-    for protocol in LOGS {
-        let calm = run(protocol, partially(), json!([]), json!({ "stop": { "at_ms": 2000 } }));
-        let leader = calm.world().leaderships().last().unwrap().node.0;
+fn no_reply_is_required_for_a_client_that_cannot_reach_the_leader() {
+    for protocol in LOG_PROTOCOLS {
+        let fault_free = run(protocol, partially_synchronous(), json!([]), json!({ "stop": { "at_ms": 2000 } }));
+        let leader = fault_free.world().leaderships().last().unwrap().node.0;
         for home in (0..3).filter(|home| *home != leader) {
             let script = json!([{ "at_ms": 2000, "do": "cut", "from": home, "to": leader }, propose(3000, home)]);
-            let more = json!({ "clients": { "partitioned": true, "asks_all": true }, "stop": { "at_ms": 30_000 } });
-            let session = run(protocol, partially(), script, more);
+            let overrides =
+                json!({ "clients": { "partitioned": true, "asks_all": true }, "stop": { "at_ms": 30_000 } });
+            let session = run(protocol, partially_synchronous(), script, overrides);
             if !session.world().clients().all_answered() {
                 assert_eq!(stall(&session).0, Cause::ClientCutOff, "{protocol}");
             }
@@ -127,7 +129,7 @@ fn no_protocol_owes_an_answer_to_a_client_that_does_not_reach_the_leader() {
 
 #[test]
 fn a_stall_names_the_lost_disk() {
-    let session = case(include_str!("../testdata/verdicts/wiped-of-two.json"));
+    let session = run_file(include_str!("../testdata/verdicts/wiped-of-two.json"));
     let why = "n1 has lost its disk and will never vote again: 2 of 2 nodes must vote, but only 1 can.";
     assert_eq!(stall(&session), (Cause::LostDisk, why.to_owned()));
     let agreement = session.world().properties(None).into_iter().find(|property| property.name == "Agreement");
@@ -142,14 +144,14 @@ fn faults_that_keep_coming_are_a_reason() {
         script.extend((0..3).map(|node| json!({ "at_ms": at_ms, "do": "crash", "node": node })));
         script.extend((0..3).map(|node| json!({ "at_ms": at_ms, "do": "restart", "node": node })));
     }
-    let session = run("raft", partially(), json!(script), json!({ "stop": { "at_ms": 15_000 } }));
+    let session = run("raft", partially_synchronous(), json!(script), json!({ "stop": { "at_ms": 15_000 } }));
     assert_eq!(stall(&session).0, Cause::RepeatedFaults);
 }
 
 #[test]
 fn a_long_timeout_is_a_reason() {
-    let more = json!({ "settings": { "election_timeout_ms": [60_000, 90_000] }, "stop": { "at_ms": 20_000 } });
-    let (cause, why) = stall(&run("raft", partially(), json!([propose(0, 0)]), more));
+    let overrides = json!({ "settings": { "election_timeout_ms": [60_000, 90_000] }, "stop": { "at_ms": 20_000 } });
+    let (cause, why) = stall(&run("raft", partially_synchronous(), json!([propose(0, 0)]), overrides));
     assert!(cause == Cause::LongDelays && why.starts_with("The Election timer of n"), "{why}");
 }
 
@@ -170,13 +172,13 @@ fn a_protocol_that_works_through_a_backlog_violates_nothing() {
 #[test]
 fn floodset_gets_the_time_of_all_its_rounds() {
     let script: Vec<Value> = (0..25).map(|node| propose(0, node)).collect();
-    let more = json!({ "nodes": 25, "settings": { "f": 24, "round_ms": 100 }, "stop": { "at_ms": 2400 } });
-    let session = run("floodset", super::synchronous(), json!(script), more);
+    let overrides = json!({ "nodes": 25, "settings": { "f": 24, "round_ms": 100 }, "stop": { "at_ms": 2400 } });
+    let session = run("floodset", super::synchronous(), json!(script), overrides);
     assert!(session.world().frontier() == 0 && !Report::of(session.world()).violated());
 }
 
-/// Returns a variation of the swarm with yet slower messages and disks.
-fn hostile(protocol: &'static consensus_protocols::erased::AnyProtocol, seed: u64) -> Scenario {
+/// Generates a random scenario, and may slow down its disks or its network further.
+fn slow_scenario(protocol: &'static consensus_protocols::erased::AnyProtocol, seed: u64) -> Scenario {
     let mut scenario = swarm::generate_varied(protocol, "correct", seed);
     let mut random = Random::stream(seed, 40);
     if protocol.timing != TimingModel::Synchronous && scenario.network.model != Model::Asynchronous {
@@ -202,16 +204,16 @@ fn a_random_run_violates_nothing_and_says_why_it_makes_no_progress() {
     for protocol in registry::ALL {
         let seeds = if protocol.problem == Problem::Broadcast { 20 } else { 60 };
         for seed in 0..seeds {
-            let scenario = Arc::new(hostile(protocol, seed));
+            let scenario = Arc::new(slow_scenario(protocol, seed));
             let options = Options { trace: true, properties: true };
             let mut world = World::new(scenario.clone(), Arc::default(), options).unwrap();
-            // The time since which the same things have been pending without a delivery or a step of the script.
-            let (mut since, mut before, mut next_look) = (0, (0, 0, Vec::new()), 0);
+            // Track how long the same properties have been pending without a delivery or a script step.
+            let (mut since, mut before, mut next_poll) = (0, (0, 0, Vec::new()), 0);
             while world.step() {
-                if world.now() < next_look {
+                if world.now() < next_poll {
                     continue;
                 }
-                next_look = world.now() + 700_000;
+                next_poll = world.now() + 700_000;
                 let mut pending = Vec::new();
                 for property in world.properties(None) {
                     match property.status {
@@ -257,7 +259,7 @@ fn the_swarm_varies_disks_timeouts_and_idle_clusters() {
 
 #[test]
 fn a_run_of_the_swarm_that_is_cut_short_is_inconclusive() {
-    let mut scenario = super::scenario("raft", partially(), json!([propose(0, 0)]), json!({}));
+    let mut scenario = super::scenario("raft", partially_synchronous(), json!([propose(0, 0)]), json!({}));
     assert_eq!(swarm::examine(&scenario).unwrap().inconclusive, None);
     scenario.stop.events = Some(8);
     let examined = swarm::examine(&scenario).unwrap();
@@ -276,7 +278,8 @@ fn messages_that_are_still_on_their_way_are_no_fault_of_the_protocol() {
     for protocol in registry::ALL.iter().filter(|protocol| protocol.timing != TimingModel::Synchronous) {
         let slow = (0..3).map(|node| json!({ "at_ms": 100, "do": "slow", "node": node, "by_ms": 100_000 }));
         let script = slow.chain([propose(1500, 1)]).collect();
-        let (_, why) = stall(&run(protocol.id, partially(), script, json!({ "stop": { "at_ms": 45_000 } })));
+        let (_, why) =
+            stall(&run(protocol.id, partially_synchronous(), script, json!({ "stop": { "at_ms": 45_000 } })));
         assert!(why.contains("slow"), "{}: {why}", protocol.id);
     }
 }
@@ -286,28 +289,28 @@ fn clocks_that_are_set_back_are_no_fault_of_the_protocol() {
     let skew = (0..3).map(|node| json!({ "at_ms": 40_000, "do": "skew", "node": node, "by_ms": -30_000 }));
     let script =
         skew.chain([json!({ "at_ms": 40_100, "do": "crash", "node": "leader" }), propose(41_000, 0)]).collect();
-    let session = run("raft", partially(), script, json!({ "stop": { "at_ms": 60_000 } }));
+    let session = run("raft", partially_synchronous(), script, json!({ "stop": { "at_ms": 60_000 } }));
     assert_eq!(stall(&session).0, Cause::LongDelays);
 }
 
 #[test]
 fn a_missing_answer_comes_with_the_reason_why_it_is_missing() {
     let late = json!({ "at_ms": 0, "do": "destabilize", "share": 1, "min_ms": 50_000, "max_ms": 60_000 });
-    let (cause, why) = stall(&run("raft", partially(), json!([late, propose(1500, 1)]), json!({})));
+    let (cause, why) = stall(&run("raft", partially_synchronous(), json!([late, propose(1500, 1)]), json!({})));
     assert!(cause == Cause::SilentQuorum && why.ends_with("Before GST, messages can be late or lost."), "{why}");
 }
 
 #[test]
 fn an_entry_of_an_older_term_waits_for_a_newer_one_and_not_for_acknowledgements() {
     let file = include_str!("../testdata/verdicts/old-term-entry.json");
-    let session = case(file);
+    let session = run_file(file);
     let why = "Index 1 is of the older term 1, and waits for an entry of the leader's own: n0 leads term 2, and commits it \
                only together with a new command. n0 and n2 are a quorum that has it.";
     assert_eq!(stall(&session), (Cause::OlderEntry, why.to_owned()));
     assert_eq!(session.world().cluster().waits(NodeId(0)), []);
 
     let command = r#""at_ms": 1501}, {"do": "propose", "node": "leader", "value": "jam", "at_ms": 9000}"#;
-    assert_eq!(case(&file.replace(r#""at_ms": 1501}"#, command)).world().frontier(), 2);
+    assert_eq!(run_file(&file.replace(r#""at_ms": 1501}"#, command)).world().frontier(), 2);
 }
 
 #[test]
@@ -325,13 +328,13 @@ fn an_acceptor_waits_for_a_distinguished_learner_and_not_for_acceptances() {
 #[test]
 fn retries_after_a_manual_script_are_named_and_change_no_run() {
     let file = include_str!("../testdata/verdicts/script-ends.json");
-    let session = case(file);
+    let session = run_file(file);
     let (cause, why) = stall(&session);
     assert!(cause == Cause::ClientRetries && why.contains("654 times") && why.contains(r#""retry": false"#), "{why}");
     assert_eq!(session.report().trace_hash, "a8c51a6043e15528");
-    assert_eq!(case(&file.replace(r#""fig""#, r#""fig", "retry": false"#)).diagnosis(), None);
+    assert_eq!(run_file(&file.replace(r#""fig""#, r#""fig", "retry": false"#)).diagnosis(), None);
 
-    for protocol in LOGS.into_iter().chain(["paxos"]) {
+    for protocol in LOG_PROTOCOLS.into_iter().chain(["paxos"]) {
         let crash = |node: u8| json!({ "do": "crash", "node": node });
         for script in [json!([propose(0, 0)]), json!([propose(0, 0), crash(1), crash(2)])] {
             let (_, why) = stall(&run(protocol, manual_network(), script, json!({})));

@@ -1,4 +1,5 @@
-//! The annotated trace agrees with the run, and a protocol's model with its description.
+//! Tests that the annotated trace attributes each message and disk write to its handler, and that each protocol's
+//! `ProtocolModel` is consistent with its `ProtocolInfo`.
 
 use consensus_engine::internal::trace::{TraceEvent, Tracer};
 use consensus_engine::session::Session;
@@ -13,7 +14,7 @@ fn count(event: &TraceEvent, wanted: fn(&Effect) -> bool) -> usize {
 
 #[test]
 fn every_message_and_write_of_a_random_run_goes_back_to_its_handler() {
-    let (mut copies, mut waited, mut faces) = (0, 0, 0);
+    let (mut copies, mut waited, mut from_twin) = (0, 0, 0);
     for (protocol, seed) in registry::ALL.iter().flat_map(|protocol| (1..12).map(move |seed| (protocol, seed))) {
         let mut session = Session::new(swarm::generate(protocol, "correct", seed)).unwrap();
         let mut tracer = Tracer::new(session.world().clone());
@@ -31,25 +32,28 @@ fn every_message_and_write_of_a_random_run_goes_back_to_its_handler() {
             sends[message.handler as usize] += usize::from(message.original == message.id);
             copies += usize::from(message.original != message.id);
             waited += usize::from(message.original == message.id && message.handler < message.record.sent);
-            faces += usize::from(message.face == Some(1));
+            from_twin += usize::from(message.face == Some(1));
         }
         events.iter().flat_map(|event| &event.durable).for_each(|handler| writes[*handler as usize] += 1);
-        for (place, event) in events.iter().enumerate() {
+        for (index, event) in events.iter().enumerate() {
             assert_eq!(
                 event.received().map(|message| message.id),
                 (event.event.kind == EventKind::Arrive).then_some(event.event.data)
             );
-            let asked = [
+            let requested = [
                 count(event, |effect| matches!(effect, Effect::Send { .. })),
                 count(event, |effect| matches!(effect, Effect::Persist)),
             ];
             let crashes =
                 |later: &Rc<TraceEvent>| (later.event.kind, later.event.node) == (EventKind::Crash, event.event.node);
-            let is_cut_short = || tracer.world().writing(event.event.node) || events[place..].iter().any(crashes);
-            assert!([sends[place], writes[place]] == asked || is_cut_short(), "{protocol:?} {seed}: {event:?}");
+            let is_cut_short = || tracer.world().writing(event.event.node) || events[index..].iter().any(crashes);
+            assert!([sends[index], writes[index]] == requested || is_cut_short(), "{protocol:?} {seed}: {event:?}");
         }
     }
-    assert!(copies > 0 && waited > 0 && faces > 0, "{copies} copies, {waited} after a write, {faces} of a second face");
+    assert!(
+        copies > 0 && waited > 0 && from_twin > 0,
+        "{copies} copies, {waited} after a write, {from_twin} of a second face"
+    );
 }
 
 #[test]

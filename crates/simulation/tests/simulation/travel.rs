@@ -1,4 +1,5 @@
-//! Time travel: whatever way one goes through a run, what one sees at an event is what a straight replay shows there.
+//! Tests time travel. After any seeking, undoing or branching, the state at an event must equal that of a replay from
+//! the start.
 
 use super::*;
 use crate::common::scenarios::Random;
@@ -8,23 +9,23 @@ use consensus_protocols::protocols::registry;
 use consensus_simulation::scenario::{Action, Count, Intervention, Pattern, Recording, Verb, link};
 use consensus_simulation::simulation::Options;
 
-/// A run of the swarm, short enough to be walked over and over.
-fn wild(random: &mut Random) -> Scenario {
+/// Generates a random scenario that is short enough to replay many times.
+fn random_scenario(random: &mut Random) -> Scenario {
     let info = random.pick(registry::ALL);
     let mut scenario = swarm::generate(info, "correct", random.bits() % 100_000);
     scenario.stop.events = Some(random.within(300, 2_500));
     scenario
 }
 
-/// The report after `event` events of a run that does these interventions and is never walked back.
-fn straight(scenario: &Scenario, interventions: &[Intervention], event: u32) -> String {
+/// Replays `scenario` with `interventions` from the start, and returns the report after `event` events.
+fn replay_report(scenario: &Scenario, interventions: &[Intervention], event: u32) -> String {
     let mut session = Session::with(scenario.clone(), interventions.to_vec(), Options::default()).unwrap();
     while session.world().events() < event && session.step() {}
     assert_eq!(session.world().events(), event);
     session.report().json()
 }
 
-fn now(session: &Session) -> u32 {
+fn cursor(session: &Session) -> u32 {
     session.world().events()
 }
 
@@ -32,10 +33,10 @@ fn now(session: &Session) -> u32 {
 fn every_step_is_one_event() {
     let mut random = Random(11);
     for _ in 0..40 {
-        let mut session = Session::new(wild(&mut random)).unwrap();
+        let mut session = Session::new(random_scenario(&mut random)).unwrap();
         let mut before = 0;
         while session.step() {
-            assert_eq!(now(&session), before + 1, "{}", session.scenario().title);
+            assert_eq!(cursor(&session), before + 1, "{}", session.scenario().title);
             before += 1;
         }
     }
@@ -45,21 +46,21 @@ fn every_step_is_one_event() {
 fn seeking_anywhere_shows_what_a_straight_replay_shows() {
     let mut random = Random(1);
     for _ in 0..25 {
-        let scenario = wild(&mut random);
+        let scenario = random_scenario(&mut random);
         let mut session = Session::new(scenario.clone()).unwrap();
         session.run();
-        let last = now(&session);
+        let last = cursor(&session);
         for _ in 0..8 {
             let event = random.within(0, u64::from(last) - 1) as u32;
             session.seek(event);
-            assert_eq!(session.report().json(), straight(&scenario, &[], event), "{} at {event}", scenario.title);
+            assert_eq!(session.report().json(), replay_report(&scenario, &[], event), "{} at {event}", scenario.title);
             if random.once_in(3) && event > 0 {
                 assert!(session.back());
-                assert_eq!(session.report().json(), straight(&scenario, &[], event - 1));
+                assert_eq!(session.report().json(), replay_report(&scenario, &[], event - 1));
             }
         }
         session.seek(u32::MAX);
-        assert_eq!((now(&session), session.at_head()), (last, true));
+        assert_eq!((cursor(&session), session.at_head()), (last, true));
     }
 }
 
@@ -92,11 +93,11 @@ fn action(random: &mut Random, session: &Session) -> Action {
     }
 }
 
-/// One thing that a person may do; the interventions and the events of every branch stay checkable.
-fn wander(random: &mut Random, session: &mut Session) {
-    let far = u64::from(session.head().events()) + 200;
+/// Performs one random user action: seeking, stepping, undoing, switching branches or intervening.
+fn random_user_action(random: &mut Random, session: &mut Session) {
+    let max_event = u64::from(session.head().events()) + 200;
     match random.bits() % 12 {
-        0..=2 => session.seek(random.within(0, far) as u32),
+        0..=2 => session.seek(random.within(0, max_event) as u32),
         3 => {
             session.back();
         }
@@ -121,14 +122,14 @@ fn wander(random: &mut Random, session: &mut Session) {
 }
 
 #[test]
-fn whatever_was_done_by_hand_replays_from_its_link() {
+fn any_interventions_replay_from_a_link() {
     let mut random = Random(2);
     let mut done = 0;
     for _ in 0..120 {
-        let scenario = wild(&mut random);
+        let scenario = random_scenario(&mut random);
         let mut session = Session::new(scenario.clone()).unwrap();
         for _ in 0..random.within(3, 25) {
-            wander(&mut random, &mut session);
+            random_user_action(&mut random, &mut session);
         }
         let recording = session.recording();
         let (opened, notice) = link::decode(&link::encode(&recording).unwrap()).unwrap();
@@ -137,9 +138,9 @@ fn whatever_was_done_by_hand_replays_from_its_link() {
         let again = Session::open(opened).unwrap();
         assert_eq!(again.report().json(), session.report().json(), "{}: {:?}", scenario.title, recording.interventions);
         if recording.cursor.is_some() {
-            assert_eq!(session.report().json(), straight(&scenario, &recording.interventions, now(&session)));
+            assert_eq!(session.report().json(), replay_report(&scenario, &recording.interventions, cursor(&session)));
         }
-        // And every other branch, at a place of its own.
+        // Also compare each branch with a replay, at a random event.
         for branch in 0..session.branches().len() {
             session.switch(branch);
             let event = random.within(0, u64::from(session.head().events())) as u32;
@@ -147,7 +148,7 @@ fn whatever_was_done_by_hand_replays_from_its_link() {
             let interventions = session.branches()[branch].interventions().to_vec();
             let open = session.world().ended().is_none();
             if open {
-                let expected = straight(&scenario, &interventions, now(&session));
+                let expected = replay_report(&scenario, &interventions, cursor(&session));
                 assert_eq!(session.report().json(), expected, "{} branch {branch} at {event}", scenario.title);
             }
         }
@@ -156,7 +157,7 @@ fn whatever_was_done_by_hand_replays_from_its_link() {
 }
 
 fn raft() -> Session {
-    Session::new(scenario("raft", partially(), json!([]), json!({ "stop": { "at_ms": 20_000 } }))).unwrap()
+    Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "at_ms": 20_000 } }))).unwrap()
 }
 
 fn crash(node: u8) -> Action {
@@ -167,14 +168,14 @@ fn crash(node: u8) -> Action {
 fn acting_in_the_past_leaves_the_old_branch_as_it_was() {
     let mut session = raft();
     session.run();
-    let (end, report) = (now(&session), session.report().json());
+    let (end, report) = (cursor(&session), session.report().json());
     session.seek(100);
     session.act(crash(1));
-    assert_eq!((session.branch(), session.branches().len(), now(&session)), (1, 2, 101));
+    assert_eq!((session.branch(), session.branches().len(), cursor(&session)), (1, 2, 101));
     assert_eq!(session.branches()[1].parent, Some((0, 100)));
     assert!(!session.report().nodes[1].up);
     session.switch(0);
-    assert_eq!(now(&session), 101, "the same event of the other branch");
+    assert_eq!(cursor(&session), 101, "the same event of the other branch");
     assert!(session.report().nodes[1].up);
     session.seek(end);
     assert_eq!(session.report().json(), report);
@@ -182,7 +183,7 @@ fn acting_in_the_past_leaves_the_old_branch_as_it_was() {
 }
 
 #[test]
-fn acting_at_the_head_goes_on_with_the_branch_and_stays_when_one_looks_back() {
+fn acting_at_the_head_extends_the_branch_and_survives_seeking() {
     let mut session = raft();
     session.seek(600);
     session.act(crash(1));
@@ -237,7 +238,7 @@ fn undo_takes_back_one_thing_after_the_other() {
     session.act(crash(2));
     session.seek(500);
     assert!(session.undo());
-    assert_eq!(now(&session), 400, "to where it was done");
+    assert_eq!(cursor(&session), 400, "to where it was done");
     assert_eq!(session.report().nodes.iter().filter(|node| node.up).count(), 2);
     assert!(session.undo());
     session.run();
@@ -271,7 +272,7 @@ fn an_impossible_action_changes_nothing() {
         for event in [600, 300] {
             session.seek(event);
             assert!(!session.act(action.clone()), "{action:?}");
-            assert_eq!((now(&session), session.branches().len()), (event, 1), "{action:?}");
+            assert_eq!((cursor(&session), session.branches().len()), (event, 1), "{action:?}");
         }
     }
     session.seek(600);
@@ -283,28 +284,30 @@ fn an_impossible_action_changes_nothing() {
 #[test]
 fn a_run_that_is_over_can_be_taken_further() {
     for stop in [json!({ "at_ms": 4000 }), json!({ "quiescent": true })] {
-        let mut session = Session::new(scenario("raft", partially(), json!([]), json!({ "stop": stop }))).unwrap();
+        let mut session =
+            Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": stop }))).unwrap();
         session.run();
-        let (end, word) = (now(&session), ended(&session));
+        let (end, reason) = (cursor(&session), ended(&session));
         session.act(Action::Step(Verb::Propose { node: NodeId(0), value: "x".to_owned() }));
-        assert_eq!((now(&session), ended(&session)), (end + 1, "running"), "{word}");
+        assert_eq!((cursor(&session), ended(&session)), (end + 1, "running"), "{reason}");
         session.run();
-        assert_eq!(ended(&session), word);
+        assert_eq!(ended(&session), reason);
         let again = Session::open(session.recording()).unwrap();
         assert_eq!(again.report().json(), session.report().json());
-        if word == "quiescent" {
-            assert!(everywhere(&session.report(), &["x"]));
+        if reason == "quiescent" {
+            assert!(all_delivered(&session.report(), &["x"]));
         }
     }
     let mut session =
-        Session::new(scenario("raft", partially(), json!([]), json!({ "stop": { "events": 50 } }))).unwrap();
+        Session::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "events": 50 } })))
+            .unwrap();
     session.run();
     session.act(crash(0));
-    assert_eq!((now(&session), session.recording().interventions.len()), (50, 0), "but not beyond its events");
+    assert_eq!((cursor(&session), session.recording().interventions.len()), (50, 0), "but not beyond its events");
 }
 
 #[test]
-fn a_refused_step_can_be_helped_by_hand() {
+fn an_intervention_can_unblock_a_rejected_step() {
     let script = json!([{ "do": "propose", "node": 0, "value": "a" }, { "do": "deliver", "match": { "from": 1 } }]);
     let mut session = Session::new(scenario("paxos", manual_network(), script, json!({}))).unwrap();
     session.run();
@@ -328,7 +331,8 @@ fn the_recording_of_a_run_that_is_over_opens_at_its_end() {
 
 #[test]
 fn a_cursor_beyond_the_end_is_the_end_and_events_beyond_it_never_come() {
-    let mut recording = Recording::new(scenario("raft", partially(), json!([]), json!({ "stop": { "at_ms": 2000 } })));
+    let mut recording =
+        Recording::new(scenario("raft", partially_synchronous(), json!([]), json!({ "stop": { "at_ms": 2000 } })));
     recording.interventions = vec![Intervention { event: 2_000_000, action: crash(0) }];
     recording.cursor = Some(2_000_000);
     let session = Session::open(recording).unwrap();
@@ -336,17 +340,17 @@ fn a_cursor_beyond_the_end_is_the_end_and_events_beyond_it_never_come() {
 }
 
 #[test]
-fn marks_are_found_in_both_directions() {
+fn milestones_are_found_in_both_directions() {
     let script = json!([{ "at_ms": 1000, "do": "propose", "node": 0, "value": "x" }, { "at_ms": 2000, "do": "crash", "node": 0 }]);
-    let mut session = Session::new(scenario("raft", partially(), script, json!({}))).unwrap();
+    let mut session = Session::new(scenario("raft", partially_synchronous(), script, json!({}))).unwrap();
     let mut forward = Vec::new();
     while session.next_milestone(100_000) {
-        forward.push(now(&session));
+        forward.push(cursor(&session));
     }
     assert!(forward.len() >= 4, "an election, two deliveries, a crash: {forward:?}");
-    let mut back = vec![now(&session)];
+    let mut back = vec![cursor(&session)];
     while session.previous_milestone() {
-        back.push(now(&session));
+        back.push(cursor(&session));
     }
     back.reverse();
     forward.push(session.head().events());
@@ -354,14 +358,14 @@ fn marks_are_found_in_both_directions() {
 }
 
 #[test]
-fn time_is_found() {
+fn seek_time_stops_at_the_last_event_up_to_that_time() {
     let mut session = raft();
     session.run();
     for at in [0, 1, 999_999, 2_000_000, 19_999_999, 90_000_000] {
         session.seek_time(at);
         let events = &session.head().trace().events;
         let expected = events.iter().filter(|event| event.at <= at).count();
-        assert_eq!(now(&session) as usize, expected, "at {at}");
+        assert_eq!(cursor(&session) as usize, expected, "at {at}");
     }
 }
 
@@ -369,15 +373,15 @@ fn time_is_found() {
 fn a_run_whose_time_is_over_goes_on_when_it_is_given_more() {
     let mut session = raft();
     while session.next_at().is_some() && session.step() {}
-    let end = now(&session);
+    let end = cursor(&session);
     assert!(session.act(crash(1)));
     assert_eq!(session.next_at(), None, "20 s are over");
     // A scenario file holds whole milliseconds.
     session.prolong(24_999_001);
     assert!(session.step_until(1000, |world| world.now() > 20_200_000));
-    let (there, report) = (now(&session), session.report().json());
+    let (there, report) = (cursor(&session), session.report().json());
     session.seek(end + 10);
-    assert_eq!(now(&session), end + 10, "looking back takes nothing away");
+    assert_eq!(cursor(&session), end + 10, "looking back takes nothing away");
     session.seek(there);
     assert_eq!(session.report().json(), report);
     let (recording, _) = link::decode(&link::encode(&session.recording()).unwrap()).unwrap();

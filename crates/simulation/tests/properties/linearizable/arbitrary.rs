@@ -3,11 +3,11 @@
 use proptest::prelude::*;
 use std::collections::BTreeMap;
 
-/// A line's ingredients: process, what happens to its open operation, function, two values, key.
+/// The random choices for one entry: process, outcome of its open operation, function, two values and key.
 type Draw = (u8, u8, u8, u8, u8, bool);
 
-/// Up to eight operations of up to four processes on up to two registers, with values so few that many histories are
-/// linearizable by luck.
+/// Generates up to eight operations of up to four processes on up to two registers. There are so few values that many
+/// histories are linearizable by chance.
 pub fn small() -> impl Strategy<Value = String> {
     (prop::collection::vec(any::<Draw>(), 1..=16), any::<bool>(), any::<bool>())
         .prop_map(|(draws, two_keys, strings)| small_history(&draws, two_keys, strings))

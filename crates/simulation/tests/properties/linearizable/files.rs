@@ -1,4 +1,5 @@
-//! Histories as other tools write them, and what a conflict says about them.
+//! Tests the linearizability checker on history files in the formats of other tools, such as Jepsen: its verdicts, its
+//! explanations of conflicts and its parse errors.
 
 use super::generate::{self, Problem};
 use consensus_simulation::properties::linearizable::{
@@ -126,7 +127,7 @@ fn a_lost_write_is_found_before_any_search() {
 }
 
 #[test]
-fn the_steps_of_a_long_history_are_in_proportion() {
+fn search_steps_grow_linearly_with_the_history() {
     for kind in [generate::register, generate::distinct] {
         let steps = |operations| {
             let text = kind(&Problem { operations, processes: 10, unknown: 5, ..Problem::plain(1) });
@@ -141,7 +142,7 @@ fn the_steps_of_a_long_history_are_in_proportion() {
 }
 
 #[test]
-fn slices_give_the_same_verdict_and_show_progress() {
+fn an_incremental_check_gives_the_same_verdict_and_reports_progress() {
     let history =
         parse(&generate::key_value(&Problem { operations: 600, keys: 3, unknown: 5, ..Problem::plain(2) })).unwrap();
     let (mut judge, mut passed) = (Judge::new(&history, DEFAULT_STEPS), vec![0]);
@@ -153,8 +154,8 @@ fn slices_give_the_same_verdict_and_show_progress() {
 }
 
 #[test]
-fn a_file_that_would_be_misread_is_refused_with_its_line() {
-    for (text, sentence) in [
+fn a_file_that_would_be_misread_is_rejected_with_its_line() {
+    for (text, message) in [
         ("hello", "line 1: expected an operation as a JSON object, an EDN map or columns such as"),
         ("[{:process 0 :type :invoke :f :read}\n", "line 1: the closing ] is missing"),
         ("{:process 0 :type :invoke :f :read}\n{:process 0 :ty", "line 2: the file ends within this entry"),
@@ -176,7 +177,7 @@ fn a_file_that_would_be_misread_is_refused_with_its_line() {
         ),
     ] {
         let error = parse(text).unwrap_err();
-        assert!(error.starts_with(sentence), "{text}: {error}");
+        assert!(error.starts_with(message), "{text}: {error}");
     }
     for deep in ["[", "{:a ", "#t ", "#_"] {
         assert!(parse(&format!("{{:process 0 :type :invoke :f :write :value {}", deep.repeat(100_000))).is_err());

@@ -1,4 +1,5 @@
-//! Other forms of entries, their order in time, the first value of a register, and the conventions behind a verdict.
+//! Tests how history files are interpreted: less common entry formats, ordering by timestamps, the initial value of a
+//! register, and the notes that list what a verdict assumes.
 
 use super::files::sample;
 use super::generate::{self, Problem};
@@ -8,7 +9,7 @@ use consensus_simulation::properties::linearizable::{
 use serde_json::{Value, json};
 
 #[track_caller]
-fn judged(text: &str, options: &Options) -> (Verdict, String) {
+fn verdict_and_notes(text: &str, options: &Options) -> (Verdict, String) {
     let history = parse_with(text, options).unwrap_or_else(|cause| panic!("{cause}: {text}"));
     let verdict = check(&history);
     let notes = notes(&history, &verdict.witness).join(". ");
@@ -16,20 +17,20 @@ fn judged(text: &str, options: &Options) -> (Verdict, String) {
 }
 
 #[track_caller]
-fn holds(text: &str) -> bool {
-    judged(text, &Options::default()).0.linearizable.unwrap()
+fn is_linearizable(text: &str) -> bool {
+    verdict_and_notes(text, &Options::default()).0.linearizable.unwrap()
 }
 
 #[track_caller]
 fn why(text: &str) -> String {
-    let Witness::Conflict(conflict) = judged(text, &Options::default()).0.witness else { panic!("{text}") };
+    let Witness::Conflict(conflict) = verdict_and_notes(text, &Options::default()).0.witness else { panic!("{text}") };
     conflict.why
 }
 
 #[track_caller]
-fn assert_refused(text: &str, part: &str) {
-    let sentence = parse(text).map(drop).expect_err(text);
-    assert!(sentence.contains(part), "{text}: {sentence}");
+fn assert_rejected(text: &str, part: &str) {
+    let message = parse(text).map(drop).expect_err(text);
+    assert!(message.contains(part), "{text}: {message}");
 }
 
 fn ordered(order: Order) -> Options {
@@ -52,26 +53,27 @@ fn an_entry_can_be_a_row_in_brackets() {
     ] {
         assert_eq!(parse(&text).unwrap().len(), 2, "{text}");
         assert!(
-            holds(&text) && !holds(&text.replace("read 1", "read 2").replace("\"read\", 1", "\"read\", 2")),
+            is_linearizable(&text)
+                && !is_linearizable(&text.replace("read 1", "read 2").replace("\"read\", 1", "\"read\", 2")),
             "{text}"
         );
     }
-    assert_refused("[0 :invoke :write \"k\" 1]", "with a key, the value is [key value]");
-    assert_refused("[0 :invoke :read nil]\n[0 :okay :read 1]", "line 2: type: expected");
+    assert_rejected("[0 :invoke :write \"k\" 1]", "with a key, the value is [key value]");
+    assert_rejected("[0 :invoke :read nil]\n[0 :okay :read 1]", "line 2: type: expected");
 }
 
 #[test]
 fn a_cas_can_have_its_key_beside_its_values() {
     let text = sample("flat-cas.edn");
-    assert!(holds(&text) && judged(&text, &Options::default()).1.contains("[key old new]"));
-    assert!(!holds(&text.replace("[\"a\" \"x\" ", "[\"b\" \"x\" ")));
-    assert_refused("0 :invoke :write 1\n1 :invoke :cas [1 2 nil]", "line 2: a cas with three values");
-    assert_refused("1 :invoke :cas [1 2 3 4]", "[key [old new]]");
+    assert!(is_linearizable(&text) && verdict_and_notes(&text, &Options::default()).1.contains("[key old new]"));
+    assert!(!is_linearizable(&text.replace("[\"a\" \"x\" ", "[\"b\" \"x\" ")));
+    assert_rejected("0 :invoke :write 1\n1 :invoke :cas [1 2 nil]", "line 2: a cas with three values");
+    assert_rejected("1 :invoke :cas [1 2 3 4]", "[key [old new]]");
 }
 
 #[test]
 fn a_field_that_is_ignored_can_hold_anything() {
-    assert!(holds(&sample("odd-error-field.edn")));
+    assert!(is_linearizable(&sample("odd-error-field.edn")));
     for odd in [
         "##Inf :other ##NaN",
         "12345678901234567890123N",
@@ -88,25 +90,28 @@ fn a_field_that_is_ignored_can_hold_anything() {
         let text = |read| {
             format!("{{:process 0 :type :invoke :f :read}}\n{{:error {odd} :process 0 :type :ok :value {read}}}")
         };
-        assert!(holds(&text("nil")) && !holds(&text("1")), "{odd}");
+        assert!(is_linearizable(&text("nil")) && !is_linearizable(&text("1")), "{odd}");
     }
-    assert!(holds("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :info :value [##Inf]}"));
-    assert_refused("{:process 0 :type :invoke :f :write\n:value ##Inf}", "line 2: not valid EDN");
+    assert!(is_linearizable("{:process 0 :type :invoke :f :write :value 1}\n{:process 0 :type :info :value [##Inf]}"));
+    assert_rejected("{:process 0 :type :invoke :f :write\n:value ##Inf}", "line 2: not valid EDN");
     let json =
         r#"{"process": 0, "type": "invoke", "f": "write", "value": "NaN", "error": {"wait": -Infinity, "n": NaN}}"#;
     assert_eq!(parse(json).unwrap().record(0), parse("0 :invoke :write \"NaN\"").unwrap().record(0));
-    assert_refused(&json.replace("\"NaN\"", "NaN"), "a value is null");
+    assert_rejected(&json.replace("\"NaN\"", "NaN"), "a value is null");
 }
 
 #[test]
 fn the_operations_of_porcupine_are_read() {
     let text = sample("call-return.jsonl");
     assert!(why(&text).starts_with(r#"line 2: process 1 read "" on register "k", but process 0 wrote "a" (line 1)"#));
-    assert!(judged(&text, &Options::default()).1.contains("Porcupine's key-value model"));
+    assert!(verdict_and_notes(&text, &Options::default()).1.contains("Porcupine's key-value model"));
     assert!(why(&format!("[{}]", text.replace('\n', ""))).starts_with("line 1, entry 2: "));
     for call in ["20", "5"] {
         let text = text.replace("\"Call\": 30", &format!("\"Call\": {call}"));
-        assert!(holds(&text) && holds(&text.replace("\"ClientId\": 1", "\"ClientId\": 0")), "{text}");
+        assert!(
+            is_linearizable(&text) && is_linearizable(&text.replace("\"ClientId\": 1", "\"ClientId\": 0")),
+            "{text}"
+        );
     }
     for other in [
         &text.replace("\"Op\": 1", "\"Op\": 1, \"Version\": 3"),
@@ -115,13 +120,13 @@ fn the_operations_of_porcupine_are_read() {
         r#"{"process": 0, "type": "ok", "f": "write", "value": 1, "invokeTime": 10, "completeTime": 20}"#,
         "{:process 0 :f :write :value 1 :call 10 :return 20}",
     ] {
-        assert_refused(other, "line 1: the entry has both the call and the return");
+        assert_rejected(other, "line 1: the entry has both the call and the return");
     }
-    assert_refused(r#"{"ClientId": 0, "Kind": false, "Value": 1, "Id": 0}"#, "Porcupine's Event");
+    assert_rejected(r#"{"ClientId": 0, "Kind": false, "Value": 1, "Id": 0}"#, "Porcupine's Event");
 }
 
 #[test]
-fn other_data_types_are_refused_as_such() {
+fn other_data_types_are_rejected_as_such() {
     for text in [
         "{:process 0 :type :invoke :value [[:append 1 2] [:r 1 nil]]}",
         "{:type :ok :f nil :value [[:w :x 1]]}",
@@ -135,19 +140,21 @@ fn other_data_types_are_refused_as_such() {
         "0 :invoke :generate nil",
         "0 :invoke :read nil\n0 :ok :read #{1 2}",
     ] {
-        assert_refused(text, "not supported");
+        assert_rejected(text, "not supported");
     }
 }
 
 #[test]
 fn a_file_that_lists_one_client_after_the_other_is_judged_by_its_times() {
     let text = sample("by-client.jsonl");
-    let (verdict, notes) = judged(&text, &Options::default());
+    let (verdict, notes) = verdict_and_notes(&text, &Options::default());
     assert_eq!(verdict.linearizable, Some(true));
     assert!(notes.contains("first in line 3") && notes.ends_with("in the order of their times"), "{notes}");
     assert!(why(&text.replace("null, \"time\": 20", "1, \"time\": 20")).starts_with("line 4: process 1 read 1,"));
-    assert!(holds(&text.replace("\"time\": ", "\"timestamp\": \"2026-10-05T09:14:02.").replace("0}", "Z\"}")));
-    assert_eq!(judged(&text, &ordered(Order::File)).0.linearizable, Some(false));
+    assert!(is_linearizable(
+        &text.replace("\"time\": ", "\"timestamp\": \"2026-10-05T09:14:02.").replace("0}", "Z\"}")
+    ));
+    assert_eq!(verdict_and_notes(&text, &ordered(Order::File)).0.linearizable, Some(false));
 
     let mut refuted = 0;
     for seed in 0..200 {
@@ -160,10 +167,10 @@ fn a_file_that_lists_one_client_after_the_other_is_judged_by_its_times() {
         }
         entries.iter_mut().zip(0..).for_each(|(entry, time)| entry["time"] = json!(time));
         let written = |entries: &[Value]| entries.iter().map(|entry| format!("{entry}\n")).collect::<String>();
-        let expected = holds(&written(&entries));
+        let expected = is_linearizable(&written(&entries));
         refuted += usize::from(!expected);
         entries.sort_by_key(|entry| entry["process"].as_u64());
-        assert_eq!(holds(&written(&entries)), expected, "{seed}");
+        assert_eq!(is_linearizable(&written(&entries)), expected, "{seed}");
     }
     assert!(refuted > 20, "{refuted}");
 }
@@ -180,14 +187,21 @@ fn a_stale_read_is_found_by_times_in_any_zone() {
     };
     let write = ["2028-03-01T01:00:10+02:00", "2028-03-01 01:00:20.5 +0200"];
     for field in ["time", "ts"] {
-        assert!(!holds(&history(field, ["2028-02-29T18:00:30-05:00", "2028-02-29T23:00:40Z"], write)), "{field}");
-        assert!(holds(&history(field, ["2028-02-29T18:00:15-05:00", "2028-02-29T23:00:40Z"], write)), "{field}");
+        assert!(
+            !is_linearizable(&history(field, ["2028-02-29T18:00:30-05:00", "2028-02-29T23:00:40Z"], write)),
+            "{field}"
+        );
+        assert!(
+            is_linearizable(&history(field, ["2028-02-29T18:00:15-05:00", "2028-02-29T23:00:40Z"], write)),
+            "{field}"
+        );
     }
-    let (_, notes) = judged(&history("time", ["noon", "later"], write), &Options::default());
+    let (_, notes) = verdict_and_notes(&history("time", ["noon", "later"], write), &Options::default());
     assert!(notes.contains("not every time can be read"), "{notes}");
 }
 
-/// Returns a write and an earlier read of nothing, one client after the other, with the two fields of each operation.
+/// Returns a history that lists one client's write and then another's read of null, at the given `times`. `begin` and
+/// `end` name the time fields of invocations and completions.
 fn by_client([begin, end]: [&str; 2], times: [u32; 4]) -> String {
     let entries = [(0, "invoke", "write"), (0, "ok", "write"), (1, "invoke", "read"), (1, "ok", "read")];
     let line = |((process, kind, f), time)| {
@@ -204,8 +218,11 @@ fn a_time_is_read_under_any_name_that_leaves_no_doubt() {
         let edn =
             text.replace("\":", " ").replace("{\"", "{:").replace(",\"", " :").replace("null", "nil").replace('@', "");
         for text in [text, edn] {
-            let (_, notes) = judged(&text, &Options::default());
-            assert!(holds(&text) && notes.contains("their times") && !notes.contains("ignored"), "{text}: {notes}");
+            let (_, notes) = verdict_and_notes(&text, &Options::default());
+            assert!(
+                is_linearizable(&text) && notes.contains("their times") && !notes.contains("ignored"),
+                "{text}: {notes}"
+            );
         }
     }
 }
@@ -214,11 +231,11 @@ fn a_time_is_read_under_any_name_that_leaves_no_doubt() {
 fn a_notice_names_another_field_that_looks_like_a_time_and_runs_backwards() {
     for names in [["commit_ts"; 2], ["loggedAt"; 2], ["start_us", "end_us"]] {
         let text = by_client(names, [30, 40, 10, 20]);
-        let (_, notes) = judged(&text, &Options::default());
-        assert!(!holds(&text) && notes.contains("looks like a time, first in line 3"), "{notes}");
+        let (_, notes) = verdict_and_notes(&text, &Options::default());
+        assert!(!is_linearizable(&text) && notes.contains("looks like a time, first in line 3"), "{notes}");
     }
     for (name, times) in [("latency_ms", [0, 40, 30, 20]), ("logged_at", [10, 20, 30, 40]), ("serial", [1, 2, 1, 2])] {
-        let (_, notes) = judged(&by_client([name; 2], times), &Options::default());
+        let (_, notes) = verdict_and_notes(&by_client([name; 2], times), &Options::default());
         assert!(notes.contains("ignored") && !notes.contains("looks like"), "{notes}");
     }
 }
@@ -228,9 +245,9 @@ fn a_note_names_the_fields_that_are_ignored() {
     let json = r#"{"process": 0, "type": "invoke", "f": "write", "value": 1, "index": 0, "register": "a"}"#;
     let edn = "{:process 0 :type :invoke :f :write :value 1 :index 0 :register {:name :a}}";
     for text in [json, edn] {
-        let (_, notes) = judged(text, &Options::default());
+        let (_, notes) = verdict_and_notes(text, &Options::default());
         assert!(notes.contains("register") && !notes.contains("index") && !notes.contains("name"), "{notes}");
-        assert!(!judged(&text.replace("register", "node"), &Options::default()).1.contains("ignored"));
+        assert!(!verdict_and_notes(&text.replace("register", "node"), &Options::default()).1.contains("ignored"));
     }
 }
 
@@ -242,7 +259,7 @@ fn timed(entries: &[(u32, &str, &str, &str, u32)]) -> String {
 }
 
 #[test]
-fn times_that_are_slightly_out_of_order_leave_the_file_its_order() {
+fn file_order_is_kept_if_times_are_only_slightly_out_of_order() {
     let text = timed(&[
         (2, "invoke", "read", "nil", 0),
         (0, "invoke", "write", "1", 10),
@@ -251,9 +268,9 @@ fn times_that_are_slightly_out_of_order_leave_the_file_its_order() {
         (1, "ok", "read", "nil", 30),
         (2, "ok", "read", "nil", 40),
     ]);
-    let (verdict, notes) = judged(&text, &Options::default());
+    let (verdict, notes) = verdict_and_notes(&text, &Options::default());
     assert!(verdict.linearizable == Some(false) && notes.ends_with("in the order of the file"), "{notes}");
-    assert_eq!(judged(&text, &ordered(Order::Time)).0.linearizable, Some(true));
+    assert_eq!(verdict_and_notes(&text, &ordered(Order::Time)).0.linearizable, Some(true));
     let untimed = parse_with(&text.replace(" :time 19", ""), &ordered(Order::Time)).map(drop).unwrap_err().to_string();
     assert_eq!(untimed, "line 4: the entry has no time that can be read, so the times give no order");
 }
@@ -268,12 +285,12 @@ fn equal_times_overlap_between_processes_but_not_within_one() {
             (reader, "ok", "read", "nil", 20),
         ])
     };
-    let verdicts = [1, 0].map(|reader| judged(&text(reader), &ordered(Order::Time)).0.linearizable);
+    let verdicts = [1, 0].map(|reader| verdict_and_notes(&text(reader), &ordered(Order::Time)).0.linearizable);
     assert_eq!(verdicts, [Some(true), Some(false)]);
 }
 
 #[test]
-fn a_first_value_is_a_write_before_all_operations() {
+fn an_initial_value_is_a_write_before_all_operations() {
     let mut verdicts = [0; 2];
     for seed in 0..300 {
         let (kind, initial) =
@@ -286,7 +303,7 @@ fn a_first_value_is_a_write_before_all_operations() {
         let Ok(written) = parse(&format!("{write}\n{{\"process\":999,\"type\":\"ok\"}}\n{text}")) else { continue };
         let mut options = Options::default();
         options.initial = initial;
-        let (verdict, _) = judged(&text, &options);
+        let (verdict, _) = verdict_and_notes(&text, &options);
         assert_eq!(verdict.linearizable, check(&written).linearizable, "{text}");
         assert!(!matches!(&verdict.witness, Witness::Linearization(order) if order.iter().any(|id| *id >= 6)));
         verdicts[usize::from(verdict.linearizable.unwrap())] += 1;
@@ -295,7 +312,7 @@ fn a_first_value_is_a_write_before_all_operations() {
 }
 
 #[test]
-fn a_conflict_names_the_first_value_only_if_that_matters() {
+fn a_conflict_names_the_initial_value_only_if_that_matters() {
     for text in [
         &sample("starts-at-zero.txt"),
         "0 invoke cas [0 1]\n0 ok cas [0 1]",
@@ -309,7 +326,7 @@ fn a_conflict_names_the_first_value_only_if_that_matters() {
 }
 
 #[test]
-fn a_first_value_that_the_history_contradicts_is_not_suggested() {
+fn an_initial_value_that_the_history_contradicts_is_not_suggested() {
     let read = |key: &str, value: &str| {
         format!(
             "{{:process 0 :type :invoke :f :read :key {key}}}\n{{:process 0 :type :ok :f :read :key {key} :value {value}}}\n"
@@ -320,7 +337,7 @@ fn a_first_value_that_the_history_contradicts_is_not_suggested() {
     {
         assert!(why(&text).ends_with("; even if registers start with 5, the history is not linearizable"), "{text}");
     }
-    // A usual default is suggested although a write can explain it.
+    // A common initial value, such as 0, is suggested even if the history also writes that value.
     let text = "0 invoke write 0\n1 invoke read nil\n1 ok read 0\n1 invoke write 1\n1 ok write 1\n2 invoke read nil\n2 ok read 0";
     assert!(why(text).contains("a first value of 0"), "{}", why(text));
     assert!(!why(&text.replace("e 0", "e 7").replace("d 0", "d 7")).contains("first value"));
@@ -334,7 +351,7 @@ fn a_verdict_names_its_conventions() {
         ("0 invoke cas [nil 1]\n0 fail cas [nil 1]", "a cas that fails"),
         ("0 invoke write 1\n0 fail write 1\n1 invoke read nil\n1 ok read 1", "an operation that fails"),
     ] {
-        assert!(judged(text, &Options::default()).1.starts_with(note), "{text}");
+        assert!(verdict_and_notes(text, &Options::default()).1.starts_with(note), "{text}");
     }
-    assert_eq!(judged(&sample("vector-rows.edn"), &Options::default()).1, "");
+    assert_eq!(verdict_and_notes(&sample("vector-rows.edn"), &Options::default()).1, "");
 }

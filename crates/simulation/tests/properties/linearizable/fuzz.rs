@@ -1,4 +1,4 @@
-//! The reader on generated histories in every notation, and on damaged files.
+//! Fuzzes the history parser with generated histories in every notation, and with corrupted files.
 
 use super::files::sample;
 use super::generate::{self, Problem};
@@ -65,7 +65,7 @@ fn a_history_is_the_same_in_every_notation() {
     for seed in 0..600 {
         let kind = [generate::register, generate::key_value][seed as usize % 2];
         let jsonl = kind(&Problem { operations: 12, keys: 2, unknown: 20, ..Problem::plain(seed) });
-        // Jepsen has no word for a cas that completes without writing.
+        // Jepsen's notation cannot express a cas that completes without writing.
         let jsonl = jsonl.replace("\"result\":false", "\"result\":true");
         let text = rewritten(&jsonl, &mut random);
         let history = parse(&text).unwrap_or_else(|why| panic!("{why}: {text}"));
@@ -73,7 +73,7 @@ fn a_history_is_the_same_in_every_notation() {
     }
 }
 
-/// Damages `count` small files. Each is judged, or refused in one sentence that names one of its lines.
+/// Corrupts `count` sample files. Each must either parse or be rejected with a one-line error at a valid line number.
 fn damage(count: u32) {
     const PIECES: &str = "{ } [ ] ( ) #{ #_ #t \" \\ ; : , nil :ok :fail :info :invoke :cas :get :append :key :value \"\" -1 0x \
                           1/0 1e999 99999999999999999999 36r é ٣ \u{feff} \u{2028} \n \r \t \0";
@@ -100,12 +100,12 @@ fn damage(count: u32) {
         }
         match parse(&text) {
             Ok(history) => judged += u32::from(check_within(&history, 100_000).linearizable.is_some()),
-            Err(sentence) => {
+            Err(message) => {
                 let line =
-                    sentence.strip_prefix("line ").and_then(|rest| rest.split_once(": ")?.0.parse::<usize>().ok());
+                    message.strip_prefix("line ").and_then(|rest| rest.split_once(": ")?.0.parse::<usize>().ok());
                 let lines = 1..=text.split('\n').count();
-                assert!(line.is_some_and(|line| lines.contains(&line)), "{sentence}: {text:?}");
-                assert!(!sentence.contains('\n') && sentence.len() < 400, "{sentence}: {text:?}");
+                assert!(line.is_some_and(|line| lines.contains(&line)), "{message}: {text:?}");
+                assert!(!message.contains('\n') && message.len() < 400, "{message}: {text:?}");
             }
         }
     }
@@ -113,12 +113,12 @@ fn damage(count: u32) {
 }
 
 #[test]
-fn damaged_files_are_judged_or_refused() {
+fn damaged_files_are_judged_or_rejected() {
     damage(10_000);
 }
 
 #[test]
 #[ignore = "a million inputs"]
-fn a_million_damaged_files_are_judged_or_refused() {
+fn a_million_damaged_files_are_judged_or_rejected() {
     damage(1_000_000);
 }

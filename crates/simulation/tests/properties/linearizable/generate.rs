@@ -1,8 +1,9 @@
-//! Histories made by clients of a register that is linearizable.
+//! Generates histories, as JSON lines, by simulating concurrent clients of linearizable registers. A stale read can be
+//! injected. The engine's benchmarks include this file too.
 
 use std::collections::BTreeMap;
 
-/// What kind of history.
+/// The parameters of a generated history.
 #[derive(Clone, Copy, Debug)]
 pub struct Problem {
     pub operations: usize,
@@ -10,7 +11,7 @@ pub struct Problem {
     pub keys: u64,
     /// Percent of operations whose outcome is unknown.
     pub unknown: u64,
-    /// A late read returns a value that was overwritten (by a write between its return and the read's invocation).
+    /// Whether to inject a stale read near the end: one whose value was overwritten before the read was invoked.
     pub falsify: bool,
     pub seed: u64,
 }
@@ -35,37 +36,38 @@ struct InFlight {
     f: &'static str,
     key: u64,
     value: String,
-    /// Completion fields, once it took effect.
+    /// The JSON fields of the completion, once the operation has taken effect.
     done: Option<String>,
     /// For a read: a value that was certainly overwritten before it. For a write: the value that it will overwrite.
     stale: Option<String>,
 }
 
-/// Per key: the last value whose write has returned, and one that another write followed, from its invocation to its
-/// return.
+/// Tracks, for each key, which value a stale read can return.
 #[derive(Default)]
 struct Overwritten {
+    /// The value of the last write that returned.
     returned: BTreeMap<u64, String>,
-    followed: BTreeMap<u64, String>,
+    /// A value that is certainly stale: another write began after its write had returned, and has returned too.
+    superseded: BTreeMap<u64, String>,
 }
 
 impl Overwritten {
     fn invoked(&self, f: &str, key: u64) -> Option<String> {
-        let of = if matches!(f, "read" | "get") { &self.followed } else { &self.returned };
-        of.get(&key).cloned()
+        let values = if matches!(f, "read" | "get") { &self.superseded } else { &self.returned };
+        values.get(&key).cloned()
     }
 
-    fn returned(&mut self, flight: &InFlight) {
-        if matches!(flight.f, "write" | "put") {
-            self.returned.insert(flight.key, flight.value.clone());
-            if let Some(stale) = &flight.stale {
-                self.followed.insert(flight.key, stale.clone());
+    fn returned(&mut self, operation: &InFlight) {
+        if matches!(operation.f, "write" | "put") {
+            self.returned.insert(operation.key, operation.value.clone());
+            if let Some(stale) = &operation.stale {
+                self.superseded.insert(operation.key, stale.clone());
             }
         }
     }
 }
 
-/// Reads, writes and cas on five values. (A falsified read may well be right by luck.)
+/// Generates reads, writes and cas operations on five values. Values repeat, so an injected stale read may be valid.
 pub fn register(shape: &Problem) -> String {
     generate(shape, &mut |random| match random.below(4) {
         0 | 1 => ("read", String::new()),
@@ -74,7 +76,7 @@ pub fn register(shape: &Problem) -> String {
     })
 }
 
-/// Reads, writes and cas where every value is written once; a cas expects a recent value and often has it.
+/// Generates reads, writes and cas operations with unique values. A cas expects a recent value, so it often succeeds.
 pub fn distinct(shape: &Problem) -> String {
     let mut number = 0;
     generate(shape, &mut |random| match random.below(4) {
@@ -90,7 +92,7 @@ pub fn distinct(shape: &Problem) -> String {
     })
 }
 
-/// Gets, puts and appends of short strings, each of them different.
+/// Generates gets, puts and appends of short, unique strings.
 pub fn key_value(shape: &Problem) -> String {
     let mut number = 0;
     generate(shape, &mut |random| {
@@ -103,19 +105,19 @@ pub fn key_value(shape: &Problem) -> String {
     })
 }
 
-fn generate(shape: &Problem, ask: &mut dyn FnMut(&mut Random) -> (&'static str, String)) -> String {
+fn generate(shape: &Problem, next_operation: &mut dyn FnMut(&mut Random) -> (&'static str, String)) -> String {
     let mut random = Random(shape.seed.wrapping_mul(2).wrapping_add(1));
     let mut states: BTreeMap<u64, String> = BTreeMap::new();
     let mut in_flight: Vec<Option<InFlight>> = (0..shape.processes).map(|_| None).collect();
     let mut out = String::new();
-    let (mut asked, mut falsified) = (0, !shape.falsify);
+    let (mut invocations, mut falsified) = (0, !shape.falsify);
     let mut overwritten = Overwritten::default();
     loop {
         let process = random.below(shape.processes as u64) as usize;
-        let Some(flight) = in_flight[process].take() else {
-            if asked < shape.operations {
-                asked += 1;
-                let (f, value) = ask(&mut random);
+        let Some(operation) = in_flight[process].take() else {
+            if invocations < shape.operations {
+                invocations += 1;
+                let (f, value) = next_operation(&mut random);
                 let key = random.below(shape.keys);
                 let given = if value.is_empty() { String::new() } else { format!(",\"value\":{value}") };
                 let line =
@@ -127,51 +129,51 @@ fn generate(shape: &Problem, ask: &mut dyn FnMut(&mut Random) -> (&'static str, 
             }
             continue;
         };
-        let Some(done) = flight.done.clone() else {
-            // It takes effect now; or its outcome becomes unknown, and in half of those cases it had none.
+        let Some(done) = operation.done.clone() else {
+            // Apply the operation now. If its outcome is to be unknown, apply it only half of the time.
             let unknown = random.below(100) < shape.unknown;
             let mut done = String::new();
             if !unknown || random.below(2) == 0 {
-                done = effect(&flight, &mut states);
+                done = apply(&operation, &mut states);
             }
             if unknown {
                 out += &format!("{{\"process\":{process},\"type\":\"info\"}}\n");
             } else {
-                in_flight[process] = Some(InFlight { done: Some(done), ..flight });
+                in_flight[process] = Some(InFlight { done: Some(done), ..operation });
             }
             continue;
         };
         let mut done = done;
-        let late = asked > shape.operations * 9 / 10 && matches!(flight.f, "read" | "get");
+        let late = invocations > shape.operations * 9 / 10 && matches!(operation.f, "read" | "get");
         if late
             && !falsified
-            && let Some(stale) = &flight.stale
+            && let Some(stale) = &operation.stale
         {
             falsified = true;
             done = format!(",\"value\":{stale}");
         }
-        overwritten.returned(&flight);
-        out += &format!("{{\"process\":{process},\"type\":\"ok\",\"f\":\"{}\"{done}}}\n", flight.f);
+        overwritten.returned(&operation);
+        out += &format!("{{\"process\":{process},\"type\":\"ok\",\"f\":\"{}\"{done}}}\n", operation.f);
     }
 }
 
-fn effect(flight: &InFlight, states: &mut BTreeMap<u64, String>) -> String {
-    let state = states.entry(flight.key).or_insert_with(|| "null".into());
-    match flight.f {
+fn apply(operation: &InFlight, states: &mut BTreeMap<u64, String>) -> String {
+    let state = states.entry(operation.key).or_insert_with(|| "null".into());
+    match operation.f {
         "read" | "get" => return format!(",\"value\":{state}"),
         "append" if state != "null" => {
             state.pop();
-            state.push_str(&flight.value[1..]);
+            state.push_str(&operation.value[1..]);
         }
         "cas" => {
-            let (old, new) = flight.value.trim_matches(['[', ']']).split_once(',').unwrap();
-            let took = old == state;
-            if took {
+            let (old, new) = operation.value.trim_matches(['[', ']']).split_once(',').unwrap();
+            let swapped = old == state;
+            if swapped {
                 *state = new.into();
             }
-            return format!(",\"result\":{took}");
+            return format!(",\"result\":{swapped}");
         }
-        _ => *state = flight.value.clone(),
+        _ => *state = operation.value.clone(),
     }
     String::new()
 }

@@ -1,4 +1,4 @@
-//! Histories that are linearizable, histories that are not, and files that are no histories.
+//! Tests the offline linearizability checker on linearizable, non-linearizable and malformed histories.
 
 mod arbitrary;
 mod files;
@@ -12,7 +12,7 @@ use consensus_simulation::properties::linearizable::{
 };
 use proptest::prelude::*;
 
-/// `process type f value [result]`, one line each; an optional `@key` goes behind the f.
+/// Converts lines of the shorthand `process type f[@key] [value] [result]` to JSON lines. A value of `-` is omitted.
 fn history(text: &str) -> String {
     let lines = text.lines().map(str::trim).filter(|line| !line.is_empty());
     let lines = lines.map(|line| {
@@ -99,7 +99,7 @@ fn a_conflict_has_the_pending_write_that_a_read_has_seen() {
         let why = "line 7: process 2 read 1, but process 1 read 2 (line 5) before this operation began, and that value is \
                    newer: process 0 began to write 2 (line 4) after process 0 wrote 1 (line 3)";
         assert_eq!(conflict.why, why);
-        // A later completion of that write is no part of the conflict, even on the same line.
+        // A later completion of the pending write is not part of the conflict, even if it is on the same line.
         let array = format!("[{}]", history(&text).trim().replace('\n', ","));
         for file in [history(&text), array] {
             let mut judge = Judge::new(parse(&file).unwrap(), 10_000);
@@ -118,7 +118,8 @@ fn a_conflict_has_the_pending_write_that_a_read_has_seen() {
 
 #[test]
 fn two_reads_in_a_row_do_not_go_back_in_time() {
-    // Herlihy and Wing's point against regularity: both reads overlap the write, the second sees the older value.
+    // A regular register allows this, but a linearizable one does not (Herlihy and Wing): both reads overlap the write,
+    // and the second returns the older value.
     conflicts(
         "0 invoke write 1
          1 invoke read
@@ -192,7 +193,7 @@ fn a_cas_replaces_the_old_value_and_tells_whether_it_did() {
     linearizes("0 invoke cas [5,1]\n 0 ok cas [5,1] false\n 0 invoke read\n 0 ok read null", &[0, 1]);
     conflicts("0 invoke cas [5,1]\n 0 ok cas [5,1] true", 2, &[0]);
     conflicts("0 invoke cas [null,1]\n 0 ok cas - false", 2, &[0]);
-    // Of two that compete one wins.
+    // Only one of two competing cas operations can succeed.
     let both =
         |second: &str| format!("0 invoke cas [null,1]\n 1 invoke cas [null,2]\n 0 ok cas - true\n 1 ok cas - {second}");
     linearizes(&both("false"), &[0, 1]);
@@ -211,7 +212,7 @@ fn unknown_outcomes_of_cas_form_a_chain() {
 }
 
 #[test]
-fn an_open_write_that_nobody_reads_may_still_be_why_a_cas_was_refused() {
+fn an_open_write_that_nobody_reads_may_still_be_why_a_cas_was_rejected() {
     linearizes("0 invoke write 7\n 1 invoke cas [null,1]\n 1 ok cas - false", &[0, 1]);
 }
 
@@ -308,7 +309,7 @@ fn the_conflict_leaves_out_what_has_no_part_in_it() {
         text += &format!("0 invoke write {value}\n 0 ok write\n 1 invoke read\n 1 ok read {value}\n");
     }
     text += "2 invoke read\n 2 ok read 150\n 0 invoke write 9999\n 0 ok write\n";
-    // The write that it returns, the last read that followed it, or what must follow those.
+    // The conflict needs only the stale read (operation 400) and the few operations that show it to be stale.
     let verdict = judge(&text);
     let Witness::Conflict(conflict) = verdict.witness else { panic!("{:?}", verdict.witness) };
     assert_eq!(conflict.prefix, 802);
@@ -316,7 +317,7 @@ fn the_conflict_leaves_out_what_has_no_part_in_it() {
 }
 
 #[test]
-fn a_verdict_is_json_as_the_model_says() {
+fn a_verdict_serializes_to_json() {
     let json = |text: &str| serde_json::to_string(&judge(text)).unwrap();
     assert_eq!(json("0 invoke write 1\n 0 ok write"), r#"{"linearizable":true,"operations":1,"witness":[0]}"#);
     assert_eq!(
@@ -341,9 +342,10 @@ fn a_search_that_runs_out_of_steps_says_so() {
     ));
 }
 
-/// What a history of this shape is found to be, within two million steps: some hundredths of a second.
+/// Generates a history and returns its verdict, which must be conclusive within two million steps (a few hundredths of
+/// a second).
 #[track_caller]
-fn settle(kind: fn(&generate::Problem) -> String, shape: generate::Problem) -> Verdict {
+fn check_generated(kind: fn(&generate::Problem) -> String, shape: generate::Problem) -> Verdict {
     let jsonl = kind(&shape);
     let verdict = check_within(&parse(&jsonl).unwrap(), 2_000_000);
     reference::audit(&jsonl, &verdict);
@@ -351,41 +353,42 @@ fn settle(kind: fn(&generate::Problem) -> String, shape: generate::Problem) -> V
     verdict
 }
 
-/// A thousand operations of ten processes, sound ones and ones with a stale read; without unknown outcomes, with some
-/// and with very many.
+/// Covers histories with and without a stale read, in which 0 to 40 % of the outcomes are unknown.
 #[test]
 fn a_thousand_operations_of_ten_processes_are_settled() {
     for seed in 0..12 {
         for unknown in [0, 1, 10, 40] {
             let shape =
                 generate::Problem { operations: 1_000, processes: 10, unknown, ..generate::Problem::plain(seed) };
-            assert_eq!(settle(generate::distinct, shape).linearizable, Some(true), "{shape:?}");
+            assert_eq!(check_generated(generate::distinct, shape).linearizable, Some(true), "{shape:?}");
             let shape = generate::Problem { falsify: true, ..shape };
-            let Witness::Conflict(conflict) = settle(generate::distinct, shape).witness else { panic!("{shape:?}") };
-            // The write of what was read, what followed it, and the stale read: a handful out of a thousand.
+            let Witness::Conflict(conflict) = check_generated(generate::distinct, shape).witness else {
+                panic!("{shape:?}")
+            };
+            // The conflict has only the write of the stale value, the operations that overwrote it, and the read.
             assert!((2..=6).contains(&conflict.operations.len()), "{shape:?} {conflict:?}");
             assert!((1_700..1_999).contains(&conflict.prefix), "{shape:?} {conflict:?}");
         }
     }
 }
 
-/// The same where five values are written again and again, so that much may explain a read.
+/// Five values are written repeatedly, so many different writes can explain each read.
 #[test]
 fn values_that_repeat_are_settled() {
     for seed in 0..12 {
         for unknown in [0, 1, 10, 40] {
             let shape =
                 generate::Problem { operations: 1_000, processes: 10, unknown, ..generate::Problem::plain(seed) };
-            assert_eq!(settle(generate::register, shape).linearizable, Some(true), "{shape:?}");
-            // With many writes that may come at any later time, to rule out each of them is out of reach.
+            assert_eq!(check_generated(generate::register, shape).linearizable, Some(true), "{shape:?}");
+            // With more unknown outcomes, ruling out every write that could take effect late is too expensive.
             if unknown <= 1 {
-                settle(generate::register, generate::Problem { falsify: true, ..shape });
+                check_generated(generate::register, generate::Problem { falsify: true, ..shape });
             }
         }
     }
 }
 
-/// Two thousand operations of fifty clients on ten keys with appends, as key-value stores are tested.
+/// This is a typical workload for testing a key-value store.
 #[test]
 fn fifty_clients_that_append_on_ten_keys_are_settled() {
     for seed in 0..8 {
@@ -397,9 +400,9 @@ fn fifty_clients_that_append_on_ten_keys_are_settled() {
                 unknown,
                 ..generate::Problem::plain(seed)
             };
-            assert_eq!(settle(generate::key_value, shape).linearizable, Some(true), "{shape:?}");
+            assert_eq!(check_generated(generate::key_value, shape).linearizable, Some(true), "{shape:?}");
             let shape = generate::Problem { falsify: true, ..shape };
-            assert_eq!(settle(generate::key_value, shape).linearizable, Some(false), "{shape:?}");
+            assert_eq!(check_generated(generate::key_value, shape).linearizable, Some(false), "{shape:?}");
         }
     }
 }
@@ -412,7 +415,7 @@ fn a_long_history_neither_recurses_nor_slows_down() {
 }
 
 #[test]
-fn an_invalid_history_is_refused_with_the_line_and_the_reason() {
+fn an_invalid_history_is_rejected_with_the_line_and_the_reason() {
     let cases = [
         ("{", "line 1: the file ends within this entry"),
         ("[{]", "line 1: not valid JSON: key must be a string"),
@@ -450,8 +453,8 @@ fn an_invalid_history_is_refused_with_the_line_and_the_reason() {
             "line 1: result belongs to the completion of a cas",
         ),
     ];
-    for (text, sentence) in cases {
-        assert_eq!(parse(text).unwrap_err(), sentence, "{text}");
+    for (text, message) in cases {
+        assert_eq!(parse(text).unwrap_err(), message, "{text}");
     }
 }
 
@@ -475,16 +478,16 @@ fn completions_must_match_their_invocations() {
         ("0 invoke cas [1,2]\n 0 info cas - true", "line 2: result belongs to the completion of a cas"),
         ("0 invoke write 1\n 0 ok write 1 true", "line 2: result belongs to the completion of a cas"),
     ];
-    for (text, sentence) in cases {
-        assert_eq!(parse(&history(text)).unwrap_err(), sentence, "{text}");
+    for (text, message) in cases {
+        assert_eq!(parse(&history(text)).unwrap_err(), message, "{text}");
     }
 }
 
 #[test]
-fn bounds_are_held_and_named() {
+fn size_limits_are_enforced_and_reported() {
     let long = format!(r#"{{"process":0,"type":"invoke","f":"write","value":"{}"}}"#, "x".repeat(64 * 1024));
-    let sentence = "line 2: an entry has at most 65536 bytes";
-    assert_eq!(parse(&format!("\n{long}")).unwrap_err(), sentence);
+    let message = "line 2: an entry has at most 65536 bytes";
+    assert_eq!(parse(&format!("\n{long}")).unwrap_err(), message);
     let mut many = String::new();
     for _ in 0..500_001 {
         many += "{\"process\":0,\"type\":\"invoke\",\"f\":\"read\"}\n{\"process\":0,\"type\":\"info\"}\n";
@@ -507,8 +510,7 @@ fn empty_lines_count_as_lines() {
 proptest! {
     #![proptest_config(ProptestConfig { cases: 4_000, ..ProptestConfig::default() })]
 
-    /// Small histories, right and wrong ones: the verdict, the witness and the shortest prefix are those that trying
-    /// every order gives.
+    /// The verdict, the witness and the shortest conflicting prefix agree with the brute-force reference.
     #[test]
     fn small_histories_are_judged_as_by_trying_every_order(jsonl in arbitrary::small()) {
         let verdict = check(&parse(&jsonl).unwrap());
@@ -516,9 +518,9 @@ proptest! {
         reference::audit(&jsonl, &verdict);
     }
 
-    /// Whatever the bytes, there is a history or a sentence with a line.
+    /// A corrupted file either parses or is rejected with a one-line error that starts with a line number.
     #[test]
-    fn damaged_files_are_refused_with_a_sentence(
+    fn damaged_files_are_rejected_with_a_message(
         jsonl in arbitrary::small(), at in 0_usize..2_000, byte in any::<char>(), cut in any::<bool>(),
     ) {
         let mut damaged: Vec<char> = jsonl.chars().collect();
@@ -526,7 +528,7 @@ proptest! {
         if cut { damaged.truncate(at) } else { damaged.insert(at, byte) }
         match parse(&damaged.into_iter().collect::<String>()) {
             Ok(history) => { check_within(&history, 1_000_000); }
-            Err(sentence) => prop_assert!(sentence.starts_with("line ") && !sentence.contains('\n'), "{sentence}"),
+            Err(message) => prop_assert!(message.starts_with("line ") && !message.contains('\n'), "{message}"),
         }
     }
 }

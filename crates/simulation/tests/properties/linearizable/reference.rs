@@ -1,4 +1,4 @@
-//! The definition, tried order by order: slow, short and independent of the checker.
+//! A brute-force reference for the linearizability checker. It tries every order and shares no logic with the checker.
 
 use consensus_simulation::properties::linearizable::{Verdict, Witness};
 use serde_json::Value;
@@ -10,11 +10,11 @@ struct Operation {
     key: Value,
     value: Value,
     invoked: usize,
-    /// The line, whether it took effect, and the completion.
+    /// The completion's line, whether its type is `ok`, and its JSON entry. `None` if the outcome is unknown.
     completed: Option<(usize, bool, Value)>,
 }
 
-/// The operations of the first `lines` lines, in the order in which they were invoked.
+/// Parses the operations of the first `lines` lines, in invocation order.
 fn operations(jsonl: &str, lines: usize) -> Vec<Operation> {
     let mut operations: Vec<Operation> = Vec::new();
     let mut open: BTreeMap<u64, usize> = BTreeMap::new();
@@ -36,7 +36,7 @@ fn operations(jsonl: &str, lines: usize) -> Vec<Operation> {
     operations
 }
 
-/// The state after `operation`, if it fits.
+/// Returns the state after `operation`, or `None` if the operation or its result is impossible in `state`.
 fn step(state: &Value, operation: &Operation) -> Option<Value> {
     let completion = operation.completed.as_ref().map(|(_, _, entry)| entry);
     match operation.f.as_str() {
@@ -48,22 +48,22 @@ fn step(state: &Value, operation: &Operation) -> Option<Value> {
             _ => None,
         },
         "cas" => {
-            let took = operation.value[0] == *state;
-            let said = completion.is_none_or(|entry| entry["result"].as_bool().unwrap() == took);
-            said.then(|| if took { operation.value[1].clone() } else { state.clone() })
+            let swapped = operation.value[0] == *state;
+            let result_matches = completion.is_none_or(|entry| entry["result"].as_bool().unwrap() == swapped);
+            result_matches.then(|| if swapped { operation.value[1].clone() } else { state.clone() })
         }
         other => panic!("{other}"),
     }
 }
 
-/// Whether some order of `left` (all on one register) continues from `state`.
-fn some_order(state: &Value, left: &[Operation]) -> bool {
-    let first_return = left.iter().filter_map(|o| o.completed.as_ref()).map(|(line, ..)| *line).min();
+/// Returns whether the `remaining` operations, all on one register, can be linearized starting from `state`.
+fn can_linearize(state: &Value, remaining: &[Operation]) -> bool {
+    let first_return = remaining.iter().filter_map(|o| o.completed.as_ref()).map(|(line, ..)| *line).min();
     let Some(first_return) = first_return else { return true };
-    (0..left.len()).any(|index| {
-        let mut rest = left.to_vec();
+    (0..remaining.len()).any(|index| {
+        let mut rest = remaining.to_vec();
         let next = rest.remove(index);
-        next.invoked < first_return && step(state, &next).is_some_and(|state| some_order(&state, &rest))
+        next.invoked < first_return && step(state, &next).is_some_and(|state| can_linearize(&state, &rest))
     })
 }
 
@@ -75,16 +75,16 @@ fn prefix_is_linearizable(jsonl: &str, lines: usize) -> bool {
             registers.entry(operation.key.to_string()).or_default().push(operation);
         }
     }
-    registers.values().all(|operations| some_order(&Value::Null, operations))
+    registers.values().all(|operations| can_linearize(&Value::Null, operations))
 }
 
-/// Whether the history is linearizable, by trying every order.
+/// Returns whether the history is linearizable, by trying every order.
 pub fn is_linearizable(jsonl: &str) -> bool {
     prefix_is_linearizable(jsonl, usize::MAX)
 }
 
-/// Checks what a verdict claims: a linearization is one; a prefix has none and without its last line it has one (where
-/// there are few enough operations to try every order).
+/// Verifies a verdict's witness. A linearization must be valid. A conflict's prefix must be the shortest that is not
+/// linearizable, which is checked only for histories of up to eight operations.
 pub fn audit(jsonl: &str, verdict: &Verdict) {
     let all = operations(jsonl, usize::MAX);
     assert_eq!(verdict.operations as usize, all.len());
@@ -104,11 +104,11 @@ pub fn audit(jsonl: &str, verdict: &Verdict) {
 }
 
 fn audit_order(all: &[Operation], order: &[u32]) {
-    let mut places: Vec<Option<usize>> = vec![None; all.len()];
+    let mut indexes: Vec<Option<usize>> = vec![None; all.len()];
     let mut states: BTreeMap<String, Value> = BTreeMap::new();
-    for (place, &id) in order.iter().enumerate() {
+    for (index, &id) in order.iter().enumerate() {
         let operation = &all[id as usize];
-        assert_eq!(places[id as usize].replace(place), None, "operation {id} takes effect twice");
+        assert_eq!(indexes[id as usize].replace(index), None, "operation {id} takes effect twice");
         let state = states.entry(operation.key.to_string()).or_default();
         *state = step(state, operation).unwrap_or_else(|| panic!("operation {id} does not fit {state}"));
     }
@@ -121,17 +121,17 @@ fn audit_order(all: &[Operation], order: &[u32]) {
     }
     for (id, operation) in all.iter().enumerate() {
         match &operation.completed {
-            Some((_, true, _)) => assert!(places[id].is_some(), "operation {id} is missing"),
-            Some((_, false, _)) => assert!(places[id].is_none(), "operation {id} failed"),
+            Some((_, true, _)) => assert!(indexes[id].is_some(), "operation {id} is missing"),
+            Some((_, false, _)) => assert!(indexes[id].is_none(), "operation {id} failed"),
             None => {}
         }
     }
 }
 
-/// The conflict stands on the outcomes of `core`: on each read, once the writes that were only seen are left out. Each value
-/// that a read has returned comes with a write of it, if there is one.
+/// Asserts that the outcomes of the operations in `core` conflict, and that some minimal conflicting subset contains
+/// all of its reads. For each value read, `core` must also contain a write of it, if the history has one.
 fn audit_core(jsonl: &str, prefix: usize, core: &[u32]) {
-    let with_known = |known: &dyn Fn(u32) -> bool| {
+    let is_linearizable_given = |known: &dyn Fn(u32) -> bool| {
         let mut registers: BTreeMap<String, Vec<Operation>> = BTreeMap::new();
         for (id, mut operation) in operations(jsonl, prefix).into_iter().enumerate() {
             match &operation.completed {
@@ -141,19 +141,19 @@ fn audit_core(jsonl: &str, prefix: usize, core: &[u32]) {
             }
             registers.entry(operation.key.to_string()).or_default().push(operation);
         }
-        registers.values().all(|operations| some_order(&Value::Null, operations))
+        registers.values().all(|operations| can_linearize(&Value::Null, operations))
     };
-    assert!(!with_known(&|id| core.contains(&id)), "{core:?} do not conflict");
+    assert!(!is_linearizable_given(&|id| core.contains(&id)), "{core:?} do not conflict");
     let all = operations(jsonl, prefix);
     let subsets = (0..1u32 << core.len()).map(|bits| {
-        let places = (0..core.len()).filter(move |place| bits >> place & 1 == 1);
-        places.map(|place| core[place]).collect::<Vec<u32>>()
+        let indexes = (0..core.len()).filter(move |index| bits >> index & 1 == 1);
+        indexes.map(|index| core[index]).collect::<Vec<u32>>()
     });
     let mut with_all_reads =
-        subsets.filter(|own| core.iter().all(|id| own.contains(id) || all[*id as usize].f != "read"));
-    let is_minimal = |own: Vec<u32>| {
-        !with_known(&|id| own.contains(&id))
-            && own.iter().all(|spared| with_known(&|id| id != *spared && own.contains(&id)))
+        subsets.filter(|subset| core.iter().all(|id| subset.contains(id) || all[*id as usize].f != "read"));
+    let is_minimal = |subset: Vec<u32>| {
+        !is_linearizable_given(&|id| subset.contains(&id))
+            && subset.iter().all(|omitted| is_linearizable_given(&|id| id != *omitted && subset.contains(&id)))
     };
     assert!(with_all_reads.any(is_minimal), "a read has no part in {core:?}");
     for &id in core {
