@@ -1,4 +1,5 @@
-//! The visitor's command: what the page says about it is compared with the run, and its cost with the lesson's figures.
+//! Tests a command that the user types: what the page says about it must match the run, and its cost must match the
+//! numbers in the lesson.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::NodeId;
@@ -35,10 +36,10 @@ fn check(player: &mut Player) {
     let (client, progress) = (commands.client.as_ref().unwrap(), commands.progress.as_ref().unwrap());
     for node in world.up().difference(world.lying()).iter().filter(|node| !world.paused(*node)) {
         let delivered = world.application(node).delivered.iter();
-        let effects = delivered.filter(|own| own.applied && own.command == client.command).count();
+        let effects = delivered.filter(|delivery| delivery.applied && delivery.command == client.command).count();
         assert_eq!((progress.applied.contains(node), progress.lacking.contains(node)), (effects == 1, effects == 0));
     }
-    let operation = world.clients().history().iter().find(|own| own.command == client.command).unwrap();
+    let operation = world.clients().history().iter().find(|operation| operation.command == client.command).unwrap();
     assert_eq!(progress.is_answered, operation.answered.is_some());
     // A node that has restarted has forgotten the request, so the client stays stranded.
     assert!(if progress.is_answered {
@@ -46,7 +47,8 @@ fn check(player: &mut Player) {
     } else {
         client.is_stranded || world.up().contains(client.node)
     });
-    let has_applied = |node| world.application(node).delivered.iter().any(|own| own.command == client.command);
+    let has_applied =
+        |node| world.application(node).delivered.iter().any(|delivery| delivery.command == client.command);
     let mut running = world.up().difference(world.lying()).iter().filter(|node| !world.paused(*node));
     if title.ends_with("has applied your command.") || title == "Your command took effect once." {
         assert!(operation.answered.is_some() && running.all(has_applied), "{title}");
@@ -77,9 +79,13 @@ fn states(player: &Player) -> Vec<String> {
     player.commands().states.iter().flatten().map(|state| state.entries.join(", ")).collect()
 }
 
+/// Performs the suggested action whose label starts with `label`.
 fn follow(player: &mut Player, label: &str) {
     let headline = player.view().headline;
-    let offer = [&headline.suggestion, &headline.second].into_iter().flatten().find(|own| own.label.starts_with(label));
+    let offer = [&headline.suggestion, &headline.second]
+        .into_iter()
+        .flatten()
+        .find(|suggestion| suggestion.label.starts_with(label));
     let actions = match &offer.expect(label).what {
         Try::Act(actions) => actions,
         Try::ActAt(event, actions) => {
@@ -92,7 +98,7 @@ fn follow(player: &mut Player, label: &str) {
 }
 
 #[test]
-fn commands_become_state_and_only_a_weaker_broadcast_lets_a_race_part_the_states() {
+fn commands_are_applied_and_racing_ones_diverge_only_without_total_order() {
     for protocol in chart::protocols() {
         let mut player = player(protocol);
         for text in ["x=5", "x = x * 3", "x += 1", "<b>hi"] {
@@ -106,10 +112,10 @@ fn commands_become_state_and_only_a_weaker_broadcast_lets_a_race_part_the_states
         }
         assert_eq!(states(&player), ["“<b>hi”, x: 16"; 5], "{}", protocol.id);
         follow(&mut player, "Race");
-        let is_apart = play(&mut player).last().unwrap() == "The states have diverged.";
+        let has_diverged = play(&mut player).last().unwrap() == "The states have diverged.";
         let states = states(&player);
-        assert_eq!(is_apart, states.iter().any(|state| *state != states[0]), "{}", protocol.id);
-        assert_eq!(is_apart, Family::of(protocol) == Family::WeakerOrder, "{}: {states:?}", protocol.id);
+        assert_eq!(has_diverged, states.iter().any(|state| *state != states[0]), "{}", protocol.id);
+        assert_eq!(has_diverged, Family::of(protocol) == Family::WeakerOrder, "{}: {states:?}", protocol.id);
     }
 }
 
@@ -187,8 +193,8 @@ fn a_reply_that_waits_for_no_other_node_has_a_note() {
         play(&mut player);
         let (client, cost) = player.commands().cost.clone().unwrap();
         assert_eq!(words::cost(&client, cost).1[0].1, "message delays until the reply");
-        let said = words::cost_note(&client, cost);
-        assert_eq!(said.as_deref(), note);
+        let actual_note = words::cost_note(&client, cost);
+        assert_eq!(actual_note.as_deref(), note);
     }
 }
 
@@ -212,7 +218,7 @@ fn the_clients_have_the_names_of_the_stage_and_the_positions_of_the_logs() {
 }
 
 #[test]
-fn a_long_command_is_refused() {
+fn a_long_command_is_rejected() {
     let player = player(setup::opening().protocol);
     let proposal = |length| input::proposal(player.session().world(), &"é".repeat(length), None);
     assert!(proposal(input::LONGEST).is_ok());
@@ -221,7 +227,7 @@ fn a_long_command_is_refused() {
 }
 
 #[test]
-fn the_story_tells_the_visitors_command_among_others_and_after_a_crash() {
+fn the_visitors_command_is_narrated_among_others_and_after_a_crash() {
     for crashes in [false, true] {
         let mut player = player(registry::find("raft").unwrap());
         let leader = player.session().world().leaderships().last().unwrap().node;
@@ -239,14 +245,14 @@ fn the_story_tells_the_visitors_command_among_others_and_after_a_crash() {
 }
 
 #[test]
-fn a_run_with_equal_delays_tells_itself() {
-    for (name, tells) in [("pbft-normal-case", true), ("pbft-first-run", false)] {
+fn a_run_with_equal_delays_is_narrated_automatically() {
+    for (name, is_narrated) in [("pbft-normal-case", true), ("pbft-first-run", false)] {
         let mut player = player(registry::find("pbft").unwrap());
         player.start(&library::find(name).unwrap().scenario().unwrap()).unwrap();
         player.play();
         player.tell_even_rounds();
         player.pause();
-        assert_eq!(player.beat().is_some(), tells, "{name}");
+        assert_eq!(player.beat().is_some(), is_narrated, "{name}");
     }
 }
 

@@ -1,4 +1,5 @@
-//! The controls of the main screen: repairs, Undo, Start again, and the faults after another choice.
+//! Tests the controls of the main screen: the repair buttons, Undo, Start again, and replaying faults after a change of
+//! protocol or network.
 
 use consensus_engine::learning::Challenge;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -226,7 +227,7 @@ fn an_authored_scenario_starts_again_with_its_script() {
 }
 
 #[test]
-fn another_choice_starts_clean_and_replays_the_faults_on_request() {
+fn changing_the_setup_clears_the_faults_and_replays_them_on_request() {
     let mut player = opening();
     perform(&mut player, [crash(2)]);
     choose_protocol(&mut player, "zab");

@@ -1,4 +1,5 @@
-//! The three networks of the page, and the map. What a run is said to show is read from its trace here.
+//! Tests the page's three network models, and the map, which tabulates how each protocol behaves in each of them. What
+//! a run is said to show is checked against its trace.
 
 use consensus_engine::properties::Status;
 use consensus_engine::protocol::{NodeId, Problem};
@@ -20,7 +21,7 @@ fn events(world: &World, kind: EventKind) -> Vec<Event> {
     world.trace().events.iter().filter(|event| event.kind == kind).copied().collect()
 }
 
-/// When each message between nodes was sent, and for how long it has been in flight, µs.
+/// Returns the send time and the time in flight of each message between nodes, µs.
 fn delays(world: &World) -> Vec<(u64, u64)> {
     let time = |event: u32| world.trace().events.get(event as usize).map_or(world.now(), |event| event.at);
     let messages = world
@@ -31,7 +32,7 @@ fn delays(world: &World) -> Vec<(u64, u64)> {
     messages.map(|message| (time(message.sent), time(message.ended) - time(message.sent))).collect()
 }
 
-/// The times at which a node delivered something new, µs. A broadcast counts when the last running node has it.
+/// Returns the times of new deliveries, µs. A broadcast counts when the last running node delivers it.
 fn progress(world: &World) -> Vec<u64> {
     let time = |event: u32| world.trace().events[event as usize].at;
     if world.scenario().protocol.problem != Problem::Broadcast {
@@ -74,18 +75,18 @@ fn play(player: &mut Player, seconds: u32) {
 
 #[test]
 fn fifteen_seconds_tell_the_three_networks_apart() {
-    for (info, model) in registry::ALL.iter().flat_map(|info| MODELS.map(|model| (*info, model))) {
-        let scenario = setup::with_model(&setup::with_protocol(&setup::opening(), info), model);
+    for (protocol, model) in registry::ALL.iter().flat_map(|protocol| MODELS.map(|model| (*protocol, model))) {
+        let scenario = setup::with_model(&setup::with_protocol(&setup::opening(), protocol), model);
         let opens_at = scenario.opens_at_us.unwrap_or(0);
         let player = watch(&scenario, 15);
-        let (world, name) = (player.session().world(), format!("{} {model:?}", info.id));
+        let (world, name) = (player.session().world(), format!("{} {model:?}", protocol.id));
         let late = delays(world).iter().filter(|(sent, us)| sent + us > opens_at && *us > 2 * DELTA_US).count();
         let progress: Vec<u64> = progress(world).into_iter().filter(|at| *at > opens_at).collect();
         assert_eq!((late > 0, lost(world)), (model != Model::Synchronous, 0), "{name}");
         match model {
             Model::Synchronous => assert!(!progress.is_empty(), "{name}"),
             // The player stops where the nodes disagree.
-            Model::PartiallySynchronous if info.id.starts_with("floodset") => {
+            Model::PartiallySynchronous if protocol.id.starts_with("floodset") => {
                 assert!(world.monitor().violated().is_some(), "{name}: {opens_at} to {}", world.now())
             }
             Model::PartiallySynchronous => {
@@ -94,7 +95,7 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
                 let waits = !progress.iter().any(|at| (from + 100_000..gst).contains(at));
                 assert!(waits, "{name} stalls");
             }
-            Model::Asynchronous if info.problem == Problem::Replication && info.leader_word.is_some() => {
+            Model::Asynchronous if protocol.problem == Problem::Replication && protocol.leader_word.is_some() => {
                 assert!(suspects_live_leader(&scenario, world.now()), "{name}");
             }
             Model::Asynchronous => {}
@@ -102,7 +103,7 @@ fn fifteen_seconds_tell_the_three_networks_apart() {
     }
 }
 
-/// Whether, between the opening and `until`, a timeout makes a node give up a leader that is up.
+/// Returns whether a timeout makes a node abandon a live leader between the scenario's opening and `until`.
 fn suspects_live_leader(scenario: &Scenario, until: u64) -> bool {
     let mut session = Session::new(scenario.clone()).unwrap();
     session.advance(scenario.opens_at_us.unwrap());
@@ -124,12 +125,15 @@ fn suspects_live_leader(scenario: &Scenario, until: u64) -> bool {
 }
 
 #[test]
-fn one_click_holds_up_a_log_and_another_ends_it() {
+fn one_click_stalls_a_log_and_another_ends_the_stall() {
     let mut leaks = Vec::new();
-    for info in registry::ALL.iter().filter(|info| info.problem == Problem::Replication && info.leader_word.is_some()) {
+    for protocol in registry::ALL
+        .iter()
+        .filter(|protocol| protocol.problem == Problem::Replication && protocol.leader_word.is_some())
+    {
         for (nodes, model) in [3, 5].into_iter().flat_map(|nodes| [(nodes, MODELS[1]), (nodes, MODELS[2])]) {
-            let mut session = Session::new(setup::run_of(info, model, nodes, 113)).unwrap();
-            let name = format!("{} {model:?} {nodes}", info.id);
+            let mut session = Session::new(setup::run_of(protocol, model, nodes, 113)).unwrap();
+            let name = format!("{} {model:?} {nodes}", protocol.id);
             // The commands that were sent after the click and are committed at the time `ms`.
             let committed = |session: &mut Session, ms: u64| {
                 session.advance(ms * 1000);
@@ -145,7 +149,7 @@ fn one_click_holds_up_a_log_and_another_ends_it() {
             let early = committed(&mut session, 12_000);
             let held = committed(&mut session, 15_000);
             // PBFT doubles its timeout with each view that fails. After several views, it outlasts an unstable network's delays.
-            let leaked = if (info.id, model) == ("pbft", MODELS[1]) { early } else { held };
+            let leaked = if (protocol.id, model) == ("pbft", MODELS[1]) { early } else { held };
             leaks.extend((leaked > 0).then(|| name.clone()));
             assert!(session.perform(setup::network_step(session.world()).unwrap()));
             assert!(committed(&mut session, 20_000) > 3, "{name}");
@@ -167,7 +171,7 @@ fn the_run_of_each_cell_shows_its_point() {
         session.advance(trial.span().max(8_000_000));
         let world = session.world();
         let (progress, crashes) = (progress(world), events(world, EventKind::Crash));
-        let goes_on_after = |time: u64| progress.iter().any(|at| *at > time);
+        let progresses_after = |time: u64| progress.iter().any(|at| *at > time);
         let longest = delays(world).iter().map(|(_, us)| *us).max().unwrap();
         assert_eq!(crashes.len(), usize::from(cell.crash), "{name}");
         assert!(cell.crash || lost(world) == 0, "{name}");
@@ -176,24 +180,24 @@ fn the_run_of_each_cell_shows_its_point() {
         assert_eq!(violated.is_some(), trial.point() == Point::Disagreement, "{name}");
         let opens_at = scenario.opens_at_us.unwrap_or(0);
         let shown = match trial.point() {
-            Point::OnTime => longest <= DELTA_US && goes_on_after(opens_at),
-            Point::SurvivesCrash => goes_on_after(crashes[0].at),
-            Point::StallsWithoutSequencer => !progress.is_empty() && !goes_on_after(crashes[0].at),
+            Point::OnTime => longest <= DELTA_US && progresses_after(opens_at),
+            Point::SurvivesCrash => progresses_after(crashes[0].at),
+            Point::StallsWithoutSequencer => !progress.is_empty() && !progresses_after(crashes[0].at),
             Point::ResumesAfterGst => {
                 let (from, gst) =
                     (events(world, EventKind::Destabilize)[0].at, events(world, EventKind::Stabilize)[0].at);
                 let waits = !progress.iter().any(|at| (from + 100_000..gst).contains(at));
-                waits && longest > 5 * DELTA_US && goes_on_after(gst)
+                waits && longest > 5 * DELTA_US && progresses_after(gst)
             }
-            Point::GoesOnDespiteDelays => longest > 5 * DELTA_US && goes_on_after(opens_at),
+            Point::GoesOnDespiteDelays => longest > 5 * DELTA_US && progresses_after(opens_at),
             Point::LiveLeaderSuspected => {
-                suspects_live_leader(&scenario, opens_at + 200_000) && goes_on_after(opens_at + 200_000)
+                suspects_live_leader(&scenario, opens_at + 200_000) && progresses_after(opens_at + 200_000)
             }
             Point::HeldUp => {
                 // A backup of PBFT times out on a new view only once a quorum has left for it. The adversary delays those
                 // messages too, so a view takes seconds.
                 let leaders = if cell.protocol.id == "pbft" { 2 } else { 4 };
-                !goes_on_after(trial.adversary_from().unwrap_or(0)) && world.leaderships().len() >= leaders
+                !progresses_after(trial.adversary_from().unwrap_or(0)) && world.leaderships().len() >= leaders
             }
             Point::Disagreement if cell.protocol.problem == Problem::Replication => {
                 let log = |node| world.application(node).delivered.iter().map(|delivery| delivery.command);
@@ -316,27 +320,27 @@ fn each_square_of_the_map_shows_what_theory_predicts() {
 }
 
 #[test]
-fn a_newly_chosen_protocol_starts_with_a_calm_success() {
-    for info in registry::ALL {
-        let scenario = setup::first_run(&setup::opening(), info);
+fn a_newly_chosen_protocol_starts_with_a_fault_free_run() {
+    for protocol in registry::ALL {
+        let scenario = setup::first_run(&setup::opening(), protocol);
         let mut session = Session::new(scenario.checked().unwrap()).unwrap();
         session.advance(5_000_000);
-        let (world, name) = (session.world(), info.id);
+        let (world, name) = (session.world(), protocol.id);
         assert!(!progress(world).is_empty() && world.monitor().violated().is_none(), "{name}");
         assert!(delays(world).iter().all(|(_, us)| *us <= DELTA_US), "{name}");
-        assert!(info.leader_word.is_none() || world.leaderships().len() <= 1, "{name} has a contest for the lead");
+        assert!(protocol.leader_word.is_none() || world.leaderships().len() <= 1, "{name} has a contest for the lead");
         assert_eq!((is_about_delays(world), is_about_clocks(world)), (name.starts_with("floodset"), false), "{name}");
         let chosen = setup::with_model(&setup::opening(), Model::Asynchronous);
         assert_eq!(
-            setup::first_run(&chosen, info),
-            setup::with_protocol(&chosen, info),
+            setup::first_run(&chosen, protocol),
+            setup::with_protocol(&chosen, protocol),
             "{name} keeps a chosen network"
         );
     }
 }
 
 #[test]
-fn delays_and_clocks_become_a_subject_when_they_change() {
+fn delays_and_clocks_become_relevant_only_after_a_timing_fault() {
     let after = |verb| {
         let mut session = Session::new(setup::opening()).unwrap();
         session.advance(setup::OPENING_US);
@@ -352,14 +356,14 @@ fn delays_and_clocks_become_a_subject_when_they_change() {
 
 #[test]
 fn a_comparison_opens_on_a_fault_and_each_choice_has_its_effect() {
-    let calm = Recording::new(setup::opening());
+    let fault_free = Recording::new(setup::opening());
     let titles = |kind| {
         let title = |choice: FaultChoice| {
-            let mut comparing = Comparing::new(choice.applied_to(calm.clone()).unwrap(), kind).unwrap();
+            let mut comparing = Comparing::new(choice.applied_to(fault_free.clone()).unwrap(), kind).unwrap();
             while comparing.comparison.bars.iter().any(|bar| bar.still.is_empty()) && comparing.advance(10_000) {}
             format!("{}: {}", choice.id(), compare::words::headline(&comparing.comparison, kind).0)
         };
-        FaultChoice::offered(&calm, kind).into_iter().map(title).collect::<Vec<_>>()
+        FaultChoice::offered(&fault_free, kind).into_iter().map(title).collect::<Vec<_>>()
     };
     let (protocols, networks) = (titles(Kind::Protocols), titles(Kind::Networks));
     assert_eq!(protocols[0], "crash: Still stalled at the end: Lamport’s total order.");

@@ -1,4 +1,5 @@
-//! The lines that name the messages on the stage: they agree with the trace, and stay long enough to be read.
+//! Tests the two lines of text that name the messages in flight. Each describes a *wave*, a group of messages of one
+//! kind. The lines must agree with the trace, and stay long enough to be read.
 
 use consensus_engine::internal::trace::{TraceMessage, Tracer};
 use consensus_engine::protocol::{FieldValue, NodeId, NodeSet};
@@ -44,7 +45,7 @@ impl Screen {
     }
 
     fn of(protocol: &str) -> Screen {
-        let protocol = registry::ALL.iter().find(|own| own.id == protocol).unwrap();
+        let protocol = registry::ALL.iter().find(|candidate| candidate.id == protocol).unwrap();
         Screen::new(setup::first_run(&setup::opening(), protocol))
     }
 
@@ -136,7 +137,10 @@ fn facts(world: &World, message: &TraceMessage) -> BTreeSet<String> {
     let contents = &message.contents;
     let mut facts = vec![message.record.from.to_string(), contents.commands.len().to_string()];
     facts.extend(
-        contents.commands.iter().flat_map(|(index, own)| [index.to_string(), colour::name(*own, world.values())]),
+        contents
+            .commands
+            .iter()
+            .flat_map(|(index, carried)| [index.to_string(), colour::name(*carried, world.values())]),
     );
     message.fields.iter().for_each(|(_, field)| collect(world, field, &mut facts));
     facts.iter().flat_map(|fact| words(fact)).map(str::to_owned).collect()
@@ -222,7 +226,10 @@ fn a_name_stays_long_enough_to_be_read_and_is_marked_when_its_messages_are_gone(
             for (shown, line) in shown.iter_mut().zip(&lines) {
                 let name = line.as_ref().map(|line| line.name);
                 let is_current = line.as_ref().is_some_and(|line| !line.is_past);
-                assert!(!is_current || recent.iter().any(|(own, _)| Some(*own) == name), "seed {seed}: {line:?}");
+                assert!(
+                    !is_current || recent.iter().any(|(recent_name, _)| Some(*recent_name) == name),
+                    "seed {seed}: {line:?}"
+                );
                 if name != shown.map(|(name, _)| name) {
                     assert!(shown.is_none_or(|(_, since)| screen.now - since >= 1200.0), "seed {seed}: {shown:?}");
                     *shown = name.map(|name| (name, screen.now));

@@ -1,4 +1,4 @@
-//! Checks the marks and words beside the ballots of Paxos against the messages of the run.
+//! Checks the marks and labels in the picture of Paxos ballots against the messages of the run.
 
 use crate::beats::runs;
 use crate::beats::witness::Witness;

@@ -1,9 +1,10 @@
-//! No effect without its cause: what a beat counts has arrived and is named, and a loss that stops a round is told.
+//! Checks that beats (narrated steps) give the cause of each effect: the replies that they count have arrived and are
+//! named, and a lost message that stops a round is narrated.
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use crate::beats::words::named;
-use crate::beats::{examine, opened, told};
+use crate::beats::{examine, narrate, opened};
 use consensus_engine::protocol::{NodeId, NodeSet, Problem, Purpose, Wait};
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Action, Model, Scenario, Verb};
@@ -15,23 +16,25 @@ use consensus_presentation::player::Player;
 use consensus_presentation::setup;
 use consensus_presentation::view::ViewOptions;
 
-/// The most nodes that a sentence names one by one.
-const NAMED: usize = 5;
+/// The maximum number of nodes that a sentence lists by name.
+const MAX_NAMED_NODES: usize = 5;
 
 /// Checks the causes that one beat gives.
 pub fn check(witness: &Witness, beat: &Beat) -> Checked {
-    beat.support.map_or(Ok(()), |support| received(witness, beat, support))?;
+    beat.support.map_or(Ok(()), |support| check_support(witness, beat, support))?;
     let world = &witness.worlds[beat.events.end as usize];
     match &beat.claim {
         BeatClaim::Answered { answers, asker, tally: Some(tally), .. } => {
             let support = beat.support.ok_or("the asker has no tally")?;
             ensure!(support.node == *asker && support.from.is_subset(tally.have));
-            // A node that refuses is not counted, unless its earlier consent is named.
+            // A node that rejects the request counts only if the sentence mentions its earlier positive answer.
             for answer in answers.iter().filter(|answer| !answer.yes && tally.have.contains(answer.from)) {
                 let earlier =
                     beat.sentence.split_once("the earlier answer").and_then(|(_, rest)| rest.split_once("that makes"));
                 ensure!(
-                    earlier.is_some_and(|(nodes, _)| named(nodes).contains(answer.from) || tally.have.len() > NAMED)
+                    earlier.is_some_and(
+                        |(nodes, _)| named(nodes).contains(answer.from) || tally.have.len() > MAX_NAMED_NODES
+                    )
                 );
             }
             ensure!(beat.sentence.contains("once the answers arrive") || support.from == tally.have);
@@ -52,9 +55,10 @@ pub fn check(witness: &Witness, beat: &Beat) -> Checked {
                 let fault =
                     faults.iter().find(|fault| named(subject).contains(fault.event.node)).ok_or("no such crash")?;
                 let before = witness.around(fault.number).0;
-                let own: Vec<_> =
+                let sent_by_node: Vec<_> =
                     witness.messages(fault.number).filter(|(sent, _)| sent.from == fault.event.node).collect();
-                let last = own.iter().filter(|(sent, _)| sent.sent == own[own.len() - 1].0.sent);
+                let last =
+                    sent_by_node.iter().filter(|(sent, _)| sent.sent == sent_by_node[sent_by_node.len() - 1].0.sent);
                 let last: NodeSet = last.map(|(sent, _)| sent.to).collect();
                 ensure!(before.writing(fault.event.node) && !named(reached).is_disjoint(last));
             }
@@ -86,22 +90,22 @@ fn restarts(witness: &Witness, beat: &Beat) -> bool {
     beat.events.clone().any(|number| witness.event(number).kind == EventKind::Start)
 }
 
-/// Checks that a message of each counted node has arrived, and that a node which acts on a quorum has one, and names it.
-fn received(witness: &Witness, beat: &Beat, Support { node, from, need, .. }: Support) -> Checked {
+/// Checks that a message from each counted node has arrived. If the node acts on a quorum, it must have one, and the
+/// sentence must name its members.
+fn check_support(witness: &Witness, beat: &Beat, Support { node, from, need, .. }: Support) -> Checked {
     let (end, world) = (beat.events.end, &witness.worlds[beat.events.end as usize]);
-    let consents =
-        witness.arrivals(node, end).filter(|arrival| witness.carried(arrival.data).purpose != Purpose::Refuse);
-    let heard: NodeSet = consents.map(|arrival| arrival.peer).chain([node]).collect();
+    let grants = witness.arrivals(node, end).filter(|arrival| witness.carried(arrival.data).purpose != Purpose::Refuse);
+    let heard: NodeSet = grants.map(|arrival| arrival.peer).chain([node]).collect();
     ensure!(from.is_subset(heard));
     if let BeatClaim::Answered { epoch, .. } = beat.claim {
-        // While the node waits for votes or promises, its own count is the same.
+        // While the node waits for votes or promises, its own tally must match the beat's.
         for wait in world.cluster().waits(node).into_iter().filter(|_| world.lying().is_empty()) {
-            if let Wait::Quorum { what: what @ ("votes" | "promises"), epoch: own, have, .. } = wait {
+            if let Wait::Quorum { what: what @ ("votes" | "promises"), epoch: wait_epoch, have, .. } = wait {
                 let asks = beat.sentence.contains(if what == "votes" { " vote" } else { " promise" });
                 let is_final = !beat.sentence.contains("would vote")
                     && beat.messages.iter().any(|message| message.contents.purpose == Purpose::Support);
                 ensure!(
-                    own != epoch
+                    wait_epoch != epoch
                         || !asks
                         || !is_final
                         || have.union(NodeSet::of(node)) == from.union(NodeSet::of(node))
@@ -111,18 +115,18 @@ fn received(witness: &Witness, beat: &Beat, Support { node, from, need, .. }: Su
     } else {
         ensure!(from.len() >= need);
         let names = beat.sentence.split_once('(').and_then(|(_, rest)| rest.split_once(')'));
-        ensure!(from.len() > NAMED || names.is_some_and(|(names, _)| named(names) == from));
+        ensure!(from.len() > MAX_NAMED_NODES || names.is_some_and(|(names, _)| named(names) == from));
     }
     Ok(())
 }
 
-/// Checks the story as a whole: if a beat has counted a quorum of votes or promises that its node never gets because some are
-/// lost, a beat tells of that loss before the story turns to another attempt.
+/// Checks that decisive losses are narrated. If a beat counts a quorum of votes or promises, but too many of them are
+/// then lost, another beat must report that before the next attempt.
 pub fn losses(witness: &Witness, beats: &[Beat]) -> Checked {
     let (world, end) = (witness.last(), beats.last().map_or(0, |last| last.events.end));
-    for (place, beat) in beats.iter().enumerate() {
+    for (index, beat) in beats.iter().enumerate() {
         let BeatClaim::Answered { asker, tally: Some(tally), commands, .. } = &beat.claim else { continue };
-        let rest = &beats[place + 1..];
+        let rest = &beats[index + 1..];
         let next = rest.iter().position(|beat| beat.folded || matches!(beat.claim, BeatClaim::TimedOut { .. }));
         let (until, rest) = (next.map_or(end, |next| rest[next].events.start), &rest[..next.unwrap_or(rest.len())]);
         let is_lost = |id: &u32| {
@@ -132,25 +136,27 @@ pub fn losses(witness: &Witness, beats: &[Beat]) -> Checked {
                 && witness.event(record.ended).kind == EventKind::Lose
                 && witness.around(record.ended).0.up().contains(*asker)
         };
-        let consents = beat.messages.iter().filter(|message| message.contents.purpose == Purpose::Support);
-        let lost: Vec<u32> = consents.map(|message| message.id).filter(is_lost).collect();
-        let later = || world.trace().milestones.iter().filter(|mark| mark.event >= beat.events.end);
-        let succeeds = later().any(|mark| match mark.kind {
-            MilestoneKind::Elected { .. } => mark.node == *asker,
+        let grants = beat.messages.iter().filter(|message| message.contents.purpose == Purpose::Support);
+        let lost: Vec<u32> = grants.map(|message| message.id).filter(is_lost).collect();
+        let later = || world.trace().milestones.iter().filter(|milestone| milestone.event >= beat.events.end);
+        let succeeds = later().any(|milestone| match milestone.kind {
+            MilestoneKind::Elected { .. } => milestone.node == *asker,
             MilestoneKind::Delivered { .. } => world.scenario().protocol.problem == Problem::Consensus,
             _ => false,
         });
         let stops = commands.is_empty() && tally.have.len() >= tally.need && tally.have.len() - lost.len() < tally.need;
-        let tells =
-            |beat: &Beat| beat.claim == BeatClaim::Lost && beat.messages.iter().any(|own| lost.contains(&own.id));
-        if stops && !succeeds && !rest.iter().any(tells) {
+        let reports_loss = |beat: &Beat| {
+            beat.claim == BeatClaim::Lost && beat.messages.iter().any(|message| lost.contains(&message.id))
+        };
+        if stops && !succeeds && !rest.iter().any(reports_loss) {
             return Err(format!("no beat tells that {lost:?} are lost after: {}", beat.sentence));
         }
     }
     Ok(())
 }
 
-fn calm(id: &str, nodes: u8) -> Session {
+/// Starts a fault-free synchronous run. Logs and broadcasts advance to the time at which the page opens.
+fn fault_free_run(id: &str, nodes: u8) -> Session {
     let scenario =
         setup::with_model(&setup::with_protocol(&setup::opening(), registry::find(id).unwrap()), Model::Synchronous);
     let mut session = Session::new(Scenario { nodes, ..scenario }).unwrap();
@@ -161,12 +167,12 @@ fn calm(id: &str, nodes: u8) -> Session {
     session
 }
 
-/// Goes to the end of the first beat with these words, and returns that beat.
-fn go_to(session: &mut Session, words: &str) -> Beat {
-    let beats = told(session, 2000);
-    let found = beats.iter().find(|beat| format!("{} {}", beat.title(), beat.sentence).contains(words));
+/// Seeks to the end of the first beat that contains `phrase`, and returns that beat.
+fn go_to(session: &mut Session, phrase: &str) -> Beat {
+    let beats = narrate(session, 2000);
+    let found = beats.iter().find(|beat| format!("{} {}", beat.title(), beat.sentence).contains(phrase));
     let beat =
-        found.unwrap_or_else(|| panic!("{words}: {:#?}", Vec::from_iter(beats.iter().map(|beat| &beat.sentence))));
+        found.unwrap_or_else(|| panic!("{phrase}: {:#?}", Vec::from_iter(beats.iter().map(|beat| &beat.sentence))));
     session.seek(beat.events.end);
     beat.clone()
 }
@@ -194,7 +200,7 @@ fn a_candidate_counts_the_votes_that_have_arrived_and_a_cut_names_those_that_it_
 
 #[test]
 fn the_accepts_that_are_lost_with_their_proposer_have_a_beat() {
-    let mut session = calm("paxos", 5);
+    let mut session = fault_free_run("paxos", 5);
     let proposer = go_to(&mut session, " proposes ").messages[0].from;
     act(&mut session, Verb::Crash { node: proposer });
     assert_eq!(examine("crash", &session, &mut Default::default()), [""; 0]);
@@ -204,9 +210,9 @@ fn the_accepts_that_are_lost_with_their_proposer_have_a_beat() {
 
 #[test]
 fn an_epoch_of_the_floodset_log_is_told_round_by_round() {
-    let mut session = calm("floodset-log", 4);
+    let mut session = fault_free_run("floodset-log", 4);
     go_to(&mut session, " commits ");
-    let names: Vec<String> = told(&session, 2000).into_iter().map(|beat| beat.name).collect();
+    let names: Vec<String> = narrate(&session, 2000).into_iter().map(|beat| beat.name).collect();
     let first = names.iter().position(|name| name.starts_with("round 1 ")).unwrap();
     let rounds = session.world().faults().unwrap() + 1;
     assert!((0..rounds).all(|nth| names[first + nth].starts_with(&format!("round {} ", nth + 1))), "{names:#?}");
@@ -224,7 +230,7 @@ fn a_crash_in_the_middle_of_a_round_names_the_nodes_that_were_reached() {
 
 #[test]
 fn every_delivery_of_lamport_has_its_condition_and_its_timestamp() {
-    let beats = told(&opened("lamport-one-order"), 600);
+    let beats = narrate(&opened("lamport-one-order"), 600);
     let mut deliveries = 0;
     for beat in &beats {
         let BeatClaim::Delivered { command, .. } = beat.claim else { continue };
@@ -241,7 +247,7 @@ fn every_delivery_of_lamport_has_its_condition_and_its_timestamp() {
 
 #[test]
 fn a_view_change_keeps_a_prepared_command() {
-    let mut session = calm("pbft", 4);
+    let mut session = fault_free_run("pbft", 4);
     let prepared = go_to(&mut session, "COMMIT for ");
     let others = NodeSet::all(4).difference(NodeSet::of(NodeId(0)));
     act(&mut session, Verb::Partition { groups: others.iter().map(NodeSet::of).collect() });
@@ -250,13 +256,13 @@ fn a_view_change_keeps_a_prepared_command() {
     let command = prepared.messages[0].contents.commands[0].1;
     let gives_up =
         |beat: &Beat| matches!(&beat.claim, BeatClaim::Removed { commands, .. } if commands.contains(&command));
-    assert!(!told(&session, 2000).iter().any(gives_up));
+    assert!(!narrate(&session, 2000).iter().any(gives_up));
     go_to(&mut session, "It carries the prepared commands");
 }
 
 #[test]
-fn the_entries_of_an_old_leader_have_a_fate() {
-    let beats = told(&opened("raft-two-leaders"), 3000);
+fn removed_entries_of_an_old_leader_are_reported_as_duplicates() {
+    let beats = narrate(&opened("raft-two-leaders"), 3000);
     let removal = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Removed { .. })).unwrap();
     assert!(
         removal.sentence.contains("duplicates: their commands are committed in other entries."),
@@ -267,8 +273,8 @@ fn the_entries_of_an_old_leader_have_a_fate() {
 
 #[test]
 fn the_conflict_that_is_told_is_the_one_at_which_the_logs_fork() {
-    let session = Session::open(setup::liars::with_lying_leader(&calm("pbft", 3)).unwrap()).unwrap();
-    let beats = told(&session, 1500);
+    let session = Session::open(setup::liars::with_lying_leader(&fault_free_run("pbft", 3)).unwrap()).unwrap();
+    let beats = narrate(&session, 1500);
     let fork = beats.iter().position(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
     let conflicts = beats[..fork].iter().filter(|beat| beat.sentence.contains(" instead."));
     assert_eq!(Vec::from_iter(conflicts.map(|beat| beat.position)), [beats[fork].position]);
@@ -276,7 +282,7 @@ fn the_conflict_that_is_told_is_the_one_at_which_the_logs_fork() {
 
 #[test]
 fn the_logs_show_the_command_that_a_beat_speaks_of() {
-    let session = Session::open(setup::liars::with_lying_leader(&calm("raft", 5)).unwrap()).unwrap();
+    let session = Session::open(setup::liars::with_lying_leader(&fault_free_run("raft", 5)).unwrap()).unwrap();
     let mut player = Player::new(session, ViewOptions { columns: 6, details: None, top: 0, perspective: None }, || 0.0);
     let mut after_fork = 0;
     for _ in 0..24 {

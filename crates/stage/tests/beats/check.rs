@@ -1,4 +1,5 @@
-//! Checks one beat against the run.
+//! Checks the claim of a beat (a narrated step) against a replay of the run, and that no crash, restart or election is
+//! left out of the narration.
 
 use crate::beats::reasons;
 use crate::beats::witness::Witness;
@@ -27,6 +28,7 @@ pub fn form(beat: &Beat, previous: Option<&Beat>, start: u32) -> Checked {
     Ok(())
 }
 
+/// Checks the messages and the claim of a beat against the run.
 pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
     let (end, last) = (beat.events.end, beat.events.end.saturating_sub(1));
     let world = &witness.worlds[end as usize];
@@ -40,30 +42,30 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
         ensure!((record.status == MessageStatus::Arrived) == (message.fate == Fate::Arrived));
         ensure!(!message.label.is_empty());
     }
-    let ends = |end: fn(&consensus_presentation::beats::BeatMessage) -> NodeId| {
+    let endpoints = |end: fn(&consensus_presentation::beats::BeatMessage) -> NodeId| {
         beat.messages.iter().map(end).collect::<NodeSet>()
     };
     match &beat.claim {
-        BeatClaim::Faults(faults) => faults.iter().try_for_each(|own| fault(witness, own, end))?,
+        BeatClaim::Faults(faults) => faults.iter().try_for_each(|fault| check_fault(witness, fault, end))?,
         BeatClaim::Lies { nodes, audiences } => {
             ensure!(!nodes.is_empty() && (*nodes, *audiences) == (world.lying(), world.liars().audiences));
             ensure!(nodes.contains(witness.event(last).node) || nodes.contains(witness.event(last).peer));
         }
-        BeatClaim::TimedOut { node, event, silence } => timeout(witness, *node, *event, *silence)?,
+        BeatClaim::TimedOut { node, event, silence } => check_timeout(witness, *node, *event, *silence)?,
         BeatClaim::Sent { kind, from, to, epoch, joins, reason } => {
             if !joins && beat.sentence.contains("The stage shows only the messages to") {
                 let sends = |node| {
-                    witness
-                        .messages(end)
-                        .any(|(message, own)| (message.from, message.kind, own.epoch) == (node, *kind, *epoch))
+                    witness.messages(end).any(|(message, contents)| {
+                        (message.from, message.kind, contents.epoch) == (node, *kind, *epoch)
+                    })
                 };
                 ensure!(
                     from.iter().all(sends)
-                        && ends(|sent| sent.from).is_subset(*from)
-                        && ends(|sent| sent.to).len() == 1
+                        && endpoints(|sent| sent.from).is_subset(*from)
+                        && endpoints(|sent| sent.to).len() == 1
                 );
             } else {
-                ensure!((*from, *to) == (ends(|sent| sent.from), ends(|sent| sent.to)));
+                ensure!((*from, *to) == (endpoints(|sent| sent.from), endpoints(|sent| sent.to)));
             }
             for message in &beat.messages {
                 ensure!(message.kind == *kind && message.contents == witness.contents[&message.id]);
@@ -77,12 +79,12 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                         .messages(first.sent)
                         .any(|(message, _)| message.kind == *kind && message.from != first.from)
             );
-            applied(witness, reason, *from)?;
+            check_rule_applied(witness, reason, *from)?;
             reasons::view_change(witness, beat, *epoch, *joins)?;
         }
         BeatClaim::Voted { votes } => reasons::votes(witness, beat, votes)?,
         BeatClaim::Answered { kind, asker, epoch, commands, answers, tally } => {
-            ensure!(answers.len() == beat.messages.len() && ends(|sent| sent.to) == NodeSet::from_iter([*asker]));
+            ensure!(answers.len() == beat.messages.len() && endpoints(|sent| sent.to) == NodeSet::from_iter([*asker]));
             for (answer, message) in answers.iter().zip(&beat.messages) {
                 let Answer { from, yes, reason, .. } = answer;
                 let record = world.trace().messages[message.id as usize];
@@ -92,14 +94,14 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                         && witness.contents.get(&arrival.data).is_none_or(|carried| carried.epoch == *epoch)
                 };
                 ensure!(witness.arrivals(*from, record.sent + 1).any(|arrival| asked(&arrival)));
-                applied(witness, reason, NodeSet::from_iter([*from]))?;
+                check_rule_applied(witness, reason, NodeSet::from_iter([*from]))?;
                 let acknowledges =
                     *yes && message.contents.purpose == Purpose::Stored && beat.sentence.contains("acknowledge");
                 if acknowledges && world.scenario().variant == "correct" && !beat.sentence.contains("the entries") {
-                    ensure!(commands.iter().all(|command| has_had(witness, *from, *command, end)));
+                    ensure!(commands.iter().all(|command| has_ever_stored(witness, *from, *command, end)));
                 }
             }
-            tally.map_or(Ok(()), |tally| count(witness, beat, tally))?;
+            tally.map_or(Ok(()), |tally| check_tally(witness, beat, tally))?;
         }
         BeatClaim::Leads { node, epoch, elected, ended, reason } => {
             let leads = world.leadership(*node).is_some_and(|leadership| leadership.epoch == *epoch);
@@ -116,13 +118,13 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             ensure!(
                 !elected || answered.len() >= majority(world.members().len()).min(world.scenario().nodes as usize / 2)
             );
-            applied(witness, reason, NodeSet::from_iter([*node]))?;
+            check_rule_applied(witness, reason, NodeSet::from_iter([*node]))?;
         }
         BeatClaim::StepsDown { node, reason } => {
             let leads = |world: &World| world.cluster().summary(*node).map(|summary| summary.leads);
             let (before, after) = witness.around(last);
             ensure!((leads(before), leads(after)) == (Some(true), Some(false)));
-            applied(witness, reason, NodeSet::from_iter([*node]))?;
+            check_rule_applied(witness, reason, NodeSet::from_iter([*node]))?;
         }
         BeatClaim::Committed { node, commands, stored } => {
             let (before, after) = witness.around(last);
@@ -133,17 +135,17 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                 ensure!(delivered.any(|delivery| delivery.command == *command
                     && delivery.applied
                     && delivery.position > before.frontier()));
-                let holders = all(world).filter(|node| has_had(witness, *node, *command, end)).count();
+                let holders = all_nodes(world).filter(|node| has_ever_stored(witness, *node, *command, end)).count();
                 ensure!(
                     !stored
                         || holders
                             >= majority(before.members().len().min(after.members().len()))
-                                .saturating_sub(usize::from(world.members().len() != all(world).count()))
+                                .saturating_sub(usize::from(world.members().len() != all_nodes(world).count()))
                 );
             }
         }
         BeatClaim::Delivered { nodes, command, before, reason } => {
-            let has = |node: NodeId, end: u32| {
+            let has_delivered = |node: NodeId, end: u32| {
                 let delivers = |number: &u32| {
                     witness
                         .around(*number)
@@ -164,13 +166,13 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                 };
                 (0..end).filter(delivers).any(delivered)
             };
-            ensure!(nodes.iter().all(|node| has(node, end)));
+            ensure!(nodes.iter().all(|node| has_delivered(node, end)));
             let decides = world.scenario().protocol.problem == Problem::Consensus;
-            ensure!(!(decides && *before) || all(world).any(|node| has(node, last)));
-            applied(witness, reason, *nodes)?;
+            ensure!(!(decides && *before) || all_nodes(world).any(|node| has_delivered(node, last)));
+            check_rule_applied(witness, reason, *nodes)?;
         }
         BeatClaim::Applied { nodes, reason } => {
-            applied(witness, &Some(reason.clone()), *nodes)?;
+            check_rule_applied(witness, &Some(reason.clone()), *nodes)?;
             let applies = |node: NodeId, number: u32| {
                 witness.event(number).node == node
                     && witness
@@ -178,7 +180,7 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
                         .is_some_and(|step| step.reasons.iter().any(|given| given.rule.name == reason.rule))
             };
             for node in nodes.iter() {
-                // A node may have applied it before the first one whose disk has written.
+                // A node may have applied the rule earlier than the node whose disk write finished first.
                 let last = (0..end).rev().find(|number| applies(node, *number)).ok_or("it has not applied the rule")?;
                 if world.scenario().protocol.id == "ben-or" {
                     let earlier = (0..last).rev().filter(|number| applies(node, *number));
@@ -214,13 +216,15 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
             ensure!(before.cluster().recovering(*node) && after.recovered().contains(*node));
         }
         BeatClaim::Violated { property, .. } => {
-            let is_it = |status: &Status| matches!(status, Status::Violated { event, .. } if *event == last);
-            ensure!(world.properties(None).iter().any(|own| own.name == *property && is_it(&own.status)));
+            let is_new_violation = |status: &Status| matches!(status, Status::Violated { event, .. } if *event == last);
+            ensure!(world.properties(None).iter().any(
+                |checked_property| checked_property.name == *property && is_new_violation(&checked_property.status)
+            ));
         }
         BeatClaim::Lost => {
             ensure!(beat.messages.iter().any(|message| world.trace().messages[message.id as usize].ended <= last))
         }
-        BeatClaim::Folded(fold) => folded(witness, beat, fold)?,
+        BeatClaim::Folded(fold) => check_fold(witness, beat, fold)?,
         BeatClaim::Ended => {
             let mut world = world.clone();
             ensure!(world.next_at().is_none() || !world.step());
@@ -230,38 +234,41 @@ pub fn claim(witness: &Witness, beat: &Beat) -> Checked {
     Ok(())
 }
 
-/// Checks that the beats tell of each crash and restart and of each new leader of a log.
+/// Checks that the beats report every crash and restart, and every new leader of a log.
 pub fn omissions(witness: &Witness, beats: &[Beat]) -> Checked {
     let (Some(first), Some(last)) = (beats.first(), beats.last()) else { return Ok(()) };
     let world = witness.last();
-    for mark in
-        world.trace().milestones.iter().filter(|mark| (first.events.start..last.events.end).contains(&mark.event))
+    for milestone in world
+        .trace()
+        .milestones
+        .iter()
+        .filter(|milestone| (first.events.start..last.events.end).contains(&milestone.event))
     {
-        let tells = |beat: &Beat| match &beat.claim {
-            BeatClaim::Faults(faults) => faults.iter().any(|fault| fault.number == mark.event),
+        let reports = |beat: &Beat| match &beat.claim {
+            BeatClaim::Faults(faults) => faults.iter().any(|fault| fault.number == milestone.event),
             BeatClaim::Leads { node, epoch, .. } => {
-                (mark.node, mark.kind) == (*node, MilestoneKind::Elected { epoch: *epoch })
+                (milestone.node, milestone.kind) == (*node, MilestoneKind::Elected { epoch: *epoch })
             }
-            BeatClaim::Folded(fold) => beat.events.contains(&mark.event) && fold.leaders.contains(&mark.node),
+            BeatClaim::Folded(fold) => beat.events.contains(&milestone.event) && fold.leaders.contains(&milestone.node),
             _ => false,
         };
-        let matters = match mark.kind {
+        let matters = match milestone.kind {
             MilestoneKind::Elected { .. } => world.scenario().protocol.problem == Problem::Replication,
-            MilestoneKind::Fault => matches!(witness.event(mark.event).kind, EventKind::Crash | EventKind::Start),
+            MilestoneKind::Fault => matches!(witness.event(milestone.event).kind, EventKind::Crash | EventKind::Start),
             _ => false,
         };
-        if matters && !beats.iter().any(tells) {
-            return Err(format!("no beat tells of {mark:?}"));
+        if matters && !beats.iter().any(reports) {
+            return Err(format!("no beat tells of {milestone:?}"));
         }
     }
     Ok(())
 }
 
-fn all(world: &World) -> impl Iterator<Item = NodeId> + Clone + use<> {
+fn all_nodes(world: &World) -> impl Iterator<Item = NodeId> + Clone + use<> {
     NodeId::all(world.scenario().nodes.into())
 }
 
-fn fault(witness: &Witness, Fault { number, event, led, sides, .. }: &Fault, end: u32) -> Checked {
+fn check_fault(witness: &Witness, Fault { number, event, led, sides, .. }: &Fault, end: u32) -> Checked {
     ensure!(*number < end && witness.event(*number) == *event);
     let (before, after) = witness.around(*number);
     ensure!(*led == before.cluster().summary(event.node).is_some_and(|summary| summary.leads));
@@ -270,7 +277,7 @@ fn fault(witness: &Witness, Fault { number, event, led, sides, .. }: &Fault, end
     Ok(())
 }
 
-fn timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Checked {
+fn check_timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Checked {
     let (event, (before, after)) = (witness.event(number), witness.around(number));
     ensure!(event.kind == EventKind::Fire && event.node == node);
     let summary = before.cluster().summary(node).unwrap();
@@ -308,15 +315,16 @@ fn timeout(witness: &Witness, node: NodeId, number: u32, silence: Silence) -> Ch
 }
 
 /// Checks that one of `nodes` has applied the rule.
-fn applied(witness: &Witness, reason: &Option<Reason>, nodes: NodeSet) -> Checked {
+fn check_rule_applied(witness: &Witness, reason: &Option<Reason>, nodes: NodeSet) -> Checked {
     let Some(Reason { event, rule, .. }) = reason else { return Ok(()) };
     ensure!(nodes.contains(witness.event(*event).node));
     ensure!(witness.explain(*event).is_some_and(|step| step.reasons.iter().any(|reason| reason.rule.name == *rule)));
     Ok(())
 }
 
-/// Checks a tally: each node in it has said yes, and in an election no other node has.
-fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Checked {
+/// Checks that each node in a tally has sent a positive reply, and that the tally of an election omits only lost
+/// replies.
+fn check_tally(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Checked {
     let BeatClaim::Answered { kind, asker, epoch, commands, .. } = &beat.claim else { unreachable!() };
     let (end, world) = (beat.events.end, &witness.worlds[beat.events.end as usize]);
     let sizes = [world.members().len(), world.scenario().nodes.into()];
@@ -332,7 +340,7 @@ fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Che
             || world.scenario().protocol.id == "raft"
     );
     let name = world.scenario().protocol.message_kinds()[usize::from(*kind)].name;
-    let yes =
+    let granting_sender =
         |(record, contents): (consensus_engine::simulation::MessageRecord, &consensus_engine::protocol::Contents)| {
             let is_yes = record.to == *asker
                 && record.kind == kind + 1
@@ -344,36 +352,38 @@ fn count(witness: &Witness, beat: &Beat, Tally { have, need, .. }: Tally) -> Che
                     || !matches!(name, "RequestVote" | "Prepare" | "Accept")))
             .then_some(record.from)
         };
-    let said_yes: NodeSet = witness.messages(end).filter_map(yes).collect();
+    let said_yes: NodeSet = witness.messages(end).filter_map(granting_sender).collect();
     let others = |nodes: NodeSet| nodes.difference(NodeSet::of(*asker));
     ensure!(others(have).is_subset(others(said_yes)));
     // A leader of Zab keeps the answers of a follower that starts over.
     let reply = world.scenario().protocol.message_kinds().get(usize::from(kind + 1)).map(|kind| kind.name);
     for wait in world.cluster().waits(*asker) {
-        if let Wait::Quorum { what: what @ ("ACK-E" | "ACK-LD"), epoch: own, have: counted, .. } = wait {
-            ensure!((Some(what), own) != (reply, *epoch) || others(counted).is_subset(have));
+        if let Wait::Quorum { what: what @ ("ACK-E" | "ACK-LD"), epoch: wait_epoch, have: counted, .. } = wait {
+            ensure!((Some(what), wait_epoch) != (reply, *epoch) || others(counted).is_subset(have));
         }
     }
     if matches!(name, "RequestVote" | "Prepare") && world.scenario().variant == "correct" {
-        // Only a node whose consent is lost is left out.
+        // A node may be left out only if its positive reply was lost.
         let is_lost = |(record, _): &(consensus_engine::simulation::MessageRecord, _)| {
             matches!(record.status, MessageStatus::Lost | MessageStatus::LostAtOnce)
         };
-        let lost: NodeSet = witness.messages(end).filter(is_lost).filter_map(yes).collect();
+        let lost: NodeSet = witness.messages(end).filter(is_lost).filter_map(granting_sender).collect();
         ensure!(others(said_yes).difference(have).is_subset(lost));
     }
     if world.scenario().protocol.problem == Problem::Replication
         && world.scenario().variant == "correct"
         && name != "NEWLEADER"
     {
-        ensure!(have.iter().all(|node| commands.last().is_none_or(|command| has_had(witness, node, *command, end))));
+        ensure!(
+            have.iter().all(|node| commands.last().is_none_or(|command| has_ever_stored(witness, node, *command, end)))
+        );
     }
     Ok(())
 }
 
 /// Returns whether a command has been in the log of a node before `end`.
-fn has_had(witness: &Witness, node: NodeId, command: Command, end: u32) -> bool {
-    let has = |world: &World| {
+fn has_ever_stored(witness: &Witness, node: NodeId, command: Command, end: u32) -> bool {
+    let stores_command = |world: &World| {
         let last = world.cluster().summary(node).map_or(0, |summary| summary.last);
         // PBFT accepts commands beyond a gap, where its summary ends.
         let mut log = (1..=last + 64).rev().take(144).filter_map(|at| world.cluster().log_entry(node, at));
@@ -382,12 +392,13 @@ fn has_had(witness: &Witness, node: NodeId, command: Command, end: u32) -> bool 
             || world.lying().contains(node) && second.any(|entry| entry.command == command)
             || world.application(node).knows(command)
     };
-    // A broadcast keeps no log. And liars can elect two leaders of one term, whose entries a follower takes for the same.
-    let brings = |id: u32| witness.carried(id).commands.iter().any(|(_, own)| *own == command);
+    // Receiving the command is enough in two cases: a broadcast keeps no log, and Byzantine nodes can elect two leaders
+    // in one term, whose entries a follower cannot distinguish.
+    let carries_command = |id: u32| witness.carried(id).commands.iter().any(|(_, carried)| *carried == command);
     let is_broadcast = witness.last().scenario().protocol.problem == Problem::Broadcast;
     (is_broadcast || !witness.worlds[end as usize].lying().is_empty())
-        && witness.arrivals(node, end).any(|event| brings(event.data))
-        || (0..end).rev().any(|number| witness.event(number).node == node && has(witness.around(number).1))
+        && witness.arrivals(node, end).any(|event| carries_command(event.data))
+        || (0..end).rev().any(|number| witness.event(number).node == node && stores_command(witness.around(number).1))
 }
 
 /// Returns the entries that leave a log in an event.
@@ -399,19 +410,20 @@ fn removals(witness: &Witness, number: u32) -> Vec<(NodeId, Command)> {
     (new.first..=old.last).rev().take(30).filter_map(leaves).map(|entry| (node, entry.command)).collect()
 }
 
-fn folded(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
+/// Checks the counts of a folded beat, which summarises a range of events.
+fn check_fold(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
     let protocol = world.scenario().protocol;
     ensure!(beat.folded && beat.messages.is_empty());
     if protocol.problem == Problem::Replication {
-        let marks = || world.trace().milestones.iter().filter(|mark| beat.events.contains(&mark.event));
-        let elected = marks().filter(|mark| matches!(mark.kind, MilestoneKind::Elected { .. }));
-        ensure!(elected.map(|mark| mark.node).eq(fold.leaders.iter().copied()));
-        let applies = |mark: &&consensus_engine::simulation::Milestone| {
-            let delivered = &witness.around(mark.event).1.application(mark.node).delivered;
-            let mut recent = delivered.iter().rev().take_while(|delivery| delivery.event == mark.event);
+        let marks = || world.trace().milestones.iter().filter(|milestone| beat.events.contains(&milestone.event));
+        let elected = marks().filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }));
+        ensure!(elected.map(|milestone| milestone.node).eq(fold.leaders.iter().copied()));
+        let applies = |milestone: &&consensus_engine::simulation::Milestone| {
+            let delivered = &witness.around(milestone.event).1.application(milestone.node).delivered;
+            let mut recent = delivered.iter().rev().take_while(|delivery| delivery.event == milestone.event);
             recent.any(|delivery| {
-                delivery.applied && mark.kind == MilestoneKind::Delivered { position: delivery.position }
+                delivery.applied && milestone.kind == MilestoneKind::Delivered { position: delivery.position }
             })
         };
         ensure!(marks().filter(applies).count() == fold.committed);

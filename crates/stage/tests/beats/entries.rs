@@ -1,9 +1,10 @@
-//! Checks what beats say about entries against the logs of the nodes: what a commit has counted, and what is committed.
+//! Checks what beats (narrated steps) say about committing, removing and catching up on entries against the nodes'
+//! logs.
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
 use crate::beats::words::named;
-use crate::beats::{examine_with, opened, told};
+use crate::beats::{examine_with, narrate, opened};
 use consensus_engine::protocol::{Command, LogEntry, NodeId};
 use consensus_engine::scenario::{Action, Scenario, Verb};
 use consensus_engine::session::Session;
@@ -29,7 +30,7 @@ fn delivered(witness: &Witness, end: u32) -> BTreeMap<u64, Command> {
     commands
 }
 
-/// Checks that a commit names the entry for which its handler has counted a quorum, and that the named nodes have had it.
+/// Checks that a commit beat names the entry for which the node counted a quorum, and that the named nodes stored it.
 pub fn commit(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::Committed { node, .. } = beat.claim else { return Ok(()) };
     let (end, protocol) = (beat.events.end, witness.last().scenario().protocol);
@@ -65,36 +66,38 @@ pub fn commit(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     }
     // A snapshot can have replaced the entry.
     let Some(entry) = entry else { return Ok(()) };
-    let is_it = |own: LogEntry| own.command == entry.command && (is_per_position || own.epoch == entry.epoch);
-    let has_had = |other: NodeId| {
+    let is_same_entry =
+        |stored: LogEntry| stored.command == entry.command && (is_per_position || stored.epoch == entry.epoch);
+    let has_ever_stored = |other: NodeId| {
         witness.worlds[..=end as usize].iter().rev().any(|world| {
-            world.cluster().log_entry(other, counted).is_some_and(is_it) || world.application(other).position >= counted
+            world.cluster().log_entry(other, counted).is_some_and(is_same_entry)
+                || world.application(other).position >= counted
         })
     };
     let quorum = reason.rsplit_once('(').and_then(|(_, rest)| rest.split_once(')'));
-    ensure!(quorum.is_none_or(|(nodes, _)| named(nodes).iter().all(has_had)));
+    ensure!(quorum.is_none_or(|(nodes, _)| named(nodes).iter().all(has_ever_stored)));
     Ok(())
 }
 
-/// Checks that removed entries are identified, and that their fate is true.
+/// Checks that removed entries are identified by index, and correctly described as uncommitted or as duplicates.
 pub fn removal(witness: &Witness, beat: &Beat, _: &[Beat]) -> Checked {
     let BeatClaim::Removed { commands, .. } = &beat.claim else { return Ok(()) };
     let word = witness.last().scenario().protocol.position_word;
     ensure!(beat.sentence.contains(&format!("({word} ")), "the entries are named only by their commands");
     let committed = delivered(witness, beat.events.end);
-    let is_committed = |command: &Command| committed.values().any(|own| own == command);
+    let is_committed = |command: &Command| committed.values().any(|other| other == command);
     if !is_correct_log(witness.last()) {
         return Ok(());
     }
     if ["removed entry is not committed", "removed entries are not committed"]
         .iter()
-        .any(|words| beat.sentence.contains(words))
+        .any(|phrase| beat.sentence.contains(phrase))
     {
         ensure!(!commands.iter().filter(|command| !command.is_noop()).any(is_committed));
     }
     if ["removed entry is a duplicate", "removed entries are duplicates"]
         .iter()
-        .any(|words| beat.sentence.contains(words))
+        .any(|phrase| beat.sentence.contains(phrase))
     {
         ensure!(commands.iter().all(is_committed));
     }
@@ -153,7 +156,7 @@ fn an_entry_of_an_older_term_is_committed_by_the_no_op_of_the_leader() {
     );
     let mut session = Session::new(scenario.unwrap()).unwrap();
     session.start_nodes();
-    let beats = told(&session, 500);
+    let beats = narrate(&session, 500);
     let commit = beats.iter().find(|beat| beat.name.starts_with("n1 commits")).unwrap();
     let sentence = "A quorum has stored a no-op at index 8 in term 3 (n2 and n1 itself), so n1 commits it. That also commits A2 \
         (index 7, term 1). A leader counts copies only for entries of its own term.";
@@ -163,11 +166,11 @@ fn an_entry_of_an_older_term_is_committed_by_the_no_op_of_the_leader() {
 #[test]
 fn a_new_primary_of_zab_commits_its_initial_history() {
     let mut session = opened("zab-first-run");
-    let stored = told(&session, 500).into_iter().find(|beat| beat.name.contains(" acknowledge")).unwrap();
+    let stored = narrate(&session, 500).into_iter().find(|beat| beat.name.contains(" acknowledge")).unwrap();
     session.seek(stored.events.end);
     let leader = stored.messages[0].to;
     assert!(session.act(Action::Step(Verb::Crash { node: leader })));
-    let beats = told(&session, 1500);
+    let beats = narrate(&session, 1500);
     let commit = beats.iter().find(|beat| matches!(beat.claim, BeatClaim::Committed { .. })).unwrap();
     assert!(commit.sentence.starts_with("A quorum has adopted the initial history of epoch 2"), "{}", commit.sentence);
 }

@@ -1,8 +1,9 @@
-//! The beats of runs with liars, and the tallies of PBFT.
+//! Checks the beats (narrated steps) of runs with Byzantine nodes, and PBFT's vote counts. A Byzantine node (`liar`)
+//! runs as two twins, each of which talks to its own audience of honest nodes.
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
-use crate::beats::{examine, opened, told};
+use crate::beats::{examine, narrate, opened};
 use consensus_engine::protocol::liars::{self, FIRST_LIAR, LIARS, LIE_FROM_MS};
 use consensus_engine::protocol::{NodeSet, SettingValue};
 use consensus_engine::protocols::registry;
@@ -15,44 +16,42 @@ use consensus_presentation::setup;
 use std::collections::BTreeMap;
 
 const LOGS: [&str; 4] = ["raft", "multi-paxos", "zab", "vr"];
-const FACES: [&str; 2] = ["first", "second"];
+const TWINS: [&str; 2] = ["first", "second"];
 
-/// Checks what a sentence says about faces, and about the votes on a command.
+/// Checks what a beat says about twins, and about the votes for a command.
 pub fn check(witness: &Witness, beat: &Beat) -> Checked {
     let world = &witness.worlds[beat.events.end as usize];
     let audiences = world.liars().audiences;
-    for (liar, face) in world.liars().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
-        if beat.sentence.contains(&format!("{liar}’s {} copy", FACES[face])) {
+    for (liar, twin) in world.liars().nodes.iter().flat_map(|liar| [(liar, 0), (liar, 1)]) {
+        if beat.sentence.contains(&format!("{liar}’s {} copy", TWINS[twin])) {
             ensure!(world.lying().contains(liar));
             ensure!(
-                beat.messages.iter().all(|message| message.from != liar || !audiences[1 - face].contains(message.to))
+                beat.messages.iter().all(|message| message.from != liar || !audiences[1 - twin].contains(message.to))
             );
         }
-        if beat.sentence.contains(&format!("its {} copy has sent", FACES[face])) && beat.nodes.contains(liar) {
+        if beat.sentence.contains(&format!("its {} copy has sent", TWINS[twin])) && beat.nodes.contains(liar) {
             let differs = beat.sentence.contains(" instead.");
-            let own = || beat.messages.iter().flat_map(|sent| &sent.contents.commands);
+            let beat_commands = || beat.messages.iter().flat_map(|sent| &sent.contents.commands);
             let step = (liar, beat.messages[0].kind, beat.messages[0].contents.epoch);
             let sent = witness
                 .messages(beat.events.end)
-                .filter(|(message, own)| (message.from, message.kind, own.epoch) == step);
-            // A face can have no audience but the other liars.
-            let hears = |node| audiences[face].contains(node) || world.lying().contains(node) && node != liar;
+                .filter(|(message, contents)| (message.from, message.kind, contents.epoch) == step);
+            // A twin's only listeners may be the other Byzantine nodes.
+            let hears = |node| audiences[twin].contains(node) || world.lying().contains(node) && node != liar;
             let mut others = sent.filter(|(message, _)| hears(message.to)).flat_map(|(_, carried)| &carried.commands);
             let is_named = |at: u64| beat.sentence.contains(&format!(" {at}, its "));
-            ensure!(
-                others
-                    .any(|(at, other)| is_named(*at) && own().any(|own| own.0 == *at && (own.1 != *other) == differs))
-            );
+            ensure!(others.any(|(at, other)| is_named(*at)
+                && beat_commands().any(|entry| entry.0 == *at && (entry.1 != *other) == differs)));
         }
     }
     if matches!(beat.claim, BeatClaim::Sent { .. }) && beat.sentence.contains("; a quorum is ") {
-        votes(witness, beat)?;
+        check_vote_count(witness, beat)?;
     }
     Ok(())
 }
 
 /// Counts the votes of PBFT again. A PRE-PREPARE is the primary's PREPARE.
-fn votes(witness: &Witness, beat: &Beat) -> Checked {
+fn check_vote_count(witness: &Witness, beat: &Beat) -> Checked {
     let (vote, scenario) = (&beat.messages[0], witness.last().scenario());
     let name = |kind: u8| scenario.protocol.message_kinds()[usize::from(kind)].name;
     let counts = |kind: u8| kind == vote.kind || (name(kind), name(vote.kind)) == ("PRE-PREPARE", "PREPARE");
@@ -70,19 +69,19 @@ fn votes(witness: &Witness, beat: &Beat) -> Checked {
     Ok(())
 }
 
-/// Asserts that the first beats say these things, in this order.
-fn says(session: &Session, expected: &[&str]) {
-    let beats = told(session, 1500);
+/// Asserts that the first beats contain the `expected` phrases in order.
+fn assert_narrates(session: &Session, expected: &[&str]) {
+    let beats = narrate(session, 1500);
     let story: Vec<String> = beats.iter().take(20).map(|beat| format!("{} {}", beat.title(), beat.details())).collect();
     let text = story.join(" ");
     let mut rest = text.as_str();
-    for words in expected {
-        rest = rest.split_once(words).unwrap_or_else(|| panic!("“{words}” is missing or too early: {story:#?}")).1;
+    for phrase in expected {
+        rest = rest.split_once(phrase).unwrap_or_else(|| panic!("“{phrase}” is missing or too early: {story:#?}")).1;
     }
 }
 
 #[test]
-fn each_face_of_the_leader_of_raft_finds_a_majority() {
+fn each_twin_of_a_raft_leader_finds_a_majority() {
     let expected = [
         "n4 becomes Byzantine.",
         "n0 and n1 hear only the first, and n2 and n3 only the second.",
@@ -93,11 +92,11 @@ fn each_face_of_the_leader_of_raft_finds_a_majority() {
         "On a message from n4’s second copy, n2 commits “blue”",
         "is violated.",
     ];
-    says(&opened("raft-lying-leader"), &expected);
+    assert_narrates(&opened("raft-lying-leader"), &expected);
 }
 
 #[test]
-fn no_face_of_the_primary_finds_a_quorum_and_the_view_changes() {
+fn no_twin_of_the_primary_finds_a_quorum_and_the_view_changes() {
     let expected = [
         "n0 becomes Byzantine.",
         "n0’s first copy gives “red” sequence number 1",
@@ -110,7 +109,7 @@ fn no_face_of_the_primary_finds_a_quorum_and_the_view_changes() {
         "and send COMMIT. That makes four once the votes arrive; a quorum is four.",
         "commits “red”.",
     ];
-    says(&opened("pbft-lying-primary"), &expected);
+    assert_narrates(&opened("pbft-lying-primary"), &expected);
 }
 
 #[test]
@@ -119,23 +118,23 @@ fn with_too_many_liars_both_commands_pass_both_rounds() {
         ("pbft-too-few-nodes", "n0 becomes Byzantine.", "makes two once the votes arrive; a quorum is two."),
         ("pbft-too-many-liars", "n0 and n1 become Byzantine.", "makes three once the votes arrive; a quorum is three."),
     ] {
-        says(&opened(stem), &[lie, " instead.", tally, tally, tally, tally, "is violated."]);
+        assert_narrates(&opened(stem), &[lie, " instead.", tally, tally, tally, tally, "is violated."]);
     }
 }
 
 #[test]
-fn the_lie_of_a_visitor_is_told_in_every_protocol() {
+fn making_the_leader_byzantine_is_narrated_in_every_protocol() {
     for id in LOGS.into_iter().chain(["pbft"]) {
         let mut session = Session::new(setup::with_protocol(&setup::opening(), registry::find(id).unwrap())).unwrap();
         session.advance(setup::OPENING_US);
         let session = Session::open(setup::liars::with_lying_leader(&session).unwrap()).unwrap();
         assert_eq!(examine(id, &session, &mut BTreeMap::new()), [""; 0]);
         match id {
-            "pbft" => says(
+            "pbft" => assert_narrates(
                 &session,
                 &["becomes Byzantine.", " instead.", "only three; a quorum is four.", "calls for view 1.", "n1 leads."],
             ),
-            _ => says(
+            _ => assert_narrates(
                 &session,
                 &[
                     "becomes Byzantine.",
@@ -159,7 +158,7 @@ fn the_beats_of_random_runs_with_liars_are_true() {
         for (setting, value) in [LIARS, FIRST_LIAR, LIE_FROM_MS].iter().zip(values) {
             setup::set(&mut scenario, setting.name, SettingValue::Integer(value));
         }
-        // Some settings of the swarm allow no liars.
+        // Some randomly generated settings do not allow Byzantine nodes.
         let Ok(mut session) = Session::new(scenario) else { continue };
         session.start_nodes();
         wrong.extend(examine(&format!("seed {seed} ({id})"), &session, &mut counts));

@@ -1,4 +1,5 @@
-//! The beats of all shipped scenarios and of random runs. Each claim is checked with code that uses the engine only.
+//! Checks the beats (narrated steps) of all shipped scenarios and of random runs. The checks use only the engine, so
+//! they are independent of the narrator.
 
 mod ballots;
 mod causes;
@@ -24,14 +25,15 @@ use consensus_presentation::scenarios::moment;
 use std::collections::BTreeMap;
 use witness::Witness;
 
-/// The number of events of a run that are told.
+/// The number of events to narrate in each run.
 const EVENTS: u32 = 1500;
 
 /// Checks one beat, given the run and the earlier beats.
 type Check = fn(&Witness, &Beat, &[Beat]) -> Checked;
 
 /// The checks that also have a test of their own, with more runs of the protocols that they are about.
-const STATEMENTS: [Check; 5] = [entries::commit, entries::removal, entries::catch_up, order::consents, order::votes];
+const FOCUSED_CHECKS: [Check; 5] =
+    [entries::commit, entries::removal, entries::catch_up, order::consents, order::votes];
 
 /// Applies one check to the beats of random runs of some protocols. `BEAT_RUNS` sets the number of runs.
 fn examine_with(protocols: &[&str], check: Check) {
@@ -39,7 +41,7 @@ fn examine_with(protocols: &[&str], check: Check) {
     let mut wrong = Vec::new();
     for (seed, id) in (0..runs).zip(protocols.iter().cycle()) {
         let session = runs::of(registry::find(id).unwrap(), seed);
-        let beats = told(&session, EVENTS);
+        let beats = narrate(&session, EVENTS);
         let witness = Witness::of(&session, beats.last().map_or(0, |beat| beat.events.end) + EVENTS / 10);
         for (index, beat) in beats.iter().enumerate() {
             if let Err(why) = check(&witness, beat, &beats[..index]) {
@@ -57,28 +59,28 @@ fn opened(stem: &str) -> Session {
     session
 }
 
-/// Returns the next beats of a run.
-fn told(session: &Session, events: u32) -> Vec<Beat> {
+/// Returns the beats of the next `events` events.
+fn narrate(session: &Session, events: u32) -> Vec<Beat> {
     let start = session.world().events();
     beats::between(session, start..start + events)
 }
 
-/// Checks the beats from the cursor on, and counts them by their claims. Returns what is wrong.
+/// Checks the beats after the cursor, and counts them by kind of claim. Returns the failures.
 fn examine(name: &str, session: &Session, counts: &mut BTreeMap<String, usize>) -> Vec<String> {
-    let beats = told(session, EVENTS);
+    let beats = narrate(session, EVENTS);
     let end = beats.last().map_or(0, |beat| beat.events.end);
     let witness = Witness::of(session, end + EVENTS / 10);
     let (mut wrong, mut previous) = (Vec::new(), None);
-    for (place, beat) in beats.iter().enumerate() {
+    for (index, beat) in beats.iter().enumerate() {
         let claim = format!("{:?}", beat.claim);
         *counts.entry(claim.split([' ', '(']).next().unwrap().to_owned()).or_default() += 1;
         let start = previous.map_or(session.world().events(), |beat: &Beat| beat.events.end);
         let result = check::form(beat, previous, start).and_then(|()| check::claim(&witness, beat));
-        let result = result.and_then(|()| words::check(&witness, beat, &beats[..place]));
+        let result = result.and_then(|()| words::check(&witness, beat, &beats[..index]));
         let result = result.and_then(|()| liars::check(&witness, beat));
         let result = result.and_then(|()| causes::check(&witness, beat));
         let result =
-            result.and_then(|()| STATEMENTS.iter().try_for_each(|check| check(&witness, beat, &beats[..place])));
+            result.and_then(|()| FOCUSED_CHECKS.iter().try_for_each(|check| check(&witness, beat, &beats[..index])));
         wrong.extend(result.err().map(|why| format!("{name}, {:?}: {why}: {} {claim}", beat.events, beat.sentence)));
         previous = Some(beat);
     }
@@ -111,11 +113,11 @@ fn the_beats_of_rare_runs_are_true() {
         // A leader steps down before its disk has written. Also, one handler sends two different Accepts to one node.
         (1172, "n3 became the leader of ballot 24, but it stepped down while its disk was writing."),
     ];
-    for (seed, words) in cases {
+    for (seed, phrase) in cases {
         let session = runs::random_among(12, seed);
         let wrong = examine(&format!("seed {seed}"), &session, &mut BTreeMap::new());
         assert!(wrong.is_empty(), "{wrong:#?}");
-        assert!(told(&session, EVENTS).iter().any(|beat| beat.sentence.contains(words)), "seed {seed}: {words}");
+        assert!(narrate(&session, EVENTS).iter().any(|beat| beat.sentence.contains(phrase)), "seed {seed}: {phrase}");
     }
 }
 

@@ -1,4 +1,5 @@
-//! Where Next stops, how a beat is found again after a reload, and how a visitor's own actions are narrated.
+//! Tests where the Next button stops, how a beat (a narrated step) is restored after a reload, and how the user's own
+//! actions are narrated.
 
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
@@ -62,7 +63,7 @@ fn a_bookmark_leads_back_to_its_beat_in_the_run_of_a_link() {
     for protocol in registry::ALL {
         let mut visited = player(protocol.id);
         visited.run_to(visited.shown() + 20_000);
-        // The last moves go back before the event at which the story began.
+        // The backward moves pass the event at which the narration began.
         for is_forward in [true, true, true, true, false, false, false, false, false, true] {
             _ = if is_forward { visited.next_beat() } else { visited.previous_beat() };
             visited.pause();

@@ -1,10 +1,11 @@
-//! Each shipped scenario comes to its point within a few presses of its opening moment.
+//! Checks that each shipped scenario reaches its point, the beat (narrated step) that it exists to show, within a few
+//! presses of the Next button.
 
-use crate::beats::{opened, told};
+use crate::beats::{narrate, opened};
 use consensus_engine::scenario::library;
 use consensus_presentation::beats::{self, BeatClaim};
 
-const PRESSES: usize = 15;
+const MAX_PRESSES: usize = 15;
 
 /// The name of the beat that shows the point, for each scenario that violates nothing.
 const POINTS: &[(&str, &str)] = &[
@@ -94,10 +95,10 @@ const POINTS: &[(&str, &str)] = &[
 fn every_scenario_comes_to_its_point_within_15_presses() {
     let mut late = Vec::new();
     for shipped in library::all().chain(library::BUGS) {
-        let beats = told(&opened(shipped.stem), 3000);
+        let beats = narrate(&opened(shipped.stem), 3000);
         let name = POINTS.iter().find(|(stem, _)| *stem == shipped.stem).map_or("is violated", |(_, name)| *name);
-        let presses = beats.iter().position(|beat| beat.name.contains(name)).map(|place| place + 1);
-        if presses.is_none_or(|presses| presses > PRESSES) {
+        let presses = beats.iter().position(|beat| beat.name.contains(name)).map(|index| index + 1);
+        if presses.is_none_or(|presses| presses > MAX_PRESSES) {
             let names: Vec<&str> = beats.iter().take(20).map(|beat| beat.name.as_str()).collect();
             late.push(format!("{}: “{name}” after {presses:?}: {}", shipped.stem, names.join(" | ")));
         }
@@ -108,7 +109,7 @@ fn every_scenario_comes_to_its_point_within_15_presses() {
 #[test]
 fn the_point_of_a_broken_variant_is_its_violation_wherever_the_cursor_is() {
     let mut session = opened("raft-vote-ignores-log");
-    let (point, beats) = (beats::point(&session), told(&session, 3000));
+    let (point, beats) = (beats::point(&session), narrate(&session, 3000));
     let violation = beats.iter().rfind(|beat| matches!(beat.claim, BeatClaim::Violated { .. })).unwrap();
     assert_eq!(point, session.world().events()..violation.events.end);
     session.run();

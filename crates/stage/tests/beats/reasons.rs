@@ -1,4 +1,5 @@
-//! Checks the reasons that beats give for votes, estimates and duels against messages and variables.
+//! Checks the reasons that beats (narrated steps) give for Zab's votes, view changes, Ben-Or's estimates and duelling
+//! Paxos proposers against the run's messages and the nodes' variables.
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
@@ -21,6 +22,7 @@ fn zxid(text: &str) -> (u64, u64) {
     parts.map_or((0, 0), |(epoch, counter)| (epoch.parse().unwrap(), counter.parse().unwrap()))
 }
 
+/// Checks each vote of a Zab election, and the reason given for preferring its candidate.
 pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
     ensure!(votes.iter().map(|vote| vote.from).collect::<NodeSet>().len() == votes.len());
     let others = votes.iter().filter(|vote| vote.candidate != vote.from).count();
@@ -37,10 +39,10 @@ pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
         };
         ensure!(candidate == from || message.to == *candidate && message.label.ends_with(&candidate.to_string()));
         let world = witness.around(witness.last().trace().messages[message.id as usize].sent).1;
-        // A message that a cut stops at once leaves no fields behind.
+        // A message that is dropped at a cut link is never in flight, so its fields cannot be read.
         let Some((slot, _)) = world.in_flight().find(|(_, flight)| flight.id == message.id) else { continue };
         let fields = world.cluster().message_fields(slot, &|_| String::new());
-        let field = |name: &str| fields.iter().find(|(own, _)| *own == name).unwrap().1.clone();
+        let field = |name: &str| fields.iter().find(|(key, _)| *key == name).unwrap().1.clone();
         ensure!(field("leader") == candidate.to_string());
         let theirs: (u64, _) = (field("currentEpoch").parse().unwrap(), zxid(&field("zxid")));
         let own = |name| variable(world, *from, name).unwrap();
@@ -57,7 +59,8 @@ pub fn votes(witness: &Witness, beat: &Beat, votes: &[Vote]) -> Checked {
     Ok(())
 }
 
-/// Checks that a beat of a view change names the node to which the logs of that view go, and shows a call only to its caller.
+/// Checks that a view-change beat names the primary that receives the view's logs. If nodes join the view change, the
+/// beat must show only their messages to one node that called for it.
 pub fn view_change(witness: &Witness, beat: &Beat, view: u64, joins: bool) -> Checked {
     let (world, first) = (witness.last(), &beat.messages[0]);
     if joins {
@@ -82,25 +85,27 @@ pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> 
     let (node, (before, after)) = (witness.event(event).node, witness.around(event));
     let round = |world: &World| world.cluster().summary(node).unwrap().epoch;
     let value = variable(after, node, "x").unwrap();
-    let has =
+    let carries_value =
         |contents: &Contents| contents.commands.iter().any(|(_, command)| after.values().show(command.value) == value);
     let reports = |(record, contents): (MessageRecord, &Contents)| {
-        (record.from, kind(after, record.kind), contents.epoch) == (node, "Report", round(after)) && has(contents)
+        (record.from, kind(after, record.kind), contents.epoch) == (node, "Report", round(after))
+            && carries_value(contents)
     };
     ensure!(round(after) > round(before) && witness.messages(beat.events.end).any(reports));
     let arrival = witness.event(event);
     let proposers = |value: &str| variable(before, node, &format!("proposed {value}")).unwrap();
     let last = witness.contents.get(&arrival.data);
-    let has_seen = [proposers("0"), proposers("1")].concat().contains(|letter: char| letter.is_ascii_digit())
+    let has_seen = [proposers("0"), proposers("1")].concat().contains(|character: char| character.is_ascii_digit())
         || last.is_some_and(|carried| !carried.commands.is_empty());
     match reason.rule {
         "JOIN" => {
             ensure!(kind(after, arrival.aux) == "Report" && reason.operands[1] == round(after).to_string());
-            ensure!(last.is_none_or(has));
+            ensure!(last.is_none_or(carries_value));
         }
         "ADOPT" => {
             let proposes = |other: &NodeId| {
-                proposers(&value).contains(&other.to_string()) || *other == arrival.peer && last.is_none_or(has)
+                proposers(&value).contains(&other.to_string())
+                    || *other == arrival.peer && last.is_none_or(carries_value)
             };
             let named = NodeId::all(after.scenario().nodes.into())
                 .filter(|other| reason.operands[1].contains(&other.to_string()));
@@ -113,28 +118,28 @@ pub fn estimate(witness: &Witness, beat: &Beat, reason: &Reason, event: u32) -> 
     Ok(())
 }
 
-/// Checks that an acceptor has refused each preempted ballot after the Accept, and after a higher Prepare of another node.
+/// Checks that an acceptor rejected each preempted ballot after its Accept and a rival's higher Prepare were sent.
 pub fn duel(witness: &Witness, beat: &Beat, fold: &Fold) -> Checked {
     let world = witness.last();
-    let all =
+    let messages_of_kind =
         |name: &'static str| witness.messages(world.events()).filter(move |(sent, _)| kind(world, sent.kind) == name);
     let mut proposers = NodeSet::default();
     for event in &fold.preempted {
         ensure!(fold.failed.contains(event));
         let (prepare, Contents { epoch, .. }) = witness.messages(event + 1).last().unwrap();
         proposers.insert(prepare.from);
-        let refuses = |(nack, contents): (MessageRecord, &Contents)| {
-            let accepts = |(sent, own): (MessageRecord, &Contents)| {
-                (sent.from, sent.to, own.epoch) == (prepare.from, nack.from, *epoch) && sent.sent < nack.sent
+        let rejects = |(nack, contents): (MessageRecord, &Contents)| {
+            let accepts = |(sent, accept): (MessageRecord, &Contents)| {
+                (sent.from, sent.to, accept.epoch) == (prepare.from, nack.from, *epoch) && sent.sent < nack.sent
             };
             let outbids = |(sent, rival): (MessageRecord, &Contents)| {
                 sent.from != prepare.from && rival.epoch > *epoch && sent.sent <= nack.sent
             };
             (nack.to, contents.purpose) == (prepare.from, Purpose::Refuse)
-                && all("Accept").any(accepts)
-                && all("Prepare").any(outbids)
+                && messages_of_kind("Accept").any(accepts)
+                && messages_of_kind("Prepare").any(outbids)
         };
-        ensure!(all("Nack").any(refuses));
+        ensure!(messages_of_kind("Nack").any(rejects));
     }
     ensure!(proposers == fold.rivals && proposers.len() != 1);
     ensure!(!beat.sentence.contains("each Accept") || fold.preempted == fold.failed);

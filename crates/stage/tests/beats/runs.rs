@@ -1,4 +1,5 @@
-//! Random runs: the swarm's storms, and a person who delivers messages and fires timers in any order.
+//! Generates random runs for the narration tests. Each has random faults, and in some a simulated user also delivers
+//! messages and fires timers in any order.
 
 use consensus_engine::erased::AnyProtocol;
 use consensus_engine::protocol::NodeId;
@@ -8,12 +9,14 @@ use consensus_engine::session::Session;
 use consensus_engine::simulation::Random;
 use consensus_engine::swarm;
 
-/// Returns the run of a seed, at the moment from which it is told. Consecutive seeds go through all protocols.
+/// Returns the run of a seed, with its cursor where the narration starts. Consecutive seeds cycle through all
+/// protocols.
 pub fn random(seed: u64) -> Session {
     random_among(registry::ALL.len(), seed)
 }
 
-/// Does the same with the first protocols of the registry, so that a seed keeps its run when one is added.
+/// Works like `random` on the first `protocols` of the registry, so that adding a protocol does not change a seed's
+/// run.
 pub fn random_among(protocols: usize, seed: u64) -> Session {
     of(registry::ALL[seed as usize % protocols], seed)
 }
@@ -33,6 +36,7 @@ pub fn of(protocol: &'static AnyProtocol, seed: u64) -> Session {
     session
 }
 
+/// Performs one random user action, and then runs the events that it enables.
 fn intervene(session: &mut Session, random: &mut Random, step: u32) {
     let world = session.world();
     let node = NodeId(random.below(world.scenario().nodes.into()) as u8);

@@ -1,4 +1,5 @@
-//! The player moves by beats: forward, back, and by itself after the leader has crashed.
+//! Tests how the player moves between beats (narrated steps): forward, back, and automatically after the leader
+//! crashes.
 
 use consensus_engine::protocol::{NodeId, Problem};
 use consensus_engine::protocols::registry;
@@ -22,7 +23,7 @@ fn player(scenario: Scenario) -> Player {
     player
 }
 
-fn log(id: &str) -> Scenario {
+fn scenario_of(id: &str) -> Scenario {
     setup::with_protocol(&setup::opening(), registry::find(id).unwrap())
 }
 
@@ -41,22 +42,23 @@ fn crash_leader(player: &mut Player) {
     assert!(player.act(Action::Step(Verb::Crash { node: leader(player).unwrap() })));
 }
 
-fn press(player: &mut Player) -> (u32, String) {
+fn press_next(player: &mut Player) -> (u32, String) {
     assert!(player.next_beat());
     player.pause();
-    place(player)
+    cursor_and_title(player)
 }
 
-fn place(player: &mut Player) -> (u32, String) {
+/// Returns the number of events so far and the headline's title.
+fn cursor_and_title(player: &mut Player) -> (u32, String) {
     (player.session().world().events(), player.view().headline.title.clone())
 }
 
-/// Plays frames of 16 ms while `goes_on`, and returns the titles that the headline has shown.
-pub fn frames(player: &mut Player, goes_on: fn(&Player) -> bool) -> Vec<String> {
+/// Plays frames of 16 ms while `should_continue` holds, and returns the titles that the headline has shown.
+pub fn frames(player: &mut Player, should_continue: fn(&Player) -> bool) -> Vec<String> {
     let mut titles = Vec::new();
     for frame in 0..10_000 {
         titles.extend(player.told().last().map(|beat| beat.title()));
-        if !goes_on(player) {
+        if !should_continue(player) {
             titles.dedup();
             return titles;
         }
@@ -66,32 +68,33 @@ pub fn frames(player: &mut Player, goes_on: fn(&Player) -> bool) -> Vec<String> 
 }
 
 #[test]
-fn after_a_crash_each_log_in_each_network_is_followed_until_it_grows_and_back() {
+fn next_leads_from_a_leader_crash_to_a_new_commit_and_back_retraces_it() {
     for (id, model) in LOGS.into_iter().flat_map(|id| setup::MODELS.map(|model| (id, model))) {
-        let mut player = player(setup::with_model(&log(id), model));
+        let mut player = player(setup::with_model(&scenario_of(id), model));
         crash_leader(&mut player);
-        let (crashed, mut way) = (player.session().world().leaderships().len(), vec![place(&mut player)]);
-        assert!(way[0].1.ends_with("has crashed."), "{id}, {model:?}: {way:?}");
+        let (crashed, mut visited) =
+            (player.session().world().leaderships().len(), vec![cursor_and_title(&mut player)]);
+        assert!(visited[0].1.ends_with("has crashed."), "{id}, {model:?}: {visited:?}");
         let has_grown = |player: &Player| {
             let commits = matches!(player.beat().unwrap().claim, BeatClaim::Committed { .. });
             commits && player.session().world().leaderships().len() > crashed
         };
         while !has_grown(&player) {
-            way.push(press(&mut player));
-            assert!(way.len() <= 1 + 15, "{id}, {model:?}: {way:#?}");
+            visited.push(press_next(&mut player));
+            assert!(visited.len() <= 1 + 15, "{id}, {model:?}: {visited:#?}");
         }
-        for told in ["times out.", "leads."] {
-            assert!(way.iter().any(|(_, title)| title.ends_with(told)), "{id}, {model:?}: {way:#?}");
+        for ending in ["times out.", "leads."] {
+            assert!(visited.iter().any(|(_, title)| title.ends_with(ending)), "{id}, {model:?}: {visited:#?}");
         }
-        for earlier in way.iter().rev().skip(1) {
+        for earlier in visited.iter().rev().skip(1) {
             assert!(player.previous_beat());
-            assert_eq!(place(&mut player), *earlier, "{id}, {model:?}");
+            assert_eq!(cursor_and_title(&mut player), *earlier, "{id}, {model:?}");
         }
     }
 }
 
 #[test]
-fn the_election_tells_itself_and_then_the_run_plays_on() {
+fn an_election_is_narrated_automatically_and_then_playback_continues() {
     for id in LOGS {
         let mut player = player(setup::first_run(&setup::opening(), registry::find(id).unwrap()));
         player.play();
@@ -103,8 +106,8 @@ fn the_election_tells_itself_and_then_the_run_plays_on() {
 }
 
 #[test]
-fn a_chosen_speed_ends_the_telling_and_a_fast_run_has_none() {
-    let mut player = player(log("raft"));
+fn choosing_a_speed_ends_the_narration_and_a_fast_run_has_none() {
+    let mut player = player(scenario_of("raft"));
     crash_leader(&mut player);
     player.set_speed(SPEEDS.len() - 2);
     assert!(player.beat().is_none());
@@ -114,30 +117,30 @@ fn a_chosen_speed_ends_the_telling_and_a_fast_run_has_none() {
 }
 
 #[test]
-fn next_plays_the_events_in_between_and_then_rests() {
-    let mut jumped = player(log("raft"));
-    let mut played = player(log("raft"));
+fn next_plays_the_events_in_between_and_then_pauses() {
+    let mut jumped = player(scenario_of("raft"));
+    let mut played = player(scenario_of("raft"));
     for _ in 0..6 {
         let before = played.session().world().events();
         assert!(played.next_beat());
         assert_eq!((played.session().world().events(), played.beat()), (before, None));
         frames(&mut played, Player::playing);
-        assert_eq!((place(&mut played), played.beat_progress()), (press(&mut jumped), 1.0));
+        assert_eq!((cursor_and_title(&mut played), played.beat_progress()), (press_next(&mut jumped), 1.0));
     }
 }
 
 #[test]
 fn back_leads_from_free_play_to_the_start_and_next_returns_by_the_same_beats() {
-    let mut player = player(log("zab"));
-    let mut way = Vec::new();
+    let mut player = player(scenario_of("zab"));
+    let mut visited = Vec::new();
     while player.previous_beat() {
-        way.push(place(&mut player));
-        assert!(way.len() < 60);
+        visited.push(cursor_and_title(&mut player));
+        assert!(visited.len() < 60);
     }
-    assert_eq!(way.pop().unwrap().0, player.beginning());
-    assert!(way.len() > 8, "{way:#?}");
-    for later in way.iter().rev() {
-        assert_eq!(press(&mut player), *later);
+    assert_eq!(visited.pop().unwrap().0, player.beginning());
+    assert!(visited.len() > 8, "{visited:#?}");
+    for later in visited.iter().rev() {
+        assert_eq!(press_next(&mut player), *later);
     }
 }
 
@@ -145,25 +148,25 @@ fn back_leads_from_free_play_to_the_start_and_next_returns_by_the_same_beats() {
 fn the_duel_ends_with_a_summary_of_its_livelock() {
     let options = ViewOptions { columns: 12, details: None, top: 0, perspective: None };
     let mut player = Player::new(crate::beats::opened("paxos-duel"), options, || 0.0);
-    let mut said = Vec::new();
+    let mut headlines = Vec::new();
     while player.next_beat() {
         player.pause();
         let headline = player.view().headline;
-        said.push(format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1));
+        headlines.push(format!("{} {} {}", headline.title, headline.lead.0, headline.lead.1));
     }
-    for sentence in &said[said.len() - 2..] {
+    for sentence in &headlines[headlines.len() - 2..] {
         for part in ["decided yet.", "n0 and n1 preempt each other", "costs progress, but not safety."] {
             assert!(sentence.contains(part), "{sentence}");
         }
     }
-    assert!(!said[said.len() - 1].contains("refused"), "the last ballot is still open");
+    assert!(!headlines[headlines.len() - 1].contains("refused"), "the last ballot is still open");
     let world = player.session().world();
     assert!(world.frontier() == 0 && world.monitor().violated().is_none());
 }
 
 #[test]
 fn the_view_of_one_node_tells_no_beat() {
-    let mut player = player(log("raft"));
+    let mut player = player(scenario_of("raft"));
     crash_leader(&mut player);
     player.set_options(|options| options.perspective = Some(NodeId(0)));
     assert!(player.beat().is_none() && !player.view().headline.title.contains("crashed"));
@@ -171,9 +174,9 @@ fn the_view_of_one_node_tells_no_beat() {
 
 #[test]
 fn nodes_that_time_out_by_themselves_do_not_join_a_view_change() {
-    let mut player = player(log("vr"));
+    let mut player = player(scenario_of("vr"));
     crash_leader(&mut player);
-    let beats = crate::beats::told(player.session(), 1500);
+    let beats = crate::beats::narrate(player.session(), 1500);
     let sentences: Vec<&str> = beats.iter().take(8).map(|beat| beat.sentence.as_str()).collect();
     assert!(sentences.iter().any(|sentence| sentence.contains("own timer")), "{sentences:#?}");
     assert_eq!(crate::beats::examine("vr", player.session(), &mut Default::default()), [""; 0]);
@@ -191,15 +194,18 @@ fn next_follows_the_command_of_the_visitor() {
             player.run_to(player.shown() + later_ms * 1000);
             let verb = input::proposal(player.session().world(), "x = 7", node).unwrap();
             assert!(player.act(Action::Step(verb)));
-            let mut told: Vec<String> = Vec::new();
-            let ends = |name: &String| name.contains("x = 7") && (name.contains("commit") || name.contains("deliver"));
-            while told.len() < 40 && !told.last().is_some_and(ends) && player.next_beat() {
+            let mut beat_names: Vec<String> = Vec::new();
+            let completes_command =
+                |name: &String| name.contains("x = 7") && (name.contains("commit") || name.contains("deliver"));
+            while beat_names.len() < 40 && !beat_names.last().is_some_and(completes_command) && player.next_beat() {
                 player.pause();
-                told.push(player.beat().unwrap().name.clone());
+                beat_names.push(player.beat().unwrap().name.clone());
             }
             // A log without a leader sends all commands together, epoch by epoch.
-            if !told.last().is_some_and(ends) || !protocol.is_leaderless_log() && !told[0].contains("x = 7") {
-                wrong.push(format!("{}, {later_ms} ms, {node:?}: {told:?}", protocol.id));
+            if !beat_names.last().is_some_and(completes_command)
+                || !protocol.is_leaderless_log() && !beat_names[0].contains("x = 7")
+            {
+                wrong.push(format!("{}, {later_ms} ms, {node:?}: {beat_names:?}", protocol.id));
             }
         }
     }

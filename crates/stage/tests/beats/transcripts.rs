@@ -1,12 +1,13 @@
-//! What the beats say, for runs that a textbook would tell.
+//! Compares the beats (narrated steps) of textbook runs with their expected text.
 
-use crate::beats::{examine, opened, told};
+use crate::beats::{examine, narrate, opened};
 use crate::primary_backup;
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::Scenario;
 use consensus_engine::session::Session;
 use consensus_presentation::scenarios::moment;
 
+/// Crashes the leader of three nodes, and returns the narration up to the next leader's election.
 fn election(protocol: &str, settings: &str) -> Vec<String> {
     let json = format!(
         r#"{{"version": 1, "protocol": "{protocol}", "nodes": 3, "seed": 4, "settings": {{{settings}}},
@@ -15,7 +16,7 @@ fn election(protocol: &str, settings: &str) -> Vec<String> {
     );
     let mut session = Session::new(Scenario::from_json(&json).unwrap()).unwrap();
     moment::open(&mut session);
-    let beats = told(&session, 2000);
+    let beats = narrate(&session, 2000);
     let leads = beats.iter().position(|beat| beat.name.ends_with("leads")).unwrap();
     beats[..=leads].iter().map(|beat| format!("{} {}", beat.title(), beat.details())).collect()
 }
@@ -55,7 +56,7 @@ fn a_view_change_is_told_in_the_words_of_its_paper() {
 
 #[test]
 fn an_election_of_zab_says_who_votes_for_whom_and_why() {
-    let beats = told(&opened("partial/quorum-loss-zab"), 2000);
+    let beats = narrate(&opened("partial/quorum-loss-zab"), 2000);
     let votes = beats.iter().find(|beat| beat.name.contains("vote for")).unwrap();
     assert_eq!(votes.title(), "n0, n1, n2 and n3 vote for n4.");
     let sentence = "n2 votes for n4, which has an equally new history and a higher id. n0, n1 and n3 vote for n4, whose \
@@ -66,7 +67,7 @@ fn an_election_of_zab_says_who_votes_for_whom_and_why() {
 
 #[test]
 fn ben_or_tells_how_each_node_comes_to_its_next_value() {
-    let names: Vec<String> = told(&opened("ben-or-coin"), 2000).into_iter().take(7).map(|beat| beat.name).collect();
+    let names: Vec<String> = narrate(&opened("ben-or-coin"), 2000).into_iter().take(7).map(|beat| beat.name).collect();
     assert_eq!(
         names,
         [
@@ -83,7 +84,7 @@ fn ben_or_tells_how_each_node_comes_to_its_next_value() {
 
 #[test]
 fn a_refusal_has_its_reason() {
-    let beats = told(&opened("partial/constrained-election-raft"), 2000);
+    let beats = narrate(&opened("partial/constrained-election-raft"), 2000);
     let refusal = beats.iter().find(|beat| beat.name.contains("say no")).unwrap();
     let sentence = "n0 and n4 refuse, because they still believe that n1 leads. n3 refuses, because its log is more up to \
         date than n2’s. So far, n2 has only itself; a quorum is three.";
@@ -91,13 +92,14 @@ fn a_refusal_has_its_reason() {
 }
 
 #[test]
-fn no_beat_of_a_calm_log_tells_of_a_heartbeat() {
+fn no_beat_of_a_fault_free_log_narrates_a_heartbeat() {
     for stem in ["raft-first-run", "zab-first-run", "vr-first-run"] {
-        let beats = told(&opened(stem), 3000);
-        let calm = beats.iter().filter(|beat| beat.repeats);
-        assert!(calm.clone().count() > 30, "{stem}");
+        let beats = narrate(&opened(stem), 3000);
+        let routine = beats.iter().filter(|beat| beat.repeats);
+        assert!(routine.clone().count() > 30, "{stem}");
         assert!(
-            calm.flat_map(|beat| &beat.messages)
+            routine
+                .flat_map(|beat| &beat.messages)
                 .all(|message| message.contents.purpose != consensus_engine::protocol::Purpose::Alive),
             "{stem}"
         );
@@ -110,7 +112,7 @@ fn a_protocol_without_phrases_is_told_by_the_purposes_of_its_messages() {
     assert!(registry::find(session.scenario().protocol.id).is_none());
     session.seek(session.scenario().nodes.into());
     assert_eq!(examine("primary-backup", &session, &mut Default::default()), [""; 0]);
-    let names: Vec<String> = told(&session, 2000).into_iter().take(3).map(|beat| beat.sentence).collect();
+    let names: Vec<String> = narrate(&session, 2000).into_iter().take(3).map(|beat| beat.sentence).collect();
     assert_eq!(
         names,
         [
@@ -121,29 +123,29 @@ fn a_protocol_without_phrases_is_told_by_the_purposes_of_its_messages() {
     );
 }
 
-fn says(session: &Session, words: &str) {
-    let sentences: Vec<String> = told(session, 1500).into_iter().take(25).map(|beat| beat.sentence).collect();
-    assert!(sentences.iter().any(|sentence| sentence.contains(words)), "{words}: {sentences:#?}");
+fn assert_narrates(session: &Session, phrase: &str) {
+    let sentences: Vec<String> = narrate(session, 1500).into_iter().take(25).map(|beat| beat.sentence).collect();
+    assert!(sentences.iter().any(|sentence| sentence.contains(phrase)), "{phrase}: {sentences:#?}");
 }
 
 #[test]
 fn the_fold_of_the_duel_counts_every_ballot_that_is_refused_in_it() {
-    says(&opened("paxos-duel"), "15 more attempts fail. That counts ballot 9.");
+    assert_narrates(&opened("paxos-duel"), "15 more attempts fail. That counts ballot 9.");
 }
 
 #[test]
 fn a_proposal_of_ben_or_names_the_reports_that_its_node_has_heard() {
-    says(&opened("ben-or-coin"), "heard 1, 1, 0 and propose no value");
+    assert_narrates(&opened("ben-or-coin"), "heard 1, 1, 0 and propose no value");
 }
 
 #[test]
 fn acceptors_tell_every_node() {
-    says(&opened("paxos-one-value"), "goes to every node. The stage shows only the messages to n4.");
+    assert_narrates(&opened("paxos-one-value"), "goes to every node. The stage shows only the messages to n4.");
 }
 
 #[test]
-fn a_command_names_those_that_the_story_passes_over() {
-    says(&opened("zab-first-run"), "first; its messages are not shown.");
+fn the_narration_names_the_commands_that_it_skips() {
+    assert_narrates(&opened("zab-first-run"), "first; its messages are not shown.");
 }
 
 #[test]
@@ -153,11 +155,15 @@ fn a_decision_has_an_arrow_for_each_acceptance_although_the_network_duplicates_t
         (scenario.seed, scenario.network.duplication_ppm) = (seed, 500_000);
         scenario.network.model = consensus_engine::scenario::Model::Asynchronous;
         let session = Session::new(scenario).unwrap();
-        assert!(told(&session, 600).iter().any(|beat| beat.sentence.contains("accepted it in ballot")), "seed {seed}");
+        assert!(
+            narrate(&session, 600).iter().any(|beat| beat.sentence.contains("accepted it in ballot")),
+            "seed {seed}"
+        );
         assert_eq!(examine("duplicates", &session, &mut Default::default()), [""; 0], "seed {seed}");
     }
 }
 
+/// Starts a scenario and asserts that its beats pass all checks.
 fn started(json: &str) -> Session {
     let mut session = Session::new(Scenario::from_json(json).unwrap()).unwrap();
     session.start_nodes();
@@ -174,10 +180,10 @@ fn a_partitioned_log_tells_each_command_from_its_sending_to_its_commit() {
             "script": [{"at_ms": 1168.177, "do": "partition", "groups": [[0], [1, 2, 3, 4, 5, 6]]}], "stop": {"at_ms": 4000}}"#,
     );
     session.advance(1_100_000);
-    says(&session, "The partition separates n0 from the other six nodes.");
-    says(&session, "with A2. n0 is cut off from n2, n5 and n6.");
-    says(&session, "n5 sends AppendEntries to n1, n2, n3, n4 and n6, with A2.");
-    let names: Vec<String> = told(&session, 500).into_iter().map(|beat| beat.name).collect();
+    assert_narrates(&session, "The partition separates n0 from the other six nodes.");
+    assert_narrates(&session, "with A2. n0 is cut off from n2, n5 and n6.");
+    assert_narrates(&session, "n5 sends AppendEntries to n1, n2, n3, n4 and n6, with A2.");
+    let names: Vec<String> = narrate(&session, 500).into_iter().map(|beat| beat.name).collect();
     for command in names.iter().filter_map(|name| name.strip_prefix("n5 sends ")).take(4) {
         assert!(names.iter().any(|name| name.starts_with("n5 commits") && name.contains(command)), "{names:#?}");
     }
@@ -199,7 +205,7 @@ fn every_ballot_and_every_drop_of_a_short_script_is_told() {
             "script": [{}], "stop": {{"at_ms": 500}}}}"#,
         script.join(",")
     ));
-    let names = told(&session, 200).into_iter().map(|beat| beat.name);
+    let names = narrate(&session, 200).into_iter().map(|beat| beat.name);
     let names: Vec<String> = names.filter(|name| name.contains("proposes") || name.contains("dropped")).collect();
     let dropped = "five messages are dropped";
     assert_eq!(names, ["n0 proposes “ash”", dropped, "n1 proposes “yew”", dropped, "n2 proposes “ash”", dropped]);
@@ -211,6 +217,6 @@ fn a_message_that_passes_a_cut_has_been_relayed() {
         r#"{"version": 1, "protocol": "reliable", "nodes": 3, "network": {"model": "asynchronous"}, "stop": {"at_ms": 3000},
             "script": [{"at_ms": 1, "do": "cut", "from": 0, "to": 2}, {"do": "propose", "node": 0, "value": "red"}]}"#,
     );
-    says(&session, "n0 is cut off from n2.");
-    says(&session, "n2 gets it by relay, from n1.");
+    assert_narrates(&session, "n0 is cut off from n2.");
+    assert_narrates(&session, "n2 gets it by relay, from n1.");
 }

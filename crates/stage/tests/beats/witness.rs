@@ -1,4 +1,4 @@
-//! A whole run, with the world after each event.
+//! Replays a run and keeps the world after each event, as the ground truth for checking the narration.
 
 use consensus_engine::protocol::{Contents, NodeId};
 use consensus_engine::session::{Explanation, Session};
@@ -6,7 +6,7 @@ use consensus_engine::simulation::{Event, EventKind, MessageRecord, World};
 use std::collections::BTreeMap;
 
 pub struct Witness {
-    /// The world after as many events as its place says.
+    /// `worlds[n]` is the world after `n` events.
     pub worlds: Vec<World>,
     pub contents: BTreeMap<u32, Contents>,
 }
@@ -48,7 +48,7 @@ impl Witness {
         events.filter(move |event| event.kind == EventKind::Arrive && event.node == node)
     }
 
-    /// Returns the contents of a message, also of a copy.
+    /// Returns the contents of a message. For a duplicate, it looks up the original.
     pub fn carried(&self, id: u32) -> &Contents {
         let event = self.event(self.last().trace().messages[id as usize].sent);
         let original = || if event.kind == EventKind::Duplicate { event.data } else { id - 1 };

@@ -1,4 +1,4 @@
-//! Checks the causes and numbers that the sentence of a beat names against the run.
+//! Parses the sentence of a beat (a narrated step), and checks the nodes, causes and numbers in it against the run.
 
 use crate::beats::check::Checked;
 use crate::beats::witness::Witness;
@@ -8,23 +8,23 @@ use consensus_presentation::beats::{Beat, BeatClaim, BeatMessage, Fate};
 
 /// Returns the nodes that a text names.
 pub fn named(text: &str) -> NodeSet {
-    text.split(|letter: char| !letter.is_alphanumeric())
+    text.split(|character: char| !character.is_alphanumeric())
         .filter_map(|word| word.strip_prefix('n')?.parse().ok())
         .map(NodeId)
         .collect()
 }
 
-/// Returns the nodes that a sentence names before these words.
-fn subject(beat: &Beat, words: &str) -> NodeSet {
+/// Returns the nodes that a sentence names before `phrase`.
+fn subject(beat: &Beat, phrase: &str) -> NodeSet {
     beat.sentence
         .split('.')
-        .find_map(|part| part.split_once(words))
+        .find_map(|part| part.split_once(phrase))
         .map(|(before, _)| named(before))
         .unwrap_or_default()
 }
 
-/// Returns the first event after which a node is in an epoch.
-fn entry(witness: &Witness, node: NodeId, epoch: u64, end: u32) -> Option<Event> {
+/// Returns the last event before `end` in which `node` entered `epoch`.
+fn epoch_entry_event(witness: &Witness, node: NodeId, epoch: u64, end: u32) -> Option<Event> {
     let is_in =
         |at: u32| witness.worlds[at as usize].cluster().summary(node).is_some_and(|summary| summary.epoch == epoch);
     (0..end).rev().find(|at| !is_in(*at) && is_in(at + 1)).map(|at| witness.event(at))
@@ -39,8 +39,8 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
     }
     if let BeatClaim::Answered { tally: Some(tally), .. } = &beat.claim {
         // A list of many nodes is shortened.
-        let told = named(&format!("{} {}", beat.title(), beat.sentence));
-        ensure!(tally.have.len() > 5 || tally.have.iter().all(|node| told.contains(node)));
+        let stated = named(&format!("{} {}", beat.title(), beat.sentence));
+        ensure!(tally.have.len() > 5 || tally.have.iter().all(|node| stated.contains(node)));
     }
     if let Some((before, rest)) = beat.sentence.split_once(" is cut off from ") {
         let node = named(before.rsplit(' ').next().unwrap()).iter().next().ok_or("no node is cut off")?;
@@ -68,9 +68,9 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
     }
     match &beat.claim {
         BeatClaim::Sent { from, epoch, joins: true, .. } => {
-            // The engine shows the view of a liar's first face only.
+            // The engine reports only the view of a Byzantine node's first twin.
             for node in from.iter().filter(|node| !world.lying().contains(*node)) {
-                let event = entry(witness, node, *epoch, end).ok_or("it has not entered the view")?;
+                let event = epoch_entry_event(witness, node, *epoch, end).ok_or("it has not entered the view")?;
                 ensure!(!subject(beat, " join").contains(node) || event.kind == EventKind::Arrive);
                 ensure!(!subject(beat, " act").contains(node) || event.kind == EventKind::Fire);
                 ensure!(!beat.sentence.contains(" back ") || event.peer == beat.messages[0].to);
@@ -78,16 +78,16 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
         }
         BeatClaim::Sent { kind, epoch, .. } if protocol.id == "ben-or" => {
             for (before, after) in beat.sentence.split(['.', ';']).filter_map(|part| part.split_once(" heard ")) {
-                let told = after.split(" and ").next().unwrap();
-                if told.contains(char::is_alphabetic) {
+                let stated = after.split(" and ").next().unwrap();
+                if stated.contains(char::is_alphabetic) {
                     continue;
                 }
                 for node in named(before).iter() {
                     let (mut senders, mut values) = (NodeSet::default(), Vec::new());
                     // A restart empties the count.
-                    let proposal = witness
-                        .messages(end)
-                        .find(|(message, own)| (message.from, message.kind, own.epoch) == (node, *kind, *epoch));
+                    let proposal = witness.messages(end).find(|(message, contents)| {
+                        (message.from, message.kind, contents.epoch) == (node, *kind, *epoch)
+                    });
                     let sent = proposal.ok_or("it has not proposed")?.0.sent;
                     let starts =
                         |at: &u32| (witness.event(*at).node, witness.event(*at).kind) == (node, EventKind::Start);
@@ -96,21 +96,21 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
                         .filter(|event| (event.kind, event.node) == (EventKind::Arrive, node) && event.aux + 1 == *kind)
                     {
                         // The contents of a copy are those of its sender's other reports.
-                        let mut reports = witness.messages(end).filter(|(message, own)| {
-                            (message.from, message.kind, own.epoch) == (event.peer, event.aux, *epoch)
+                        let mut reports = witness.messages(end).filter(|(message, contents)| {
+                            (message.from, message.kind, contents.epoch) == (event.peer, event.aux, *epoch)
                         });
                         let sent = world.trace().messages[event.data as usize].sent;
                         let report = reports.find(|(record, _)| record.sent == sent);
-                        if let Some((_, own)) = report
+                        if let Some((_, contents)) = report
                             && senders.insert(event.peer)
                         {
-                            values.push(world.values().show(own.commands[0].1.value));
+                            values.push(world.values().show(contents.commands[0].1.value));
                         }
                     }
-                    values.truncate(told.split(", ").count());
+                    values.truncate(stated.split(", ").count());
                     values.sort_by(|a, b| b.cmp(a));
                     let has_copies = (0..end).any(|at| witness.event(at).kind == EventKind::Duplicate);
-                    ensure!(values.join(", ") == told || has_copies);
+                    ensure!(values.join(", ") == stated || has_copies);
                 }
             }
         }
@@ -120,8 +120,8 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
         }
         BeatClaim::Answered { .. } if beat.sentence.contains("goes to every node") => {
             for message in beat.messages.iter().filter(|message| message.contents.purpose != Purpose::Refuse) {
-                let copies = witness.messages(end).filter(|(copy, own)| {
-                    (copy.from, copy.kind) == (message.from, message.kind) && **own == message.contents
+                let copies = witness.messages(end).filter(|(copy, contents)| {
+                    (copy.from, copy.kind) == (message.from, message.kind) && **contents == message.contents
                 });
                 let reached: NodeSet = copies.map(|(copy, _)| copy.to).chain([message.from]).collect();
                 ensure!(reached.len() == usize::from(world.scenario().nodes));
@@ -130,12 +130,12 @@ pub fn check(witness: &Witness, beat: &Beat, earlier: &[Beat]) -> Checked {
         BeatClaim::Delivered { nodes, reason: Some(reason), .. }
             if reason.rule == "DECIDE" && protocol.id != "floodset" =>
         {
-            let (told, drawn) =
+            let (stated, drawn) =
                 (named(&reason.operands[1]), beat.messages.iter().map(|message| message.from).collect::<NodeSet>());
             ensure!(beat.messages.iter().all(|message| nodes.contains(message.to) && message.fate == Fate::Arrived));
-            ensure!(told.is_empty() || drawn.is_subset(told));
-            // A story knows only the messages that arrive shortly before it, or later.
-            ensure!(told.is_empty() || end > 600 || drawn == told.difference(*nodes));
+            ensure!(stated.is_empty() || drawn.is_subset(stated));
+            // The narrator does not know the messages that arrived long before the narration starts.
+            ensure!(stated.is_empty() || end > 600 || drawn == stated.difference(*nodes));
         }
         BeatClaim::Voted { votes } if votes.len() > 1 && votes.iter().all(|vote| vote.from == vote.candidate) => {
             ensure!(

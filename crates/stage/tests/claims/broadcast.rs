@@ -1,4 +1,4 @@
-//! Checks the claims about broadcasts.
+//! Checks the headline's claims about broadcasts against the recorded deliveries, or by continuing the run.
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
@@ -18,31 +18,36 @@ pub fn one_order(witness: &Witness) -> bool {
     orders.iter().all(|one| orders.iter().all(|other| common(one, other) == common(other, one)))
 }
 
-/// Returns whether the sequence of each node begins that of every longer one.
+/// Returns whether each node's delivery sequence is a prefix of every longer one.
 pub fn are_prefixes(witness: &Witness) -> bool {
     let orders: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.order(node)).collect();
     orders.iter().all(|one| orders.iter().all(|other| one.starts_with(other) || other.starts_with(one)))
 }
 
-/// Lets a node broadcast, and returns the future with the message.
+/// Broadcasts a test message from `node` in a stabilised copy of the run. Returns the copy and the message.
 fn probe(moment: &Moment<'_>, node: NodeId) -> Option<(Future, Command)> {
-    let mut future = Future::of(moment).calm();
+    let mut future = Future::of(moment).stabilized();
     future.perform(Verb::Propose { node, value: "probe".to_owned() }).then_some(())?;
     let command = future.session.world().clients().history().last()?.command;
     Some((future, command))
 }
 
 pub fn deliverers(future: &Future, command: Command) -> NodeSet {
-    future.news().iter().filter(|delivery| delivery.command == command).map(|delivery| delivery.node).collect()
+    future
+        .new_deliveries()
+        .iter()
+        .filter(|delivery| delivery.command == command)
+        .map(|delivery| delivery.node)
+        .collect()
 }
 
 pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let total = witness::distinct(witness.all.iter().flat_map(|node| witness.list(node))).len();
-    let in_vain =
+    let is_never_delivered =
         |node| probe(moment, node).is_none_or(|(future, command)| deliverers(&future.later(), command).is_empty());
     let clients_are_silent = || {
-        let future = Future::of(moment).calm().later();
+        let future = Future::of(moment).stabilized().later();
         let mut later = future.session.world().trace().events.iter().skip(world.events() as usize);
         !later.any(|event| event.kind == EventKind::Ask && event.aux & 2 == 0 && event.data < FIRST_ONE_SHOT)
     };
@@ -52,9 +57,9 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
             ensure!(messages == total && same == one_order(witness) && same == are_prefixes(witness))
         }
         BroadcastClaim::Inversion { nodes, ref messages } => {
-            let place =
+            let index_of =
                 |node, name: &str| witness.order(node).iter().position(|command| is_named(world, *command, name));
-            let [one, other] = nodes.map(|node| (place(node, &messages[0]), place(node, &messages[1])));
+            let [one, other] = nodes.map(|node| (index_of(node, &messages[0]), index_of(node, &messages[1])));
             ensure!(one.0.is_some() && one.0 < one.1 && other.1.is_some() && other.1 < other.0);
         }
         BroadcastClaim::NoOrderPromised => ensure!(!["sequencer", "lamport"].contains(&world.scenario().protocol.id)),
@@ -64,7 +69,7 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
         }
         BroadcastClaim::SequencerStopped { sequencer, crashed } => {
             ensure!(if crashed { witness.down() } else { witness.paused }.contains(sequencer));
-            ensure!(witness.running().iter().next().is_none_or(in_vain));
+            ensure!(witness.running().iter().next().is_none_or(is_never_delivered));
         }
         BroadcastClaim::WithoutSequencer(nodes) => {
             ensure!(nodes.iter().all(|node| !linked(world, node, world.needed_node().unwrap())));
@@ -87,9 +92,9 @@ pub fn check(claim: &BroadcastClaim, moment: &Moment<'_>) -> Checked {
         BroadcastClaim::Stranded(nodes) => {
             let future = Future::of(moment).later();
             let lacks = |node| {
-                let has = future.witness.order(node);
+                let delivered_by_node = future.witness.order(node);
                 !world.cluster().waits(node).is_empty()
-                    || witness.deliveries.iter().any(|delivery| !has.contains(&delivery.command))
+                    || witness.deliveries.iter().any(|delivery| !delivered_by_node.contains(&delivery.command))
             };
             ensure!(nodes.iter().all(lacks));
         }

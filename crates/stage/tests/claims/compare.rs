@@ -1,4 +1,4 @@
-//! Checks a comparison against its runs, played again one by one.
+//! Checks the side-by-side comparison of protocols or networks by replaying each of its runs.
 
 use crate::claims::known_cases::open;
 use crate::claims::witness::{self, Witness};
@@ -44,7 +44,7 @@ fn comparisons() -> [Comparing; 4] {
     ]
 }
 
-fn played(scenario: &Scenario, events: u32) -> (Session, Witness) {
+fn replay(scenario: &Scenario, events: u32) -> (Session, Witness) {
     let (mut session, mut witness) = (Session::new(scenario.clone()).unwrap(), Witness::new(scenario.nodes));
     while session.world().events() < events && session.step() {
         witness.observe(session.world());
@@ -56,7 +56,7 @@ fn played(scenario: &Scenario, events: u32) -> (Session, Witness) {
 fn every_fault_of_a_run_is_drawn_for_as_long_as_it_lasts() {
     use EventKind::*;
     for Comparing { comparison, .. } in comparisons() {
-        let (session, _) = played(&comparison.bars[0].scenario, u32::MAX);
+        let (session, _) = replay(&comparison.bars[0].scenario, u32::MAX);
         let events = &session.world().trace().events;
         let faults = events.iter().filter(|event| {
             matches!((event.kind, event.aux), (Crash | Pause | Partition | Cut | Skew, _) | (Start, 1))
@@ -82,9 +82,9 @@ fn no_label_of_a_fault_covers_another_one_or_leaves_the_picture() {
         for width in [310.0, 620.0] {
             let marks = comparison.marks(width);
             assert_eq!(marks.len(), comparison.faults.len());
-            for (place, mark) in marks.iter().enumerate() {
+            for (index, mark) in marks.iter().enumerate() {
                 assert!(!mark.label.is_empty() && mark.text.0 >= 0.0 && mark.text.1 <= width + 0.01, "{mark:?}");
-                let mut before = marks[..place].iter().filter(|other| other.row == mark.row);
+                let mut before = marks[..index].iter().filter(|other| other.row == mark.row);
                 assert!(before.all(|other| other.text.1.max(other.line.1) < mark.text.0), "{marks:?}");
             }
         }
@@ -94,18 +94,18 @@ fn no_label_of_a_fault_covers_another_one_or_leaves_the_picture() {
 #[test]
 fn every_stall_has_a_reason_that_was_true_during_it() {
     for comparing in comparisons() {
-        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
-            let stalls = comparing.stalls(place);
+        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+            let stalls = comparing.stalls(index);
             assert_eq!(stalls.iter().map(|stall| (stall.from, stall.to)).collect::<Vec<_>>(), bar.gaps);
             assert!(stalls.iter().all(|stall| stall.spells.iter().any(|spell| spell.reason == stall.reason)));
             for stall in stalls.iter().flat_map(|stall| &stall.spells) {
-                let (session, witness) = played(&bar.scenario, stall.event);
+                let (session, witness) = replay(&bar.scenario, stall.event);
                 let world = session.world();
                 let leading = |node| world.cluster().summary(node).filter(|summary| summary.leads);
                 let has_quorum = |node| witness.reached(world, node).len() >= witness::quorum(world);
                 let last = |kind| witness::times(world, &[kind]).pop();
                 let before_gst = world.now() < bar.scenario.network.gst_us;
-                let right = match stall.reason {
+                let is_true = match stall.reason {
                     // Where all nodes talk to all, each member of a quorum must reach a quorum.
                     Reason::Stuck(_) if ["pbft", "lamport"].contains(&bar.scenario.protocol.id) => {
                         let is_lamport = bar.scenario.protocol.id == "lamport";
@@ -124,7 +124,7 @@ fn every_stall_has_a_reason_that_was_true_during_it() {
                     _ => false,
                 };
                 assert!(
-                    right && (stall.from..=stall.to).contains(&world.now()),
+                    is_true && (stall.from..=stall.to).contains(&world.now()),
                     "{}: {stall:?}",
                     bar.scenario.protocol.id
                 );
@@ -154,11 +154,11 @@ fn a_run_says_so_if_its_crash_finds_no_leader() {
     let (when, why) = internal::missed_fault(missed);
     assert_eq!(format!("{when} {why}"), "At 2.2 s: No running node leads at this moment, so none crashes.");
     for comparing in [networks, compared(crash, Kind::Protocols)] {
-        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
+        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::new((*bar.scenario).clone()).unwrap();
             session.advance(2_500_000);
             let crashes = session.world().trace().events.iter().any(|event| event.kind == EventKind::Crash);
-            assert_eq!(internal::missed_faults(&comparing, place).is_empty(), crashes, "{}", bar.scenario.protocol.id);
+            assert_eq!(internal::missed_faults(&comparing, index).is_empty(), crashes, "{}", bar.scenario.protocol.id);
         }
     }
 }
@@ -167,8 +167,8 @@ fn a_run_says_so_if_its_crash_finds_no_leader() {
 fn a_lasting_stall_outlasts_its_comparison() {
     let mut lasting = 0;
     for comparing in comparisons() {
-        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
-            if comparing.stalls(place).last().is_some_and(|stall| stall.is_lasting) {
+        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
+            if comparing.stalls(index).last().is_some_and(|stall| stall.is_lasting) {
                 let mut scenario = (*bar.scenario).clone();
                 scenario.stop.at_us = Some(2 * comparing.comparison.span);
                 let mut session = Session::new(scenario).unwrap();
@@ -227,13 +227,13 @@ fn a_lying_leader_forks_the_four_logs_and_not_pbft() {
         let comparing = compared(recording, Kind::Protocols);
         let title = words::headline(&comparing.comparison, Kind::Protocols).0;
         assert_eq!(title, "The logs diverge in Multi-Paxos, Raft, Zab and Viewstamped Replication, but not in PBFT.");
-        for (place, bar) in comparing.comparison.bars.iter().enumerate() {
+        for (index, bar) in comparing.comparison.bars.iter().enumerate() {
             let mut session = Session::new((*bar.scenario).clone()).unwrap();
             session.start_nodes();
             while session.world().lying().is_empty() && session.step() {}
             let liar = session.world().lying().iter().next().unwrap();
             assert!(session.world().leadership(liar).is_some(), "{}", bar.scenario.protocol.id);
-            assert_eq!(comparing.violated_at(place).is_some(), bar.violated.is_some());
+            assert_eq!(comparing.violated_at(index).is_some(), bar.violated.is_some());
             assert!(words::bar(bar, Kind::Protocols).1.contains(&format!("{liar} is Byzantine from")));
         }
         assert_eq!(comparing.left_out().iter().map(|protocol| protocol.id).collect::<Vec<_>>(), ["lamport"]);

@@ -1,11 +1,12 @@
-//! Checks the claims about one decision, and about the ballots and rounds that lead to it.
+//! Checks the headline's claims about single-value consensus: the decision, Paxos ballots, and the rounds of FloodSet
+//! and Ben-Or.
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
 use crate::claims::network::exceeds_delta;
 use crate::claims::nodes::size;
 use crate::claims::visitor::Moment;
-use crate::claims::witness::{self, Variables, Witness, journeys, linked};
+use crate::claims::witness::{self, Variables, Witness, linked, transmissions};
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Model, Scheduler};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
@@ -19,12 +20,13 @@ fn decision(world: &World, node: NodeId) -> Option<String> {
 }
 
 fn has_lost_messages(world: &World) -> bool {
-    journeys(world).any(|journey| matches!(journey.status, MessageStatus::Lost | MessageStatus::LostAtOnce))
+    transmissions(world)
+        .any(|transmission| matches!(transmission.status, MessageStatus::Lost | MessageStatus::LostAtOnce))
 }
 
 pub fn check(claim: &DecisionClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
-    let having = |value: &String| {
+    let deciders_of = |value: &String| {
         witness.all.iter().filter(|node| decision(world, *node).as_ref() == Some(value)).collect::<NodeSet>()
     };
     let undecided = |node: NodeId| decision(world, node).is_none();
@@ -32,9 +34,9 @@ pub fn check(claim: &DecisionClaim, moment: &Moment<'_>) -> Checked {
         DecisionClaim::Undecided => ensure!(witness.deliveries.is_empty()),
         DecisionClaim::Forgotten => ensure!(!witness.deliveries.is_empty() && witness.all.iter().all(undecided)),
         DecisionClaim::Goal => ensure!(world.scenario().protocol.promises.contains(&"Validity")),
-        DecisionClaim::Decided { deciders, ref value } => ensure!(deciders == having(value)),
+        DecisionClaim::Decided { deciders, ref value } => ensure!(deciders == deciders_of(value)),
         DecisionClaim::Unanimous { all, ref value } => {
-            ensure!(all > 1 && all == witness.all.len() && having(value) == witness.all)
+            ensure!(all > 1 && all == witness.all.len() && deciders_of(value) == witness.all)
         }
         DecisionClaim::Final => {
             let future = Future::of(moment).later();
@@ -49,14 +51,14 @@ pub fn check(claim: &DecisionClaim, moment: &Moment<'_>) -> Checked {
         DecisionClaim::WillLearn(nodes) => {
             ensure!(nodes.iter().all(undecided));
             let all_know = |future: &Future| nodes.iter().all(|node| decision(future.session.world(), node).is_some());
-            ensure!(Future::of(moment).calm().eventually(all_know));
+            ensure!(Future::of(moment).stabilized().eventually(all_know));
         }
         DecisionClaim::Apart(nodes) => {
             let alone = |node| witness.running().iter().all(|other| undecided(other) || !linked(world, node, other));
             ensure!(nodes.iter().all(|node| witness.running().contains(node) && undecided(node) && alone(node)));
         }
         DecisionClaim::ProposersDown(nodes) => {
-            let future = Future::of(moment).calm().later();
+            let future = Future::of(moment).stabilized().later();
             let events = future.session.world().trace().events.iter();
             let asked: NodeSet = events.filter(|event| event.kind == EventKind::Ask).map(|event| event.node).collect();
             ensure!(asked == nodes && nodes.is_disjoint(witness.up) && future.witness.deliveries.is_empty());
@@ -89,7 +91,7 @@ fn proposed(world: &World, ballot: u64) -> Option<(NodeId, String)> {
 fn promises(witness: &Witness, ballot: u64) -> Vec<(NodeId, u64, &str)> {
     let promise = |node: NodeId| {
         let (_, state) =
-            witness.states.iter().find(|(own, state)| *own == node && number(state, "maxBal") == ballot)?;
+            witness.states.iter().find(|(owner, state)| *owner == node && number(state, "maxBal") == ballot)?;
         let accepted = number(state, "maxVBal");
         // Where the proposer is a quorum by itself, it promises and accepts in one step.
         (accepted < ballot || witness.all.len() == 1).then(|| (node, accepted % ballot, state["maxVal"].as_str()))
@@ -115,7 +117,7 @@ pub fn paxos(claim: &PaxosClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let quorum = witness::quorum(world);
     let wanted = |node: NodeId, value: &String| {
-        witness.states.iter().any(|(own, state)| *own == node && state["proposal"] == *value)
+        witness.states.iter().any(|(owner, state)| *owner == node && state["proposal"] == *value)
     };
     let proposes =
         |proposer: NodeId, ballot: u64, value: &String| proposed(world, ballot) == Some((proposer, value.clone()));
@@ -126,14 +128,14 @@ pub fn paxos(claim: &PaxosClaim, moment: &Moment<'_>) -> Checked {
         }
         PaxosClaim::PromiseRule(quorum) | PaxosClaim::AcceptRule(quorum) => size(quorum, world)?,
         PaxosClaim::Proposes { proposer, ballot, ref value } => ensure!(proposes(proposer, ballot, value)),
-        PaxosClaim::Yields { proposer, ballot, wanted: ref own, ref value } => {
-            ensure!(own != value && wanted(proposer, own) && proposes(proposer, ballot, value));
+        PaxosClaim::Yields { proposer, ballot, wanted: ref preferred, ref value } => {
+            ensure!(preferred != value && wanted(proposer, preferred) && proposes(proposer, ballot, value));
         }
         PaxosClaim::Adopts { proposer, ballot, acceptor, ref value } => {
             let promises = promises(witness, ballot);
-            let (_, highest, had) =
+            let (_, highest, accepted_value) =
                 *promises.iter().find(|promise| promise.0 == acceptor).ok_or("it has not promised")?;
-            ensure!(highest > 0 && had == value && proposes(proposer, ballot, value));
+            ensure!(highest > 0 && accepted_value == value && proposes(proposer, ballot, value));
             ensure!(promises.iter().filter(|promise| promise.1 <= highest).count() >= quorum);
         }
         PaxosClaim::Free { proposer, ballot, ref value } => {
@@ -170,7 +172,7 @@ pub fn rounds(claim: &RoundClaim, moment: &Moment<'_>) -> Checked {
     let highest = |name: &str| witness.states.iter().map(|(_, state)| number(state, name)).max().unwrap_or(0);
     let written = || witness.states.iter().filter(|(_, state)| !state.contains_key("writing"));
     let highest_written = || written().map(|(_, state)| number(state, "k")).max().unwrap_or(0);
-    let states = |node: NodeId| witness.states.iter().filter(move |(own, _)| *own == node).map(|(_, state)| state);
+    let states = |node: NodeId| witness.states.iter().filter(move |(owner, _)| *owner == node).map(|(_, state)| state);
     let knows = |state: &Variables, value: &str| state["W"].split(['{', '}', ',', ' ']).any(|part| part == value);
     match *claim {
         RoundClaim::Floods(round) => ensure!(witness.states.iter().any(|(_, state)| number(state, "round") == round)),
@@ -184,9 +186,9 @@ pub fn rounds(claim: &RoundClaim, moment: &Moment<'_>) -> Checked {
         }
         RoundClaim::Hidden { ref value, from, rounds, by } => {
             let instance = number(states(from).next_back().unwrap(), "instance");
-            let mut own = states(from)
+            let mut early_states = states(from)
                 .filter(|state| number(state, "instance") == instance && number(state, "round") <= rounds as u64);
-            ensure!(own.all(|state| !knows(state, value)));
+            ensure!(early_states.all(|state| !knows(state, value)));
             let holders: NodeSet =
                 witness.states.iter().filter(|(_, state)| knows(state, value)).map(|(node, _)| *node).collect();
             match by {

@@ -1,4 +1,5 @@
-//! What the details say about messages, nodes and events, and what the space-time history says.
+//! Checks the text of the detail panels (messages, nodes and events) and the summary of the space-time diagram against
+//! the run.
 
 use crate::claims::Checked;
 use crate::claims::visitor::Moment;
@@ -12,9 +13,9 @@ use consensus_presentation::spacetime::commits::Commits;
 use consensus_presentation::spacetime::{Confirmation, Summary};
 
 /// Returns the words of a text that contain a digit: numbers, nodes and the names of commands.
-fn figures(text: &str) -> impl Iterator<Item = String> {
-    let words = text.split(|letter: char| !letter.is_alphanumeric());
-    words.filter(|word| word.contains(|letter: char| letter.is_ascii_digit())).map(str::to_lowercase)
+fn numeric_tokens(text: &str) -> impl Iterator<Item = String> {
+    let words = text.split(|character: char| !character.is_alphanumeric());
+    words.filter(|word| word.contains(|character: char| character.is_ascii_digit())).map(str::to_lowercase)
 }
 
 fn entry(world: &World, node: NodeId, position: u64) -> Option<Command> {
@@ -45,16 +46,19 @@ pub fn message(moment: &Moment<'_>) -> Checked {
     let contents = world.message_contents(slot);
     let mut facts = format!("{sender} {} {fields:?} {}", flight.to, contents.commands.len());
     let mut named: Vec<Command> = contents.commands.iter().map(|(_, command)| *command).collect();
-    for place in [line.places.previous, line.places.stored, line.places.committed] {
-        let real = entry(&then, sender, place.position);
+    for reference in [line.places.previous, line.places.stored, line.places.committed] {
+        let real = entry(&then, sender, reference.position);
         // A message that waited for the disk may leave before the node has the entry that it has now.
-        ensure!(place.command.is_none() || real.is_none() || place.command == real, "“{sentence}”: it had {real:?}");
-        named.extend(place.command);
+        ensure!(
+            reference.command.is_none() || real.is_none() || reference.command == real,
+            "“{sentence}”: it had {real:?}"
+        );
+        named.extend(reference.command);
     }
     facts.extend(named.iter().map(|command| format!(" {}", world.values().show(command.value))));
-    let facts: Vec<String> = figures(&facts).collect();
-    ensure!(figures(sentence).all(|figure| facts.contains(&figure)), "“{sentence}” has more than {facts:?}");
-    // The engine shows the role of a liar's first face only.
+    let facts: Vec<String> = numeric_tokens(&facts).collect();
+    ensure!(numeric_tokens(sentence).all(|token| facts.contains(&token)), "“{sentence}” has more than {facts:?}");
+    // The engine reports only the role of a Byzantine node's first twin.
     let role = if world.lying().contains(sender) { None } else { line.role };
     let Some(role) = role else { return Ok(()) };
     // A message that waited for the disk was made by one of the handlers since the write began.
@@ -67,6 +71,7 @@ pub fn message(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
+/// Checks that the descriptions of one node's variables mention only numbers from its state.
 pub fn node(moment: &Moment<'_>) -> Checked {
     let world = moment.world;
     let node = NodeId((world.events() % u32::from(world.scenario().nodes)) as u8);
@@ -74,7 +79,7 @@ pub fn node(moment: &Moment<'_>) -> Checked {
     let detail = NodeDetail::of(moment.session, node, &mut WorldBefore::default());
     for variable in detail.durable.iter().chain(&detail.volatile) {
         let Some(sentence) = &variable.sentence else { return Err(format!("{} has no words", variable.name)) };
-        let mut facts: Vec<String> = figures(&variable.value).chain(figures(variable.name)).collect();
+        let mut facts: Vec<String> = numeric_tokens(&variable.value).chain(numeric_tokens(variable.name)).collect();
         match sentence {
             _ if sentence.contains("committed") => facts = vec![summary.committed.to_string()],
             _ if sentence.contains("ends at") => facts = vec![summary.last.to_string()],
@@ -83,10 +88,10 @@ pub fn node(moment: &Moment<'_>) -> Checked {
         }
         let commands: Vec<Command> = facts.iter().filter_map(|fact| entry(world, node, fact.parse().ok()?)).collect();
         for command in commands {
-            facts.extend(figures(&world.values().show(command.value)));
+            facts.extend(numeric_tokens(&world.values().show(command.value)));
         }
         ensure!(
-            figures(sentence).all(|figure| facts.contains(&figure)),
+            numeric_tokens(sentence).all(|token| facts.contains(&token)),
             "“{sentence}”, but {} is {}",
             variable.name,
             variable.value
@@ -102,57 +107,67 @@ pub fn node(moment: &Moment<'_>) -> Checked {
 /// Checks the line of each first delivery in the list of events.
 pub fn events(moment: &Moment<'_>) -> Checked {
     let world = moment.world;
-    let marks = world.trace().milestones.iter().filter(|mark| matches!(mark.kind, MilestoneKind::Delivered { .. }));
-    for outcome in marks.flat_map(|mark| Outcome::of(world, mark.event)) {
+    let milestones =
+        world.trace().milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Delivered { .. }));
+    for outcome in milestones.flat_map(|milestone| Outcome::of(world, milestone.event)) {
         let Outcome::Delivered { node, position, command } = outcome else { continue };
         let first = moment.witness.deliveries.iter().find(|delivery| delivery.position == position).unwrap();
-        ensure!(first.node == node && command.is_none_or(|own| own == first.command), "{outcome:?}, but {first:?}");
+        ensure!(first.node == node && command.is_none_or(|shown| shown == first.command), "{outcome:?}, but {first:?}");
         let committed = outcome.words(world).contains("committed");
         ensure!(!committed || world.scenario().protocol.problem == Problem::Replication, "there is no log");
     }
     Ok(())
 }
 
+/// Checks the space-time diagram's counts of crashes, leaders and commits, and its longest time without a leader.
 pub fn history(moment: &Moment<'_>) -> Checked {
     let (world, witness) = (moment.session.head(), moment.witness);
     let (summary, trace) = (Summary::of(moment.session), world.trace());
     ensure!(summary.crashes == trace.events.iter().filter(|event| event.kind == EventKind::Crash).count());
-    let elected = trace.milestones.iter().filter(|mark| matches!(mark.kind, MilestoneKind::Elected { .. }));
-    ensure!(summary.led == elected.clone().map(|mark| mark.node).collect::<NodeSet>());
+    let elected = trace.milestones.iter().filter(|milestone| matches!(milestone.kind, MilestoneKind::Elected { .. }));
+    ensure!(summary.led == elected.clone().map(|milestone| milestone.node).collect::<NodeSet>());
     let protocol = world.scenario().protocol;
     if protocol.problem == Problem::Replication && protocol.leader_word.is_some() && !moment.has_broken_rules() {
         ensure!(summary.leaders == Some(elected.count()));
         let all = || world.leaderships().iter();
-        let unled = all()
+        let leaderless_times = all()
             .filter_map(|led| led.to)
             .filter(|at| !all().any(|led| led.from <= *at && led.to.is_none_or(|to| to > *at)));
         let gap = |at: u64| all().map(|led| led.from).filter(|from| *from > at).min().unwrap_or(world.now()) - at;
-        ensure!(summary.longest_gap == unled.map(gap).max().unwrap_or(0), "the gap is not {}", summary.longest_gap);
+        ensure!(
+            summary.longest_gap == leaderless_times.map(gap).max().unwrap_or(0),
+            "the gap is not {}",
+            summary.longest_gap
+        );
         let mut commits = Commits::default();
         commits.read(trace);
         for leadership in all() {
             let during = leadership.from..=leadership.to.unwrap_or(world.now());
             let firsts =
                 (1..).map_while(|position| witness.deliveries.iter().find(|delivery| delivery.position == position));
-            let own =
+            let commit_count =
                 firsts.filter(|delivery| delivery.node == leadership.node && during.contains(&delivery.at)).count();
-            ensure!(commits.by(leadership.node, *during.start(), *during.end()) == own, "{leadership:?} has {own}");
+            ensure!(
+                commits.by(leadership.node, *during.start(), *during.end()) == commit_count,
+                "{leadership:?} has {commit_count}"
+            );
         }
     }
     // Explaining a commit plays the run several times.
     if world.events().is_multiple_of(8) { last_commit(moment) } else { Ok(()) }
 }
 
+/// Checks that the nodes which are said to have acknowledged the last commit had the entry.
 fn last_commit(moment: &Moment<'_>) -> Checked {
-    let mut marks = moment.world.trace().milestones.iter().rev();
-    let last = marks.find_map(|mark| match mark.kind {
-        MilestoneKind::Delivered { position } => Some((mark.event, position)),
+    let mut milestones = moment.world.trace().milestones.iter().rev();
+    let last = milestones.find_map(|milestone| match milestone.kind {
+        MilestoneKind::Delivered { position } => Some((milestone.event, position)),
         _ => None,
     });
     let Some((event, last)) = last else { return Ok(()) };
     let detail = EventDetail::of(moment.session, event).unwrap();
     let (before, after) = (moment.session.at(event), moment.session.at(event + 1));
-    let has = |node: NodeId, position: u64| {
+    let has_entry = |node: NodeId, position: u64| {
         let command = moment
             .witness
             .deliveries
@@ -162,10 +177,10 @@ fn last_commit(moment: &Moment<'_>) -> Checked {
         moment.witness.crashed.contains(node) || entry(&after, node, position) == command
     };
     let quorum = detail.quorum.as_ref().map_or(NodeSet::default(), |(nodes, _)| *nodes);
-    ensure!(quorum.iter().all(|node| has(node, last)), "not all of {quorum:?} had position {last}");
+    ensure!(quorum.iter().all(|node| has_entry(node, last)), "not all of {quorum:?} had position {last}");
     let Some(found) = Confirmation::of(moment.session, &detail) else { return Ok(()) };
     let mut committed = before.frontier() + 1..=last;
-    ensure!(committed.any(|position| found.acknowledged.iter().all(|node| has(node, position))), "{found:?}");
+    ensure!(committed.any(|position| found.acknowledged.iter().all(|node| has_entry(node, position))), "{found:?}");
     ensure!(found.have == found.acknowledged.len() + 1 && 2 * found.have > before.members().len(), "{found:?}");
     Ok(())
 }

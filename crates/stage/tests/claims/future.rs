@@ -1,14 +1,15 @@
-//! Runs on from a moment, to see what comes true.
+//! Continues a copy of a run, to check claims about what will happen.
 
 use crate::claims::visitor::Moment;
 use crate::claims::witness::{Delivered, Witness};
 use consensus_engine::scenario::{Action, Recording, Verb};
 use consensus_engine::session::Session;
 
-/// For how long something must not happen, and within which time something must happen, µs.
+/// How long to run to check that something does not happen, µs.
 const NEVER_US: u64 = 3_000_000;
+/// How long to wait for something that must happen, µs.
 const EVENTUALLY_US: u64 = 600_000_000;
-const MOST_EVENTS: u32 = 200_000;
+const MAX_EVENTS: u32 = 200_000;
 
 pub struct Future {
     pub session: Session,
@@ -38,7 +39,7 @@ impl Future {
     }
 
     /// Lets an unstable network stabilise, and stops an adversary.
-    pub fn calm(mut self) -> Future {
+    pub fn stabilized(mut self) -> Future {
         let world = self.session.world();
         let (unstable, held_up) = (world.is_unstable(), world.is_held_up());
         if !world.network().manual() {
@@ -60,13 +61,13 @@ impl Future {
     }
 
     /// Returns the deliveries since the moment.
-    pub fn news(&self) -> &[Delivered] {
+    pub fn new_deliveries(&self) -> &[Delivered] {
         &self.witness.deliveries[self.before..]
     }
 
     fn run(&mut self, us: u64, mut found: impl FnMut(&Future) -> bool) -> bool {
         let until = self.session.world().now() + us;
-        for _ in 0..MOST_EVENTS {
+        for _ in 0..MAX_EVENTS {
             if found(self) {
                 return true;
             }
@@ -82,7 +83,7 @@ impl Future {
         self.run(EVENTUALLY_US, wanted)
     }
 
-    /// Runs on for a few seconds.
+    /// Continues the run for `NEVER_US`.
     pub fn later(mut self) -> Future {
         self.run(NEVER_US, |_| false);
         self

@@ -1,4 +1,5 @@
-//! The headline tells what matters most in a situation, and suggests what shows the protocol's point.
+//! Tests that the headline (the text above the nodes) reports the most important fact of a situation, and suggests an
+//! action that demonstrates the protocol.
 
 use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -9,13 +10,14 @@ use consensus_engine::simulation::{Event, EventKind};
 use consensus_presentation::headline::{Suggestion, Try};
 use consensus_presentation::setup;
 
-/// Returns a shipped run without the title that its author has put over it.
+/// Returns a shipped run without its title, which would replace the generated headline.
 fn untitled(name: &str) -> Session {
     let scenario = library::find(name).unwrap().scenario().unwrap();
     Session::new(Scenario { title: String::new(), ..scenario }).unwrap()
 }
 
-fn led(scenario: Scenario) -> (Session, NodeId) {
+/// Runs a scenario for three seconds, and returns it with its latest leader.
+fn run_with_leader(scenario: Scenario) -> (Session, NodeId) {
     let mut session = Session::new(scenario).unwrap();
     session.advance(3_000_000);
     let leader = session.world().leaderships().last().unwrap().node;
@@ -38,7 +40,7 @@ fn elections_behind_a_partial_cut_are_the_headline() {
 
 #[test]
 fn a_node_that_returns_with_a_newer_term_is_named_as_the_reason() {
-    let (mut session, leader) = led(setup::opening());
+    let (mut session, leader) = run_with_leader(setup::opening());
     let cut_off = NodeId((leader.0 + 1) % 5);
     session.perform(Verb::Partition { groups: vec![NodeSet::from_iter([cut_off])] });
     session.advance(6_000_000);
@@ -52,8 +54,8 @@ fn a_node_that_returns_with_a_newer_term_is_named_as_the_reason() {
 
 #[test]
 fn a_crashed_leader_has_not_stepped_down() {
-    let (mut session, leader) = led(setup::opening());
-    // It crashes at the moment at which it hears of another node.
+    let (mut session, leader) = run_with_leader(setup::opening());
+    // Crash the leader at the instant at which it receives a message.
     let hears = |event: &Event| event.kind == EventKind::Arrive && event.node == leader;
     while !session.world().trace().events.last().is_some_and(hears) {
         assert!(session.step());
@@ -67,7 +69,7 @@ fn a_crashed_leader_has_not_stepped_down() {
 
 #[test]
 fn a_node_without_its_log_takes_no_part() {
-    let (mut session, leader) = led(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
+    let (mut session, leader) = run_with_leader(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
     let backups: Vec<NodeId> = NodeId::all(5).filter(|node| *node != leader).collect();
     session.perform(Verb::Crash { node: backups[0] });
     session.perform(Verb::Crash { node: backups[1] });
@@ -84,7 +86,7 @@ fn a_node_without_its_log_takes_no_part() {
 
 #[test]
 fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
-    let (mut session, _) = led(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
+    let (mut session, _) = run_with_leader(setup::run_of(registry::find("vr").unwrap(), Model::Synchronous, 5, 1));
     let mut labels = Vec::new();
     while labels.last().is_none_or(|label: &String| !label.to_lowercase().contains("create a partition")) {
         let first = view(&mut session).headline.suggestion.clone();
@@ -104,7 +106,7 @@ fn the_tour_waits_for_a_replica_to_recover_before_it_cuts_the_network() {
 fn a_quorum_counts_members_only() {
     let scenario = r#"{"version": 1, "protocol": "raft", "nodes": 4, "settings": {"initial_members": 3},
         "network": {"model": "partially-synchronous"}, "stop": {"at_ms": 20000}}"#;
-    assert_says(&mut led(Scenario::from_json(scenario).unwrap()).0, &["two of the three nodes"], &["four"]);
+    assert_says(&mut run_with_leader(Scenario::from_json(scenario).unwrap()).0, &["two of the three nodes"], &["four"]);
 }
 
 #[test]
@@ -124,7 +126,7 @@ fn each_network_is_named_as_a_cause() {
     for id in ["raft", "multi-paxos", "zab", "vr"] {
         let run =
             |model| setup::with_model(&setup::with_protocol(&setup::opening(), registry::find(id).unwrap()), model);
-        assert_says(&mut led(run(Model::Synchronous)).0, &["Δ = 36 ms", "means a crash"], &[]);
+        assert_says(&mut run_with_leader(run(Model::Synchronous)).0, &["Δ = 36 ms", "means a crash"], &[]);
         for (model, start, stalls, recovers) in [
             (Model::PartiallySynchronous, "Make the network unstable", "The network is unstable, and", "GST has come"),
             (Model::Asynchronous, "Add an adversary", "An adversary stalls the log", "usually"),
@@ -140,13 +142,13 @@ fn each_network_is_named_as_a_cause() {
                 let Try::Act(actions) = chosen.expect(id).what else { panic!("{id}: no step") };
                 assert!(actions.into_iter().all(|action| session.act(action)));
             };
-            let until = |session: &mut Session, words: &str| {
+            let until = |session: &mut Session, phrase: &str| {
                 let limit = session.world().now() + 20_000_000;
                 let says = |view: &consensus_presentation::view::View| {
-                    format!("{} {:?}", view.headline.title, view.headline.lead).contains(words)
+                    format!("{} {:?}", view.headline.title, view.headline.lead).contains(phrase)
                 };
                 while !says(&view(session)) {
-                    assert!(session.world().now() < limit, "{id} never says “{words}”");
+                    assert!(session.world().now() < limit, "{id} never says “{phrase}”");
                     session.play(u64::MAX, 10);
                 }
             };

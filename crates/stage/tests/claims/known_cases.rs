@@ -1,4 +1,4 @@
-//! Runs about which the page once said something false. Their links are in `links.tsv`.
+//! Regression tests for false statements on the page. `links.tsv` has the link to each run, under a name such as `L1`.
 
 use consensus_engine::protocols::registry;
 use consensus_engine::scenario::{Scenario, link};
@@ -11,7 +11,7 @@ use consensus_presentation::{english, setup};
 
 pub fn open(name: &str) -> Session {
     let mut lines = include_str!("links.tsv").lines().filter_map(|line| line.split_once('\t'));
-    let (_, link) = lines.find(|(own, _)| *own == name).unwrap();
+    let (_, link) = lines.find(|(key, _)| *key == name).unwrap();
     Session::open(link::decode(link).unwrap().0).unwrap()
 }
 
@@ -21,13 +21,13 @@ pub fn view(session: &mut Session) -> View {
     View::of(session, status, options, &mut ViewCache::default())
 }
 
-/// Asserts that the headline has all of `said`, and none of `unsaid`.
+/// Asserts that the headline contains all `expected` phrases and no `forbidden` one.
 #[track_caller]
-pub fn assert_says(session: &mut Session, said: &[&str], unsaid: &[&str]) -> View {
+pub fn assert_says(session: &mut Session, expected: &[&str], forbidden: &[&str]) -> View {
     let view = view(session);
     let text = format!("{} {} {}", view.headline.title, view.headline.lead.0, view.headline.lead.1);
     assert!(
-        said.iter().all(|words| text.contains(words)) && !unsaid.iter().any(|words| text.contains(words)),
+        expected.iter().all(|phrase| text.contains(phrase)) && !forbidden.iter().any(|phrase| text.contains(phrase)),
         "{text}"
     );
     view
@@ -57,8 +57,8 @@ fn a_leader_is_not_said_to_be_taken_for_dead_and_elections_are_counted() {
 
 #[test]
 fn a_recovering_node_is_named_as_the_one_that_a_quorum_lacks() {
-    let said = ["no node can reach a quorum", "n0 has restarted and cannot take part yet"];
-    assert_says(&mut open("P12"), &said, &[]);
+    let expected = ["no node can reach a quorum", "n0 has restarted and cannot take part yet"];
+    assert_says(&mut open("P12"), &expected, &[]);
 }
 
 #[test]

@@ -1,4 +1,5 @@
-//! Runs in which a picture or the details once said something false.
+//! Regression tests for false statements in the protocol-specific pictures and the detail panels. Names such as `L2`
+//! refer to the runs in `links.tsv`.
 
 use crate::claims::known_cases::{open, view};
 use crate::primary_backup;
@@ -30,10 +31,10 @@ fn orders(session: &mut Session) -> Rc<Orders> {
 }
 
 /// Returns the end of a run of five nodes under the synchronous model, or under a manual scheduler.
-fn run(protocol: &str, manual: bool, more: &str, script: &str) -> Session {
+fn run(protocol: &str, manual: bool, extra_fields: &str, script: &str) -> Session {
     let network = if manual { r#""asynchronous", "scheduler": "manual""# } else { r#""synchronous""# };
     let scenario = format!(
-        r#"{{"version": 1, "protocol": "{protocol}", "nodes": 5, "seed": 1, {more} "network": {{"model": {network}}},
+        r#"{{"version": 1, "protocol": "{protocol}", "nodes": 5, "seed": 1, {extra_fields} "network": {{"model": {network}}},
         "script": [{script}], "stop": {{"at_ms": 5000}}}}"#
     );
     let mut session = Session::new(Scenario::from_json(&scenario).unwrap()).unwrap();

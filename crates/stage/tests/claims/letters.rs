@@ -1,11 +1,11 @@
-//! The messages of a run with their contents, which the trace does not keep.
+//! Replays a run to recover the contents of its messages, which the trace does not keep.
 
 use crate::claims::visitor::Moment;
 use consensus_engine::protocol::Contents;
 use consensus_engine::simulation::{MessageRecord, MessageStatus, World};
 
-/// A message that was in flight. One that was lost as it was sent has no letter.
-pub struct Letter {
+/// A message that has been in flight. Messages that were dropped on sending are not recorded.
+pub struct SentMessage {
     pub kind: &'static str,
     pub record: MessageRecord,
     pub contents: Contents,
@@ -13,21 +13,21 @@ pub struct Letter {
     pub values: Vec<String>,
 }
 
-impl Letter {
+impl SentMessage {
     pub fn arrived(&self) -> bool {
         self.record.status == MessageStatus::Arrived
     }
 }
 
 /// Plays the run again up to the moment, and calls `after` with the world after each event.
-pub fn replay(moment: &Moment<'_>, mut after: impl FnMut(&World)) -> Vec<Letter> {
-    let (mut world, mut letters) = (moment.session.at(0), Vec::new());
+pub fn replay(moment: &Moment<'_>, mut after: impl FnMut(&World)) -> Vec<SentMessage> {
+    let (mut world, mut messages) = (moment.session.at(0), Vec::new());
     while world.events() < moment.world.events() {
         let known = world.trace().messages.len();
         assert!(world.step());
         for (slot, flight) in world.oldest_first(|flight| flight.id as usize >= known) {
             let contents = world.message_contents(slot);
-            letters.push(Letter {
+            messages.push(SentMessage {
                 kind: world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name,
                 record: moment.world.trace().messages[flight.id as usize],
                 values: contents.commands.iter().map(|(_, command)| world.values().show(command.value)).collect(),
@@ -36,5 +36,5 @@ pub fn replay(moment: &Moment<'_>, mut after: impl FnMut(&World)) -> Vec<Letter>
         }
         after(&world);
     }
-    letters
+    messages
 }

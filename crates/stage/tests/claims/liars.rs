@@ -1,4 +1,5 @@
-//! Checks the claims about liars.
+//! Checks the headline's claims about Byzantine nodes (`liars`), which tell different things to two audiences of honest
+//! nodes.
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
@@ -40,9 +41,9 @@ pub fn check(claim: &LiarClaim, moment: &Moment<'_>) -> Checked {
         LiarClaim::TwoQuorums([first, second]) => {
             ensure!(first.len() >= need && second.len() >= need && first.intersection(second).is_subset(liars));
             ensure!(first.union(second).is_subset(witness.up));
-            let is_whole =
+            let is_connected =
                 |side: NodeSet| side.iter().all(|one| side.iter().all(|other| !world.network().blocked(one, other)));
-            ensure!(is_whole(first) && is_whole(second))
+            ensure!(is_connected(first) && is_connected(second))
         }
         LiarClaim::NeedsLiar { honest, quorum } => {
             let up = witness.up.intersection(world.members());

@@ -1,4 +1,4 @@
-//! Checks the claims about a replicated log.
+//! Checks the headline's claims about the leaders, elections and entries of a replicated log.
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
@@ -43,8 +43,9 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
         }
         LogClaim::SeveralLead(nodes) => ensure!(nodes.len() > 1 && nodes.iter().all(leads)),
         LogClaim::OnlyQuorum(node) => {
-            let able: NodeSet = witness.running().iter().filter(|node| leads(*node) && has_quorum(*node)).collect();
-            ensure!(able == NodeSet::from_iter([node]));
+            let leaders_with_quorum: NodeSet =
+                witness.running().iter().filter(|node| leads(*node) && has_quorum(*node)).collect();
+            ensure!(leaders_with_quorum == NodeSet::from_iter([node]));
         }
         LogClaim::Outdated { leader, epoch, newer } => {
             ensure!(leads(leader) && summary(leader).epoch == epoch && epoch < newer);
@@ -68,8 +69,12 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
         }
         LogClaim::NoLongerLeads(node) => {
             let all = || world.leaderships().iter();
-            let ended = all().filter(|led| led.node == node).filter_map(|led| led.to).max().ok_or("it never led")?;
-            ensure!(!leads(node) && all().all(|led| led.to.unwrap_or(led.from) <= ended));
+            let ended = all()
+                .filter(|tenure| tenure.node == node)
+                .filter_map(|tenure| tenure.to)
+                .max()
+                .ok_or("it never led")?;
+            ensure!(!leads(node) && all().all(|tenure| tenure.to.unwrap_or(tenure.from) <= ended));
         }
         LogClaim::CommitRule(quorum) | LogClaim::SideRule(quorum) => size(quorum, world)?,
         LogClaim::ElectionRule(election, quorum) => {
@@ -98,14 +103,14 @@ pub fn check(claim: &LogClaim, moment: &Moment<'_>) -> Checked {
             ensure!(above_last || witness.up.iter().any(|other| leads(other) && summary(other).epoch < epoch));
         }
         LogClaim::SteppedDown { leader, by } => {
-            let led = world.leaderships().iter().rfind(|led| led.node == leader).ok_or("it never led")?;
-            ensure!(summary(by).epoch > led.epoch && summary(leader).epoch > led.epoch);
+            let tenure = world.leaderships().iter().rfind(|tenure| tenure.node == leader).ok_or("it never led")?;
+            ensure!(summary(by).epoch > tenure.epoch && summary(leader).epoch > tenure.epoch);
             let ended = |kind| {
                 world
                     .trace()
                     .events
                     .iter()
-                    .any(|event| (event.kind, event.node, Some(event.at)) == (kind, leader, led.to))
+                    .any(|event| (event.kind, event.node, Some(event.at)) == (kind, leader, tenure.to))
             };
             ensure!(ended(EventKind::Arrive) && !ended(EventKind::Crash));
         }
@@ -161,6 +166,6 @@ fn commits_as_leader(moment: &Moment<'_>, leader: NodeId) -> bool {
     let Some(commit) = fresh_commits(moment).into_iter().find(|delivery| delivery.node == leader) else { return false };
     let future = Future::of(moment).later();
     let mut begun = future.session.world().leaderships().iter().take(moment.world.leaderships().len());
-    let stepped_down_at = begun.rfind(|led| led.node == leader).and_then(|led| led.to);
+    let stepped_down_at = begun.rfind(|tenure| tenure.node == leader).and_then(|tenure| tenure.to);
     stepped_down_at.is_none_or(|at| commit.at < at)
 }

@@ -1,4 +1,4 @@
-//! The main button of each protocol's opening screen demonstrates that protocol.
+//! Tests that the main button on each protocol's opening screen demonstrates that protocol.
 
 use crate::claims::known_cases::view;
 use consensus_engine::erased::AnyProtocol;

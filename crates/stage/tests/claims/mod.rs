@@ -1,5 +1,6 @@
-//! Random visitors play all protocols in all networks, and every claim of the page is checked against the trace or by
-//! running on. The checks use the engine only: they share no code with the views.
+//! Checks every claim (a statement that the page makes about a run) against the trace, or by continuing the run.
+//! Simulated users, called visitors, act at random in all protocols and networks. The checks use only the engine, and
+//! share no code with the views.
 //!
 //! `MOMENTS=100000 cargo test -p consensus-stage claims::` checks more moments, and `FIRST_VISITOR` chooses others.
 
@@ -40,7 +41,7 @@ type Checked = Result<(), String>;
 
 type Check = fn(&Moment<'_>) -> Checked;
 
-/// The checks of all that is not a claim of the headline.
+/// The checks that run at every moment, whatever the headline claims.
 const CHECKS: &[(&str, Check)] = &[
     ("notes beside a cut", stage::sides),
     ("cells and counts", stage::logs),
@@ -81,7 +82,8 @@ fn check(claim: &Statement, moment: &Moment<'_>) -> Checked {
     }
 }
 
-/// The checked claims are those of the headline, and their released form says the same.
+/// Checks that the headline's public `Claim`s produce the same sentences as the internal `Statement`s that are tested
+/// here.
 fn released_claims(moment: &Moment<'_>) -> Checked {
     let (account, protocol) = (&moment.view.headline.account, moment.world.scenario().protocol);
     let summary = moment.summary();
@@ -122,7 +124,8 @@ impl Findings {
     fn examine_long_wait(&mut self, seed: u64) -> BTreeSet<&'static str> {
         let (mut causes, mut kinds) = (BTreeSet::new(), BTreeSet::new());
         visitor::visit_and_wait(seed, 4_000_000, |moment| {
-            // The checks run on from a moment, so only the first moment with each cause or kind of claim is examined.
+            // The checks continue the run, which is slow. Examine only the first moment with each cause or kind of
+            // claim.
             let summary = moment.summary();
             let seen_before = causes.len() + kinds.len();
             kinds.extend(summary.claims().map(kind_of));
@@ -149,6 +152,7 @@ impl Findings {
     }
 }
 
+/// Reads a number from an environment variable.
 fn setting(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |digits| digits.parse().expect("a number"))
 }
@@ -211,7 +215,7 @@ fn what_is_said_about_rare_stalls_is_true() {
 #[test]
 fn what_visitors_with_rare_runs_are_told_is_true() {
     let mut findings = Findings::default();
-    // Each of them has found a false statement.
+    // Each of these seeds once exposed a false statement.
     for seed in [1487, 1665, 2968, 4919, 6893] {
         visitor::visit_among(12, seed, |moment| findings.examine(moment));
     }

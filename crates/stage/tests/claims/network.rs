@@ -1,10 +1,10 @@
-//! Checks the claims about delays.
+//! Checks the headline's claims about message delays, the bound Δ and the global stabilisation time (GST).
 
 mod name;
 
 use crate::claims::Checked;
 use crate::claims::visitor::Moment;
-use crate::claims::witness::{self, Journey, journeys, times};
+use crate::claims::witness::{self, Transmission, times, transmissions};
 use consensus_engine::protocol::NodeId;
 use consensus_engine::scenario::Model;
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
@@ -13,8 +13,9 @@ use consensus_presentation::claims::NetworkClaim;
 pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let (config, limit) = (world.scenario().network, world.network().late_after());
-    let lost = |journey: &Journey| matches!(journey.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
-    let late = |journey: &Journey| !lost(journey) && journey.delay > limit;
+    let lost =
+        |transmission: &Transmission| matches!(transmission.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+    let late = |transmission: &Transmission| !lost(transmission) && transmission.delay > limit;
     let last = |kind| last_event(world, kind);
     let stalls = || {
         let recent = |at: u64| at + 3 * limit >= world.now();
@@ -33,10 +34,10 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
         NetworkClaim::Bounded { delta } => {
             ensure!(config.model == Model::Synchronous && delta == config.delta_us && !is_slowed(world, 0));
             keeps_bounds_since(moment, None)?;
-            ensure!(journeys(world).all(|journey| !late(&journey)
-                && (!lost(&journey)
-                    || witness.crashed.contains(journey.to)
-                    || witness.crashed.contains(journey.from))));
+            ensure!(transmissions(world).all(|transmission| !late(&transmission)
+                && (!lost(&transmission)
+                    || witness.crashed.contains(transmission.to)
+                    || witness.crashed.contains(transmission.from))));
         }
         NetworkClaim::Unbounded => ensure!(config.model == Model::Asynchronous && !world.network().manual()),
         NetworkClaim::Unstable { stalled } => ensure!(is_unstable(world) && (!stalled || stalls())),
@@ -47,13 +48,13 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
         NetworkClaim::Late(count) => {
             ensure!(
                 count
-                    == journeys(world)
-                        .filter(|journey| journey.status == MessageStatus::InFlight && late(journey))
+                    == transmissions(world)
+                        .filter(|transmission| transmission.status == MessageStatus::InFlight && late(transmission))
                         .count()
             );
         }
         NetworkClaim::Faultless => {
-            ensure!(witness.crashed.is_empty() && !journeys(world).any(|journey| lost(&journey)))
+            ensure!(witness.crashed.is_empty() && !transmissions(world).any(|transmission| lost(&transmission)))
         }
         NetworkClaim::Stabilized { at, delta } => {
             ensure!(delta == config.delta_us && !is_slowed(world, 0));
@@ -70,21 +71,22 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
         }
         NetworkClaim::TakenForDead { leader, slowest } => {
             let quiet_since = witness::faults(world).into_iter().max().unwrap_or(0);
-            let mut own = world
+            let mut tenures = world
                 .leaderships()
                 .iter()
                 .filter(|leadership| leadership.node == leader && leadership.from >= quiet_since);
-            let fits = own.any(|led| {
-                let during = |journey: &Journey| {
-                    journey.from == leader
-                        && journey.sent_at >= led.from
-                        && led.to.is_none_or(|to| journey.sent_at < to)
+            let fits = tenures.any(|tenure| {
+                let during = |transmission: &Transmission| {
+                    transmission.from == leader
+                        && transmission.sent_at >= tenure.from
+                        && tenure.to.is_none_or(|to| transmission.sent_at < to)
                 };
-                let longest = journeys(world).filter(during).filter(late).map(|journey| journey.delay).max();
+                let longest =
+                    transmissions(world).filter(during).filter(late).map(|transmission| transmission.delay).max();
                 let others = witness.up.iter().filter(|node| *node != leader);
                 let overtaken =
-                    others.filter_map(|node| world.cluster().summary(node)).any(|summary| summary.epoch > led.epoch);
-                longest == slowest && (overtaken || led.to.is_some())
+                    others.filter_map(|node| world.cluster().summary(node)).any(|summary| summary.epoch > tenure.epoch);
+                longest == slowest && (overtaken || tenure.to.is_some())
             });
             ensure!(fits && witness.running().contains(leader));
             ensure!(slowest.is_some() || config.model == Model::Asynchronous);
@@ -105,7 +107,7 @@ pub fn check(claim: &NetworkClaim, moment: &Moment<'_>) -> Checked {
             );
         }
         NetworkClaim::LateElections { epoch } => {
-            ensure!(witness::faults(world).is_empty() && journeys(world).any(|journey| late(&journey)));
+            ensure!(witness::faults(world).is_empty() && transmissions(world).any(|transmission| late(&transmission)));
             let epochs =
                 witness.up.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch);
             ensure!(epochs.max() == Some(epoch) && epoch > 0);
@@ -142,7 +144,8 @@ fn is_slowed(world: &World, us: u64) -> bool {
     all.clone().any(|from| all.clone().any(|to| from != to && world.network().slowness(from, to) > us))
 }
 
-/// Checks that the bounds of Dwork, Lynch and Stockmeyer have held since a time, or always, and that no fault suspends them now.
+/// Checks that the timing bounds of Dwork, Lynch and Stockmeyer have held since `since` (always, if `None`), and that
+/// no fault suspends them now.
 pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
     use EventKind::*;
     let Moment { world, witness, .. } = *moment;
@@ -152,27 +155,29 @@ pub fn keeps_bounds_since(moment: &Moment<'_>, since: Option<u64>) -> Checked {
     let faults = times(world, &[Partition, Cut, Pause, Skew, Destabilize]);
     ensure!(faults.iter().all(|at| Some(*at) <= since), "a fault has come later");
     let deadline = |sent_at: u64| sent_at.max(since.unwrap_or(0)) + config.delta_us;
-    let owed = |from, to| !witness.crashed.contains(from) && !witness.crashed.contains(to);
-    for journey in journeys(world).filter(|own| owed(own.from, own.to)) {
-        let (sent_at, ended_at) = (journey.sent_at, journey.sent_at + journey.delay);
-        let lost = matches!(journey.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
+    let must_deliver = |from, to| !witness.crashed.contains(from) && !witness.crashed.contains(to);
+    for transmission in transmissions(world).filter(|transmission| must_deliver(transmission.from, transmission.to)) {
+        let (sent_at, ended_at) = (transmission.sent_at, transmission.sent_at + transmission.delay);
+        let lost = matches!(transmission.status, MessageStatus::Lost | MessageStatus::LostAtOnce);
         ensure!(ended_at <= deadline(sent_at), "the message of {sent_at} µs is late");
         ensure!(!lost || Some(sent_at) <= since, "the message of {sent_at} µs is lost");
     }
-    let mut due =
-        world.in_flight().map(|(_, flight)| flight).filter(|flight| !flight.held && owed(flight.from, flight.to));
+    let mut due = world
+        .in_flight()
+        .map(|(_, flight)| flight)
+        .filter(|flight| !flight.held && must_deliver(flight.from, flight.to));
     ensure!(due.all(|flight| flight.arrives_at <= deadline(flight.sent_at)), "a message is due too late");
     Ok(())
 }
 
-/// Checks that the bounds have held since `at`, and that some trouble has ended just then.
+/// Checks that the bounds have held since `at`, and that a fault or a late delivery ended at exactly that time.
 pub fn is_gst(moment: &Moment<'_>, at: u64) -> Checked {
     use EventKind::*;
     let (world, config) = (moment.world, moment.world.scenario().network);
     keeps_bounds_since(moment, Some(at))?;
     let repaired = times(world, &[Stabilize, Heal, Join, Partition, Resume, Crash, Slow, Skew, Drop]).contains(&at);
-    let arrived =
-        journeys(world).any(|journey| journey.sent_at + journey.delay == at && journey.delay > config.delta_us);
+    let arrived = transmissions(world)
+        .any(|transmission| transmission.sent_at + transmission.delay == at && transmission.delay > config.delta_us);
     ensure!(at == config.gst_us || repaired || arrived, "no trouble has ended at {at} µs");
     Ok(())
 }

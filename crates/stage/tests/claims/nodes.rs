@@ -1,4 +1,4 @@
-//! Checks the claims about nodes, links and quorums.
+//! Checks the headline's claims about nodes, links and quorums.
 
 use crate::claims::Checked;
 use crate::claims::future::Future;
@@ -15,14 +15,16 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let taking_part = witness.taking_part(world);
     let has_quorum = || taking_part.iter().any(|node| witness.reached(world, node).len() >= witness::quorum(world));
-    let apart = |one, other| world.network().blocked(one, other) && world.network().blocked(other, one);
+    let are_disconnected = |one, other| world.network().blocked(one, other) && world.network().blocked(other, one);
     match *claim {
         NodeClaim::Crashed(nodes) => ensure!(!nodes.is_empty() && nodes.is_disjoint(witness.up)),
         NodeClaim::Paused(nodes) => ensure!(!nodes.is_empty() && nodes.is_subset(witness.paused)),
         NodeClaim::Recovering(nodes) => {
             ensure!(nodes.iter().all(|node| witness.crashed.contains(node) && world.cluster().recovering(node)));
         }
-        NodeClaim::CutOff(node) => ensure!(witness.all.iter().all(|other| other == node || apart(node, other))),
+        NodeClaim::CutOff(node) => {
+            ensure!(witness.all.iter().all(|other| other == node || are_disconnected(node, other)))
+        }
         NodeClaim::Partitioned => {
             // Some proper subset of the nodes has no link to the rest.
             let separates = |set: &u32| {
@@ -31,7 +33,7 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
                     .all
                     .iter()
                     .filter(inside)
-                    .all(|one| witness.all.iter().all(|other| inside(&other) || apart(one, other)))
+                    .all(|one| witness.all.iter().all(|other| inside(&other) || are_disconnected(one, other)))
             };
             ensure!((1..witness.all.0).any(|set| separates(&set)));
         }
@@ -48,7 +50,7 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
             ensure!(count == taking_part.len() && !has_quorum());
         }
         NodeClaim::Irrecoverable => {
-            let mut future = Future::of(moment).calm();
+            let mut future = Future::of(moment).stabilized();
             future.perform(Verb::Heal);
             for node in witness.all.iter() {
                 _ = witness.paused.contains(node) && future.perform(Verb::Resume { node });
@@ -60,7 +62,7 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
         NodeClaim::Spare(more) => ensure!(taking_part.len() == witness::quorum(world) + more),
         NodeClaim::Knows(viewer) => ensure!(moment.view.cluster.perspective == Some(viewer)),
         NodeClaim::LastNews(ref news) => {
-            let known = last_news(world, moment.view.cluster.perspective.unwrap());
+            let known = vector_clock(world, moment.view.cluster.perspective.unwrap());
             for (node, seen) in news {
                 let age = known[node.index()].map_or(LastSeen::Never, |at| LastSeen::Ago((world.now() - at) / 1000));
                 ensure!(*seen == age, "{node}: {age:?}");
@@ -76,6 +78,7 @@ pub fn check(claim: &NodeClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
+/// Checks the stated sizes of the quorum and the cluster.
 pub fn size(size: QuorumSize, world: &World) -> Checked {
     ensure!(size == QuorumSize { need: witness::quorum(world), members: world.members().len() });
     Ok(())
@@ -88,18 +91,18 @@ fn commits_no_later_command(moment: &Moment<'_>) -> Checked {
         future.perform(Verb::Propose { node, value: "later".to_owned() });
     }
     let history = moment.world.clients().history();
-    for &Delivered { command, .. } in future.later().news() {
+    for &Delivered { command, .. } in future.later().new_deliveries() {
         let is_earlier = history.iter().any(|operation| operation.command == command);
         ensure!(command.is_noop() || is_earlier, "{command:?} is committed");
     }
     Ok(())
 }
 
-/// Runs on, and returns the first delivery of each command that is in no log now.
+/// Continues the run, and returns the first delivery of each command that is not yet in any log.
 pub fn fresh_commits(moment: &Moment<'_>) -> Vec<Delivered> {
     let logged: Vec<_> = moment.witness.all.iter().flat_map(|node| witness::log(moment.world, node)).collect();
     let mut fresh: Vec<Delivered> = Vec::new();
-    for delivery in Future::of(moment).later().news() {
+    for delivery in Future::of(moment).later().new_deliveries() {
         let command = delivery.command;
         let known = command.is_noop() || logged.contains(&command) || moment.witness.has_delivered(command);
         if !known && fresh.iter().all(|delivery| delivery.command != command) {
@@ -110,7 +113,7 @@ pub fn fresh_commits(moment: &Moment<'_>) -> Vec<Delivered> {
 }
 
 /// Returns the vector clock of a node, with times in place of counts.
-fn last_news(world: &World, viewer: NodeId) -> Vec<Option<u64>> {
+fn vector_clock(world: &World, viewer: NodeId) -> Vec<Option<u64>> {
     let (trace, nodes) = (world.trace(), usize::from(world.scenario().nodes));
     let mut clocks = vec![vec![None; nodes]; nodes];
     let mut after: Vec<Vec<Option<u64>>> = Vec::new();

@@ -1,4 +1,5 @@
-//! Checks the claims about total order broadcasts without a leader, and the open work beside the lists.
+//! Checks the headline's claims about leaderless total order broadcasts, and the queues and tallies shown beside each
+//! node's log.
 
 use crate::claims::Checked;
 use crate::claims::broadcast::{are_prefixes, deliverers, one_order};
@@ -13,7 +14,7 @@ use consensus_presentation::protocols::work::{OpenWork, Tally};
 
 /// Lets the messages in flight arrive, has `node` broadcast, and returns the nodes that deliver its message.
 fn deliverers_of_a_new_message(moment: &Moment<'_>, node: NodeId) -> NodeSet {
-    let mut future = Future::of(moment).calm().later();
+    let mut future = Future::of(moment).stabilized().later();
     let is_sent = future.perform(Verb::Propose { node, value: "probe".to_owned() });
     let probe = future.session.world().clients().history().last().map(|operation| operation.command);
     match probe {
@@ -63,7 +64,8 @@ pub fn check(claim: &OrderClaim, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// A queue holds only what its node has not delivered, and only a node that is up has one.
+/// Checks that only nodes that are up show pending work, that their tallies are right, and that their queues hold no
+/// delivered command.
 pub fn work(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let Some(open) = OpenWork::of(world, None) else { return Ok(()) };
@@ -77,10 +79,12 @@ pub fn work(moment: &Moment<'_>) -> Checked {
                 ensure!(work.tallies.iter().any(is_shown), "{node}: {work:?}, {wait:?}");
             }
         }
-        // In a round that ends by the clock, the seats are the senders of what has arrived since the node's last timer.
+        // In a round that a timer ends, the tally shows the senders of the messages that arrived since the node's last
+        // timeout.
         for tally in work.tallies.iter().filter(|tally| !tally.waits) {
-            let own = world.trace().events.iter().rev().filter(|event| event.node == node && event.runs_handler());
-            let round = own.take_while(|event| event.kind != EventKind::Fire);
+            let node_events =
+                world.trace().events.iter().rev().filter(|event| event.node == node && event.runs_handler());
+            let round = node_events.take_while(|event| event.kind != EventKind::Fire);
             let senders = round.filter(|event| event.kind == EventKind::Arrive).map(|event| event.peer);
             let arrived: NodeSet = senders.chain([node]).collect();
             ensure!(tally.heard.intersection(arrived) == tally.heard, "{node}: {tally:?}, {arrived:?}");

@@ -1,7 +1,7 @@
-//! The cells, counts and captions of the pictures, against the messages that were sent and the deliveries.
+//! Checks the cells, counts and captions of the protocol-specific pictures against the run's messages and deliveries.
 
 use crate::claims::Checked;
-use crate::claims::letters::{Letter, replay};
+use crate::claims::letters::{SentMessage, replay};
 use crate::claims::visitor::Moment;
 use crate::claims::witness::is_named;
 use consensus_engine::protocol::{Command, NodeId, NodeSet};
@@ -47,31 +47,35 @@ fn decisions(shown: &[Option<Label>], moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
+/// Checks the promises, acceptances and proposal shown for each Paxos ballot.
 fn ballots(attempts: &Attempts, moment: &Moment<'_>) -> Checked {
-    let (letters, all) = (replay(moment, |_| {}), moment.witness.all);
+    let (sent_messages, all) = (replay(moment, |_| {}), moment.witness.all);
     let quorum = all.len() / 2 + 1;
-    let begun: BTreeSet<u64> =
-        letters.iter().filter(|letter| letter.kind == "Prepare").map(|letter| letter.contents.epoch).collect();
+    let begun: BTreeSet<u64> = sent_messages
+        .iter()
+        .filter(|message| message.kind == "Prepare")
+        .map(|message| message.contents.epoch)
+        .collect();
     ensure!(attempts.count == begun.len(), "the ballots are {begun:?}, not {}", attempts.count);
     for attempt in attempts.shown() {
         let ballot = attempt.ballot;
-        let of = |kind: &'static str| {
-            letters.iter().filter(move |letter| letter.kind == kind && letter.contents.epoch == ballot)
+        let of_kind = |kind: &'static str| {
+            sent_messages.iter().filter(move |message| message.kind == kind && message.contents.epoch == ballot)
         };
         ensure!(
-            of("Prepare").any(|letter| letter.record.from == attempt.proposer),
+            of_kind("Prepare").any(|message| message.record.from == attempt.proposer),
             "another node began ballot {ballot}"
         );
-        let proposed = of("Accept").next().map(|letter| letter.values[0].clone());
+        let proposed = of_kind("Accept").next().map(|message| message.values[0].clone());
         ensure!(text(&attempt.proposes) == proposed, "ballot {ballot} proposes {proposed:?}");
-        let accepted: NodeSet = of("Accepted").map(|letter| letter.record.from).collect();
+        let accepted: NodeSet = of_kind("Accepted").map(|message| message.record.from).collect();
         ensure!(attempt.accepted == accepted.len(), "{accepted:?} accepted in ballot {ballot}");
         ensure!(attempt.chosen == (accepted.len() >= quorum));
         for (node, acceptor) in all.iter().zip(&attempt.acceptors) {
             ensure!(acceptor.accepted.is_some() == accepted.contains(node), "{node} in ballot {ballot}");
             ensure!(acceptor.knows == (proposed.is_some() && decision(moment, node) == proposed), "{node}'s decision");
             let had = acceptor.had.as_ref().map(|(value, _)| value.text.to_string());
-            match of("Promise").find(|letter| letter.record.from == node) {
+            match of_kind("Promise").find(|message| message.record.from == node) {
                 Some(promise) => {
                     ensure!(
                         acceptor.promised && had.as_ref() == promise.values.first(),
@@ -82,8 +86,8 @@ fn ballots(attempts: &Attempts, moment: &Moment<'_>) -> Checked {
                 None => ensure!(!acceptor.promised || lost_at_once(moment, node, attempt.proposer), "{node} promised"),
             }
         }
-        let mut promises: Vec<&Letter> = of("Promise").filter(|letter| letter.arrived()).collect();
-        promises.sort_by_key(|letter| letter.record.ended);
+        let mut promises: Vec<&SentMessage> = of_kind("Promise").filter(|message| message.arrived()).collect();
+        promises.sort_by_key(|message| message.record.ended);
         let mut heard = NodeSet::default();
         for promise in promises {
             if heard.len() < quorum {
@@ -106,15 +110,16 @@ fn decided_if_chosen(attempts: &Attempts) -> Checked {
 
 fn lost_at_once(moment: &Moment<'_>, from: NodeId, to: NodeId) -> bool {
     let mut messages = moment.world.trace().messages.iter();
-    messages.any(|letter| (letter.from, letter.to, letter.status) == (from, to, MessageStatus::LostAtOnce))
+    messages.any(|message| (message.from, message.to, message.status) == (from, to, MessageStatus::LostAtOnce))
 }
 
+/// Checks the value that each Ben-Or node reports in each round, and the reason for its next value.
 fn reports(votes: &Votes, moment: &Moment<'_>) -> Checked {
     decisions(&votes.decisions, moment)?;
     // By node and round: the arrivals in that round since the node's last start. The last one ends the round.
     let mut arrivals: BTreeMap<(NodeId, u64), Vec<u32>> = BTreeMap::new();
     let mut rounds = vec![0; moment.witness.all.len()];
-    let letters = replay(moment, |world| {
+    let sent_messages = replay(moment, |world| {
         let event = world.trace().events.last().unwrap();
         let Some(summary) = world.cluster().summary(event.node) else { return };
         let before = std::mem::replace(&mut rounds[event.node.index()], summary.epoch);
@@ -127,41 +132,42 @@ fn reports(votes: &Votes, moment: &Moment<'_>) -> Checked {
     for (column, (round, tally)) in votes.rounds.iter().enumerate() {
         let mut reported = [0, 0];
         for node in moment.witness.all.iter() {
-            let own = |letter: &&Letter| letter.kind == "Report" && letter.record.from == node;
-            let report = letters.iter().filter(own).find(|letter| letter.contents.epoch == *round);
+            let is_own_report = |message: &&SentMessage| message.kind == "Report" && message.record.from == node;
+            let report = sent_messages.iter().filter(is_own_report).find(|message| message.contents.epoch == *round);
             let vote = votes.votes[node.index()][column].as_ref();
-            let value = report.map(|letter| letter.values[0].as_str());
+            let value = report.map(|message| message.values[0].as_str());
             ensure!(vote.map(|label| &*label.value.text) == value, "{node} reported {value:?} in round {round}");
             let Some(vote) = vote else { continue };
             reported[usize::from(value == Some("1"))] += 1;
-            let next = letters.iter().filter(own).find(|letter| letter.contents.epoch > *round);
-            ensure!(text(&vote.becomes) == next.map(|letter| letter.values[0].clone()), "{node} after round {round}");
+            let next = sent_messages.iter().filter(is_own_report).find(|message| message.contents.epoch > *round);
+            ensure!(text(&vote.becomes) == next.map(|message| message.values[0].clone()), "{node} after round {round}");
             let Some(reason) = vote.next else { continue };
-            let letter = |event: &u32| letters.iter().find(|letter| letter.record.ended == *event).unwrap();
-            let received: Vec<&Letter> = arrivals[&(node, *round)].iter().map(letter).collect();
-            let for_a_value = |letter: &&Letter| {
-                letter.kind == "Proposal" && letter.contents.epoch == *round && !letter.values.is_empty()
+            let message = |event: &u32| sent_messages.iter().find(|message| message.record.ended == *event).unwrap();
+            let received: Vec<&SentMessage> = arrivals[&(node, *round)].iter().map(message).collect();
+            let for_a_value = |message: &&SentMessage| {
+                message.kind == "Proposal" && message.contents.epoch == *round && !message.values.is_empty()
             };
-            let real = match received.last().unwrap().kind {
+            let actual = match received.last().unwrap().kind {
                 "Report" => Reason::Joined,
                 // This variant tosses a coin although it has received a proposal.
                 _ if moment.world.scenario().variant == "adopt-late" => Reason::Coin,
                 _ if received.iter().any(for_a_value) => Reason::Majority,
                 _ => Reason::Coin,
             };
-            ensure!(reason == real, "{node} left round {round} by {real:?}");
+            ensure!(reason == actual, "{node} left round {round} by {actual:?}");
         }
         ensure!(*tally == reported, "round {round} has the reports {reported:?}");
     }
     Ok(())
 }
 
+/// Checks the values that each FloodSet node knows in each round, and the reason why a value was hidden.
 fn sets(knowledge: &Knowledge, moment: &Moment<'_>) -> Checked {
     decisions(&knowledge.decisions, moment)?;
     // By node and round: its last set in that round, and the event that ended the round.
     let mut sets: BTreeMap<(NodeId, u64), (BTreeSet<String>, u32)> = BTreeMap::new();
     let mut rounds = vec![0; moment.witness.all.len()];
-    let letters = replay(moment, |world| {
+    let sent_messages = replay(moment, |world| {
         let node = world.trace().events.last().unwrap().node;
         let Some(summary) = world.cluster().summary(node).filter(|summary| summary.role != "stopped") else { return };
         let variables = world.cluster().variables(node, &|value| world.values().show(value));
@@ -186,20 +192,20 @@ fn sets(knowledge: &Knowledge, moment: &Moment<'_>) -> Checked {
             let shown = knowledge.values.iter().zip(known).filter(|(_, known)| **known);
             let shown: BTreeSet<String> = shown.map(|(value, _)| value.text.to_string()).collect();
             ensure!(shown.is_superset(&before), "{node} loses a value in round {}", round.number);
-            let real = sets.get(&(node, round.number)).map(|(set, _)| set);
-            ensure!(round.number == 0 || Some(&shown) == real, "{node} has {real:?} in round {}", round.number);
+            let actual = sets.get(&(node, round.number)).map(|(set, _)| set);
+            ensure!(round.number == 0 || Some(&shown) == actual, "{node} has {actual:?} in round {}", round.number);
             before = shown;
         }
     }
     let carries = |value: usize, from: NodeId, to: NodeId| {
         let value = knowledge.values[value].text.to_string();
-        letters.iter().filter(move |letter| {
-            (letter.record.from, letter.record.to) == (from, to) && letter.values.contains(&value)
+        sent_messages.iter().filter(move |message| {
+            (message.record.from, message.record.to) == (from, to) && message.values.contains(&value)
         })
     };
     for (value, step) in knowledge.hidden.iter().flat_map(|(value, steps)| steps.iter().map(move |step| (*value, step)))
     {
-        ensure!(carries(value, step.from, step.to).any(Letter::arrived), "no message took {step:?}");
+        ensure!(carries(value, step.from, step.to).any(SentMessage::arrived), "no message took {step:?}");
     }
     let Some(hidden) = &knowledge.concealment else { return Ok(()) };
     let (value, to) = (knowledge.values[hidden.value].text.to_string(), hidden.from);
@@ -213,18 +219,19 @@ fn sets(knowledge: &Knowledge, moment: &Moment<'_>) -> Checked {
         ensure!(carries(hidden.value, from, to).next().is_none(), "{from} did send it: {hidden:?}");
     }
     for from in hidden.lost.iter() {
-        let lost = carries(hidden.value, from, to).any(|letter| letter.record.status == MessageStatus::Lost);
+        let lost = carries(hidden.value, from, to).any(|message| message.record.status == MessageStatus::Lost);
         ensure!(lost || lost_at_once(moment, from, to), "{from} lost nothing: {hidden:?}");
     }
     for from in hidden.late.iter() {
         let first = carries(hidden.value, from, to).next();
-        let slow =
-            first.map_or(!moment.witness.crashed.contains(from), |letter| letter.record.status != MessageStatus::Lost);
+        let slow = first
+            .map_or(!moment.witness.crashed.contains(from), |message| message.record.status != MessageStatus::Lost);
         ensure!(slow, "{from} was not late: {hidden:?}");
     }
     Ok(())
 }
 
+/// Checks the delivery counts and orders of a broadcast.
 fn deliveries(orders: &Orders, moment: &Moment<'_>) -> Checked {
     let witness = moment.witness;
     let lists: Vec<Vec<Command>> = witness.all.iter().map(|node| witness.list(node)).collect();
@@ -246,10 +253,10 @@ fn deliveries(orders: &Orders, moment: &Moment<'_>) -> Checked {
         return Ok(());
     };
     let [one, other] = inversion.nodes.map(|node| {
-        let place = |label: &Label| {
+        let index_of = |label: &Label| {
             lists[node.index()].iter().position(|command| is_named(moment.world, *command, &label.text))
         };
-        place(&inversion.messages[0]).zip(place(&inversion.messages[1])).map(|(first, second)| first < second)
+        index_of(&inversion.messages[0]).zip(index_of(&inversion.messages[1])).map(|(first, second)| first < second)
     });
     ensure!((one, other) == (Some(true), Some(false)), "no such inversion: {inversion:?}");
     Ok(())

@@ -1,4 +1,4 @@
-//! Checks the suggestions, and what is said to end a stall, by following them.
+//! Checks the headline's suggested actions and its remedies for stalls by performing them in a copy of the run.
 
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
@@ -11,7 +11,7 @@ use consensus_presentation::claims::{BroadcastClaim, Claim, DecisionClaim, LogCl
 use consensus_presentation::headline::Try;
 use serde_json::json;
 
-/// Returns whether a title says that the run stands still.
+/// Returns whether a claim says that the run is stalled.
 fn is_stall(claim: &Claim) -> bool {
     use BroadcastClaim::*;
     matches!(
@@ -44,7 +44,7 @@ pub fn check(moment: &Moment<'_>) -> Checked {
                 continue;
             }
             ensure!(
-                goes_on(moment, &mut future.calm().at_full_speed()),
+                makes_progress(moment, &mut future.stabilized().at_full_speed()),
                 "“{}” does not end the stall",
                 suggestion.label
             );
@@ -53,7 +53,8 @@ pub fn check(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// A remedy ends the stall by itself, unless the headline says that it may not be enough. Then another fault remains.
+/// Checks that a remedy ends the stall. If the headline says that it may not be enough, the fault that it names must
+/// remain.
 pub fn ending(moment: &Moment<'_>) -> Checked {
     let Some(stall) = moment.summary().stall else { return Ok(()) };
     let (sentence, change) = (&stall.explanation.ending, &stall.diagnosis.change);
@@ -66,7 +67,7 @@ pub fn ending(moment: &Moment<'_>) -> Checked {
     let Some((_, fault)) = sentence.split_once("may not be enough") else {
         let has_progress = match moment.world.scenario().protocol.problem {
             Problem::Consensus => progresses_unaided(moment, &mut future),
-            _ => goes_on(moment, &mut future),
+            _ => makes_progress(moment, &mut future),
         };
         ensure!(has_progress, "“{sentence}” is false");
         return Ok(());
@@ -109,7 +110,8 @@ fn lacks_honest_nodes(future: &Future) -> bool {
     !byzantine.is_empty() && (byzantine.len() > tolerated || honest.len() < witness::quorum(world))
 }
 
-fn goes_on(moment: &Moment<'_>, future: &mut Future) -> bool {
+/// Returns whether the run makes progress, after proposing a value where one may be needed.
+fn makes_progress(moment: &Moment<'_>, future: &mut Future) -> bool {
     let world = future.session.world();
     if world.scenario().protocol.problem != Problem::Replication {
         // The remedy removes the obstacle. A node may still have to be given something to do.
@@ -128,7 +130,7 @@ fn progresses_unaided(moment: &Moment<'_>, future: &mut Future) -> bool {
     future.eventually(|future| {
         idle(future)
             || future
-                .news()
+                .new_deliveries()
                 .last()
                 .is_some_and(|delivery| !delivery.command.is_noop() && !moment.witness.has_delivered(delivery.command))
     })

@@ -1,4 +1,4 @@
-//! Checks the root causes of stalls against the trace, and by running on.
+//! Checks the root cause that the headline gives for a stall against the trace, and by continuing the run.
 
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
@@ -46,11 +46,12 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
             // No node is elected while the old leader stays.
             let future = Future::of(moment).later();
             let leaderships = future.session.world().leaderships();
-            let end = leaderships.iter().take(world.leaderships().len()).rfind(|led| led.node == leader);
+            let end = leaderships.iter().take(world.leaderships().len()).rfind(|tenure| tenure.node == leader);
             let next = leaderships.get(world.leaderships().len());
             let is_disturbed = world.scripted() || world.network().lateness().is_some();
             ensure!(
-                is_disturbed || next.is_none_or(|next| end.and_then(|led| led.to).is_some_and(|to| to <= next.from))
+                is_disturbed
+                    || next.is_none_or(|next| end.and_then(|tenure| tenure.to).is_some_and(|to| to <= next.from))
             );
         }
         RootCause::OutdatedCandidates { candidates, voters } => {
@@ -85,7 +86,7 @@ fn root_cause(cause: &RootCause, moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// The named views belong to nodes that cannot lead, so none of them begins.
+/// Checks that the primaries of the skipped views cannot lead, and that none of those views begins.
 fn unavailable_primaries(skipped: &UnavailablePrimaries, moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let primary = |view: u64| NodeId((view % witness.all.len() as u64) as u8);
@@ -96,11 +97,12 @@ fn unavailable_primaries(skipped: &UnavailablePrimaries, moment: &Moment<'_>) ->
     let is_recovering = skipped.primaries.iter().any(|node| world.cluster().recovering(node));
     let future = Future::of(moment).later();
     let mut later = future.session.world().leaderships().iter().skip(world.leaderships().len());
-    ensure!(is_recovering || !later.any(|led| views.contains(&led.epoch)), "one of the views begins");
+    ensure!(is_recovering || !later.any(|tenure| views.contains(&tenure.epoch)), "one of the views begins");
     Ok(())
 }
 
-/// A client has waited for longer than ten messages, and no new command was delivered in that time.
+/// Checks that a client has waited for more than ten message delays, and that no new command was delivered in that
+/// time.
 fn has_waited(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, .. } = *moment;
     let since = world.now() - 10 * world.network().late_after();

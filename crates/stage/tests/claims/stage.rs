@@ -1,4 +1,5 @@
-//! Checks what stands on the stage and in the list of guarantees.
+//! Checks the stage (the picture of the nodes and their logs), the list of guarantees and the headline's verdict
+//! against the run.
 
 use crate::claims::future::Future;
 use crate::claims::visitor::Moment;
@@ -12,6 +13,7 @@ use consensus_presentation::protocols::faces::Faces;
 use consensus_presentation::stage::logs::Look;
 use consensus_presentation::stage::sides::{Ability, SideNote};
 
+/// Checks the note beside each side of a partition.
 pub fn sides(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let protocol = world.scenario().protocol;
@@ -21,7 +23,7 @@ pub fn sides(moment: &Moment<'_>) -> Checked {
         let taking_part = witness.taking_part(world).intersection(side.nodes);
         let quorum = taking_part.iter().any(|node| witness.reached(world, node).len() >= witness::quorum(world));
         let leads = |node| world.cluster().summary(node).is_some_and(|summary| summary.leads);
-        let right = match note.ability {
+        let is_true = match note.ability {
             Ability::TooFew => has_quorums && note.of == witness::quorum(world) && note.have < note.of,
             Ability::Quorum => has_quorums && quorum,
             Ability::CanElect => has_quorums && quorum && !taking_part.iter().any(leads),
@@ -30,11 +32,12 @@ pub fn sides(moment: &Moment<'_>) -> Checked {
             Ability::NoSequencer => protocol.id == "sequencer" && !taking_part.iter().any(leads),
             Ability::Apart => !has_quorums && side.nodes != witness.all,
         };
-        ensure!(right && note.have == taking_part.len(), "{note:?} beside {:?}", side.nodes);
+        ensure!(is_true && note.have == taking_part.len(), "{note:?} beside {:?}", side.nodes);
     }
     Ok(())
 }
 
+/// Checks the style of each log cell, and the number of waiting commands on a stalled side.
 pub fn logs(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let sound = world.scenario().variant == "correct" && view.broken.is_none() && world.too_many_liars().is_none();
@@ -45,41 +48,48 @@ pub fn logs(moment: &Moment<'_>) -> Checked {
         witness.deliveries.iter().find(|delivery| delivery.position == position).map(|delivery| delivery.command)
     };
     let faces = Faces::of(world, &view.cluster, &view.logs);
-    let lists = view.logs.lists.iter().chain(faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list));
+    let lists = view.logs.lists.iter().chain(faces.iter().flat_map(|faces| &faces.second).map(|twin| &twin.list));
     for (node, cell) in lists.flat_map(|log| log.cells.iter().flatten().map(|cell| (log.node, cell))) {
-        let is_it = |command: Command| {
+        let matches_cell = |command: Command| {
             command.is_noop() == cell.text.is_empty() && (command.is_noop() || is_named(world, command, &cell.text))
         };
         // A node commits first, and delivers when its disk has written.
-        let about_to =
+        let has_committed =
             |node: NodeId| world.cluster().summary(node).is_some_and(|summary| summary.committed >= cell.position);
         let side = view.cluster.sides.iter().position(|side| side.nodes.contains(node)).unwrap();
         let is_after_line = view.logs.columns[view.logs.lines[side].after..].contains(&cell.position);
-        let right = match cell.look {
+        let is_true = match cell.look {
             // The tests in `entries` check when an entry is chosen.
-            Look::Unheard if is_after_line => committed(cell.position).is_none_or(is_it),
-            Look::Confirmed | Look::Unheard => committed(cell.position).map_or(witness.all.iter().any(about_to), is_it),
+            Look::Unheard if is_after_line => committed(cell.position).is_none_or(matches_cell),
+            Look::Confirmed | Look::Unheard => {
+                committed(cell.position).map_or(witness.all.iter().any(has_committed), matches_cell)
+            }
             Look::Replaced => committed(cell.position).is_some(),
-            // The two faces of a liar need not agree on what is committed, and a lone leader counts its copy before it is durable.
-            Look::Waiting => !about_to(node) || world.lying().contains(node) || world.writing(node),
+            // The twins of a Byzantine node may disagree on what is committed, and a lone leader counts its copy before
+            // it is durable.
+            Look::Waiting => !has_committed(node) || world.lying().contains(node) || world.writing(node),
         };
-        ensure!(right, "{node}: {cell:?}");
+        ensure!(is_true, "{node}: {cell:?}");
     }
     for (side, line) in view.cluster.sides.iter().zip(&view.logs.lines).filter(|(_, line)| line.stands_still) {
-        // An entry at a position where another one is committed waits for nothing.
+        // An entry does not count as waiting if another one is committed at its index.
         let summaries = || witness.up.iter().filter_map(|node| world.cluster().summary(node));
         let settled = summaries().map(|summary| summary.committed).max().unwrap_or(0).max(world.frontier());
         let undelivered = |commands: Vec<Command>| {
             witness::distinct(commands).iter().filter(|command| !witness.has_delivered(**command)).count()
         };
-        let most = undelivered(side.nodes.iter().flat_map(|node| witness::log(world, node)).collect());
-        let first = |at| {
+        let max_waiting = undelivered(side.nodes.iter().flat_map(|node| witness::log(world, node)).collect());
+        let commands_at = |at| {
             side.nodes.iter().filter_map(move |node| world.cluster().log_entry(node, at)).map(|entry| entry.command)
         };
-        let least = undelivered(
-            (settled + 1..=summaries().map(|summary| summary.last).max().unwrap_or(0)).flat_map(first).collect(),
+        let min_waiting = undelivered(
+            (settled + 1..=summaries().map(|summary| summary.last).max().unwrap_or(0)).flat_map(commands_at).collect(),
         );
-        ensure!((least..=most).contains(&line.waiting), "{line:?} beside {:?}, not {least} to {most}", side.nodes);
+        ensure!(
+            (min_waiting..=max_waiting).contains(&line.waiting),
+            "{line:?} beside {:?}, not {min_waiting} to {max_waiting}",
+            side.nodes
+        );
     }
     Ok(())
 }
@@ -95,8 +105,8 @@ pub fn guarantees(moment: &Moment<'_>) -> Checked {
                 witness.deliveries.windows(2).all(|pair| pair[0].command.value == pair[1].command.value)
             }
             ("Agreement", _) => correct().all(|node| {
-                let own = witness.order(node);
-                correct().all(|other| witness.order(other).iter().all(|command| own.contains(command)))
+                let deliveries = witness.order(node);
+                correct().all(|other| witness.order(other).iter().all(|command| deliveries.contains(command)))
             }),
             ("Termination", _) => correct().all(|node| !witness.order(node).is_empty()),
             ("Total order", _) => broadcast::one_order(witness),
@@ -126,11 +136,11 @@ pub fn verdict(claim: &Verdict, moment: &Moment<'_>) -> Checked {
         }
         Verdict::Disagree { position, sides } => {
             let delivered = |(node, name): &(NodeId, String)| {
-                let mut own = witness
+                let mut deliveries = witness
                     .deliveries
                     .iter()
                     .filter(|delivery| delivery.node == *node && delivery.position == *position);
-                own.any(|delivery| is_named(world, delivery.command, name))
+                deliveries.any(|delivery| is_named(world, delivery.command, name))
             };
             ensure!(sides.iter().all(delivered) && sides[0].1 != sides[1].1);
         }

@@ -1,4 +1,5 @@
-//! The page gives the reason of a stall that the picture does not show, and never takes unknown for yes.
+//! Tests that the page explains stalls whose cause is not visible, such as slow disks, and never reports an unknown
+//! result as a success.
 
 use crate::claims::known_cases::{assert_says, view};
 use consensus_engine::protocol::NodeId;
@@ -19,12 +20,12 @@ fn case(name: &str) -> Session {
 
 #[test]
 fn the_headline_names_disks_timeouts_and_a_primary_that_only_sends() {
-    let unsaid = ["guarantee is broken"];
-    let view = assert_says(&mut case("slow-disk"), &["The disks are too slow for the timeouts"], &unsaid);
+    let forbidden = ["guarantee is broken"];
+    let view = assert_says(&mut case("slow-disk"), &["The disks are too slow for the timeouts"], &forbidden);
     assert_eq!(view.properties.broken[0].breach, "the disks are too slow for the timeouts");
-    assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &unsaid);
-    assert_says(&mut case("deaf-primary"), &["known gap of VR"], &unsaid);
-    assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &unsaid);
+    assert_says(&mut case("far-multi-paxos"), &["Timeouts are too short"], &forbidden);
+    assert_says(&mut case("deaf-primary"), &["known gap of VR"], &forbidden);
+    assert_says(&mut case("wiped-of-two"), &["n1 has lost its disk"], &forbidden);
 }
 
 #[test]
@@ -54,15 +55,15 @@ fn the_guarantees_say_that_a_search_has_given_up() {
 
 #[test]
 fn late_messages_are_not_said_to_stall_a_protocol_whose_rounds_end_by_the_clock() {
-    let troubles = [
+    let disruptions = [
         ("partially-synchronous", json!({ "do": "destabilize", "min_ms": 400, "max_ms": 800 })),
         ("asynchronous", json!({ "do": "start-adversary" })),
     ];
     let propose = |node: u8| json!({ "do": "propose", "node": node, "value": "1" });
     let mut wrong = Vec::new();
     for protocol in ["floodset", "floodset-log"] {
-        for (model, trouble) in &troubles {
-            let script: Vec<Value> = [trouble.clone()].into_iter().chain((0..5).map(propose)).collect();
+        for (model, disruption) in &disruptions {
+            let script: Vec<Value> = [disruption.clone()].into_iter().chain((0..5).map(propose)).collect();
             let mut texts = (20..400).step_by(20).map(|at_ms| {
                 let file = json!({
                     "version": 1, "protocol": protocol, "nodes": 5, "network": { "model": model }, "script": script,

@@ -1,4 +1,4 @@
-//! A stall has one explanation, which stays on the screen for as long as its cause lasts.
+//! Tests that the headline gives one explanation for a stall, and keeps it for as long as the cause lasts.
 
 use crate::claims::known_cases::{assert_says, view};
 use crate::claims::visitor::{self, Moment};
@@ -56,8 +56,8 @@ impl Sample {
         let is_log = world.scenario().protocol.problem == Problem::Replication;
         let mut seen = BTreeSet::new();
         let commands = witness.deliveries.iter().filter(|delivery| !delivery.command.is_noop());
-        let news = commands.filter(|delivery| seen.insert(delivery.command) || !is_log);
-        let progress_at = news.last().map_or(0, |delivery| delivery.at);
+        let new_deliveries = commands.filter(|delivery| seen.insert(delivery.command) || !is_log);
+        let progress_at = new_deliveries.last().map_or(0, |delivery| delivery.at);
         let pending = world.clients().history().iter().find(|operation| operation.answered.is_none());
         let is_over = view.headline.broken.is_some()
             || world.scenario().protocol.problem == Problem::Consensus && !witness.deliveries.is_empty();
@@ -85,7 +85,7 @@ fn has_returned(earlier: &[Sample], sample: &Sample) -> bool {
     sample.root_cause.is_some() && before_cause.any(has_cause)
 }
 
-/// Returns the first way in which the samples of one visit show an unsteady explanation.
+/// Describes the first sample in which the explanation changes without reason, or reports progress during a long stall.
 fn unsteadiness(samples: &[Sample]) -> Option<String> {
     samples.windows(2).enumerate().find_map(|(index, pair)| {
         let [before, after] = pair else { return None };
@@ -135,7 +135,7 @@ fn running(protocol: &str, model: Model) -> Session {
     session
 }
 
-/// Plays on for a time, µs, and returns the texts of the headline in their order, without repetitions.
+/// Runs for `us` microseconds, and returns the successive texts of the headline.
 fn texts_during(session: &mut Session, us: u64) -> Vec<String> {
     let until = session.world().now() + us;
     let mut texts = vec![text(&view(session).headline)];

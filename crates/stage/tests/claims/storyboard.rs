@@ -1,4 +1,4 @@
-//! What a storyboard draws and says is true of the run.
+//! Checks the cells and captions of storyboards (figures that summarise a run in a few panels) against the run.
 
 use super::Checked;
 use super::visitor::{self, Moment};
@@ -29,8 +29,9 @@ fn logged(world: &World, node: NodeId, position: u64) -> Option<String> {
 
 fn has_delivered(world: &World, node: NodeId, name: &str) -> bool {
     let mut delivered = world.application(node).delivered.iter();
-    delivered
-        .any(|own| colour::name(own.command, world.values()) == name || world.values().show(own.command.value) == name)
+    delivered.any(|delivery| {
+        colour::name(delivery.command, world.values()) == name || world.values().show(delivery.command.value) == name
+    })
 }
 
 fn check_cells(panel: &Panel) -> Checked {
@@ -42,7 +43,7 @@ fn check_cells(panel: &Panel) -> Checked {
                 let entry = row.get(&position);
                 entry.map(|entry| entry.name.to_string()) == logged(world, node, position)
                     && entry.is_none_or(|entry| {
-                        !entry.is_committed() || position <= world.frontier() || knows(world, position)
+                        !entry.is_committed() || position <= world.frontier() || is_known_committed(world, position)
                     })
             }),
             Problem::Broadcast => {
@@ -59,43 +60,44 @@ fn check_cells(panel: &Panel) -> Checked {
 }
 
 /// Returns whether a node knows a position to be committed, although none has delivered it.
-fn knows(world: &World, position: u64) -> bool {
+fn is_known_committed(world: &World, position: u64) -> bool {
     nodes(world).filter_map(|node| world.cluster().summary(node)).any(|summary| summary.committed >= position)
 }
 
 fn is_true(change: &Change, before: &World, after: &World) -> bool {
-    let marks = || after.trace().milestones.iter().filter(|mark| mark.event >= before.events());
+    let milestones = || after.trace().milestones.iter().filter(|milestone| milestone.event >= before.events());
     match change {
-        Change::Leads { node, epoch } => {
-            marks().any(|mark| mark.node == *node && mark.kind == MilestoneKind::Elected { epoch: *epoch })
-        }
+        Change::Leads { node, epoch } => milestones()
+            .any(|milestone| milestone.node == *node && milestone.kind == MilestoneKind::Elected { epoch: *epoch }),
         Change::StepDown(nodes) => {
-            let ended = || after.leaderships().iter().filter(|own| own.to.is_some_and(|to| to >= before.now()));
-            nodes.iter().all(|node| ended().any(|own| own.node == node))
+            let ended =
+                || after.leaderships().iter().filter(|leadership| leadership.to.is_some_and(|to| to >= before.now()));
+            nodes.iter().all(|node| ended().any(|leadership| leadership.node == node))
         }
         Change::NoWinner(epochs) => {
-            epochs.iter().all(|epoch| after.leaderships().iter().all(|own| own.epoch != *epoch))
+            epochs.iter().all(|epoch| after.leaderships().iter().all(|leadership| leadership.epoch != *epoch))
         }
         Change::Stale { entries, .. } => {
-            entries.iter().all(|(position, _)| *position <= after.frontier() || knows(after, *position))
+            entries.iter().all(|(position, _)| *position <= after.frontier() || is_known_committed(after, *position))
         }
         Change::Undelivered(names) => {
             names.iter().all(|name| nodes(after).all(|node| !has_delivered(after, node, name)))
         }
         Change::Committed(positions) => {
             before.frontier() < *positions.start()
-                && (*positions.end() <= after.frontier() || knows(after, *positions.end()))
+                && (*positions.end() <= after.frontier() || is_known_committed(after, *positions.end()))
         }
         Change::Among { nodes, values } => nodes.iter().all(|node| {
-            let restarts = marks().any(|mark| mark.node == node && mark.kind == MilestoneKind::Fault);
+            let restarts =
+                milestones().any(|milestone| milestone.node == node && milestone.kind == MilestoneKind::Fault);
             restarts || values.iter().all(|name| has_delivered(after, node, name))
         }),
         Change::Skipped { epoch, primary } => {
-            after.leaderships().iter().all(|own| own.epoch != *epoch)
+            after.leaderships().iter().all(|leadership| leadership.epoch != *epoch)
                 && *epoch % u64::from(after.scenario().nodes) == u64::from(primary.0)
         }
         Change::Open { nodes: holders, entries, .. } => entries.iter().all(|(position, name)| {
-            let has = |node| logged(after, node, *position).is_some_and(|own| own == **name);
+            let has = |node| logged(after, node, *position).is_some_and(|stored| stored == **name);
             *position > after.frontier() && after.up().iter().all(|node| has(node) == holders.contains(node))
         }),
         Change::Lack { nodes: lacking, values } => values.iter().all(|name| {
@@ -106,7 +108,7 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
             // A correct protocol loses a committed entry only with the memory of a node. In a view change, a replica of PBFT
             // drops those for which it is not prepared, and the new view brings them back.
             let crashed =
-                |node| after.trace().events.iter().any(|own| own.kind == EventKind::Crash && own.node == node);
+                |node| after.trace().events.iter().any(|event| event.kind == EventKind::Crash && event.node == node);
             !was_final
                 || after.scenario().protocol.tolerates_liars()
                 || nodes.iter().any(crashed)
@@ -115,20 +117,23 @@ fn is_true(change: &Change, before: &World, after: &World) -> bool {
         }
         Change::Decide { nodes, value } => nodes.iter().filter(|node| after.up().contains(*node)).all(|node| {
             let variables = after.cluster().variables(node, &|value| after.values().show(value));
-            let was_restarted = marks().any(|mark| mark.node == node && mark.kind == MilestoneKind::Fault);
-            was_restarted || variables.iter().any(|own| own.name == "decided" && own.value == **value)
+            let was_restarted =
+                milestones().any(|milestone| milestone.node == node && milestone.kind == MilestoneKind::Fault);
+            was_restarted || variables.iter().any(|variable| variable.name == "decided" && variable.value == **value)
         }),
-        Change::Violated(property) => marks().any(|mark| mark.kind == MilestoneKind::Violated { property }),
+        Change::Violated(property) => {
+            milestones().any(|milestone| milestone.kind == MilestoneKind::Violated { property })
+        }
         _ => true,
     }
 }
 
-/// Checks that each acceptance is told once, and that a value is chosen by the one that completes a quorum.
+/// Checks that each acceptance is reported once, and that a value is chosen by the one that completes a quorum.
 fn check_ballots(panels: &[Panel]) -> Checked {
-    let mut told: BTreeMap<u64, NodeSet> = BTreeMap::new();
+    let mut reported: BTreeMap<u64, NodeSet> = BTreeMap::new();
     for change in panels.iter().flat_map(|panel| &panel.changes) {
         let Change::Accepted { ballot, nodes, chosen, .. } = change else { continue };
-        let (before, quorum) = (told.entry(*ballot).or_default(), panels[0].snapshot.world.quorum());
+        let (before, quorum) = (reported.entry(*ballot).or_default(), panels[0].snapshot.world.quorum());
         let all = before.union(*nodes);
         if all.len() < before.len() + nodes.len() || *chosen != (before.len() < quorum && all.len() >= quorum) {
             return Err(format!("{change:?} follows the acceptances of {before:?}"));
@@ -139,7 +144,7 @@ fn check_ballots(panels: &[Panel]) -> Checked {
 }
 
 fn check(session: &Session) -> Checked {
-    let Storyboard { panels, .. } = Storyboard::of(session, 0, None)?;
+    let Storyboard { panels, .. } = Storyboard::of(session, 0, None).map_err(|error| error.to_string())?;
     if !(2..=6).contains(&panels.len()) || panels[panels.len() - 1].snapshot.world.events() != session.world().events()
     {
         return Err(format!("{} panels do not tell the whole run", panels.len()));
@@ -152,19 +157,23 @@ fn check(session: &Session) -> Checked {
         if let Some(change) = panel.changes.iter().find(|change| !is_true(change, &before, after)) {
             return Err(format!("{change:?} is false after {} events", after.events()));
         }
-        // No fault and no leader is passed over, and none is told in another panel.
-        let marks = || after.trace().milestones.iter().filter(|mark| mark.event >= before.events());
-        let told = panel.changes.iter().map(|change| match change {
+        // Every fault and election must be reported in the panel in which it happens.
+        let milestones = || after.trace().milestones.iter().filter(|milestone| milestone.event >= before.events());
+        let reported = panel.changes.iter().map(|change| match change {
             Change::Faults(events) => events.iter().filter(|event| event.kind != EventKind::Drop).count(),
             Change::Partitioned(_) => 1,
             _ => 0,
         });
-        let (told, faults) = (told.sum::<usize>(), marks().filter(|mark| mark.kind == MilestoneKind::Fault).count());
-        let is_told = |node, epoch| panel.changes.contains(&Change::Leads { node, epoch });
-        let untold =
-            marks().find(|mark| matches!(mark.kind, MilestoneKind::Elected { epoch } if !is_told(mark.node, epoch)));
-        if told != faults || untold.is_some() && after.scenario().protocol.problem == Problem::Replication {
-            return Err(format!("{told} of {faults} faults are told after {} events; {untold:?}", after.events()));
+        let (reported, faults) =
+            (reported.sum::<usize>(), milestones().filter(|milestone| milestone.kind == MilestoneKind::Fault).count());
+        let is_reported = |node, epoch| panel.changes.contains(&Change::Leads { node, epoch });
+        let unreported = milestones()
+            .find(|mark| matches!(mark.kind, MilestoneKind::Elected { epoch } if !is_reported(mark.node, epoch)));
+        if reported != faults || unreported.is_some() && after.scenario().protocol.problem == Problem::Replication {
+            return Err(format!(
+                "{reported} of {faults} faults are told after {} events; {unreported:?}",
+                after.events()
+            ));
         }
         before = after.clone();
     }
@@ -180,11 +189,11 @@ fn svg(session: &Session, options: &mut Options) -> String {
 fn the_storyboards_of_random_visitors_are_true() {
     let visitors = std::env::var("VISITORS").map_or(96, |count| count.parse().unwrap());
     for seed in 0..visitors {
-        let mut looks = 0;
+        let mut samples = 0;
         let examine = |moment: &Moment<'_>| {
-            looks += 1;
-            if looks == 9 && moment.world.events() > moment.world.scenario().nodes.into() {
-                check(moment.session).unwrap_or_else(|truth| panic!("{truth}: {}", moment.describe()));
+            samples += 1;
+            if samples == 9 && moment.world.events() > moment.world.scenario().nodes.into() {
+                check(moment.session).unwrap_or_else(|why| panic!("{why}: {}", moment.describe()));
                 let figure = svg(moment.session, &mut Options::default());
                 if let Ok(folder) = std::env::var("FIGURES") {
                     std::fs::write(format!("{folder}/{seed}.svg"), figure).unwrap();
@@ -212,7 +221,7 @@ fn figure_8_has_the_panels_of_the_paper() {
 }
 
 #[test]
-fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
+fn the_best_figure_covers_the_whole_scenario_even_at_its_start() {
     let mut early = figure_8();
     early.seek(20);
     let mut best = Options::default();
@@ -221,7 +230,7 @@ fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
         Figure::with(session, 0, &request, options).unwrap().svg()
     };
     assert_eq!(draw(&early, Request::default(), &best), svg(&figure_8(), &mut Options::default()));
-    // Without a fault, or with a choice that only a diagram has, it is the diagram.
+    // The best figure is a diagram if the range has no fault, or if an option applies only to diagrams.
     let before_faults = Request { to: Some(figure::Moment::Event(20)), ..Request::default() };
     assert!(draw(&figure_8(), before_faults, &best).contains("A space–time diagram"));
     let crashed_from_the_start = Session::new(library::find("pbft-normal-case").unwrap().scenario().unwrap()).unwrap();
@@ -231,7 +240,7 @@ fn the_best_figure_of_a_scenario_tells_it_whole_at_its_opening() {
 }
 
 #[test]
-fn another_ending_must_part_from_the_run() {
+fn an_alternative_ending_must_diverge_from_the_run() {
     let error = |other: Recording| {
         let mut options = Options::default();
         (options.storyboard, options.otherwise) = (true, Some(other));
@@ -275,8 +284,9 @@ fn an_entry_that_another_node_has_committed_is_not_called_stale() {
 #[test]
 fn a_disagreement_is_told_after_the_drop_that_leads_to_it() {
     let sentence = loss_of_a_committed_entry();
-    let places = ["n4 becomes leader", "drop entry 1", "n4 has committed"].map(|words| sentence.find(words).unwrap());
-    assert!(places.is_sorted(), "{sentence}");
+    let offsets =
+        ["n4 becomes leader", "drop entry 1", "n4 has committed"].map(|phrase| sentence.find(phrase).unwrap());
+    assert!(offsets.is_sorted(), "{sentence}");
 }
 
 #[test]
@@ -284,7 +294,7 @@ fn a_late_acceptance_is_told_without_the_earlier_ones() {
     let mut session = Session::new(library::find("paxos-two-phases").unwrap().scenario().unwrap()).unwrap();
     let accepted = |world: &World| {
         let has =
-            |node| world.cluster().data(node).iter().any(|(name, own)| *name == "maxVal" && own.value().is_some());
+            |node| world.cluster().data(node).iter().any(|(name, field)| *name == "maxVal" && field.value().is_some());
         nodes(world).filter(|node| has(*node)).count()
     };
     assert!(session.step_until(1000, |world| accepted(world) == 2));

@@ -1,4 +1,5 @@
-//! A visitor who chooses a run at random, and crashes, cuts and repairs it.
+//! Simulates a visitor: a user who picks a random run, and injects and repairs faults. What the page shows is sampled
+//! along the way, and passed to a callback as a `Moment`.
 
 use crate::claims::witness::Witness;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -32,7 +33,8 @@ impl Moment<'_> {
         Summary::of(self.session, &perspective, cluster, logs, picture, diagnosis.as_ref(), broken.as_deref())
     }
 
-    /// Returns whether a broken variant or a liar has violated a property. The checks of pictures assume that the rules hold.
+    /// Returns whether a broken variant or a Byzantine node has violated a property. The checks of pictures assume that
+    /// none has.
     pub fn has_broken_rules(&self) -> bool {
         (self.world.scenario().variant != "correct" || self.world.too_many_liars().is_some())
             && self.world.monitor().violated().is_some()
@@ -41,7 +43,8 @@ impl Moment<'_> {
     /// Returns how to find this moment again.
     pub fn describe(&self) -> String {
         let (scenario, done) = (self.world.scenario(), self.world.interventions());
-        let done: Vec<_> = done.iter().map(|own| format!("{}: {:?}", own.event, own.action)).collect();
+        let done: Vec<_> =
+            done.iter().map(|intervention| format!("{}: {:?}", intervention.event, intervention.action)).collect();
         let link = std::env::var_os("LINKS").and_then(|_| link::encode(&self.session.recording()).ok());
         format!(
             "visitor {} {}, {} nodes, {:?}, event {} at {} µs, after {done:?} {}",
@@ -58,10 +61,10 @@ impl Moment<'_> {
 
 const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
 
-/// The number of times that a visitor looks at the page.
-const LOOKS: u32 = 16;
-/// The least time between two looks of a visitor who only watches, µs.
-const GLANCE_US: u64 = 20_000;
+/// The number of moments that are sampled in one visit.
+const SAMPLES: u32 = 16;
+/// The minimum time between two samples while a visitor only watches, µs.
+const SAMPLE_INTERVAL_US: u64 = 20_000;
 
 struct Visit {
     seed: u64,
@@ -86,7 +89,7 @@ impl Visit {
         }
     }
 
-    fn look(&mut self, options: ViewOptions, examine: &mut impl FnMut(&Moment<'_>)) {
+    fn sample(&mut self, options: ViewOptions, examine: &mut impl FnMut(&Moment<'_>)) {
         let status = PlaybackStatus::paused(self.session.world().now());
         let view = View::of(&mut self.session, status, options, &mut self.cache);
         let (session, witness) = (&self.session, &self.witness);
@@ -101,7 +104,8 @@ pub fn visit(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     visit_among(registry::ALL.len() as u64, seed, examine);
 }
 
-/// Does the same with the first protocols of the registry, so that a seed keeps its visit when one is added.
+/// Works like `visit` on the first `protocols` of the registry, so that adding a protocol does not change a seed's
+/// visit.
 pub fn visit_among(protocols: u64, seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     let nodes = random.within(1, 9) as u8;
@@ -111,7 +115,7 @@ pub fn visit_among(protocols: u64, seed: u64, examine: impl FnMut(&Moment<'_>)) 
     play_visit(seed, random, scenario, examine);
 }
 
-/// Plays a visit with three to seven nodes, of which a figure fits on a slide.
+/// Plays a visit with three to seven nodes, so that its figures fit on a slide.
 pub fn visit_small(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let (mut random, protocols) = (Random::stream(seed, 1), registry::ALL.len() as u64);
     let (protocol, model) = (registry::ALL[(seed % protocols) as usize], MODELS[((seed / protocols + 1) % 3) as usize]);
@@ -120,7 +124,7 @@ pub fn visit_small(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     play_visit(seed, random, scenario, examine);
 }
 
-/// Plays a visit in which the leader of a log soon begins to lie.
+/// Plays a visit in which the leader of a log soon becomes Byzantine.
 pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
     let protocol = registry::find(["pbft", "raft", "zab", "pbft", "vr", "multi-paxos"][seed as usize % 6]).unwrap();
@@ -133,23 +137,23 @@ pub fn visit_liar(seed: u64, examine: impl FnMut(&Moment<'_>)) {
 }
 
 fn play_visit(seed: u64, mut random: Random, scenario: Scenario, mut examine: impl FnMut(&Moment<'_>)) {
-    let (nodes, brief) = (scenario.nodes, scenario.clients.is_none());
+    let (nodes, is_short_run) = (scenario.nodes, scenario.clients.is_none());
     let mut visit = Visit::new(seed, scenario);
     visit.play(nodes.into());
     // Some visitors only watch.
-    let eagerness = random.below(5);
-    for _ in 0..LOOKS {
-        let most = if brief || random.below(3) == 0 { 2 } else { 30 } * u64::from(nodes);
-        visit.play(random.within(0, most));
-        if random.below(8) < eagerness {
-            let verb = whim(&mut random, visit.session.world());
+    let action_rate = random.below(5);
+    for _ in 0..SAMPLES {
+        let max_events = if is_short_run || random.below(3) == 0 { 2 } else { 30 } * u64::from(nodes);
+        visit.play(random.within(0, max_events));
+        if random.below(8) < action_rate {
+            let verb = random_fault_or_repair(&mut random, visit.session.world());
             if verb.is_some_and(|verb| visit.session.perform(verb)) {
                 visit.witness.observe(visit.session.world());
             }
-            visit.play(random.below(2) * random.below(most));
+            visit.play(random.below(2) * random.below(max_events));
         }
         let perspective = (random.below(20) == 0).then(|| NodeId(random.below(nodes.into()) as u8));
-        visit.look(ViewOptions { columns: random.within(4, 20), perspective, ..OPTIONS }, &mut examine);
+        visit.sample(ViewOptions { columns: random.within(4, 20), perspective, ..OPTIONS }, &mut examine);
     }
 }
 
@@ -161,7 +165,7 @@ pub fn visit_and_wait(seed: u64, watch_us: u64, mut examine: impl FnMut(&Moment<
     let mut scenario = setup::run_of(protocol, model, random.within(3, 7) as u8, seed);
     let change_at = if scenario.clients.is_some() { random.within(1_000_000, 4_000_000) } else { random.below(60_000) };
     if random.below(3) == 0 {
-        // The page's links fail in both directions, and its Raft has no pre-vote.
+        // Also cover one-way cuts and pre-vote, which the page's default settings exclude.
         scenario.network.links = Links::AnyOrder;
         scenario.settings.retain(|(name, _)| *name != "pre_vote");
     }
@@ -184,12 +188,12 @@ pub fn visit_and_wait(seed: u64, watch_us: u64, mut examine: impl FnMut(&Moment<
     }
     let until = visit.session.world().now() + watch_us;
     visit.session.prolong(until);
-    let mut looked_at = 0;
+    let mut sampled_at = 0;
     while visit.session.next_at().is_some_and(|at| at <= until) {
         visit.play(1);
-        if visit.session.world().now() >= looked_at + GLANCE_US {
-            looked_at = visit.session.world().now();
-            visit.look(ViewOptions { details: None, ..OPTIONS }, &mut examine);
+        if visit.session.world().now() >= sampled_at + SAMPLE_INTERVAL_US {
+            sampled_at = visit.session.world().now();
+            visit.sample(ViewOptions { details: None, ..OPTIONS }, &mut examine);
         }
     }
 }
@@ -206,7 +210,7 @@ fn disruption(random: &mut Random, world: &World) -> Vec<Verb> {
         2 => all().filter(|_| random.below(2) == 0).map(|node| Verb::Crash { node }).collect(),
         3 => vec![Verb::Slow { node, by_us: random.within(1, 20) * 100_000 }],
         4 => Vec::from_iter(setup::network_step(world)),
-        _ => Vec::from_iter(whim(random, world)),
+        _ => Vec::from_iter(random_fault_or_repair(random, world)),
     }
 }
 
@@ -220,7 +224,7 @@ pub fn watch(scenario: Scenario, mut examine: impl FnMut(&Moment<'_>)) {
     for events in [0, 20, 400] {
         visit.play(events);
         if !visit.session.world().scripted() || visit.session.world().ended().is_some() {
-            visit.look(OPTIONS, &mut examine);
+            visit.sample(OPTIONS, &mut examine);
         }
     }
 }
@@ -233,11 +237,11 @@ pub fn watch_adversary(protocol: &str, mut examine: impl FnMut(&Moment<'_>)) {
     assert!(visit.session.perform(Verb::StartAdversary));
     for _ in 0..30 {
         visit.play(25);
-        visit.look(OPTIONS, &mut examine);
+        visit.sample(OPTIONS, &mut examine);
     }
 }
 
-fn whim(random: &mut Random, world: &World) -> Option<Verb> {
+fn random_fault_or_repair(random: &mut Random, world: &World) -> Option<Verb> {
     let nodes = u64::from(world.scenario().nodes);
     let mut any = || NodeId(random.below(nodes) as u8);
     let (node, other) = (any(), any());

@@ -1,4 +1,5 @@
-//! What has happened in a run, written down after each event.
+//! Records crashes, deliveries and node states after each event of a run, as the ground truth for checking what the
+//! page says.
 
 use consensus_engine::protocol::{Command, NodeId, NodeSet, Problem};
 use consensus_engine::simulation::{EventKind, MessageStatus, World};
@@ -27,7 +28,7 @@ pub struct Witness {
     pub deliveries: Vec<Delivered>,
     /// For protocols that decide one value: each state of each node, in the order of time.
     pub states: Vec<(NodeId, Variables)>,
-    /// By node: how many deliveries were written down since its last start.
+    /// By node: the number of deliveries recorded since its last start.
     seen: Vec<usize>,
 }
 
@@ -45,7 +46,7 @@ impl Witness {
         }
     }
 
-    /// Writes down the last event.
+    /// Records the last event.
     pub fn observe(&mut self, world: &World) {
         let Some(event) = world.trace().events.last() else { return };
         let node = event.node;
@@ -64,8 +65,8 @@ impl Witness {
             _ => {}
         }
         let delivered = &world.application(node).delivered;
-        for place in self.seen[node.index()]..delivered.len() {
-            let delivery = delivered[place];
+        for index in self.seen[node.index()]..delivered.len() {
+            let delivery = delivered[index];
             self.deliveries.push(Delivered {
                 node,
                 position: delivery.position,
@@ -92,6 +93,7 @@ impl Witness {
         self.all.difference(self.up)
     }
 
+    /// Returns the running members that are not recovering.
     pub fn taking_part(&self, world: &World) -> NodeSet {
         self.running()
             .iter()
@@ -126,6 +128,7 @@ pub fn distinct(commands: impl IntoIterator<Item = Command>) -> Vec<Command> {
     commands.into_iter().filter(|command| !command.is_noop() && seen.insert(*command)).collect()
 }
 
+/// Returns whether the link between two nodes works in both directions.
 pub fn linked(world: &World, one: NodeId, other: NodeId) -> bool {
     !world.network().blocked(one, other) && !world.network().blocked(other, one)
 }
@@ -162,8 +165,8 @@ pub fn is_named(world: &World, command: Command, name: &str) -> bool {
     text == name.to_lowercase() || text.ends_with(&format!(" {}", name.to_lowercase()))
 }
 
-/// A message between two nodes.
-pub struct Journey {
+/// The timing and outcome of a message between two different nodes.
+pub struct Transmission {
     pub from: NodeId,
     pub to: NodeId,
     pub sent_at: u64,
@@ -172,12 +175,12 @@ pub struct Journey {
     pub status: MessageStatus,
 }
 
-pub fn journeys(world: &World) -> impl Iterator<Item = Journey> {
+pub fn transmissions(world: &World) -> impl Iterator<Item = Transmission> {
     let trace = world.trace();
     trace.messages.iter().filter(|message| message.from != message.to).map(|message| {
         let sent_at = trace.events[message.sent as usize].at;
         let until = trace.events.get(message.ended as usize).map_or(world.now(), |event| event.at);
-        Journey { from: message.from, to: message.to, sent_at, delay: until - sent_at, status: message.status }
+        Transmission { from: message.from, to: message.to, sent_at, delay: until - sent_at, status: message.status }
     })
 }
 

@@ -1,4 +1,4 @@
-//! Checks what true sentences can still get wrong: they speak of different moments, leave out the cause, or cannot be read.
+//! Checks for text that is true but misleading: it mixes different moments, omits the cause, or uses obscure names.
 
 use crate::claims::Checked;
 use crate::claims::visitor::Moment;
@@ -10,34 +10,43 @@ use consensus_presentation::colour;
 use consensus_presentation::protocols::broadcast::words;
 use consensus_presentation::protocols::picture::Picture;
 
-/// The reason why a leader was deposed belongs to the election that is going on, or that the leader in the title has won.
+/// Checks that the reason given for deposing a leader concerns the current election, or the one that the leader in the
+/// title won.
 pub fn one_moment(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let (account, protocol) = (&view.headline.account, world.scenario().protocol);
-    let titled = account.title.iter().find_map(|claim| match *claim {
+    let leader_in_title = account.title.iter().find_map(|claim| match *claim {
         Claim::Log(LogClaim::Leads(node) | LogClaim::LeadsNow(node) | LogClaim::StillLeads(node)) => Some(node),
         _ => None,
     });
-    // Each round of ballots has one for each node.
+    // Each round of Multi-Paxos has one ballot number per node.
     let stride = if protocol.id == "multi-paxos" { witness.all.len() as u64 } else { 1 };
     let epochs = || witness.up.iter().filter_map(|node| world.cluster().summary(node)).map(|summary| summary.epoch);
     for claim in account.claims() {
         let sentence = claim.sentence(protocol);
         match *claim {
             Claim::Network(NetworkClaim::TakenForDead { leader, .. } | NetworkClaim::GaveUp { leader }) => {
-                let led = world.leaderships().iter().rev().find(|leadership| leadership.node == leader).unwrap();
-                let successor =
-                    world.leaderships().iter().find(|leadership| leadership.from > led.from && leadership.to.is_none());
+                let tenure = world.leaderships().iter().rev().find(|leadership| leadership.node == leader).unwrap();
+                let successor = world
+                    .leaderships()
+                    .iter()
+                    .find(|leadership| leadership.from > tenure.from && leadership.to.is_none());
                 let challenged = successor.is_some_and(|next| epochs().any(|epoch| epoch > next.epoch));
-                ensure!(titled != Some(leader), "“{sentence}”, but it leads");
-                ensure!(titled.is_some() || successor.is_none() || challenged, "“{sentence}”, but it has a successor");
+                ensure!(leader_in_title != Some(leader), "“{sentence}”, but it leads");
                 ensure!(
-                    epochs().all(|epoch| epoch / stride <= led.epoch / stride + 1),
+                    leader_in_title.is_some() || successor.is_none() || challenged,
+                    "“{sentence}”, but it has a successor"
+                );
+                ensure!(
+                    epochs().all(|epoch| epoch / stride <= tenure.epoch / stride + 1),
                     "“{sentence}” was elections ago"
                 );
             }
             Claim::Network(NetworkClaim::LateElections { .. }) => {
-                ensure!(!sentence.contains(|letter: char| letter.is_ascii_digit()), "“{sentence}” reads as a count");
+                ensure!(
+                    !sentence.contains(|character: char| character.is_ascii_digit()),
+                    "“{sentence}” reads as a count"
+                );
             }
             _ => {}
         }
@@ -45,7 +54,7 @@ pub fn one_moment(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// Where the headline counts too few nodes for a quorum, it says which running nodes do not count.
+/// Checks that a headline which counts too few nodes for a quorum names the recovering nodes, which do not count.
 pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let recovering: NodeSet = witness.running().iter().filter(|node| world.cluster().recovering(*node)).collect();
@@ -59,20 +68,21 @@ pub fn missing_quorum(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// The list of guarantees has no codes, names commands as their cells do, and does not compare a node with itself as if it were another one.
+/// Checks that the list of guarantees cites no codes (capitals followed by digits), names commands as the log cells do,
+/// and never compares a node with itself.
 pub fn guarantees(moment: &Moment<'_>) -> Checked {
     let is_code = |word: &str| {
-        let letters = word.trim_end_matches(|letter: char| letter.is_ascii_digit());
+        let letters = word.trim_end_matches(|character: char| character.is_ascii_digit());
         letters.len() >= 2 && letters.len() < word.len() && letters.bytes().all(|byte| byte.is_ascii_uppercase())
     };
     for line in &moment.view.properties.lines {
-        ensure!(!line.source.split(|letter: char| !letter.is_alphanumeric()).any(is_code), "“{}”", line.source);
+        ensure!(!line.source.split(|character: char| !character.is_alphanumeric()).any(is_code), "“{}”", line.source);
         let Some(why) = &line.why else { continue };
         let values = moment.world.values();
         for operation in moment.world.clients().history().iter().rev().take(50) {
             let (printed, cell) = (values.show(operation.command.value), colour::name(operation.command, values));
             let is_node = moment.witness.all.iter().any(|node| node.to_string() == printed);
-            let mut words = why.split(|letter: char| !letter.is_alphanumeric());
+            let mut words = why.split(|character: char| !character.is_alphanumeric());
             ensure!(printed == cell || is_node || words.all(|word| word != printed), "“{why}” beside {cell}");
         }
         for node in moment.witness.all.iter().filter(|node| why.contains(&format!("{node} has not delivered"))) {
@@ -83,7 +93,7 @@ pub fn guarantees(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// The caption of a broadcast does not say that all is well while a node has left out a message.
+/// Checks that the caption of a broadcast reports a skipped message if and only if there is one.
 pub fn orders(moment: &Moment<'_>) -> Checked {
     let Moment { world, witness, view, .. } = *moment;
     let Picture::Orders(orders) = &*view.picture else { return Ok(()) };
@@ -95,7 +105,7 @@ pub fn orders(moment: &Moment<'_>) -> Checked {
     let mut skips = Vec::new();
     for (node, other) in witness.all.iter().flat_map(|node| witness.all.iter().map(move |other| (node, other))) {
         let (own, theirs) = (order(node), order(other));
-        let has = |place: usize| own.iter().any(|command| command.value == theirs[place].value);
+        let has = |index: usize| own.iter().any(|command| command.value == theirs[index].value);
         let pairs = (0..theirs.len()).flat_map(|later| (0..later).map(move |earlier| (earlier, later)));
         let skipped = pairs.filter(|(earlier, later)| !has(*earlier) && has(*later));
         skips.extend(skipped.map(|(earlier, later)| (node, theirs[later], theirs[earlier], other)));
@@ -105,11 +115,11 @@ pub fn orders(moment: &Moment<'_>) -> Checked {
         ensure!(skips.is_empty(), "“{caption}”, but {:?}", skips[0]);
         return Ok(());
     };
-    let is_told = skips.iter().any(|(node, later, earlier, other)| {
+    let is_reported = skips.iter().any(|(node, later, earlier, other)| {
         let nodes = start.starts_with(&format!("{node} ")) && end.contains(&format!(" {other} "));
         nodes && is_named(world, *later, delivered) && is_named(world, *earlier, lacked)
     });
-    ensure!(is_told, "“{caption}”");
+    ensure!(is_reported, "“{caption}”");
     Ok(())
 }
 

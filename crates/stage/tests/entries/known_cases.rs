@@ -1,4 +1,5 @@
-//! Runs in which a picture or its caption once misstated an entry. `runs.tsv` has their links and scenarios.
+//! Regression tests for pictures and captions that misstated a log entry. `runs.tsv` has the link or scenario of each
+//! run.
 
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::scenario::{Recording, Scenario, library};
@@ -14,7 +15,7 @@ use consensus_presentation::stage::waiting;
 
 fn open(name: &str) -> Session {
     let mut lines = include_str!("runs.tsv").lines().filter_map(|line| line.split_once('\t'));
-    let (_, text) = lines.find(|(own, _)| *own == name).unwrap();
+    let (_, text) = lines.find(|(key, _)| *key == name).unwrap();
     let mut session = Session::open(Recording::from_file(text.as_bytes()).unwrap().0).unwrap();
     if text.starts_with('{') {
         session.run();

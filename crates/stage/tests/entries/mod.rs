@@ -1,4 +1,5 @@
-//! What the stage and the storyboard show about log entries is true on random runs of every log.
+//! Checks the status of each log entry on the stage (the picture of the nodes) and in the storyboard (a run's summary
+//! in panels) against an independent oracle, on random runs of every log protocol.
 //!
 //! `RUNS=20000 cargo test --release -p consensus-stage entries::` plays that many runs of each protocol.
 
@@ -109,7 +110,7 @@ fn check_run(scenario: Scenario) -> Result<Checker, String> {
     result?;
 
     let (mut world, mut oracle_of_panels) = (session.at(0), Oracle::default());
-    for panel in Storyboard::of(&session, 0, None)?.panels {
+    for panel in Storyboard::of(&session, 0, None).map_err(|error| error.to_string())?.panels {
         while world.events() < panel.snapshot.world.events() && world.step() {
             oracle_of_panels.observe(&world);
         }
@@ -146,27 +147,27 @@ fn check_protocol(protocol: &str) -> usize {
 }
 
 #[test]
-fn raft_entries_are_shown_truly() {
+fn raft_entries_are_shown_correctly() {
     assert!(check_protocol("raft") > 0);
 }
 
 #[test]
-fn multi_paxos_entries_are_shown_truly() {
+fn multi_paxos_entries_are_shown_correctly() {
     assert!(check_protocol("multi-paxos") > 0);
 }
 
 #[test]
-fn zab_entries_are_shown_truly() {
+fn zab_entries_are_shown_correctly() {
     assert!(check_protocol("zab") > 0);
 }
 
 #[test]
-fn vr_entries_are_shown_truly() {
+fn vr_entries_are_shown_correctly() {
     assert!(check_protocol("vr") > 0);
 }
 
 #[test]
-fn pbft_entries_are_shown_truly() {
+fn pbft_entries_are_shown_correctly() {
     assert!(check_protocol("pbft") > 0);
 }
 

@@ -59,14 +59,15 @@ impl Oracle {
         for (entry, epoch) in acceptances(world, node) {
             let acceptors = self.acceptors.entry((entry.clone(), epoch)).or_default();
             acceptors.insert(node);
-            if acceptors.len() >= needed(world) {
+            if acceptors.len() >= acceptances_needed(world) {
                 self.chosen.insert(entry);
             }
         }
     }
 }
 
-fn needed(world: &World) -> usize {
+/// Returns the number of acceptances that make an entry chosen.
+fn acceptances_needed(world: &World) -> usize {
     let nodes = usize::from(world.scenario().nodes);
     match world.scenario().protocol.id {
         // This is f + 1 among 3f + 1 replicas.
@@ -90,8 +91,8 @@ fn acceptances(world: &World, node: NodeId) -> Vec<(EntryId, u64)> {
     if world.scenario().protocol.id == "pbft" {
         return prepared(world, node);
     }
-    let open = world.frontier() + 1..=summary.last;
-    open.filter_map(|index| Some((EntryId::in_log(world, node, index)?, epoch_of_acceptance(index)?))).collect()
+    let undelivered = world.frontier() + 1..=summary.last;
+    undelivered.filter_map(|index| Some((EntryId::in_log(world, node, index)?, epoch_of_acceptance(index)?))).collect()
 }
 
 /// Reads PBFT's variable `prepared`, as in "{3: 17 in view 0}". Each command is printed as the number of its value.

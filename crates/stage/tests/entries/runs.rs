@@ -1,4 +1,5 @@
-//! Random runs of a log with impatient clients, in which leaders are cut off, crash and restart.
+//! Generates random runs of a replicated log with short client timeouts, in which leaders are cut off, crash and
+//! restart.
 
 use consensus_engine::protocol::{NodeId, NodeSet};
 use consensus_engine::protocols::registry;
@@ -36,14 +37,14 @@ pub fn play(scenario: Scenario, mut visit: impl FnMut(&Session, bool)) -> Sessio
     let mut session = Session::new(scenario).unwrap();
     for _ in 0..FAULTS {
         // A short interval lets a fault hit an election, or the first messages after a repair.
-        let longest = if random.below(3) == 0 { 4 * nodes } else { 70 * nodes };
-        for events_since_fault in 0..random.within(nodes, longest) {
+        let max_events = if random.below(3) == 0 { 4 * nodes } else { 70 * nodes };
+        for events_since_fault in 0..random.within(nodes, max_events) {
             if session.next_at().is_none() || !session.step() {
                 break;
             }
             visit(&session, random.below(if events_since_fault < 10 { 4 } else { 30 }) == 0);
         }
-        if fault(&mut random, session.world()).is_some_and(|verb| session.perform(verb)) {
+        if random_fault_or_repair(&mut random, session.world()).is_some_and(|verb| session.perform(verb)) {
             visit(&session, true);
         }
     }
@@ -51,7 +52,7 @@ pub fn play(scenario: Scenario, mut visit: impl FnMut(&Session, bool)) -> Sessio
 }
 
 /// Draws a fault or a repair within the protocol's fault model.
-fn fault(random: &mut Random, world: &World) -> Option<Verb> {
+fn random_fault_or_repair(random: &mut Random, world: &World) -> Option<Verb> {
     let count = usize::from(world.scenario().nodes);
     let any = NodeId(random.below(count as u64) as u8);
     let leader = world.leaderships().last().map_or(any, |leadership| leadership.node);

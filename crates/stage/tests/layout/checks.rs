@@ -1,4 +1,6 @@
-//! What must hold for every layout.
+//! The invariants of every layout of the stage (the picture of the nodes). In a layout, a *mark* is a moving message, a
+//! *way* is its arrow, a *card* is a waiting message, a *wall* is a partition, and a *face* is one twin of a Byzantine
+//! node. A *beat* is a narrated step.
 
 use crate::layout::moments::Moment;
 use consensus_engine::protocol::{NodeId, NodeSet};
@@ -15,15 +17,16 @@ use std::collections::BTreeSet;
 type Checked = Result<(), String>;
 type Check = fn(&Moment<'_>) -> Checked;
 
+/// All checks, each with a description of its failure.
 pub const ALL: [(&str, Check); 15] = [
-    ("something is covered", apart),
+    ("something is covered", nothing_overlaps),
     ("something is clipped", inside),
     ("a text exceeds its box", texts_fit),
     ("a label stands alone", labels_touch),
     ("a waiting message is out of reach", reachable),
     ("a beat is not drawn", beat_is_drawn),
     ("a message has no path", paths_are_drawn),
-    ("an all-to-all round is a heap", rounds_are_no_heap),
+    ("an all-to-all round is a heap", rounds_are_uncluttered),
     ("a face has the wrong audience", faces),
     ("a way runs through words", ways_are_clear),
     ("a message flies through a partition", walls_stop_messages),
@@ -33,25 +36,25 @@ pub const ALL: [(&str, Check); 15] = [
     ("the legend is wrong", legend),
 ];
 
-/// The error of the arithmetic, px.
-const SLACK: f64 = 0.01;
+/// The tolerance for rounding errors, px.
+const TOLERANCE: f64 = 0.01;
 
 fn ensure(holds: bool, why: impl FnOnce() -> String) -> Checked {
     if holds { Ok(()) } else { Err(why()) }
 }
 
-/// Returns the rows of the nodes and of the liars' second faces.
+/// Returns the rows of the nodes, including the second twin of each Byzantine node.
 fn rows<'a>(moment: &'a Moment<'_>) -> impl Iterator<Item = &'a Row> {
     moment.layout.board.rows.iter().chain(&moment.layout.board.second_faces)
 }
 
 /// Returns the rows of one node as one box.
 fn area_of(moment: &Moment<'_>, node: NodeId) -> Rect {
-    let own: Vec<Rect> = rows(moment).filter(|row| row.node == node).map(|row| row.area).collect();
-    Rect::new(own[0].x, own[0].y, own[0].width, own[own.len() - 1].bottom() - own[0].y)
+    let areas: Vec<Rect> = rows(moment).filter(|row| row.node == node).map(|row| row.area).collect();
+    Rect::new(areas[0].x, areas[0].y, areas[0].width, areas[areas.len() - 1].bottom() - areas[0].y)
 }
 
-/// Returns the boxes that must not share any room. Moving signs may pass each other, and pass behind cards and notes.
+/// Returns the boxes that must not overlap. Moving messages may pass each other, and pass behind cards and notes.
 fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
     let Layout { board, flow, .. } = &moment.layout;
     let mut boxes = Vec::new();
@@ -78,25 +81,26 @@ fn boxes(moment: &Moment<'_>) -> Vec<(String, Rect)> {
     boxes.extend(
         flow.countdowns.iter().map(|countdown| (format!("the countdown “{}”", countdown.words), countdown.area)),
     );
-    let signs = flow.marks.iter().filter(|mark| moment.rests() && mark.sign.glyph != Glyph::Plain);
+    let signs = flow.marks.iter().filter(|mark| moment.is_at_rest() && mark.sign.glyph != Glyph::Plain);
     boxes.extend(signs.map(|mark| (format!("the sign {:?}", mark.sign), mark.area)));
     boxes
 }
 
 fn first_overlap(boxes: &[(String, Rect)]) -> Checked {
-    for (place, (name, area)) in boxes.iter().enumerate() {
-        if let Some((other, its)) = boxes[..place].iter().find(|(_, other)| other.meets(area.grown(-SLACK))) {
-            return Err(format!("{name} at {area:?} covers {other} at {its:?}"));
+    for (index, (name, area)) in boxes.iter().enumerate() {
+        if let Some((other, other_area)) = boxes[..index].iter().find(|(_, other)| other.meets(area.grown(-TOLERANCE)))
+        {
+            return Err(format!("{name} at {area:?} covers {other} at {other_area:?}"));
         }
     }
     Ok(())
 }
 
-fn apart(moment: &Moment<'_>) -> Checked {
+fn nothing_overlaps(moment: &Moment<'_>) -> Checked {
     let flow = &moment.layout.flow;
     let kept_free = rows(moment).map(|row| row.disc).chain(flow.labels.iter().map(|label| label.area));
     for area in kept_free {
-        let found = flow.marks.iter().find(|mark| mark.area.meets(area.grown(-SLACK)));
+        let found = flow.marks.iter().find(|mark| mark.area.meets(area.grown(-TOLERANCE)));
         ensure(found.is_none(), || format!("{found:?} meets a node or a label at {area:?}"))?;
     }
     first_overlap(&boxes(moment))
@@ -104,7 +108,7 @@ fn apart(moment: &Moment<'_>) -> Checked {
 
 fn inside(moment: &Moment<'_>) -> Checked {
     let Layout { board, flow, .. } = &moment.layout;
-    let stage = Rect::new(0.0, 0.0, moment.room.width, board.height).grown(SLACK);
+    let stage = Rect::new(0.0, 0.0, moment.room.width, board.height).grown(TOLERANCE);
     let ways = flow.ways.iter().flat_map(|way| [0.0, 0.25, 0.5, 0.75, 1.0].map(|part| way.arc.at(part)));
     let lines = ways.map(|at| Rect::around(at, 0.0, 0.0)).chain(board.commit_lines.iter().map(|line| line.area));
     let unnamed =
@@ -115,8 +119,8 @@ fn inside(moment: &Moment<'_>) -> Checked {
 
 fn texts_fit(moment: &Moment<'_>) -> Checked {
     let (flow, font) = (&moment.layout.flow, moment.room.font);
-    let fits = |words: &str, bold: bool, room: f64| {
-        ensure(text_width(words, font, bold) <= room, || format!("“{words}” has {room} px"))
+    let fits = |text: &str, bold: bool, room: f64| {
+        ensure(text_width(text, font, bold) <= room, || format!("“{text}” has {room} px"))
     };
     for label in &flow.labels {
         label.lines.iter().try_for_each(|line| fits(line, false, label.area.width))?;
@@ -146,14 +150,15 @@ fn labels_touch(moment: &Moment<'_>) -> Checked {
     ensure(alone.is_none(), || format!("{alone:?}"))
 }
 
-/// A message that waits for the visitor, or is late, is on exactly one card in its receiver's row. A card with a count opens
-/// the list of all of them.
+/// Checks that each held or late message is on exactly one card in its receiver's row. A card with a count opens the
+/// list of its messages.
 fn reachable(moment: &Moment<'_>) -> Checked {
     let (world, by_hand) = (moment.world, moment.content.cluster.manual && !moment.content.cluster.scripted);
-    let is_told = |id| moment.telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
+    let is_narrated = |id| moment.telling.beat.is_some_and(|beat| beat.messages.iter().any(|message| message.id == id));
     let waits = |flight: &InFlight| {
-        let stands = flight.held && !moment.telling.playing || network::overdue(world, flight, moment.shown).is_some();
-        by_hand && flight.held || stands && flight.from != flight.to && !is_told(flight.id)
+        let is_stationary =
+            flight.held && !moment.telling.playing || network::overdue(world, flight, moment.shown).is_some();
+        by_hand && flight.held || is_stationary && flight.from != flight.to && !is_narrated(flight.id)
     };
     for (_, flight) in
         world.in_flight().filter(|(_, flight)| waits(flight) && !world.network().blocked(flight.from, flight.to))
@@ -162,33 +167,34 @@ fn reachable(moment: &Moment<'_>) -> Checked {
         let cards: Vec<_> = row.inbox.cards.iter().filter(|card| card.messages.contains(&flight.id)).collect();
         let [card] = cards[..] else { return Err(format!("{flight:?} is on {} cards", cards.len())) };
         ensure(area_of(moment, row.node).contains(card.area), || format!("{card:?} is not in its row"))?;
-        let least = if by_hand && !moment.layout.board.sizes.many { 44.0 } else { 0.0 };
+        let min_size = if by_hand && !moment.layout.board.sizes.many { 44.0 } else { 0.0 };
         // Buttons may be as narrow as WCAG allows if three would not fit otherwise, and then no message is hidden in a count.
         let is_tight = row.inbox.arrow.is_some_and(|arrow| arrow.x - row.area.x < 3.0 * 64.0);
-        let least_width = if is_tight && row.inbox.cards.iter().all(|own| own.messages.len() == 1) {
-            24.0_f64.min(least)
+        let min_width = if is_tight && row.inbox.cards.iter().all(|other| other.messages.len() == 1) {
+            24.0_f64.min(min_size)
         } else {
-            least
+            min_size
         };
-        ensure(card.area.width >= least_width && card.area.height >= least, || {
+        ensure(card.area.width >= min_width && card.area.height >= min_size, || {
             format!("{card:?} is too small for a finger")
         })?;
-        let told = match &card.face.sign {
+        let is_labelled = match &card.face.sign {
             Some(_) => card.messages.len() == 1 && card.face.sender.contains(&flight.from.to_string()),
             None => card.face.title.starts_with(&card.messages.len().to_string()) || card.face.title == "99+",
         };
-        ensure(told, || format!("{card:?} for {flight:?}"))?;
-        let (kinds, own) = (&card.face.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
+        ensure(is_labelled, || format!("{card:?} for {flight:?}"))?;
+        let (kinds, kind_name) =
+            (&card.face.kinds, world.scenario().protocol.message_kinds()[usize::from(flight.kind)].name);
         let hides_a_kind = !["", "late", "wait", "waits"].contains(&kinds.as_str())
             && !kinds.ends_with('…')
-            && !kinds.split(", ").any(|kind| kind == own);
-        ensure(!hides_a_kind, || format!("{card:?} for {own}"))?;
+            && !kinds.split(", ").any(|kind| kind == kind_name);
+        ensure(!hides_a_kind, || format!("{card:?} for {kind_name}"))?;
     }
     Ok(())
 }
 
-/// Each message of a beat has a way from its sender's row to its receiver's, and no other message has one. Of an all-to-all
-/// round of more than eight messages, exactly those to one node have.
+/// Checks that exactly the messages of the beat have arrows from sender to receiver. An all-to-all round of more than
+/// eight messages shows only those to one node.
 fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
     let (Some(beat), Layout { board, flow, .. }) = (moment.telling.beat, &moment.layout) else { return Ok(()) };
     let row_at = |y: f64| {
@@ -222,7 +228,7 @@ fn beat_is_drawn(moment: &Moment<'_>) -> Checked {
     ensure(flow.highlighted.len() == highlighted, || format!("{:?} are highlighted", flow.highlighted))
 }
 
-/// Each moving message lies on a line from its sender's row to its receiver's.
+/// Checks that each moving message lies on a line from its sender's row to its receiver's.
 fn paths_are_drawn(moment: &Moment<'_>) -> Checked {
     let flow = &moment.layout.flow;
     let ways = flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))).map(|way| &way.arc);
@@ -231,10 +237,10 @@ fn paths_are_drawn(moment: &Moment<'_>) -> Checked {
         let Some(id) = mark.message else { continue };
         let record = moment.world.trace().messages[id as usize];
         let is_in_row = |at: Point, node| (area_of(moment, node).y..area_of(moment, node).bottom()).contains(&at.y);
-        let mut own =
+        let mut matching_arcs =
             arcs.iter().filter(|arc| is_in_row(arc.at(0.0), record.from) && is_in_row(arc.at(1.0), record.to));
         let touches = |at: Point| mark.area.grown(moment.room.font / 2.0).contains(Rect::around(at, 0.0, 0.0));
-        ensure(own.any(|arc| (0..=400).any(|step| touches(arc.at(f64::from(step) / 400.0)))), || {
+        ensure(matching_arcs.any(|arc| (0..=400).any(|step| touches(arc.at(f64::from(step) / 400.0)))), || {
             format!("{mark:?} for {record:?}")
         })?;
     }
@@ -254,8 +260,9 @@ fn is_all_to_all(moment: &Moment<'_>, kind: u8) -> bool {
     }
 }
 
-/// In free play, the moving messages of an all-to-all round have one sender or one receiver, and the seats tell the rest.
-fn rounds_are_no_heap(moment: &Moment<'_>) -> Checked {
+/// Checks that, outside a beat, the drawn messages of an all-to-all round share a sender or a receiver, and that the
+/// tallies show whom each node has heard.
+fn rounds_are_uncluttered(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     for placed in board.work.iter().filter(|placed| !placed.tallies.is_empty()) {
         let work = moment.content.work.and_then(|open| open.of_face(placed.node, placed.face)).unwrap();
@@ -276,8 +283,8 @@ fn rounds_are_no_heap(moment: &Moment<'_>) -> Checked {
     ensure(senders.len() <= 1 || receivers.len() <= 1, || format!("from {senders:?} to {receivers:?}"))
 }
 
-/// A liar that is up has two rows. Each frame holds one face and only nodes that hear it, and no way joins a face to a node
-/// that hears the other one.
+/// Checks that a Byzantine node that is up has two rows, that each frame holds only one twin and its audience, and that
+/// no arrow joins a twin to the other twin's audience.
 fn faces(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     let split: NodeSet = board.second_faces.iter().map(|row| row.node).collect();
@@ -288,7 +295,8 @@ fn faces(moment: &Moment<'_>) -> Checked {
         let faces: BTreeSet<usize> = inside.map(|row| heard(row).unwrap_or(row.face)).collect();
         ensure(faces.len() == 1 && split.len() == 1, || format!("{frame:?} holds the faces {faces:?}"))?;
     }
-    // A face that has committed nothing in sight has its commit line before the first column, whatever the other face has.
+    // A twin with no visible committed entry has its commit line before the first column, whatever the other twin has
+    // committed.
     for face in moment.content.faces.iter().filter(|faces| faces.are_too_many).flat_map(|faces| &faces.second) {
         let row = board.second_faces.iter().find(|row| row.node == face.node.id).unwrap();
         let line = board.commit_lines.iter().find(|line| (line.area.y..line.area.bottom()).contains(&row.disc.y));
@@ -307,7 +315,7 @@ fn faces(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// On a wide stage, no way of a beat runs through an inbox or through the note of a side.
+/// Checks that, on a wide stage, no arrow of a beat crosses an inbox or the note beside a partition.
 fn ways_are_clear(moment: &Moment<'_>) -> Checked {
     let Layout { board, flow, .. } = &moment.layout;
     if moment.telling.beat.is_none() || moment.room.width < 60.0 * moment.room.font || moment.content.inboxes.by_hand {
@@ -322,14 +330,15 @@ fn ways_are_clear(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// No message passes a wall. The visitor may look back at a beat whose messages had arrived before the wall was there.
+/// Checks that no message crosses a partition. Beats with arrived messages are exempt, because they may predate the
+/// partition.
 fn walls_stop_messages(moment: &Moment<'_>) -> Checked {
     let Layout { board, flow, .. } = &moment.layout;
     if moment.telling.beat.iter().flat_map(|beat| &beat.messages).any(|message| message.fate == Fate::Arrived) {
         return Ok(());
     }
     for way in flow.ways.iter().filter(|way| matches!(way.kind, WayKind::Message(..))) {
-        // A cross stands on the wall.
+        // The cross of a blocked message lies on the partition line, so test a point just before it.
         let end = if let End::Stop(part) = way.end { part - 0.03 } else { 1.0 };
         let passes = |wall: &Rect| (way.arc.at(0.0).y < wall.middle().y) != (way.arc.at(end).y < wall.middle().y);
         ensure(!board.walls.iter().any(passes), || format!("{way:?}"))?;
@@ -337,13 +346,14 @@ fn walls_stop_messages(moment: &Moment<'_>) -> Checked {
     Ok(())
 }
 
-/// In a still picture of a few messages, one that will be late is not nearer to its receiver than one that overtakes it.
+/// Checks that, in a paused picture with few messages, a late message is not nearer to its receiver than one that will
+/// overtake it.
 fn late_is_behind(moment: &Moment<'_>) -> Checked {
     let (world, Layout { board, flow, .. }) = (moment.world, &moment.layout);
     if moment.telling.playing || moment.telling.beat.is_some() || flow.marks.len() > 9 || world.network().manual() {
         return Ok(());
     }
-    let left = |flight: &InFlight| {
+    let distance_left = |flight: &InFlight| {
         let mark = flow.marks.iter().find(|mark| mark.id == Some(flight.id))?;
         let face = moment.content.faces.and_then(|faces| faces.heard_by(flight.from));
         let heard = rows(moment).find(|row| (row.node, Some(row.face)) == (flight.to, face));
@@ -356,19 +366,21 @@ fn late_is_behind(moment: &Moment<'_>) -> Checked {
                 && other.arrives_at < late.arrives_at
         };
         for (_, other) in world.in_flight().filter(|(_, flight)| overtakes(flight)) {
-            // Signs make room for each other.
-            let is_ahead = left(late).zip(left(other)).is_some_and(|(own, its)| own + board.sizes.node < its);
+            // Allow a margin, because messages are shifted to avoid overlaps.
+            let is_ahead = distance_left(late)
+                .zip(distance_left(other))
+                .is_some_and(|(late_distance, other_distance)| late_distance + board.sizes.node < other_distance);
             ensure(!is_ahead, || format!("{late:?} is ahead of {other:?}"))?;
         }
     }
     Ok(())
 }
 
-/// The rows fill their room as far as their greatest height allows, and exceed it only at their least height.
+/// Checks that the rows fill the available height, within their minimum and maximum heights.
 fn room_is_used(moment: &Moment<'_>) -> Checked {
     let board = &moment.layout.board;
     let wanted = moment.room.height.clamp(board.heights[0], board.heights[2]);
-    let filled = (wanted - rows(moment).count() as f64 - 1.0..=wanted + SLACK).contains(&board.height);
+    let filled = (wanted - rows(moment).count() as f64 - 1.0..=wanted + TOLERANCE).contains(&board.height);
     ensure(filled, || format!("{} px of {wanted}", board.height))
 }
 
@@ -380,13 +392,13 @@ fn columns_fit(moment: &Moment<'_>) -> Checked {
         _ => return Ok(()),
     };
     let right = sizes.list() + columns as f64 * (sizes.column + sizes.gap) - sizes.gap + skips as f64 * sizes.skip;
-    ensure(right <= moment.room.width - sizes.work + SLACK && sizes.column >= 24.0, || {
+    ensure(right <= moment.room.width - sizes.work + TOLERANCE && sizes.column >= 24.0, || {
         format!("{columns} columns with {sizes:?}")
     })
 }
 
-/// The legend has a sample for a look, or for the sign on a card, if and only if that is on the stage. The lines above the stage
-/// name the moving signs.
+/// Checks that the legend explains a cell style or a card's sign if and only if it is on the stage. Moving messages are
+/// named above the stage instead.
 fn legend(moment: &Moment<'_>) -> Checked {
     let (board, content) = (&moment.layout.board, &moment.content);
     let entries: Vec<_> = board.legend.entries.iter().map(|(area, entry)| (entry.words.clone(), *area)).collect();
@@ -396,11 +408,11 @@ fn legend(moment: &Moment<'_>) -> Checked {
     let explains = |sample: Sample| board.legend.entries.iter().any(|(_, entry)| entry.sample == sample);
     let second = || content.faces.iter().flat_map(|faces| &faces.second).map(|face| &face.list);
     let cells = || content.logs.lists.iter().chain(second()).flat_map(|list| list.cells.iter().flatten());
-    let looks =
+    let styles =
         [(Look::Confirmed, Sample::Committed), (Look::Unheard, Sample::Unheard), (Look::Waiting, Sample::Uncommitted)];
     if *content.picture == Picture::Lists {
-        for (look, sample) in looks {
-            ensure(explains(sample) == cells().any(|cell| cell.look == look), || format!("{sample:?}"))?;
+        for (style, sample) in styles {
+            ensure(explains(sample) == cells().any(|cell| cell.look == style), || format!("{sample:?}"))?;
         }
     }
     let cards = board.rows.iter().flat_map(|row| &row.inbox.cards).filter_map(|card| card.face.sign.as_ref());

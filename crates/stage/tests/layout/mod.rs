@@ -8,21 +8,21 @@ mod moments;
 
 use std::collections::BTreeMap;
 
-fn number(name: &str, default: u64) -> u64 {
+fn env_number(name: &str, default: u64) -> u64 {
     std::env::var(name).map_or(default, |text| text.parse().expect("a whole number"))
 }
 
 #[test]
 fn random_moments_are_legible() {
-    let (wanted, first) = (number("MOMENTS", 10_000), number("FIRST_VISITOR", 0));
+    let (wanted, first) = (env_number("MOMENTS", 10_000), env_number("FIRST_VISITOR", 0));
     // By check: how often it has failed, and the first case.
-    let mut faults: BTreeMap<&str, (u32, String)> = BTreeMap::new();
+    let mut failures: BTreeMap<&str, (u32, String)> = BTreeMap::new();
     let mut seen: BTreeMap<&str, u64> = BTreeMap::new();
-    for visitor in first..first + wanted.div_ceil(moments::LOOKS) {
+    for visitor in first..first + wanted.div_ceil(moments::SAMPLES) {
         moments::visit(visitor, |moment| {
             for (name, check) in checks::ALL {
                 if let Err(why) = check(moment) {
-                    faults.entry(name).or_insert_with(|| (0, format!("{why}\n    {}", moment.describe()))).0 += 1;
+                    failures.entry(name).or_insert_with(|| (0, format!("{why}\n    {}", moment.describe()))).0 += 1;
                 }
             }
             for (name, count) in moment.features() {
@@ -31,13 +31,13 @@ fn random_moments_are_legible() {
         });
     }
     println!("{seen:#?}");
-    let faults: Vec<String> =
-        faults.iter().map(|(name, (count, first))| format!("{name}, {count} times: {first}")).collect();
-    assert!(faults.is_empty(), "{}", faults.join("\n"));
+    let failures: Vec<String> =
+        failures.iter().map(|(name, (count, first))| format!("{name}, {count} times: {first}")).collect();
+    assert!(failures.is_empty(), "{}", failures.join("\n"));
     for (name, count) in &seen {
         assert!(*count * 200 >= wanted, "too few moments show this: {name}, {count}");
     }
-    // Leaving labels out must not be the way to keep them apart.
-    let (due, placed) = (seen["labels that a beat on a wide stage has"], seen["labels that it shows"]);
-    assert!(placed * 100 >= due * 98, "{placed} of {due} labels are shown");
+    // The layout must not avoid overlaps by omitting labels.
+    let (expected, placed) = (seen["labels that a beat on a wide stage has"], seen["labels that it shows"]);
+    assert!(placed * 100 >= expected * 98, "{placed} of {expected} labels are shown");
 }

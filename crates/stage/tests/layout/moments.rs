@@ -1,4 +1,5 @@
-//! A visitor who chooses a run at random, disturbs it, and looks at it in windows of many sizes.
+//! Generates layouts to check: a simulated user (a visitor) picks a random run, injects faults, and views the stage
+//! (the picture of the nodes) in windows of many sizes.
 
 use consensus_engine::protocol::liars::{FIRST_LIAR, LIARS, SECOND_FACE};
 use consensus_engine::protocol::{NodeId, NodeSet, SettingValue};
@@ -22,13 +23,13 @@ use consensus_presentation::stage::traffic::{Telling, Traffic};
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use std::collections::BTreeSet;
 
-/// The number of times that a visitor looks at the stage.
-pub const LOOKS: u64 = 25;
+/// The number of moments that are sampled in one visit.
+pub const SAMPLES: u64 = 25;
 
 const MODELS: [Model; 3] = [Model::Synchronous, Model::PartiallySynchronous, Model::Asynchronous];
 
-/// The width of the rows, the height that a page leaves them at most, the size of the font, and the width of a panel beside
-/// them: phones, a frame, the workbench, laptops and projectors. Where the panel is 0 wide, it is a sheet below the rows.
+/// `[width, maximum height, font size, side panel width]` in px, for phones, an embed, the workbench, laptops and
+/// projectors. A panel of width 0 appears below the rows.
 const WINDOWS: [[f64; 4]; 10] = [
     [331.0, 300.0, 13.5, 0.0],
     [378.0, 420.0, 13.5, 0.0],
@@ -66,17 +67,17 @@ impl Moment<'_> {
         )
     }
 
-    /// Returns whether the messages have their final places.
-    pub fn rests(&self) -> bool {
+    /// Returns whether the messages have stopped moving.
+    pub fn is_at_rest(&self) -> bool {
         self.telling.beat.map_or(!self.telling.playing, |_| self.telling.progress >= 1.0)
     }
 
-    /// Returns how much the moment has of each thing that the checks are about.
+    /// Counts the features that this moment exercises, so that the test can assert its coverage.
     pub fn features(&self) -> [(&'static str, usize); 15] {
         let Layout { board, flow, .. } = &self.layout;
         let cards = || board.rows.iter().flat_map(|row| &row.inbox.cards);
         let roomy = self.room.width > 55.0 * self.room.font && board.rows.len() <= 5 && cards().next().is_none();
-        let beat = self.telling.beat.filter(|beat| roomy && self.rests() && beat.messages.len() <= 8);
+        let beat = self.telling.beat.filter(|beat| roomy && self.is_at_rest() && beat.messages.len() <= 8);
         let sent = beat
             .iter()
             .flat_map(|beat| &beat.messages)
@@ -109,39 +110,42 @@ impl Moment<'_> {
 /// Plays one visit. Consecutive seeds go through all protocols and networks, and every fourth opens a shipped scenario.
 pub fn visit(seed: u64, mut examine: impl FnMut(&Moment<'_>)) {
     let mut random = Random::stream(seed, 1);
-    let (protocols, own) = (registry::ALL.len() as u64, seed - seed / 4);
+    let (protocols, generated_index) = (registry::ALL.len() as u64, seed - seed / 4);
     let scenario = if seed % 4 == 3 {
         library::LIBRARY[random.below(library::LIBRARY.len() as u64) as usize].scenario().unwrap()
     } else {
-        let protocol = registry::ALL[(own % protocols) as usize];
+        let protocol = registry::ALL[(generated_index % protocols) as usize];
         let scenario = setup::with_protocol(&Scenario { seed, ..setup::opening() }, protocol);
-        setup::with_model(&setup::resized(&scenario, random.within(2, 9) as u8), MODELS[(own / protocols % 3) as usize])
+        setup::with_model(
+            &setup::resized(&scenario, random.within(2, 9) as u8),
+            MODELS[(generated_index / protocols % 3) as usize],
+        )
     };
     let (nodes, scripted) = (u64::from(scenario.nodes), seed % 4 == 3);
     let scenario = if scripted { scenario } else { with_liars(scenario, seed) };
-    let most = nodes * if scenario.clients.is_some() { 25 } else { 2 };
+    let max_events = nodes * if scenario.clients.is_some() { 25 } else { 2 };
     let (mut session, mut past) = (Session::new(scenario).unwrap(), Past::default());
-    let takes_over = (!scripted && random.below(3) == 0).then(|| random.below(LOOKS / 2));
+    let takes_over = (!scripted && random.below(3) == 0).then(|| random.below(SAMPLES / 2));
     play(&mut session, &mut past, nodes);
-    for look in 0..LOOKS {
+    for sample in 0..SAMPLES {
         let before = session.world().events();
-        if takes_over == Some(look) {
+        if takes_over == Some(sample) {
             session.act(Action::TakeOver { seed: seed as u32 });
         }
-        if let Some(action) = whim(&mut random, session.world())
+        if let Some(action) = random_action(&mut random, session.world())
             && !scripted
         {
             session.act(action);
         }
-        play(&mut session, &mut past, random.within(1, most));
-        let told =
+        play(&mut session, &mut past, random.within(1, max_events));
+        let narrated =
             if random.below(3) == 0 { beats::between(&session, before..session.world().events()) } else { Vec::new() };
-        let beat = told.iter().rfind(|beat| !beat.messages.is_empty()).or(told.last());
-        look_at(seed, &mut random, &session, &past, beat, &mut examine);
+        let beat = narrated.iter().rfind(|beat| !beat.messages.is_empty()).or(narrated.last());
+        lay_out(seed, &mut random, &session, &past, beat, &mut examine);
     }
 }
 
-/// Gives liars to every third scenario that can have them.
+/// Adds Byzantine nodes to a third of the scenarios that allow them.
 fn with_liars(mut scenario: Scenario, seed: u64) -> Scenario {
     let (mut random, nodes) = (Random::stream(seed, 2), u64::from(scenario.nodes));
     if setup::liars::are_possible(&scenario) && random.below(3) == 0 {
@@ -163,7 +167,7 @@ fn play(session: &mut Session, past: &mut Past, events: u64) {
 }
 
 /// Returns something that a visitor might do.
-fn whim(random: &mut Random, world: &World) -> Option<Action> {
+fn random_action(random: &mut Random, world: &World) -> Option<Action> {
     let all = || NodeId::all(world.scenario().nodes.into());
     let mut any = || NodeId(random.below(world.scenario().nodes.into()) as u8);
     let (node, other) = (any(), any());
@@ -188,7 +192,7 @@ fn whim(random: &mut Random, world: &World) -> Option<Action> {
 }
 
 /// Lays out the stage as the page does, in a random window.
-fn look_at(
+fn lay_out(
     visitor: u64,
     random: &mut Random,
     session: &Session,
@@ -214,12 +218,12 @@ fn look_at(
     let (traffic, perspective) = (Traffic::of(&scene, telling), Perspective::everything(world));
     let (cluster, broken) = (Cluster::of(&perspective, shown), BrokenGuarantee::of(world));
     let opened = traffic.inboxes().waiting.first().and_then(|message| (random.below(6) == 0).then_some(message.to));
-    let only = broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
+    let fork_index = broken.as_ref().and_then(|broken| broken.disagreement.as_ref()).map(|fork| fork.place);
     let (work, evidence) = (OpenWork::of(world, None), Evidence::of(world, &cluster, shown));
     // The layout tells the view how many columns it has room for.
     let (mut columns, mut earlier_name) = (12, 0.0);
     loop {
-        let logs = Logs::of(&perspective, &cluster, columns, only);
+        let logs = Logs::of(&perspective, &cluster, columns, fork_index);
         let picture = Picture::of(&perspective, &cluster, past, columns);
         let faces = Faces::of(world, &cluster, &logs);
         let mut content = Content::new(&cluster, &logs, &picture, world.scenario().protocol.problem, traffic.inboxes());

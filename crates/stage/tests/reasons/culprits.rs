@@ -1,4 +1,5 @@
-//! A violation is blamed on something, and does not happen without it.
+//! Tests that a property violation is blamed on the right cause (its `Culprit`): without that cause, the violation
+//! disappears.
 
 use crate::reasons::{run, scenario, seeds, violated};
 use consensus_engine::erased::AnyProtocol;
@@ -12,14 +13,14 @@ use consensus_presentation::internal::Culprit;
 use consensus_presentation::stage::violation::BrokenGuarantee;
 use serde_json::json;
 
-/// What a test adds to a run that is within the model of its protocol.
+/// A fault that a test adds to a run which is otherwise within its protocol's model.
 #[derive(Clone, Copy, Debug, PartialEq)]
-pub enum Harm {
+pub enum FaultKind {
     Variant,
     Liars,
     LostDisks,
     Crashes,
-    /// Of a protocol without recovery.
+    /// A restart in a protocol without recovery.
     Restart,
     Partition,
     Slowdown,
@@ -28,67 +29,69 @@ pub enum Harm {
     Asynchrony,
 }
 
-const TIMING: &[Harm] = &[Harm::Partition, Harm::Slowdown, Harm::Pause, Harm::Skew, Harm::Asynchrony];
-const OTHERS: &[Harm] = &[Harm::Variant, Harm::Liars, Harm::LostDisks, Harm::Crashes, Harm::Restart];
+const TIMING: &[FaultKind] =
+    &[FaultKind::Partition, FaultKind::Slowdown, FaultKind::Pause, FaultKind::Skew, FaultKind::Asynchrony];
+const OTHERS: &[FaultKind] =
+    &[FaultKind::Variant, FaultKind::Liars, FaultKind::LostDisks, FaultKind::Crashes, FaultKind::Restart];
 
-/// Returns what a person removes who believes the blame.
-fn meant_by(culprit: &Culprit) -> &'static [Harm] {
+/// Returns the injected faults that `culprit` blames.
+fn blamed_faults(culprit: &Culprit) -> &'static [FaultKind] {
     match culprit {
-        Culprit::MissingRule(_) => &[Harm::Variant],
-        Culprit::Liars(_) => &[Harm::Liars],
-        Culprit::Broken(StableStorage, _) => &[Harm::LostDisks],
-        Culprit::Broken(AtMostF, _) => &[Harm::Crashes],
-        Culprit::Broken(CrashStop, _) => &[Harm::Restart],
-        Culprit::Broken(ReliableLinks, _) => &[Harm::Partition],
-        Culprit::Broken(DelayWithinDelta, _) => &[Harm::Slowdown],
-        Culprit::Broken(StepsWithinDelta, _) => &[Harm::Pause],
-        Culprit::Broken(PerfectClocks | DriftWithinRho | LeaseClocks, _) => &[Harm::Skew],
+        Culprit::MissingRule(_) => &[FaultKind::Variant],
+        Culprit::Liars(_) => &[FaultKind::Liars],
+        Culprit::Broken(StableStorage, _) => &[FaultKind::LostDisks],
+        Culprit::Broken(AtMostF, _) => &[FaultKind::Crashes],
+        Culprit::Broken(CrashStop, _) => &[FaultKind::Restart],
+        Culprit::Broken(ReliableLinks, _) => &[FaultKind::Partition],
+        Culprit::Broken(DelayWithinDelta, _) => &[FaultKind::Slowdown],
+        Culprit::Broken(StepsWithinDelta, _) => &[FaultKind::Pause],
+        Culprit::Broken(PerfectClocks | DriftWithinRho | LeaseClocks, _) => &[FaultKind::Skew],
         Culprit::Broken(DeltaIsTold | WithinItsRound, _) => TIMING,
         Culprit::Broken(..) | Culprit::Timing(_) => &[],
     }
 }
 
-/// Returns the swarm's scenario of `seed` with `harms`. No draw depends on which they are.
-fn harmed(protocol: &'static AnyProtocol, seed: u64, harms: &[Harm]) -> Scenario {
+/// Returns the random scenario of `seed` with the `injected` faults. The random draws do not depend on those faults.
+fn with_faults(protocol: &'static AnyProtocol, seed: u64, injected: &[FaultKind]) -> Scenario {
     let mut scenario = swarm::generate(protocol, "correct", seed);
-    let (has, mut random) = (|harm| harms.contains(&harm), Random::stream(seed, 1));
+    let (has, mut random) = (|kind| injected.contains(&kind), Random::stream(seed, 1));
     let is_synchronous = protocol.timing == TimingModel::Synchronous;
     let span = scenario.script.iter().filter_map(|step| step.at_us).max().unwrap_or(0) / 1000 + 2;
     let all = NodeId::all(scenario.nodes.into());
     let variant = protocol.variants.get(random.below(protocol.variants.len().max(1) as u64) as usize);
-    // Some settings rule out liars or a variant.
+    // Some settings rule out Byzantine nodes or a variant.
     let accepted = |new: Scenario, old: Scenario| if Session::new(new.clone()).is_ok() { new } else { old };
-    if let Some(variant) = variant.filter(|_| has(Harm::Variant)) {
+    if let Some(variant) = variant.filter(|_| has(FaultKind::Variant)) {
         scenario = accepted(Scenario { variant: variant.id, ..scenario.clone() }, scenario);
     }
     let nodes = usize::from(scenario.nodes);
-    let liars = if has(Harm::Liars) { nodes / 2 } else { protocol.tolerated_liars(nodes) };
+    let liars = if has(FaultKind::Liars) { nodes / 2 } else { protocol.tolerated_liars(nodes) };
     if liars > 0 && protocol.allows_liars() {
         let mut lying = scenario.clone();
         lying.settings.retain(|(name, _)| *name != "liars");
         lying.settings.push(("liars", SettingValue::Integer(liars as u64)));
         scenario = accepted(lying, scenario);
     }
-    if has(Harm::Asynchrony) && is_synchronous {
+    if has(FaultKind::Asynchrony) && is_synchronous {
         scenario.network = Network { model: Model::PartiallySynchronous, gst_us: 2_000_000, ..scenario.network };
     }
     let mut steps = Vec::new();
-    for harm in [Harm::Crashes, Harm::Partition, Harm::Slowdown, Harm::Pause, Harm::Skew] {
+    for kind in [FaultKind::Crashes, FaultKind::Partition, FaultKind::Slowdown, FaultKind::Pause, FaultKind::Skew] {
         let (from, length) = (random.below(span), random.within(1, span));
         let node = NodeId(random.below(scenario.nodes.into()) as u8);
-        let faults = match harm {
-            _ if !has(harm) => Vec::new(),
+        let faults = match kind {
+            _ if !has(kind) => Vec::new(),
             // Within the model, a synchronous protocol has f crashes at most.
-            Harm::Crashes if is_synchronous => vec![Verb::Crash { node }],
-            Harm::Crashes => all.clone().map(|node| Verb::Crash { node }).collect(),
-            Harm::Partition => vec![Verb::Partition { groups: vec![NodeSet::of(node)] }],
-            Harm::Slowdown => vec![Verb::Slow { node, by_us: 300_000 }],
-            Harm::Pause => vec![Verb::Pause { node }],
+            FaultKind::Crashes if is_synchronous => vec![Verb::Crash { node }],
+            FaultKind::Crashes => all.clone().map(|node| Verb::Crash { node }).collect(),
+            FaultKind::Partition => vec![Verb::Partition { groups: vec![NodeSet::of(node)] }],
+            FaultKind::Slowdown => vec![Verb::Slow { node, by_us: 300_000 }],
+            FaultKind::Pause => vec![Verb::Pause { node }],
             _ if scenario.network.model == Model::Asynchronous => Vec::new(),
             _ => vec![Verb::Skew { node, by_us: -200_000, ppm: 0 }],
         };
         for fault in faults {
-            let ends = harm != Harm::Crashes || protocol.restarts || has(Harm::Restart);
+            let ends = kind != FaultKind::Crashes || protocol.restarts || has(FaultKind::Restart);
             steps.extend(swarm::faults::end(&fault).filter(|_| ends).map(|end| (from + length, end)));
             steps.push((from, fault));
         }
@@ -97,18 +100,18 @@ fn harmed(protocol: &'static AnyProtocol, seed: u64, harms: &[Harm]) -> Scenario
     scenario.script.sort_by_key(|step| step.at_us);
     for step in &mut scenario.script {
         if let Verb::Restart { disk_lost, .. } = &mut step.verb {
-            *disk_lost = has(Harm::LostDisks);
+            *disk_lost = has(FaultKind::LostDisks);
         }
     }
     scenario.stop.events = Some(6_000);
     scenario
 }
 
-/// Returns a random scenario that is likely to leave the model, with its harms.
-pub fn random(protocol: &'static AnyProtocol, seed: u64) -> (Scenario, Vec<Harm>) {
+/// Returns a random scenario that is likely to leave the model, with its injected faults.
+pub fn random(protocol: &'static AnyProtocol, seed: u64) -> (Scenario, Vec<FaultKind>) {
     let mut random = Random::stream(seed, 2);
-    let harms: Vec<Harm> = TIMING.iter().chain(OTHERS).copied().filter(|_| random.below(5) < 2).collect();
-    (harmed(protocol, seed, &harms), harms)
+    let injected: Vec<FaultKind> = TIMING.iter().chain(OTHERS).copied().filter(|_| random.below(5) < 2).collect();
+    (with_faults(protocol, seed, &injected), injected)
 }
 
 #[test]
@@ -116,29 +119,30 @@ fn a_random_run_does_not_violate_the_same_property_without_what_is_blamed() {
     let (mut seen, mut wrong) = (Vec::new(), Vec::new());
     for protocol in registry::ALL {
         for seed in seeds(60) {
-            let (scenario, mut harms) = random(protocol, seed);
+            let (scenario, mut injected) = random(protocol, seed);
             let world = run(&scenario);
             let (before, culprits) = (violated(&world), Culprit::all(&world));
             if before.is_empty() {
                 assert_eq!(culprits, []);
                 continue;
             }
-            let case = format!("{} {seed} with {harms:?} violates {before:?}, and blames {culprits:?}", protocol.id);
+            let case = format!("{} {seed} with {injected:?} violates {before:?}, and blames {culprits:?}", protocol.id);
             // If a variant and a fault are each enough, only the fault is blamed.
             let with_rule = violated(&run(&Scenario { variant: "correct", ..scenario.clone() }));
             if !culprits.is_empty() && before.iter().all(|name| with_rule.contains(name)) {
-                harms.retain(|harm| *harm != Harm::Variant);
+                injected.retain(|kind| *kind != FaultKind::Variant);
             }
-            harms.retain(|harm| !culprits.iter().any(|culprit| meant_by(culprit).contains(harm)));
-            if violated(&run(&harmed(protocol, seed, &harms))).iter().any(|name| before.contains(name)) {
+            injected.retain(|kind| !culprits.iter().any(|culprit| blamed_faults(culprit).contains(kind)));
+            if violated(&run(&with_faults(protocol, seed, &injected))).iter().any(|name| before.contains(name)) {
                 wrong.push(case);
             }
-            seen.extend(culprits.iter().map(meant_by));
+            seen.extend(culprits.iter().map(blamed_faults));
         }
     }
     assert!(wrong.is_empty(), "{} of {}: {wrong:#?}", wrong.len(), seen.len());
-    for harm in [Harm::Variant, Harm::Liars, Harm::LostDisks, Harm::Partition, Harm::Slowdown] {
-        assert!(seen.contains(&&[harm][..]), "no run blames {harm:?}");
+    for kind in [FaultKind::Variant, FaultKind::Liars, FaultKind::LostDisks, FaultKind::Partition, FaultKind::Slowdown]
+    {
+        assert!(seen.contains(&&[kind][..]), "no run blames {kind:?}");
     }
 }
 
@@ -178,7 +182,7 @@ fn blamed(scenario: &Scenario) -> Vec<Assumption> {
     Culprit::all(&run(scenario)).into_iter().map(assumption).collect()
 }
 
-/// All nodes crash after a command, and restart without their disks before the next one.
+/// Returns a scenario in which all nodes crash after one command, and restart without their disks before the next.
 fn wiped(protocol: &str, variant: &str, settings: serde_json::Value) -> Scenario {
     let mut script = vec![json!({ "at_ms": 1500, "do": "propose", "node": 0, "value": "a" })];
     script.push(json!({ "at_ms": 3000, "do": "skew", "node": 0, "by_ms": 1 }));
@@ -204,7 +208,9 @@ fn lost_disks_are_blamed_and_not_the_crashes_the_clocks_or_a_rule_that_plays_no_
 fn a_rule_is_blamed_only_if_the_correct_protocol_does_better() {
     let mut blamed_rules = 0;
     for protocol in registry::ALL {
-        for (scenario, _) in seeds(60).map(|seed| random(protocol, seed)).filter(|(own, _)| own.variant != "correct") {
+        for (scenario, _) in
+            seeds(60).map(|seed| random(protocol, seed)).filter(|(candidate, _)| candidate.variant != "correct")
+        {
             let world = run(&scenario);
             if Culprit::all(&world).iter().any(|culprit| matches!(culprit, Culprit::MissingRule(_))) {
                 let correct = run(&Scenario { variant: "correct", ..scenario.clone() });
@@ -245,7 +251,7 @@ fn rounds_that_are_too_short_are_blamed_and_not_a_cut_after_the_decision() {
 }
 
 #[test]
-fn the_faults_of_a_person_are_weighed_like_those_of_a_script() {
+fn interactive_faults_are_blamed_like_scripted_ones() {
     let mut scenario = wiped("raft", "commit-older-term", json!({}));
     let steps = std::mem::take(&mut scenario.script);
     let mut session = Session::open(Recording { cursor: Some(0), ..Recording::new(scenario) }).unwrap();

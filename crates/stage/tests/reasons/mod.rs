@@ -1,4 +1,5 @@
-//! The reason of a verdict is the true one: without what is blamed the outcome changes, and what a sentence says is so.
+//! Tests the reasons given for verdicts: removing the blamed cause changes the outcome, and each explanation is true of
+//! the run.
 //!
 //! `RUNS=2000 cargo test -p consensus-stage reasons::` checks more runs of each protocol.
 
@@ -12,8 +13,8 @@ use consensus_engine::simulation::World;
 use std::ops::Range;
 
 /// Returns the seeds of the random runs of one protocol.
-fn seeds(usual: u64) -> Range<u64> {
-    0..std::env::var("RUNS").map_or(usual, |runs| runs.parse().expect("a number"))
+fn seeds(default_count: u64) -> Range<u64> {
+    0..std::env::var("RUNS").map_or(default_count, |runs| runs.parse().expect("a number"))
 }
 
 fn start(scenario: &Scenario) -> World {
@@ -32,5 +33,8 @@ fn scenario(file: serde_json::Value) -> Scenario {
 
 fn violated(world: &World) -> Vec<&'static str> {
     let properties = world.properties(None).into_iter();
-    properties.filter(|own| matches!(own.status, Status::Violated { .. })).map(|own| own.name).collect()
+    properties
+        .filter(|property| matches!(property.status, Status::Violated { .. }))
+        .map(|property| property.name)
+        .collect()
 }

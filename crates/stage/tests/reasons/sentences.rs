@@ -1,4 +1,4 @@
-//! What a report says of missing commands, of stalls and of links.
+//! Checks what a report says about missing commands, stalls and cut links against the run.
 
 use crate::reasons::{culprits, run, scenario, seeds, start};
 use consensus_engine::diagnosis::{Cause, diagnose};
@@ -21,11 +21,17 @@ fn unquoted(command: &str) -> &str {
 /// Checks each sentence that says what a node has not delivered against the nodes' lists, and returns their number.
 fn check_missing_commands(world: &World, case: &str) -> usize {
     let count = |node: NodeId, value: &str| {
-        let commands = world.application(node).delivered.iter().map(|own| own.command);
+        let commands = world.application(node).delivered.iter().map(|delivery| delivery.command);
         commands.filter(|command| world.values().show(command.value) == value).collect::<BTreeSet<_>>().len()
     };
     let requests = |value: &str| {
-        world.clients().history().iter().filter(|own| world.values().show(own.command.value) == value).count().max(1)
+        world
+            .clients()
+            .history()
+            .iter()
+            .filter(|operation| world.values().show(operation.command.value) == value)
+            .count()
+            .max(1)
     };
     let mut checked = 0;
     for property in world.properties(None).into_iter().filter(|property| property.liveness) {
@@ -111,15 +117,20 @@ fn a_missing_quorum_describes_the_links_as_they_are() {
             let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to))).filter(|(from, to)| from != to);
             let cuts: Vec<(u8, u8)> = links.filter(|_| random.below(10) < tenths).collect();
             let diagnosis = diagnose(&with_cuts(protocol.id, n, &cuts));
-            let Some(why) = diagnosis.filter(|own| own.kind == Cause::NoQuorum).map(|own| own.why) else { continue };
+            let Some(why) =
+                diagnosis.filter(|diagnosis| diagnosis.kind == Cause::NoQuorum).map(|diagnosis| diagnosis.why)
+            else {
+                continue;
+            };
             let reach = |a: NodeId, b: NodeId| !cuts.contains(&(a.0, b.0)) && !cuts.contains(&(b.0, a.0));
             let all = NodeSet::all(n.into());
-            let most = all.iter().map(|a| all.iter().filter(|b| a != *b && reach(a, *b)).count()).max().unwrap();
+            let max_reachable =
+                all.iter().map(|a| all.iter().filter(|b| a != *b && reach(a, *b)).count()).max().unwrap();
             let sentence = why.rsplit(". ").next().unwrap();
             let number = sentence.split(' ').find_map(|word| word.parse::<usize>().ok());
             let (form, is_true) = match sentence.split([' ', ',']).filter_map(node).collect::<Vec<_>>()[..] {
-                [] if number.is_none() => (0, sentence.starts_with("No two") && most == 0),
-                [] => (1, number == Some(most)),
+                [] if number.is_none() => (0, sentence.starts_with("No two") && max_reachable == 0),
+                [] => (1, number == Some(max_reachable)),
                 [hub, ref others @ ..] => {
                     let groups = (0..1 << n).map(NodeSet).filter(|group| Some(group.len()) == number);
                     let mut cliques = groups.filter(|group| group.iter().all(|a| group.iter().all(|b| reach(a, b))));

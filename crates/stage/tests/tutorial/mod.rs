@@ -1,4 +1,5 @@
-//! The protocol of `docs/adding-a-protocol.md` with its view. It is compiled with the crate's own tests, which register the view.
+//! Tests the protocol of `docs/adding-a-protocol.md` with its view. This module is compiled into the crate's unit
+//! tests, which register the view.
 
 #[path = "../../../engine/examples/primary_backup.rs"]
 #[allow(dead_code)]
@@ -11,7 +12,7 @@ use crate::setup::{Family, Liveness, Promise};
 use consensus_engine::scenario::Model;
 
 #[test]
-fn the_protocol_of_the_tutorial_is_a_full_member() {
+fn the_protocol_of_the_tutorial_is_classified_narrated_and_explained() {
     let session = primary_backup::run().unwrap();
     let protocol = session.scenario().protocol;
     assert_eq!(Family::of(protocol), Family::WithoutCrashes);
@@ -26,6 +27,6 @@ fn the_protocol_of_the_tutorial_is_a_full_member() {
             "Every node has stored C1, so n0 commits it."
         ]
     );
-    let lit = session.explain(beats[0].events.start).unwrap().reasons;
-    assert!(!lit.is_empty(), "its first event lights a line of the pseudocode");
+    let applied_rules = session.explain(beats[0].events.start).unwrap().reasons;
+    assert!(!applied_rules.is_empty(), "its first event lights a line of the pseudocode");
 }

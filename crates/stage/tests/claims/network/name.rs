@@ -1,4 +1,5 @@
-//! Checks the name of the network, GST and the note below the name, for visitors who tamper with time in every way.
+//! Checks the timing model that the page's header names, the note below it and the global stabilisation time (GST),
+//! while simulated users inject timing faults.
 
 use crate::claims::known_cases::{assert_says, view};
 use crate::claims::visitor::Moment;
@@ -50,7 +51,7 @@ fn is_tampered_with(world: &World) -> bool {
     world.trace().events.iter().any(|event| matches!(event.kind, EventKind::Slow | EventKind::Delay))
 }
 
-fn whim(random: &mut Random, world: &World) -> Option<Action> {
+fn random_action(random: &mut Random, world: &World) -> Option<Action> {
     let nodes = u64::from(world.scenario().nodes);
     let node = NodeId(random.below(nodes) as u8);
     let other = NodeId(((u64::from(node.0) + random.within(1, nodes - 1)) % nodes) as u8);
@@ -79,7 +80,7 @@ fn whim(random: &mut Random, world: &World) -> Option<Action> {
 
 #[test]
 fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
-    let mut met = std::collections::BTreeSet::new();
+    let mut timings_seen = std::collections::BTreeSet::new();
     for seed in 0..216 {
         let mut random = Random::stream(seed, 2);
         let (protocol, model) = (
@@ -91,12 +92,13 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
             scenario.network.links = consensus_engine::scenario::Links::AnyOrder;
         }
         let (mut witness, mut session) = (Witness::new(scenario.nodes), Session::new(scenario).unwrap());
-        for look in 0..20 {
-            let acted = look % 2 == 1 && whim(&mut random, session.world()).is_some_and(|whim| session.act(whim));
+        for sample in 0..20 {
+            let acted = sample % 2 == 1
+                && random_action(&mut random, session.world()).is_some_and(|action| session.act(action));
             if acted {
                 witness.observe(session.world());
             }
-            for _ in 0..if look % 2 == 1 { 0 } else { random.within(5, 150) } {
+            for _ in 0..if sample % 2 == 1 { 0 } else { random.within(5, 150) } {
                 if session.next_at().is_some() && session.step() {
                     witness.observe(session.world());
                 }
@@ -104,12 +106,13 @@ fn the_name_of_the_network_stays_true_whatever_a_visitor_does() {
             let (view, world) = (view(&mut session), session.world());
             let moment = Moment { visitor: seed, session: &session, world, view: &view, witness: &witness };
             check(&moment).unwrap_or_else(|why| panic!("{why}\n{} {}", protocol.id, moment.describe()));
-            met.insert(
-                format!("{:?}", Timing::of(world, world.now())).replace(|letter: char| letter.is_ascii_digit(), ""),
+            timings_seen.insert(
+                format!("{:?}", Timing::of(world, world.now()))
+                    .replace(|character: char| character.is_ascii_digit(), ""),
             );
         }
     }
-    assert!(met.len() >= 14, "{met:#?}");
+    assert!(timings_seen.len() >= 14, "{timings_seen:#?}");
 }
 
 #[test]
