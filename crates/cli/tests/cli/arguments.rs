@@ -126,7 +126,8 @@ fn the_manual_names_every_command_and_option() {
         let (_, section) = manual.split_once(&format!("\n## {command}\n")).expect(command);
         let section = section.split("\n##").next().unwrap();
         let help = good(&[command, "--help"]);
-        let options = help.lines().filter_map(|line| line.split_whitespace().next().filter(|it| it.starts_with("--")));
+        let options =
+            help.lines().filter_map(|line| line.split_whitespace().next().filter(|word| word.starts_with("--")));
         for option in options {
             assert!(section.contains(&format!("\n| `{option}")), "consensus {command} {option}");
         }

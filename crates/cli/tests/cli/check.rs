@@ -27,7 +27,7 @@ fn check_begins_at_an_event() {
 #[test]
 fn check_refuses_bounds_that_cannot_be_meant() {
     let path = concat!(env!("CARGO_MANIFEST_DIR"), "/../checker/tests/testdata/check/paxos.json");
-    for (arguments, sentence) in [
+    for (arguments, message) in [
         (&["--crashes", "-1"][..], "--crashes: expected a number from 0 to 255, found \"-1\""),
         (&["--crashes", "1", "--crashes-at", "0,3"], "--crashes-at: the nodes are 0 to 2"),
         (&["--crashes-at", "0"], "--crashes-at: no node crashes without --crashes"),
@@ -41,7 +41,7 @@ fn check_refuses_bounds_that_cannot_be_meant() {
         (&["--max-states", "99999999999999999999"], "--max-states: expected a number from 0 to "),
     ] {
         let error = bad(&[&["check", path], arguments].concat());
-        assert!(error.starts_with(sentence), "{error}");
+        assert!(error.starts_with(message), "{error}");
     }
     let told = good(&["check", path, "--timeouts", "0", "--crashes", "1", "--crashes-at", "2", "--lost-disks", "0"]);
     assert!(told.contains("crashes of n2: 1"), "{told}");

@@ -101,7 +101,7 @@ fn a_damaged_or_missing_file_is_named_and_no_shipped_one_takes_its_place() {
     let lessons = |name: &str| json!({"groups": [{"title": "Lessons", "lessons": [name]}]});
     let mut exercise = own("exercises/broadcast.json", "lab", "Lab");
     exercise["solution"] = "protocol({})".into();
-    for (lists, sentence) in [
+    for (lists, message) in [
         (lessons("paxos"), "paxos.json: "),
         (lessons("absent"), "absent.json is not in the folder of the collection, and no such lesson is shipped"),
         (json!({"exercises": ["lab"]}), "lab.json: solution: unknown field"),
@@ -111,7 +111,7 @@ fn a_damaged_or_missing_file_is_named_and_no_shipped_one_takes_its_place() {
         let path = course("damaged", lists, &[("paxos.json", json!("{\"steps\": [")), ("lab.json", exercise.clone())]);
         for command in ["lesson", "handout"] {
             let said = bad(&[command, &path]);
-            assert!(said.contains(sentence), "{command}: {said}");
+            assert!(said.contains(message), "{command}: {said}");
         }
     }
 }

@@ -50,8 +50,8 @@ fn statuses(table: &str, options: &[&str]) -> String {
 }
 
 fn refusal(table: &str, options: &[&str]) -> String {
-    let sentence = bad(&[&["grade"][..], &class(table).each_ref().map(String::as_str), options].concat());
-    sentence.split_once(".csv: ").unwrap().1.to_owned()
+    let message = bad(&[&["grade"][..], &class(table).each_ref().map(String::as_str), options].concat());
+    message.split_once(".csv: ").unwrap().1.to_owned()
 }
 
 #[test]

@@ -351,7 +351,7 @@ fn a_class_list_with_ids_that_a_spreadsheet_has_changed_is_refused() {
     let path = personal("spoilt.json", "unseat-a-leader", 2);
     for id in ["1.001E+03", "1,23457E+11", "1001.00", "#REF!"] {
         let list = file("spoilt.csv", format!("Name;ID number\nAda;1000\nBob;{id}\n"));
-        let sentence = bad(&["handout", &path, "--class", &list]);
-        assert!(sentence.contains(&format!("line 3 has “{id}”")), "{sentence}");
+        let message = bad(&["handout", &path, "--class", &list]);
+        assert!(message.contains(&format!("line 3 has “{id}”")), "{message}");
     }
 }

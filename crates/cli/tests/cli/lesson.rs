@@ -55,8 +55,8 @@ fn a_slide_with_a_mistake_is_named() {
         (json!({ "version": 1, "protocol": "rat" }), "protocol: "),
         (json!(7), "the name of a scenario"),
     ] {
-        let sentence = bad(&["lesson", &deck("bad-deck.json", json!(["paxos-duel", slide]))]);
-        assert!(sentence.contains(": scenarios[1]: ") && sentence.contains(cause), "{sentence}");
+        let message = bad(&["lesson", &deck("bad-deck.json", json!(["paxos-duel", slide]))]);
+        assert!(message.contains(": scenarios[1]: ") && message.contains(cause), "{message}");
     }
     assert!(bad(&["lesson", &deck("empty-deck.json", json!([]))]).ends_with("found none"));
     let long = deck("long-deck.json", json!(vec!["paxos-duel"; 201]));
@@ -78,7 +78,7 @@ fn a_slide_with_a_caption_stops_within_its_run() {
         (json!({ "link": "#v2.AAAA", "caption": "Two leaders", "stops": [] }), "[0].link: the link is damaged"),
         (json!({ "link": link.trim(), "title": "Two leaders" }), "[0].title: unknown field"),
     ] {
-        let sentence = bad(&["lesson", &deck("bad-captions.json", json!([slide]))]);
-        assert!(sentence.contains(cause), "{sentence}");
+        let message = bad(&["lesson", &deck("bad-captions.json", json!([slide]))]);
+        assert!(message.contains(cause), "{message}");
     }
 }

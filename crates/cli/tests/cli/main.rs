@@ -116,14 +116,14 @@ fn scenario(protocol: &str, network: Value, script: Value, more: Value) -> Scena
             step["value"] = json!(values[i % values.len()]);
         }
     }
-    Scenario::from_json(file.to_string()).unwrap_or_else(|sentence| panic!("{sentence}: {file}"))
+    Scenario::from_json(file.to_string()).unwrap_or_else(|message| panic!("{message}: {file}"))
 }
 
 fn events(session: &Session) -> Vec<Event> {
     session.world().trace().events.iter().copied().collect()
 }
 
-/// Returns the beginning of the sentence about a file that does not exist, whose cause is in the system's words.
+/// Returns the beginning of the message about a file that does not exist, whose cause is in the system's words.
 fn missing(path: &str) -> String {
     format!("{path}: {}", if cfg!(windows) { "The system cannot find" } else { "No such file" })
 }

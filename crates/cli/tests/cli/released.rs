@@ -40,7 +40,7 @@ fn check_command_lines(commit: &str, count: usize) {
     assert!(lines.lines().count() >= count);
     for line in lines.lines() {
         let released: Value = line.parse().unwrap();
-        let strings = |name: &str| released[name].as_array().into_iter().flatten().map(|it| it.as_str().unwrap());
+        let strings = |name: &str| released[name].as_array().into_iter().flatten().map(|value| value.as_str().unwrap());
         let arguments: Vec<&str> = strings("arguments").collect();
         let input = released["input"].as_str().unwrap_or_default();
         let stdin = std::fs::File::open(file("released-input.txt", input)).unwrap();

@@ -12,14 +12,14 @@ fn the_table_is_the_same_from_the_file_of_any_of_them() {
     let two = outcome(&["storm", &file("storm-zab"), "--protocols", "raft,zab"]).1;
     assert_eq!(two.lines().count(), 4);
     assert!(two.contains("| Raft |") && two.contains("| Zab |"));
-    for (arguments, sentence) in [
+    for (arguments, message) in [
         (&["storm"][..], "expected a file"),
         (&["storm", &file("storm-zab"), "--protocols", "raft,fifo"], "replicates a log; choose from multi-paxos"),
         (&["storm", &file("vr-published-flaw")], "names a message or timer that only vr has"),
     ] {
         let (code, out, error) = outcome(arguments);
         assert_eq!((code, out.as_str()), (2, ""), "{arguments:?}");
-        assert!(error.contains(sentence) && error.lines().count() == 1, "{error}");
+        assert!(error.contains(message) && error.lines().count() == 1, "{error}");
     }
 }
 

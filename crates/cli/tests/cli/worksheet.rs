@@ -82,7 +82,7 @@ fn equal_links_without_an_id_are_pointed_out() {
 fn a_table_that_cannot_take_points_is_refused() {
     let link = solution(&homework(), "1001");
     let usual = worksheet(&[("", &link)]);
-    for (table, more, sentence) in [
+    for (table, more, message) in [
         (format!("ID,Link\n1001,{link}\n"), &[][..], "no column “Grade”"),
         (format!("Student ID,Max points,Link\n1001,10,{link}\n"), &[], "no column “Grade”"),
         (usual.replace("Maximum Grade", "Scale"), &["--points", "1"], "graded on a scale"),
@@ -94,7 +94,7 @@ fn a_table_that_cannot_take_points_is_refused() {
         (usual.replace(",-\r\n", "\r\n"), &[], "line 2 has another number of cells"),
     ] {
         let (code, filled, error) = fill(&homework(), "refused.csv", &table, more);
-        assert!(code == 2 && filled.is_empty() && error.contains(sentence), "{sentence}: {error}");
+        assert!(code == 2 && filled.is_empty() && error.contains(message), "{message}: {error}");
     }
 }
 
